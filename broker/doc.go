@@ -31,8 +31,7 @@ package broker
 //  7. A group keeps at most as many dead letters of a partition as the capacity,
 //     including those that are offered again (EX-07).
 //  8. A partition is watched if and only if its owner has a channel on which calls
-//     wait, or a call of WaitIdle waits for the group. To wake calls, the broker
-//     closes their channel and forgets it.
+//     wait. To wake calls, the broker closes their channel and forgets it.
 //  9. No call of WaitIdle waits for a group that has settled every record (EX-13).
 //  10. No call of Send waits for room in a partition that has some (EX-17).
 //

@@ -87,6 +87,9 @@ func (b *Broker) AppendAckMany(dst []bool, topic, group, member string, position
 	for _, p := range positions {
 		acked = append(acked, m != nil && t.settle(m, p.Partition, p.Offset, true))
 	}
+	if m != nil {
+		t.finish(m.group) // mutation: no sequential case waits for another call
+	}
 	t.mu.Unlock()
 	if err := c.checkMissing(m); err != nil {
 		return dst, err

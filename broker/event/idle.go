@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"math/bits"
 	"strconv"
 
@@ -61,8 +60,8 @@ func (g *group) isIdle() bool { return g.ready|g.work.offered == 0 }
 // watchIdle returns a wait that ends when the group is idle, perhaps at once.
 func (g *group) watchIdle() *idleWait {
 	if g.idle == nil {
-		g.worker() // wake needs it
-		g.idle, g.watched = &idleWait{over: make(chan struct{})}, math.MaxUint64
+		g.worker() // isIdle needs it
+		g.idle = &idleWait{over: make(chan struct{})}
 	}
 	wait := g.idle
 	if g.isIdle() {
@@ -74,14 +73,9 @@ func (g *group) watchIdle() *idleWait {
 // endIdleWait ends the calls of WaitIdle. They fail if the group is deleted.
 func (g *group) endIdleWait(deleted bool) {
 	if g.idle != nil {
-		g.idle.deleted = deleted   // mutation: no sequential case waits for another call
-		close(g.idle.over)         // mutation: as above
-		g.idle, g.watched = nil, 0 // mutation: as above
-		for _, m := range g.members {
-			if m.changed != nil { // mutation: as above
-				g.watched |= m.owned // mutation: as above
-			}
-		}
+		g.idle.deleted = deleted // mutation: no sequential case waits for another call
+		close(g.idle.over)       // mutation: as above
+		g.idle = nil             // mutation: as above
 	}
 }
 

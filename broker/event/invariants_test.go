@@ -3,7 +3,6 @@ package event
 import (
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 )
@@ -112,11 +111,8 @@ func (g *group) checkWatched() error {
 			watched |= m.owned
 		}
 	}
-	if g.idle != nil {
-		watched = math.MaxUint64
-		if g.isIdle() {
-			return errors.New("calls wait until it is idle, but it is")
-		}
+	if g.idle != nil && g.isIdle() {
+		return errors.New("calls wait until it is idle, but it is")
 	}
 	if watched != g.watched {
 		return fmt.Errorf("partitions %b should be watched, but %b are", watched, g.watched)

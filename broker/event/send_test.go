@@ -192,9 +192,13 @@ func TestSendersDoNotWaitInVain(t *testing.T) {
 					_, err = b.Seek("t", "h", 0, 1)
 					require.NoError(t, err)
 				}
+				timeout := Forever
+				if name == "timeout" {
+					timeout = time.Second
+				}
 				done := make(chan error, 1)
 				go func() {
-					_, err := b.Send(t.Context(), "t", "", SendOptions{Timeout: time.Second})
+					_, err := b.Send(t.Context(), "t", "", SendOptions{Timeout: timeout})
 					done <- err
 				}()
 				synctest.Wait()
@@ -244,6 +248,60 @@ func TestStartSend(t *testing.T) {
 		position, err := s.Stop()
 		require.NoError(t, err)
 		assert.Equal(t, Position{0, int64(i)}, position)
+	}
+}
+
+// fullTopic returns a topic with two full partitions, and a member that has taken both records.
+func fullTopic(t *testing.T) (*Topic, *Consumer, []ConsumerRecord) {
+	b := newBroker(t, 1)
+	_, err := b.Create("t", 2)
+	require.NoError(t, err)
+	_, err = b.PublishMany("t", []Message{{0, "a"}, {1, "b"}})
+	require.NoError(t, err)
+	c, err := b.joinAs("t", "g", "m")
+	require.NoError(t, err)
+	taken, err := c.Next(t.Context(), nil, 2)
+	require.NoError(t, err)
+	return &c.topic, c, taken.Records
+}
+
+// Room in partition 1 goes to the first sender that can use it.
+func TestSendersOfSeveralPartitions(t *testing.T) {
+	zero, one := 0, 1
+	for _, wanted := range [][]*int{{&zero, &one, nil}, {&zero, nil, &one}} {
+		topic, c, _ := fullTopic(t)
+		var senders []*Sender
+		for _, partition := range wanted {
+			s, err := topic.StartSend("x", SendOptions{Partition: partition})
+			require.NoError(t, err)
+			senders = append(senders, s)
+		}
+		_, err := c.Ack(1, 0)
+		require.NoError(t, err)
+		for i, want := range []error{broker.ErrFull, nil, broker.ErrFull} {
+			_, err := senders[i].Stop()
+			assert.ErrorIs(t, err, want, "sender %d", i)
+		}
+	}
+}
+
+// A call that makes room is atomic, so a waiting record is published after the whole call.
+func TestSendersFollowTheCallThatMakesRoom(t *testing.T) {
+	for _, call := range []string{"AckMany", "Next"} {
+		topic, c, held := fullTopic(t)
+		s, err := topic.StartSend("x", SendOptions{})
+		require.NoError(t, err)
+		var taken Taken
+		if call == "AckMany" {
+			_, err = topic.broker.AckMany("t", "g", "m", []Position{{1, 0}, {0, 0}})
+		} else {
+			taken, err = c.AppendNext(t.Context(), taken, []Settlement{held[1].Settle(Ack), held[0].Settle(Ack)}, 2, &NextOptions{})
+		}
+		require.NoError(t, err)
+		assert.Empty(t, taken.Records)
+		position, err := s.Stop()
+		require.NoError(t, err)
+		assert.Equal(t, Position{0, 1}, position, "%s: it is the turn of partition 0", call)
 	}
 }
 

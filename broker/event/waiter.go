@@ -154,12 +154,9 @@ func (g *group) wake(partition int) {
 }
 
 func (g *group) wakeOwner(partition int) {
-	if g.isIdle() {
-		g.endIdleWait(false)
-	}
 	if owner := g.owner(partition); owner != nil && (g.ready|g.work.offered)&bit(partition) != 0 {
 		owner.wake()
-		g.unwatch(owner.owned)
+		g.watched &^= owner.owned
 	}
 }
 
@@ -169,12 +166,5 @@ func (g *group) wakeAll() {
 		m.wake()
 		m.moves.wake()
 	}
-	g.unwatch(g.watched)
-}
-
-// unwatch makes wake ignore the partitions, unless a call of WaitIdle waits for all of them.
-func (g *group) unwatch(set uint64) {
-	if g.idle == nil {
-		g.watched &^= set
-	}
+	g.watched = 0
 }

@@ -150,6 +150,7 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	}
 	before, room := len(dst.Records), cmp.Or(o.Room, math.MaxInt)
 	dst.Records = t.take(dst.Records, m, maxRecords, room, now)
+	t.finish(m.group) // mutation: no sequential case waits for another call
 	t.mu.Unlock()
 	if len(dst.Records) == before && maxRecords > 0 && o.Timeout != 0 {
 		w := waiter{ctx: ctx, consumer: c, topic: t, member: m, maxRecords: maxRecords, room: room}
