@@ -27,7 +27,7 @@ func TestCheckNameWithEveryByte(t *testing.T) {
 	for c := range 256 {
 		for _, format := range []string{"?", "?ab", "a?b", "ab?"} {
 			value := strings.ReplaceAll(format, "?", string([]byte{byte(c)}))
-			err := new(broker.Options).CheckName("topic", value)
+			err := new(broker.Limits).CheckName("topic", value)
 			if strings.IndexByte(allowed, byte(c)) >= 0 {
 				assert.NoError(t, err, "%q", value)
 			} else {
@@ -39,20 +39,20 @@ func TestCheckNameWithEveryByte(t *testing.T) {
 }
 
 func TestCheckNameCountsBytes(t *testing.T) {
-	require.NoError(t, new(broker.Options).CheckName("group", strings.Repeat("a", 64)))
-	require.EqualError(t, new(broker.Options).CheckName("group", strings.Repeat("a", 65)),
-		"invalid argument: group: is 65 bytes long; a name has 1 to 64 bytes")
-	require.EqualError(t, new(broker.Options).CheckName("group", ""),
+	require.NoError(t, new(broker.Limits).CheckName("group", strings.Repeat("a", 64)))
+	require.EqualError(t, new(broker.Limits).CheckName("group", strings.Repeat("a", 65)),
+		"invalid argument: group: is 65 bytes long; a name has 1 to 64 bytes, or up to 249 with the option kafka_limits")
+	require.EqualError(t, new(broker.Limits).CheckName("group", ""),
 		"invalid argument: group: is empty; a name has 1 to 64 bytes")
 }
 
 func TestCheckNameEscapesTheName(t *testing.T) {
-	require.EqualError(t, new(broker.Options).CheckName("member", "é\n"),
+	require.EqualError(t, new(broker.Limits).CheckName("member", "é\n"),
 		`invalid argument: member: "\u00e9\n" has a wrong character at byte 0; a name is made of A-Z a-z 0-9 _ -`)
 }
 
 func TestKafkaLimits(t *testing.T) {
-	kafka := broker.Options{KafkaLimits: true}
+	kafka := broker.Limits{KafkaLimits: true}
 	for _, name := range []string{"orders.created", "...", strings.Repeat("a.", 124) + "b"} {
 		assert.NoError(t, kafka.CheckName("topic", name), name)
 	}
@@ -61,11 +61,11 @@ func TestKafkaLimits(t *testing.T) {
 	assert.EqualError(t, kafka.CheckName("topic", "a b"),
 		`invalid argument: topic: "a b" has a wrong character at byte 1; a name is made of A-Z a-z 0-9 _ - .`)
 	assert.ErrorContains(t, kafka.CheckName("topic", strings.Repeat("a", 250)), "is 250 bytes long; a name has 1 to 249 bytes")
-	assert.ErrorContains(t, new(broker.Options).CheckName("topic", "a.b"), "with the option kafka_limits also of dots")
+	assert.ErrorContains(t, new(broker.Limits).CheckName("topic", "a.b"), "with the option kafka_limits also of dots")
 }
 
 func TestBinaryAllowsAnyBytes(t *testing.T) {
-	binary := broker.Options{MaxPayload: 2, Binary: true}
+	binary := broker.Limits{MaxPayload: 2, Binary: true}
 	assert.NoError(t, binary.CheckPayload("\xff\x00"))
 	assert.ErrorContains(t, binary.CheckPayload("\xff\xff\xff"), "is 3 bytes long")
 }
@@ -87,7 +87,7 @@ func TestCheckPayload(t *testing.T) {
 		{"an overlong form is not UTF-8", "\xc0\x80", 9, "is not valid UTF-8 at byte 0; the option binary allows any bytes"},
 	}
 	for _, test := range tests {
-		err := (&broker.Options{MaxPayload: test.limit}).CheckPayload(test.value)
+		err := (&broker.Limits{MaxPayload: test.limit}).CheckPayload(test.value)
 		if test.reason == "" {
 			assert.NoError(t, err, test.why)
 			continue
@@ -97,6 +97,6 @@ func TestCheckPayload(t *testing.T) {
 }
 
 func TestUnknownTopicSaysWhetherTheNameIsWrong(t *testing.T) {
-	assert.EqualError(t, new(broker.Options).UnknownTopic("orders"), `invalid argument: topic: "orders" does not exist`)
-	assert.ErrorContains(t, new(broker.Options).UnknownTopic("a b"), "wrong character")
+	assert.EqualError(t, new(broker.Limits).UnknownTopic("orders"), `invalid argument: topic: "orders" does not exist`)
+	assert.ErrorContains(t, new(broker.Limits).UnknownTopic("a b"), "wrong character")
 }

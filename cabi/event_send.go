@@ -5,7 +5,6 @@ import "C"
 
 import (
 	"context"
-	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -44,7 +43,7 @@ func shim_go_event_sender(handle C.uint64_t, topic string, partition C.int64_t, 
 //export shim_go_event_sender_wait
 func shim_go_event_sender_wait(handle C.uint64_t, timeout C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, s *event.Sender) (int64, error) {
-		return waitFor(e.open, e, timeout, func(ctx context.Context) (int64, error) { return boolResult(s.Wait(ctx) == nil, nil) })
+		return waitFor(context.Background(), e, timeout, func(ctx context.Context) (int64, error) { return boolResult(s.Wait(ctx) == nil, nil) })
 	})
 }
 
@@ -107,8 +106,8 @@ func readAttributes(frame string) (event.SendOptions, error) {
 	if frame == "" {
 		return options, nil
 	}
-	if most := broker.MaxMaxPayload + C.EB_EVENT_MIN_ATTRIBUTES; len(frame) > most { // do not copy a longer one
-		return options, &broker.ArgumentError{Argument: "attributes", Reason: "is longer than " + strconv.Itoa(most) + " bytes"}
+	if len(frame) > broker.MaxMaxPayload+C.EB_EVENT_MIN_ATTRIBUTES { // before the frame is copied
+		return options, &broker.ArgumentError{Argument: "attributes", Reason: "key and headers are longer than the option max_payload allows"}
 	}
 	r := &wordReader{name: "attributes", left: []byte(frame)}
 	if ms := r.readNumber(); ms != C.EB_EVENT_NOW {

@@ -10,7 +10,8 @@ import (
 // with [Broker.Send] have none: the string is then empty.
 //
 // The string is a frame of the C interface: { number time; string key; list of { string name;
-// string value; } headers; }.
+// string value; } headers; }. Do not convert other strings to this type; use [NewAttributes]. The
+// JSON of a record leaves the frame out, because it is not text.
 type Attributes string
 
 // A Header is a name with a value. A record may have several headers of the same name.
@@ -21,8 +22,10 @@ const (
 	minAttributes = 3 * word // length of the attributes of a record without key and headers
 )
 
-func newAttributes(key string, headers []Header, time int64) Attributes {
-	frame := binary.LittleEndian.AppendUint64(make([]byte, 0, attributesSize(key, headers)), uint64(time))
+// NewAttributes returns the attributes for a record that you create yourself, for example to test
+// a handler.
+func NewAttributes(key string, headers []Header, at time.Time) Attributes {
+	frame := binary.LittleEndian.AppendUint64(make([]byte, 0, attributesSize(key, headers)), uint64(at.UnixMilli()))
 	frame = appendText(frame, key)
 	frame = binary.LittleEndian.AppendUint64(frame, uint64(len(headers)))
 	for _, h := range headers {
@@ -59,8 +62,8 @@ func readNumber(frame Attributes) (n int64, rest Attributes) {
 	return int64(binary.LittleEndian.Uint64([]byte(frame[:word]))), frame[word:]
 }
 
-// Time returns when the record was published, in milliseconds, or the time that the publisher
-// has set. It returns the zero time if the record has no attributes.
+// Time returns when the record was sent, or the time that the publisher has set, truncated to
+// milliseconds. It returns the zero time if the record has no attributes.
 func (a Attributes) Time() time.Time {
 	if a == "" {
 		return time.Time{}
@@ -97,7 +100,7 @@ func (a Attributes) Headers() iter.Seq2[string, string] {
 	}
 }
 
-// Header returns the value of the first header with this name, or "" if there is none.
+// Header returns the value of the first header with this name, or "" if no header has it.
 func (a Attributes) Header(name string) string {
 	for n, value := range a.Headers() {
 		if n == name { // mutation: the adapters read all headers

@@ -11,7 +11,7 @@ import (
 // A Message is one item of [Broker.PublishMany].
 type Message struct {
 	Partition int    // from 0
-	Payload   string // valid UTF-8 of at most MaxPayload bytes
+	Payload   string // as for [Broker.Publish]
 }
 
 // A Position identifies a record within its topic.
@@ -55,7 +55,7 @@ func (b *Broker) checkMessage(t *topicState, m *Message) error {
 	if err := t.checkPartition(m.Partition); err != nil {
 		return err
 	}
-	return b.options.CheckPayload(m.Payload)
+	return b.limits.CheckPayload(m.Payload)
 }
 
 // AckMany acknowledges up to [MaxBatch] records in one atomic call. It returns

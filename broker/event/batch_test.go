@@ -50,7 +50,7 @@ func TestBatchErrorsNameTheItem(t *testing.T) {
 func payloadFault(t *testing.T, payload string) string {
 	t.Helper()
 	var refused *broker.ArgumentError
-	require.ErrorAs(t, (&Options{MaxPayload: 1024}).CheckPayload(payload), &refused)
+	require.ErrorAs(t, (&broker.Limits{MaxPayload: 1024}).CheckPayload(payload), &refused)
 	return refused.Reason
 }
 

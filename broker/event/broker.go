@@ -70,7 +70,7 @@ type Options = broker.Options
 // is closed. It must not be copied.
 type Broker struct {
 	capacity   int
-	options    Options
+	limits     broker.Limits
 	created    time.Time // see now
 	createdAt  int64     // the same in milliseconds since 1970
 	topics     table
@@ -84,12 +84,13 @@ func New(capacityPerPartition int, options Options) (*Broker, error) {
 	if err := checkCapacity(capacityPerPartition, options.KafkaLimits); err != nil {
 		return nil, err
 	}
-	if err := options.Check(); err != nil {
+	limits, err := broker.NewLimits(options)
+	if err != nil {
 		return nil, err
 	}
-	b := &Broker{capacity: capacityPerPartition, options: options, created: time.Now()}
+	b := &Broker{capacity: capacityPerPartition, limits: limits, created: time.Now()}
 	b.createdAt = b.created.UnixMilli() // mutation: cases do not know the current time
-	b.topics.open(&b.options)
+	b.topics.open(&b.limits)
 	return b, nil
 }
 
@@ -123,7 +124,7 @@ func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
 	if err := b.topics.checkOpen(); err != nil {
 		return false, err
 	}
-	if err := b.options.CheckName("topic", topic); err != nil {
+	if err := b.limits.CheckName("topic", topic); err != nil {
 		return false, err
 	}
 	if err := broker.CheckRange("partition_count", partitionCount, 1, MaxPartitions); err != nil {
@@ -226,7 +227,7 @@ func (b *Broker) lockGroup(topic, name string) (*topicState, *group, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := b.options.CheckName("group", name); err != nil {
+	if err := b.limits.CheckName("group", name); err != nil {
 		return nil, nil, err
 	}
 	t.mu.Lock()
@@ -243,7 +244,7 @@ func (b *Broker) DeleteTopic(topic string) (bool, error) {
 	if err := b.topics.checkOpen(); err != nil {
 		return false, err
 	}
-	if err := b.options.CheckName("topic", topic); err != nil {
+	if err := b.limits.CheckName("topic", topic); err != nil {
 		return false, err
 	}
 	return b.topics.remove(topic)
@@ -277,11 +278,11 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 // Publish appends the payload to the partition and returns its offset, counted
 // from 0 in each partition. If the partition is full, it returns [Full] and
 // appends nothing; there is room again when every group has acknowledged the
-// earliest record.
+// earliest record. To wait for room or to get an error, use [Broker.Send].
 //
 // It fails with [broker.ErrInvalidArgument] if the topic or the partition does
-// not exist, or if the payload is not valid UTF-8 or is longer than
-// Options.MaxPayload, and with [broker.ErrClosed] after [Broker.Close].
+// not exist, or if the payload is too long, or not valid UTF-8 without
+// Options.Binary, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Publish(topic string, partition int, payload string) (int64, error) {
 	found, err := b.topics.find(topic)
 	if err != nil {

@@ -148,10 +148,10 @@ func (c *Consumer) checkMissing(m *member) error {
 }
 
 func (b *Broker) checkNames(group, member string) error {
-	if err := b.options.CheckName("group", group); err != nil {
+	if err := b.limits.CheckName("group", group); err != nil {
 		return err
 	}
-	return b.options.CheckName("member", member)
+	return b.limits.CheckName("member", member)
 }
 
 // indices returns the partitions of a set in ascending order.

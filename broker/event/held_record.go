@@ -23,8 +23,8 @@ type HeldRecord struct {
 	Partition  int   // from 0
 	Offset     int64 // in its partition, from 0
 	Payload    string
-	Attributes     // key, headers and time of a record that was published with [Broker.Send]
-	Attempt    int // 1 plus the number of failed attempts
+	Attributes `json:"-"` // key, headers and time of a record from [Broker.Send]
+	Attempt    int        // 1 plus the number of failed attempts
 
 	consumer *Consumer
 	delivery int64

@@ -13,12 +13,12 @@ import (
 type SendOptions struct {
 	// Key says what the record is about, for example the number of an order. Records with the
 	// same key are in the same partition: the partition that Kafka's Java producer chooses.
-	// Without a key, the partitions take turns.
+	// If the key is empty, the partitions take turns.
 	Key string
-	// Headers are for what is not part of the payload, for example "traceparent".
+	// Headers carry data beside the payload, for example "traceparent".
 	Headers []Header
-	// Time is the time of the record, from 1970 through 9999, in milliseconds. The default is
-	// the current time.
+	// Time is the time of the record, from 1970 through 9999. It is truncated to milliseconds.
+	// The default is the current time.
 	Time time.Time
 	// Partition replaces the choice by key. The default is nil.
 	Partition *int
@@ -57,8 +57,7 @@ func (b *Broker) newRecord(payload string, o *SendOptions) (entry, error) {
 	if at.IsZero() {
 		at = time.Now() // mutation: cases always have a time
 	}
-	ms, err := b.timeOf("time", at)
-	if err != nil {
+	if _, err := b.timeOf("time", at); err != nil {
 		return entry{}, err
 	}
 	if o.Timeout != Forever {
@@ -66,51 +65,34 @@ func (b *Broker) newRecord(payload string, o *SendOptions) (entry, error) {
 			return entry{}, err
 		}
 	}
-	attributes := newAttributes(o.Key, o.Headers, ms)
+	attributes := NewAttributes(o.Key, o.Headers, at)
 	return entry{text: payload + string(attributes), attributes: int32(len(attributes))}, nil
 }
 
 // checkTexts validates the payload, the key and the headers, which share a limit (EX-15).
 func (b *Broker) checkTexts(payload string, o *SendOptions) error {
-	if err := b.options.CheckPayload(payload); err != nil {
+	if err := b.limits.CheckPayload(payload); err != nil {
 		return err
 	}
-	if err := b.options.CheckText("key", o.Key); err != nil {
+	if err := b.limits.CheckText("key", o.Key); err != nil {
 		return err
 	}
 	for i, h := range o.Headers {
-		if err := cmp.Or(broker.CheckUTF8("name", h.Name), b.options.CheckText("value", h.Value)); err != nil {
+		if err := cmp.Or(broker.CheckUTF8("name", h.Name), b.limits.CheckText("value", h.Value)); err != nil {
 			return batchError(err, "headers", "header", i)
 		}
 	}
-	need, left := attributesSize(o.Key, o.Headers)-minAttributes, b.options.MaxPayload-len(payload)
-	if need <= left {
+	size := attributesSize(o.Key, o.Headers) - minAttributes
+	if size+len(payload) <= b.limits.MaxPayload {
 		return nil
 	}
 	argument := "key"
-	if len(o.Headers) > 0 { // mutation: cases do not compare messages
+	if padded(o.Key)+len(payload) <= b.limits.MaxPayload { // mutation: cases do not compare messages
 		argument = "headers" // mutation: as above
 	}
 	return &broker.ArgumentError{Argument: argument,
-		Reason: fmt.Sprintf("key and headers need %d bytes; the payload leaves %d of %d", need, left, b.options.MaxPayload)}
-}
-
-// lock locks the topic and chooses the partition. If the topic was deleted just before it was
-// locked, lock looks up the name again, because a deleted topic gets no room.
-func (s *Sender) lock(o *SendOptions) (err error) {
-	for {
-		if s.state, err = s.topic.current(); err != nil {
-			return err
-		}
-		if s.partition, err = o.partition(s.state); err != nil {
-			return err
-		}
-		s.state.mu.Lock()
-		if current, _ := s.topic.current(); current == s.state {
-			return nil
-		}
-		s.state.mu.Unlock()
-	}
+		Reason: fmt.Sprintf("key and headers count as %d bytes and the payload has %d, but the option max_payload is %d",
+			size, len(payload), b.limits.MaxPayload)}
 }
 
 // anyPartition is the partition of a sender whose record has no key.
@@ -128,31 +110,27 @@ func (o *SendOptions) partition(t *topicState) (int, error) {
 
 // send publishes the record if there is room.
 func (t *topicState) send(s *Sender) bool {
-	partition := s.partition
-	if partition == anyPartition {
-		if partition = t.nextWithRoom(); partition == anyPartition {
-			return false
-		}
-	}
-	offset := t.partitions[partition].append(s.record, partition, t.capacity)
-	if offset == Full {
+	partition, found := t.findRoom(s.partition)
+	if !found {
 		return false
 	}
 	if s.partition == anyPartition {
 		t.turn = partition + 1
 	}
-	s.position = Position{partition, offset}
+	s.position = Position{partition, t.partitions[partition].append(s.record, partition, t.capacity)}
 	return true
 }
 
-// nextWithRoom returns the first partition with room, beginning with the one whose turn it is. If
-// all are full, it returns anyPartition.
-func (t *topicState) nextWithRoom() int {
-	n := len(t.partitions)
-	for i := range n {
-		if p := (t.turn + i) % n; t.partitions[p].log.Len() < t.capacity {
-			return p
+// findRoom returns the wanted partition and whether it has room. For anyPartition it returns the
+// first partition with room, beginning at t.turn.
+func (t *topicState) findRoom(wanted int) (partition int, found bool) {
+	if wanted != anyPartition {
+		return wanted, t.partitions[wanted].log.Len() < t.capacity
+	}
+	for i := range t.partitions {
+		if partition, found = t.findRoom((t.turn + i) % len(t.partitions)); found {
+			break
 		}
 	}
-	return anyPartition
+	return partition, found
 }

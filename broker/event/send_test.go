@@ -2,6 +2,7 @@ package event
 
 import (
 	"context"
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -51,6 +52,9 @@ func TestAttributesReachEveryReader(t *testing.T) {
 	assert.Equal(t, "payload", letters[0].Payload)
 	assert.Equal(t, held.String()+` "payload"`, letters[0].String(), "without the frame of the attributes")
 	check(letters[0].Attributes)
+	saved, err := json.Marshal(letters[0])
+	require.NoError(t, err)
+	assert.NotContains(t, string(saved), "Attributes", "JSON would damage the frame")
 }
 
 func TestRecordsWithoutAttributes(t *testing.T) {
@@ -83,13 +87,13 @@ func TestSendErrors(t *testing.T) {
 	require.NoError(t, err)
 	wrong, other := 2, 0
 	for want, o := range map[string]SendOptions{
-		"partition: 2 is outside 0 through 1":                                   {Partition: &wrong},
-		"key: is not valid UTF-8 at byte 0":                                     {Key: "\xff"},
-		"headers: name of header 1: is not valid UTF-8 at byte 0":               {Headers: []Header{{}, {"\xff", ""}}},
-		"headers: value of header 0: is not valid UTF-8 at byte 0":              {Headers: []Header{{"", "\xff"}}},
-		"key: key and headers need 1024 bytes; the payload leaves 1017 of 1024": {Key: strings.Repeat("k", 1017)},
-		"headers: key and headers need 1032 bytes; the payload leaves":          {Headers: []Header{{"", strings.Repeat("k", 1016)}}},
-		"timeout: -2ns is outside 0 through 24 hours":                           {Timeout: -2},
+		"partition: 2 is outside 0 through 1":                            {Partition: &wrong},
+		"key: is not valid UTF-8 at byte 0":                              {Key: "\xff"},
+		"headers: name of header 1: is not valid UTF-8 at byte 0":        {Headers: []Header{{}, {"\xff", ""}}},
+		"headers: value of header 0: is not valid UTF-8 at byte 0":       {Headers: []Header{{"", "\xff"}}},
+		"key: key and headers count as 1040 bytes and the payload has 7": {Key: strings.Repeat("k", 1017), Headers: []Header{{}}},
+		"headers: key and headers count as 1032 bytes":                   {Headers: []Header{{"", strings.Repeat("k", 1016)}}},
+		"timeout: -2ns is outside 0 through 24 hours":                    {Timeout: -2},
 		"time: 1969-12-31": {Time: time.Unix(-1, 0)},
 	} {
 		_, err := b.Send(t.Context(), "t", "payload", o)
@@ -326,7 +330,7 @@ func TestWaitIdle_Senders(t *testing.T) {
 			return nil
 		}, ServeOptions{})
 		require.NoError(t, err)
-		defer s.Close()
+		defer func() { assert.NoError(t, s.Close()) }()
 		require.NoError(t, b.WaitIdle(t.Context(), "t", "g"))
 		assert.EqualValues(t, 5, handled.Load())
 		wait.Wait()

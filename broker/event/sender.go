@@ -55,7 +55,8 @@ func (t *Topic) Send(ctx context.Context, payload string, o SendOptions) (Positi
 }
 
 // StartSend does the same as [Topic.Send], but does not wait: if there is no room, the record
-// waits in a queue. Call [Sender.Stop] for the result.
+// waits in a queue until you call [Sender.Stop], which returns the result. SendOptions.Timeout
+// has no effect.
 func (t *Topic) StartSend(payload string, o SendOptions) (*Sender, error) {
 	if _, err := t.current(); err != nil {
 		return nil, err
@@ -73,6 +74,24 @@ func (t *Topic) StartSend(payload string, o SendOptions) (*Sender, error) {
 		s.state.enqueue(s)
 	}
 	return s, nil
+}
+
+// lock locks the topic and chooses the partition. If the topic was deleted just before it was
+// locked, lock looks up the name again, because a deleted topic gets no room.
+func (s *Sender) lock(o *SendOptions) (err error) {
+	for {
+		if s.state, err = s.topic.current(); err != nil {
+			return err
+		}
+		if s.partition, err = o.partition(s.state); err != nil {
+			return err
+		}
+		s.state.mu.Lock()
+		if current, _ := s.topic.current(); current == s.state {
+			return nil
+		}
+		s.state.mu.Unlock()
+	}
 }
 
 // Wait waits until the record is published, the sender stopped, the topic deleted or the broker
@@ -94,9 +113,8 @@ func (s *Sender) Wait(ctx context.Context) error {
 	}
 }
 
-// Stop takes the record out of the queue, so that it is not published any more. If it already is,
-// Stop returns its position, and otherwise an error, which matches [broker.ErrFull] if the topic
-// still exists.
+// Stop returns the position of the record if it was published. Otherwise it removes the record
+// from the queue and returns an error, which matches [broker.ErrFull] if the topic still exists.
 func (s *Sender) Stop() (Position, error) {
 	if s.done == nil {
 		return s.position, nil
@@ -153,23 +171,16 @@ func (t *topicState) sendWaiting() {
 	}
 }
 
-// nextSender returns the sender that came first among those for which there is room, or nil.
+// nextSender returns the earliest sender whose record has room, or nil.
 func (t *topicState) nextSender() *Sender {
 	var next *Sender
 	for partition, queue := range t.senders {
 		first := queue.Front().Value.(*Sender)
-		if t.hasRoom(partition) && (next == nil || first.number < next.number) {
+		if _, found := t.findRoom(partition); found && (next == nil || first.number < next.number) {
 			next = first
 		}
 	}
 	return next
-}
-
-func (t *topicState) hasRoom(partition int) bool {
-	if partition == anyPartition {
-		return t.nextWithRoom() != anyPartition
-	}
-	return t.partitions[partition].log.Len() < t.capacity
 }
 
 // dequeueAll ends the wait of all senders, because the topic does not exist any more.

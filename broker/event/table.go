@@ -14,9 +14,9 @@ import (
 // the pointer tombstone. When more than half of the slots are used, a new table
 // without tombstones replaces them.
 type table struct {
-	seed    maphash.Seed
-	options *Options                                     // of the broker
-	slots   atomic.Pointer[[]atomic.Pointer[topicState]] // nil when the broker is closed
+	seed   maphash.Seed
+	limits *broker.Limits                               // of the broker
+	slots  atomic.Pointer[[]atomic.Pointer[topicState]] // nil when the broker is closed
 
 	writers sync.Mutex // guards used and every store to slots; taken before the lock of a topic
 	used    int        // slots, including those with tombstones
@@ -27,8 +27,8 @@ var tombstone = &topicState{name: strings.Repeat(" ", broker.MaxKafkaName+1)}
 
 const firstSlots = 16
 
-func (t *table) open(options *Options) {
-	t.options = options
+func (t *table) open(limits *broker.Limits) {
+	t.limits = limits
 	t.seed = maphash.MakeSeed()
 	slots := make([]atomic.Pointer[topicState], firstSlots)
 	t.slots.Store(&slots)
@@ -82,7 +82,7 @@ func (t *table) find(name string) (*topicState, error) {
 			return found, nil
 		}
 	}
-	return nil, t.options.UnknownTopic(name)
+	return nil, t.limits.UnknownTopic(name)
 }
 
 // add stores the topic and returns true, or returns false if its name exists.

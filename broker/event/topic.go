@@ -64,7 +64,7 @@ func (t *Topic) Publish(partition int, payload string) (int64, error) {
 	if err := state.checkPartition(partition); err != nil {
 		return 0, err
 	}
-	if err := t.broker.options.CheckPayload(payload); err != nil {
+	if err := t.broker.limits.CheckPayload(payload); err != nil {
 		return 0, err
 	}
 	state.mu.Lock()

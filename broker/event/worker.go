@@ -17,9 +17,9 @@ type ConsumerRecord struct {
 	Partition  int   // from 0
 	Offset     int64 // in its partition, from 0
 	Payload    string
-	Attributes       // key, headers and time of a record that was published with [Broker.Send]
-	Attempt    int   // 1 plus the number of failed attempts
-	Delivery   int64 // number of this delivery, which the broker never uses again
+	Attributes `json:"-"` // key, headers and time of a record from [Broker.Send]
+	Attempt    int        // 1 plus the number of failed attempts
+	Delivery   int64      // number of this delivery, which the broker never uses again
 }
 
 // String returns topic/partition/offset and the payload, for messages.
@@ -116,7 +116,7 @@ func (c *Consumer) MaxRecord() int {
 	if c.topic.broker == nil {
 		return 0 // mutation: the adapters have no zero Consumer
 	}
-	return consumerRecordOverhead + c.topic.broker.options.MaxPayload + minAttributes // mutation: their buffers are larger
+	return consumerRecordOverhead + c.topic.broker.limits.MaxPayload + minAttributes // mutation: their buffers are larger
 }
 
 // AppendNext is [Consumer.Next] with options. It appends to the slices of dst, and allocates

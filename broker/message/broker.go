@@ -49,7 +49,7 @@ type Options = broker.Options
 // Broker is closed. It must not be copied.
 type Broker struct {
 	maxAttempts int
-	options     Options
+	limits      broker.Limits
 
 	mu     sync.RWMutex      // guards topics
 	topics map[string]*topic // nil once closed
@@ -62,10 +62,11 @@ func New(maxAttempts int, options Options) (*Broker, error) {
 	if err := broker.CheckRange("max_attempts", maxAttempts, 1, MaxAttempts); err != nil {
 		return nil, err
 	}
-	if err := options.Check(); err != nil {
+	limits, err := broker.NewLimits(options)
+	if err != nil {
 		return nil, err
 	}
-	return &Broker{maxAttempts: maxAttempts, options: options, topics: map[string]*topic{}}, nil
+	return &Broker{maxAttempts: maxAttempts, limits: limits, topics: map[string]*topic{}}, nil
 }
 
 // Close releases all topics. Calls in progress finish; later calls fail with
@@ -88,7 +89,7 @@ func (b *Broker) CreateTopic(topic string) (bool, error) {
 	if b.topics == nil {
 		return false, broker.ErrClosed
 	}
-	if err := b.options.CheckName("topic", topic); err != nil {
+	if err := b.limits.CheckName("topic", topic); err != nil {
 		return false, err
 	}
 	if b.topics[topic] != nil {
@@ -103,14 +104,14 @@ func (b *Broker) CreateTopic(topic string) (bool, error) {
 // The log keeps every message and is never full.
 //
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist, or if
-// the payload is not valid UTF-8 or is longer than Options.MaxPayload, and with
+// the payload is too long, or not valid UTF-8 without Options.Binary, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Publish(topic, payload string) (int64, error) {
 	t, err := b.find(topic)
 	if err != nil {
 		return 0, err
 	}
-	if err := b.options.CheckPayload(payload); err != nil {
+	if err := b.limits.CheckPayload(payload); err != nil {
 		return 0, err
 	}
 	return t.publish(payload), nil
@@ -201,7 +202,7 @@ func (b *Broker) find(name string) (*topic, error) {
 	if t := b.topics[name]; t != nil {
 		return t, nil
 	}
-	return nil, b.options.UnknownTopic(name)
+	return nil, b.limits.UnknownTopic(name)
 }
 
 // findFor returns the topic and also validates the group's name.
@@ -210,5 +211,5 @@ func (b *Broker) findFor(topic, group string) (*topic, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t, b.options.CheckName("group", group)
+	return t, b.limits.CheckName("group", group)
 }

@@ -212,7 +212,7 @@ func (b *Broker) Unsubscribe(topic, name string) (bool, error) {
 // fails at once.
 //
 // It fails with [broker.ErrInvalidArgument] if the topic's name is malformed, or
-// if the payload is not valid UTF-8 or is longer than Options.MaxPayload, and
+// if the payload is too long, or not valid UTF-8 without Options.Binary, and
 // with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Publish(topic, payload string) (int64, error) {
 	offset, err := b.engine.TryPublish(topic, payload)

@@ -73,8 +73,8 @@ func (l *loader) topic(key, body *reader) error {
 
 // isName reports whether a topic can have the name with some options.
 func isName(name string) bool {
-	options := broker.Options{KafkaLimits: true}
-	return options.CheckName("topic", name) == nil
+	limits := broker.Limits{KafkaLimits: true}
+	return limits.CheckName("topic", name) == nil
 }
 
 // message adds a message. The offsets of a topic must have no gap.

@@ -31,7 +31,7 @@ const Absent = -1
 // not be copied.
 type Engine struct {
 	options Options
-	limits  broker.Options // a part of options
+	limits  broker.Limits
 	journal Journal
 	pool    *queue // nil with other dispatchers
 	calls   calls
@@ -50,7 +50,8 @@ func New(options Options) (*Engine, error) {
 	if err := options.check(); err != nil {
 		return nil, err
 	}
-	e := &Engine{options: options, limits: options.limits(), journal: options.Journal, topics: map[string]*topic{}}
+	limits, _ := options.limits() // check has validated them
+	e := &Engine{options: options, limits: limits, journal: options.Journal, topics: map[string]*topic{}}
 	if e.journal == nil {
 		e.journal = noJournal{}
 	}

@@ -98,15 +98,12 @@ func (o *Options) check() error {
 	}
 	o.MaxAttempts = cmp.Or(o.MaxAttempts, DefaultMaxAttempts)
 	o.BlockTimeout = cmp.Or(o.BlockTimeout, DefaultBlockTimeout)
-	limits := o.limits()
-	err := limits.Check()
-	o.MaxPayload = limits.MaxPayload
+	_, err := o.limits()
 	return err
 }
 
-// limits returns the options that all brokers have.
-func (o *Options) limits() broker.Options {
-	return broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits}
+func (o *Options) limits() (broker.Limits, error) {
+	return broker.NewLimits(broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits})
 }
 
 func (o *Options) checkPool() error {
@@ -131,7 +128,7 @@ func (o *Options) checkNoPool() error {
 	return nil
 }
 
-func (o SubscribeOptions) check(dispatcher Dispatcher, limits broker.Options) error {
+func (o SubscribeOptions) check(dispatcher Dispatcher, limits broker.Limits) error {
 	if o.Group != nil {
 		if err := limits.CheckName("group", *o.Group); err != nil {
 			return err

@@ -29,30 +29,37 @@ type Options struct {
 	KafkaLimits bool
 }
 
-// Check returns an [*ArgumentError] if an option is out of range. It replaces 0 by the
-// default.
-func (o *Options) Check() error {
+// Limits validate names and payloads for a broker. Create them with [NewLimits].
+type Limits Options
+
+// NewLimits returns the limits that the options choose, or an [*ArgumentError] if an option is
+// out of range.
+func NewLimits(o Options) (Limits, error) {
 	err := CheckRange("max_payload", o.MaxPayload, 0, MaxMaxPayload)
 	o.MaxPayload = cmp.Or(o.MaxPayload, DefaultMaxPayload)
-	return err
+	return Limits(o), err
 }
 
 // CheckName returns an [*ArgumentError] if value cannot be the name of a topic, group, member
 // or subscription.
-func (o *Options) CheckName(argument, value string) error {
+func (l *Limits) CheckName(argument, value string) error {
 	most := MaxIdentifier
-	if o.KafkaLimits {
+	if l.KafkaLimits {
 		most = MaxKafkaName
 	}
 	switch {
 	case value == "":
 		return &ArgumentError{argument, "is empty; a name has 1 to " + strconv.Itoa(most) + " bytes"}
 	case len(value) > most:
-		return &ArgumentError{argument, "is " + strconv.Itoa(len(value)) + " bytes long; a name has 1 to " + strconv.Itoa(most) + " bytes"}
+		reason := "is " + strconv.Itoa(len(value)) + " bytes long; a name has 1 to " + strconv.Itoa(most) + " bytes"
+		if len(value) <= MaxKafkaName {
+			reason += ", or up to " + strconv.Itoa(MaxKafkaName) + " with the option kafka_limits"
+		}
+		return &ArgumentError{argument, reason}
 	}
 	for i := range len(value) {
-		if !isNameByte(value[i]) && (value[i] != '.' || !o.KafkaLimits) {
-			return o.characterError(argument, value, i)
+		if !isNameByte(value[i]) && (value[i] != '.' || !l.KafkaLimits) {
+			return l.characterError(argument, value, i)
 		}
 	}
 	if value == "." || value == ".." {
@@ -61,9 +68,9 @@ func (o *Options) CheckName(argument, value string) error {
 	return nil
 }
 
-func (o *Options) characterError(argument, value string, i int) error {
+func (l *Limits) characterError(argument, value string, i int) error {
 	allowed := "A-Z a-z 0-9 _ -"
-	if o.KafkaLimits {
+	if l.KafkaLimits {
 		allowed += " ."
 	} else if value[i] == '.' {
 		allowed += ", and with the option kafka_limits also of dots"
@@ -77,25 +84,25 @@ func isNameByte(c byte) bool {
 
 // CheckPayload returns an [*ArgumentError] if value is longer than MaxPayload, or not valid
 // UTF-8 without the option Binary.
-func (o *Options) CheckPayload(value string) error {
-	if len(value) <= o.MaxPayload && (o.Binary || isASCII(value) || utf8.ValidString(value)) {
+func (l *Limits) CheckPayload(value string) error {
+	if len(value) <= l.MaxPayload && (l.Binary || isASCII(value) || utf8.ValidString(value)) {
 		return nil
 	}
-	return o.payloadError(value)
+	return l.payloadError(value)
 }
 
-func (o *Options) payloadError(value string) error {
-	if len(value) > o.MaxPayload {
+func (l *Limits) payloadError(value string) error {
+	if len(value) > l.MaxPayload {
 		return &ArgumentError{"payload", "is " + strconv.Itoa(len(value)) + " bytes long, but the option max_payload is " +
-			strconv.Itoa(o.MaxPayload)}
+			strconv.Itoa(l.MaxPayload)}
 	}
-	return o.CheckText("payload", value)
+	return l.CheckText("payload", value)
 }
 
 // CheckText returns an [*ArgumentError] if value is not valid UTF-8, unless the option Binary
 // allows that.
-func (o *Options) CheckText(argument, value string) error {
-	if o.Binary || utf8.ValidString(value) {
+func (l *Limits) CheckText(argument, value string) error {
+	if l.Binary || utf8.ValidString(value) {
 		return nil
 	}
 	return &ArgumentError{argument, notUTF8(value) + "; the option binary allows any bytes"}
@@ -161,8 +168,8 @@ func NegativeOffset(value int64) error {
 
 // UnknownTopic returns the [*ArgumentError] for a topic that was not found. It
 // says whether the name is malformed or the topic does not exist.
-func (o *Options) UnknownTopic(topic string) error {
-	if err := o.CheckName("topic", topic); err != nil {
+func (l *Limits) UnknownTopic(topic string) error {
+	if err := l.CheckName("topic", topic); err != nil {
 		return err
 	}
 	return &ArgumentError{"topic", strconv.Quote(topic) + " does not exist"}
