@@ -27,7 +27,7 @@ static int add_header(Frame *frame, PyObject *self, PyObject *name, PyObject *va
 }
 
 static int add_headers(Frame *frame, PyObject *self, PyObject *headers) {
-    if (headers == NULL)
+    if (headers == NULL || headers == Py_None)
         return add_number(frame, 0);
     PyObject *name, *value;
     Py_ssize_t at = 0, count = PyDict_CheckExact(headers) ? PyDict_Size(headers) : get_length(headers);

@@ -169,6 +169,18 @@ def test_a_borrowed_broker_needs_the_option_too() -> None:
         borrowed = EventBroker[bytes].from_handle(owner.handle, binary=True)
         assert_type(borrowed, EventBroker[bytes])
         assert borrowed.publish("t", 0, RAW) == 0
+        with pytest.raises(UnicodeDecodeError):
+            EventBroker.from_handle(owner.handle).topic("t").join("g", "m").next()
+        [record], _ = borrowed.topic("t").join("g", "m").next(timeout=0)  # was given back
+        assert record.payload == RAW
+
+
+def test_a_key_stays_bytes_if_the_payload_is_replaced() -> None:
+    with EventBroker(1, binary=True) as broker:
+        broker.create("t", 1)
+        broker.send("t", b"x", key=RAW)
+        [record], _ = broker.topic("t").join("g", "m").next()
+        assert record._replace(payload="x")._replace(attempt=2).key == RAW
 
 
 @pytest.mark.parametrize("name", ["BrokerRecord", "Consumer", "Records", "Service", "Taken"])

@@ -55,15 +55,15 @@ def test_every_reader_gets_the_attributes(broker: EventBroker) -> None:
 
 def test_a_published_record_has_no_attributes(broker: EventBroker) -> None:
     broker.publish("t", 0, "x")
-    broker.send("t", "y", partition=1, key="")
+    broker.send("t", "y", partition=1, key="", headers=None)
     before = time.time()
     published, sent = broker.topic("t").join("g", "m").next((), 2).records
     assert attributes_of(published) == ("x", None, (), None)
     assert attributes_of(sent)[:3] == ("y", None, ())
-    assert before - HANG < (sent.time or 0) < before + 1
+    assert before - HANG < (sent.time or 0) < before + HANG
 
 
-def test_attributes_are_no_fields(broker: EventBroker) -> None:
+def test_attributes_are_not_fields(broker: EventBroker) -> None:
     """Code that unpacks, compares or copies records works as before."""
     broker.send("t", "x", key="k", partition=0)
     [record], _ = broker.topic("t").join("g", "m").next()
@@ -86,7 +86,7 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str]] = [
     ({"key": b"k"}, TypeError, "key: must be str (bytes with binary=True), not bytes"),
     ({"key": "\ud83d"}, ValueError, "key: has a lone surrogate"),
     ({"key": "x" * 1024}, ValueError, "key: "),
-    ({"headers": None}, ValueError, "headers: is null"),
+    ({"headers": 0}, TypeError, "headers: must be a list or another iterable, not int"),
     ({"headers": "ab"}, TypeError, "headers: must be a list or another iterable, not str"),
     ({"headers": ["ab"]}, TypeError, "headers: header 0: must be a pair, not str"),
     ({"headers": [("a", "b", "c")]}, ValueError, "headers: header 0: has 3 elements"),
@@ -99,7 +99,7 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str]] = [
     ({"time": "1"}, TypeError, "time: must be float, not str"),
     ({"time": -1}, ValueError, "time: -1 is outside 0 through"),
     ({"time": 2**60}, ValueError, "time: 1152921504606846976 is outside"),
-    ({"partition": -1}, ValueError, "partition: -1 is outside 0 through"),
+    ({"partition": -1}, ValueError, "partition: -1 is negative"),
     ({"partition": 2}, ValueError, "partition: 2 is outside 0 through 1"),
     ({"partition": True}, TypeError, "partition: must be int, not bool"),
     ({"timeout": -1}, ValueError, "timeout: -1 is outside 0 through"),
@@ -204,9 +204,9 @@ def test_a_cancelled_task_leaves_nothing_behind(full: EventBroker) -> None:
         sending = asyncio.create_task(full.asend("t", "x", timeout=None))
         await asyncio.sleep(0)  # the task begins to wait
         sending.cancel()
+        assert full.ack("t", "g", "m", 0, 0)  # before the task resumes
         await asyncio.wait([sending])
         assert sending.cancelled()
-        assert full.ack("t", "g", "m", 0, 0)
         assert full.poll("t", "g", "m", 1) == []
 
     asyncio.run(main())

@@ -52,7 +52,7 @@ class Broker(Owner, Generic[Payload]):
         open_brokers[self._handle] = self
 
     @classmethod
-    def from_handle(cls, handle: int, binary: bool = False) -> Self:
+    def from_handle(cls, handle: int, *, binary: bool = False) -> Self:
         """Return an object for a broker that is already open in this process.
 
         The handle is the value of the handle property, or comes from another

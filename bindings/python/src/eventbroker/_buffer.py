@@ -51,7 +51,7 @@ def call_with_buffer(
         buffer, address = spare
         size = _SIZE
         while (count := call(*arguments, address, size)) == BUFFER_TOO_SMALL:
-            size = needed()
+            size = needed() * 5 // 4  # other threads may add records before the next call
             buffer = (c_char * size)()  # used only once, because it may be very large
             address = addressof(buffer)
         return read(buffer, check(count), *how)

@@ -45,10 +45,11 @@ class ConsumerRecord(_Fields[Payload]):
     Settlement(partition=0, delivery=12, outcome='retry', rest=2.5)
 
     A record that was published with send also has a time, and may have a key and headers. They
-    are no fields of the tuple.
+    are not fields of the tuple.
     """
 
     _attributes = b""  # frame with the time, the key and the headers; empty without send
+    _binary: bool | None = None  # set by _replace, because the new payload may have another type
 
     @property
     def key(self) -> Payload | None:
@@ -66,20 +67,23 @@ class ConsumerRecord(_Fields[Payload]):
 
     @property
     def time(self) -> float | None:
-        """When the record was sent, like time.time(). None if publish has published it."""
+        """When the record was sent, like time.time(). None for a record from publish."""
         return self._read_attributes()[0]
 
     def _read_attributes(self) -> tuple[float | None, Any, tuple[tuple[str, Any], ...]]:
         if not self._attributes:
             return None, None, ()
         words = WordReader(self._attributes)
-        read = words.octets if isinstance(self.payload, bytes) else words.text
+        read = words.octets if self._is_binary() else words.text
         time, key = words.number() / 1000, read()
         return time, key, tuple((words.text(), read()) for _ in range(words.number()))
 
+    def _is_binary(self) -> bool:
+        return isinstance(self.payload, bytes) if self._binary is None else self._binary
+
     def _replace(self, **changes: Any) -> Self:
         changed = super()._replace(**changes)
-        changed.__dict__.update(self.__dict__)
+        changed.__dict__.update(self.__dict__, _binary=self._is_binary())
         return changed
 
     __replace__ = _replace  # for copy.replace

@@ -237,7 +237,7 @@ class EventBroker(Broker[Payload]):
         Returns:
             The offset, counted from 0 in each partition, or -1 if the partition is
             full; then nothing is appended. There is room again when every group has
-            acknowledged the earliest record.
+            acknowledged the earliest record. To wait for room or to get an error, use send.
 
         Raises:
             ValueError: the topic or the partition does not exist, or the payload is
@@ -256,7 +256,7 @@ class EventBroker(Broker[Payload]):
         payload: Payload,
         *,
         key: Payload | None = None,
-        headers: Headers[Payload] = (),
+        headers: Headers[Payload] = None,
         time: float | None = None,
         partition: int | None = None,
         timeout: float | None = 0,
@@ -282,7 +282,7 @@ class EventBroker(Broker[Payload]):
             payload: the payload.
             key: what the record is about. Records with the same key are in the same partition:
                 the partition that Kafka's Java producer chooses. Without a key, the partitions
-                take turns.
+                take turns. An empty key is the same as None.
             headers: pairs of name and value, or a mapping. A name may come more than once.
             time: the time of the record, in seconds since 1970. The default is time.time().
             partition: the partition, if the key should not decide.
@@ -304,7 +304,7 @@ class EventBroker(Broker[Payload]):
         payload: Payload,
         *,
         key: Payload | None = None,
-        headers: Headers[Payload] = (),
+        headers: Headers[Payload] = None,
         time: float | None = None,
         partition: int | None = None,
         timeout: float | None = 0,

@@ -79,7 +79,7 @@ class HeldRecord(Generic[Payload]):
 
     @property
     def time(self) -> float | None:
-        """When the record was sent, like time.time(). None if publish has published it."""
+        """When the record was sent, like time.time(). None for a record from publish."""
         return self._record.time
 
     @property

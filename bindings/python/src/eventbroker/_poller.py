@@ -6,13 +6,28 @@ import asyncio
 import os
 from ctypes import byref, c_uint64
 from math import inf
-from typing import ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from . import _abi
 from ._ffi import check
 
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
 _MANY = 256
+
+
+class _Wait(asyncio.Future[None]):
+    """A future that calls on_cancel at once. Its task resumes only in a later turn of the loop."""
+
+    def __init__(self, on_cancel: Callable[[], object]) -> None:
+        super().__init__()
+        self._on_cancel = on_cancel
+
+    def cancel(self, msg: Any = None) -> bool:
+        self._on_cancel()
+        return super().cancel(msg)
 
 
 class Poller:
@@ -53,10 +68,12 @@ class Poller:
         finalize(self, _close, self._handle, self._pipe).atexit = False  # exit functions use it
         loop.add_reader(self._pipe[0], self._wake)
 
-    async def wait(self, handle: int, timeout: float) -> None:
+    async def wait(
+        self, handle: int, timeout: float, on_cancel: Callable[[], object] | None = None
+    ) -> None:
         """Wait until a call for this consumer or sender need not wait, or the time is over."""
         loop = asyncio.get_running_loop()
-        future = loop.create_future()
+        future = _Wait(on_cancel) if on_cancel else loop.create_future()
         timer = loop.call_later(timeout, _wake, future) if timeout < inf else None
         waiting = self._waiting.setdefault(handle, set())
         waiting.add(future)

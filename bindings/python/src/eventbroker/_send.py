@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping
 from ctypes import byref, c_int64, c_uint64
+from functools import partial
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from . import _abi
@@ -16,6 +17,7 @@ from ._argument import (
     copy_items,
     encode,
     to_milliseconds,
+    value_error,
 )
 from ._batch import copy_pair
 from ._ffi import FULL, check
@@ -28,7 +30,7 @@ if TYPE_CHECKING:
 
     from ._payload import Payload
 
-Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]]"
+Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | None"
 
 _ANY_PARTITION = -1
 _NOW = INT64_MIN
@@ -57,15 +59,17 @@ class Sending:
     ) -> None:
         """Publish nothing yet."""
         t = encode("topic", topic)
-        number = _ANY_PARTITION if partition is None else check_int("partition", partition, 0)
+        number = _ANY_PARTITION if partition is None else check_int("partition", partition)
+        if partition is not None and number < 0:
+            raise value_error("partition", f"{number} is negative; None lets the broker choose")
         data = encode("payload", payload, binary)
         attributes = _encode_attributes(binary, key, headers, at)
         self._record = (broker, t, len(t), number, data, len(data), attributes, len(attributes))
         self._sender = c_uint64()
         self._offset = c_int64()
-        # Made here, so that nothing comes between an exception and the call that stops the
-        # sender: the handler of another signal could raise there, and the record would stay.
-        self._to_offset = byref(self._offset)
+        # Not a method, because a signal handler can raise at the start of a Python function.
+        # The record would then stay in the queue.
+        self._stop = partial(_abi.event_sender_stop, self._sender, byref(self._offset))
 
     def send(self, timeout: float | None) -> Position:
         """Publish the record, and wait for room if there is none."""
@@ -76,7 +80,7 @@ class Sending:
                 self._enqueue()
                 call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
             finally:
-                partition = _abi.event_sender_stop(self._sender, self._to_offset)
+                partition = self._stop()
         return self._position(partition)
 
     async def asend(self, timeout: float | None) -> Position:
@@ -87,13 +91,13 @@ class Sending:
             poller = Poller.of_running_loop()
             try:
                 self._enqueue()
-                await poller.wait(self._sender.value, end - time.monotonic())
+                await poller.wait(self._sender.value, end - time.monotonic(), self._stop)
             finally:
-                partition = _abi.event_sender_stop(self._sender, self._to_offset)
+                partition = self._stop()
         return self._position(partition)
 
     def _try(self) -> int:
-        return int(_abi.event_send(*self._record, 0, self._to_offset))
+        return int(_abi.event_send(*self._record, 0, byref(self._offset)))
 
     def _enqueue(self) -> None:
         check(_abi.event_sender(*self._record, byref(self._sender)))
@@ -109,7 +113,8 @@ def _encode_attributes(
     words = WordWriter("headers")
     words.count(_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
     words.octets(b"" if key is None else encode("key", key, binary))
-    pairs = copy_items("headers", headers.items() if isinstance(headers, Mapping) else headers)
+    given = headers.items() if isinstance(headers, Mapping) else headers
+    pairs = copy_items("headers", () if given is None else given)
     words.count(len(pairs))
     for i, pair in enumerate(pairs):
         name, value = copy_pair("headers", f"header {i}", pair)
