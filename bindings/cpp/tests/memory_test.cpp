@@ -99,7 +99,7 @@ TEST(Memory, FailedSendHasNoEffect) {
     eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
     eventbroker::Taken taken;
     EXPECT_EQ(failures_until_success([&] { taken = consumer.next({}, 1); }), 2);
-    EXPECT_EQ(taken.records.at(0).attributes.key(), options.key);
+    EXPECT_EQ(taken.records.at(0).attributes.key(), options.key.text());
 }
 
 TEST(Memory, NextReturnsWhatItHasSettled) {

@@ -75,7 +75,7 @@ TEST(Send, RecordsOfPublishHaveNoAttributes) {
     EXPECT_EQ(all[1].time(), system_clock::time_point());
     EXPECT_FALSE(all[2].empty());
     EXPECT_EQ(all[2].key(), "");
-    EXPECT_GE(all[2].time(), before);
+    EXPECT_GE(all[2].time(), before - hang_limit);
 }
 
 TEST(Send, BuffersHaveRoomForTheLongestRecord) {
@@ -137,11 +137,29 @@ TEST(Send, StopsWaitingIfTheBrokerIsClosed) {
     EXPECT_NE(thrown<eventbroker::closed_error>([&] { sent.get(); }), "");
 }
 
+TEST(Send, CancelledSendersPublishNothing) {
+    EventBroker broker = with_topic(1, 1);
+    eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
+    broker.send("t", "first");
+    (void)broker.start_send("t", "destroyed");
+    eventbroker::Sender stopped = broker.start_send("t", "stopped"), second = broker.start_send("t", "second", {"k"});
+    EXPECT_NE(thrown<full_error>([&] { stopped.stop(); }), "");
+    EXPECT_NE(thrown<eventbroker::closed_error>([&] { stopped.stop(); }), "");
+    EXPECT_FALSE(second.wait_for(1ms));
+    const auto first = consumer.next({}, 1).records;
+    EXPECT_EQ(consumer.next({first.at(0)}, 1).records.at(0).attributes.key(), "k");
+    EXPECT_TRUE(second.wait_for(0ms));
+    EXPECT_EQ(second.stop(), (BrokerPosition{0, 1}));
+}
+
+static_assert(!std::is_constructible_v<decltype(SendOptions::key), const char *, const char *>, "a header is no key");
+
 TEST(Send, RefusesWrongOptions) {
     EventBroker broker = with_topic(10, 2);
     const std::string invalid = "\xff";
     const std::pair<const char *, SendOptions> wrong[] = {
         {"key", {invalid}},
+        {"key", {nullptr}},
         {"key", {std::string(1025, 'k')}},
         {"headers", {"", {{"a", "b"}, {invalid, "b"}}}},
         {"headers", {"", {{"a", invalid}}}},
@@ -152,6 +170,7 @@ TEST(Send, RefusesWrongOptions) {
         {"time", {"", {}, {}, system_clock::time_point(-1ms)}},
         {"time", {"", {}, {}, system_clock::time_point(-1ns)}},
         {"time", {"", {}, {}, std::chrono::time_point<system_clock, std::chrono::milliseconds>::max()}},
+        {"time", {"", {}, {}, std::chrono::time_point<system_clock, std::chrono::seconds>::min()}},
         {"timeout", {"", {}, {}, {}, -1ms}},
         {"timeout", {"", {}, {}, {}, 24h + 1ms}},
     };

@@ -28,6 +28,7 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { broker.delete_group("t", "g"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.publish("t", 0, "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send("t", "x"); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.start_send("t", "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.poll("t", "g", "m", 1); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.ack("t", "g", "m", 0, 0); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.retry("t", "g", "m", 0, 0); }), "");

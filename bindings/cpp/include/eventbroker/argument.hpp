@@ -72,11 +72,22 @@ class Time {
   public:
     template <typename Duration>
     constexpr Time(std::chrono::time_point<std::chrono::system_clock, Duration> time)
-        : since_1970_(std::chrono::floor<std::chrono::milliseconds>(time.time_since_epoch())) {}
+        : since_1970_(saturate(time.time_since_epoch())) {}
 
     [[nodiscard]] constexpr std::chrono::milliseconds since_1970() const noexcept { return since_1970_; }
 
   private:
+    /// Converts to milliseconds. A time that might overflow stays out of range, so that calls refuse it.
+    template <typename Duration>
+    static constexpr std::chrono::milliseconds saturate(Duration time) {
+        constexpr std::chrono::milliseconds limit(std::int64_t{1} << 62);
+        const std::chrono::duration<double, std::milli> rough = time;
+        if (-limit < rough && rough < limit) {
+            return std::chrono::floor<std::chrono::milliseconds>(time);
+        }
+        return rough.count() < 0 ? -limit : limit;
+    }
+
     std::chrono::milliseconds since_1970_;
 };
 

@@ -69,7 +69,7 @@ class Attributes {
         return frame.list([&] { return Header{frame.string(), frame.string()}; });
     }
 
-    /// Returns the value of the first header with this name, or "" if there is none.
+    /// Returns the value of the first header with this name, or "" if no header has it.
     [[nodiscard]] std::string header(std::string_view name) const {
         for (Header &header : headers()) {
             if (header.name == name) {

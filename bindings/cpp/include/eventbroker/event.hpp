@@ -23,6 +23,7 @@
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
 #include <eventbroker/send_options.hpp>
+#include <eventbroker/sender.hpp>
 #include <eventbroker/service.hpp>
 #include <eventbroker/topic.hpp>
 #include <eventbroker/words.hpp>
@@ -178,6 +179,17 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
             return eb_event_send(handle(), topic.data(), topic.size(), partition, payload.data(), payload.size(),
                                  rest...);
         });
+    }
+
+    /// Does the same as send(), but returns at once. Use the Sender to wait for room or to cancel. SendOptions::timeout
+    /// has no effect.
+    [[nodiscard]] Sender start_send(Text topic, Text payload, const SendOptions &options = {}) {
+        std::uint64_t sender = 0;
+        detail::call_with(options, [&](std::int64_t partition, auto... attributes) {
+            return eb_event_sender(handle(), topic.data(), topic.size(), partition, payload.data(), payload.size(),
+                                   attributes..., &sender);
+        });
+        return Sender(sender);
     }
 
     /// Returns the next records for the member: at most one from each partition that it owns, and at most

@@ -36,7 +36,7 @@ auto with_buffer(Write write, Take take) {
     }
     std::vector<Unit> large;
     while (result == EB_BUFFER_TOO_SMALL) { // another thread may have published more
-        large.resize(static_cast<std::size_t>(eb_needed()) / sizeof(Unit) + 1);
+        large.resize(static_cast<std::size_t>(eb_needed()) * 5 / 4 / sizeof(Unit) + 1);
         result = write(large.data(), static_cast<std::int64_t>(large.size() * sizeof(Unit)));
     }
     return take(large.data(), check(result));

@@ -8,56 +8,77 @@
 #include <eventbroker/record.hpp>
 #include <eventbroker/words.hpp>
 
-#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 namespace eventbroker {
 
+/// The key of a record: a copy of any string that Text accepts. A std::string would also accept a misplaced header,
+/// {"name", "value"}, as a range of characters, and crash.
+class Key {
+  public:
+    Key() = default;
+
+    template <typename String, typename = std::enable_if_t<std::is_convertible_v<const String &, Text>>>
+    Key(const String &key) : text_(Text(key).data() ? std::optional(Text(key).string()) : std::nullopt) {}
+
+    /// Returns std::nullopt if the key was a null const char *, which is an invalid argument.
+    [[nodiscard]] const std::optional<std::string> &text() const noexcept { return text_; }
+
+  private:
+    std::optional<std::string> text_ = "";
+};
+
 /// Options of EventBroker::send, for example {"customer-7"} or, in C++20, {.key = "customer-7", .timeout = 10s}.
 struct SendOptions {
     /// What the record is about. Records with the same key are in the same partition: the partition that Kafka's Java
-    /// producer chooses. Without a key, the partitions take turns.
-    std::string key{};
+    /// producer chooses. If the key is empty, the partitions take turns.
+    Key key{};
 
-    /// For what is not part of the payload, for example {{"traceparent", trace}}.
+    /// Data beside the payload, for example {{"traceparent", trace}}.
     std::vector<Header> headers{};
 
     /// Replaces the choice by key.
     std::optional<Integer> partition = std::nullopt;
 
-    /// The time of the record, from 1970 through 9999, in milliseconds. The default is the current time.
+    /// The time of the record, from 1970 through 9999, truncated to milliseconds. The default is the current time.
     std::optional<Time> time = std::nullopt;
 
     /// How long to wait for room, up to 24 h, or std::nullopt to wait without limit. By default, send() does not wait.
-    /// Closing the broker ends the wait. To give up without that, wait for a second at a time in a loop; each call then
-    /// waits behind the other senders.
+    /// Closing the broker ends the wait. To cancel a single wait, use EventBroker::start_send.
     std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0);
 };
 
 namespace detail {
 
-/// Converts the options, and returns the position of the record that function(partition, attributes, attributes_len,
-/// timeout_ms, offset) publishes.
+/// Converts the options, and returns the result of function(partition, attributes, attributes_len).
 template <typename Function>
-BrokerPosition send(const SendOptions &options, Function function) {
+std::int64_t call_with(const SendOptions &options, Function function) {
     const std::int64_t partition = options.partition ? check_range("partition", options.partition->value("partition"),
                                                                    0, EB_EVENT_MAX_PARTITIONS - 1)
                                                      : -1;
-    const std::int64_t timeout = options.timeout ? check_time("timeout", *options.timeout).count() : -1;
     WordWriter attributes;
-    attributes.number(options.time ? std::max(options.time->since_1970().count(), EB_EVENT_NOW + 1) : EB_EVENT_NOW);
-    attributes.string(options.key);
+    attributes.number(options.time ? options.time->since_1970().count() : EB_EVENT_NOW);
+    attributes.nullable_string(options.key.text());
     attributes.list(options.headers, [&](const Header &header) {
         attributes.string(header.name);
         attributes.string(header.value);
     });
+    return check(function(partition, static_cast<const char *>(attributes.data()), attributes.size()));
+}
+
+/// Returns the position of the record that function(partition, attributes, attributes_len, timeout_ms, offset)
+/// publishes.
+template <typename Function>
+BrokerPosition send(const SendOptions &options, Function function) {
+    const std::int64_t timeout = options.timeout ? check_time("timeout", *options.timeout).count() : -1;
     std::int64_t offset = 0;
     const std::int64_t chosen =
-        check(function(partition, static_cast<const char *>(attributes.data()), attributes.size(), timeout, &offset));
+        call_with(options, [&](auto... record) { return function(record..., timeout, &offset); });
     return {chosen, offset};
 }
 
