@@ -28,8 +28,9 @@ bindings/TESTING.md:
     wrap: kafka.py
     prints: |-
       produced orders.created 1 0
+      produced orders.created 1 1
       b'customer-7' b'a book' [('currency', b'EUR')]
-      b'customer-7' b'a pen' []
+      b'customer-7' b'a pen' None
 
 bindings/TOUR.md:
   - starts: b, err := message.New
