@@ -22,7 +22,6 @@ const shown = 10
 type comparison struct {
 	answers                             *bufio.Scanner
 	groups, members, bytes, differences int
-	keys                                keys
 }
 
 // judge compares Kafka's answers with ours.
@@ -31,8 +30,11 @@ func judge(groups uint64, name string) error {
 	if err != nil {
 		return err
 	}
-	c := comparison{answers: bufio.NewScanner(bytes.NewReader(data)), keys: newKeys()}
+	c := comparison{answers: bufio.NewScanner(bytes.NewReader(data))}
 	c.answers.Buffer(nil, 1<<20)
+	if err := c.keys(); err != nil {
+		return err
+	}
 	for number := range groups {
 		if err := c.group(number); err != nil {
 			return fmt.Errorf("group %d: %w", number, err)
@@ -44,8 +46,7 @@ func judge(groups uint64, name string) error {
 	if c.differences > 0 {
 		return fmt.Errorf("%d differences in %d groups", c.differences, c.groups)
 	}
-	fmt.Printf("compared %d groups of %d members in all, %d bytes, and the partitions of %d keys, with Kafka: no difference\n",
-		c.groups, c.members, c.bytes, c.members)
+	fmt.Printf("compared %d keys and %d groups of %d members in all, %d bytes, with Kafka: no difference\n", keyCount, c.groups, c.members, c.bytes)
 	return nil
 }
 
@@ -58,7 +59,7 @@ func (c *comparison) group(number uint64) error {
 		return err
 	}
 	for i := range q.Members {
-		fields, err := c.next("member", text(q.Members[i].ID), 7)
+		fields, err := c.next("member", text(q.Members[i].ID), 6)
 		if err != nil {
 			return err
 		}
@@ -105,7 +106,6 @@ func (c *comparison) member(number uint64, q *question, i int, said []string) er
 	tell("Kafka reads our assignment", said[2], plainAssignment(q.assigned[i]))
 	compareSubscription(tell, kafkaSubscription, inKafkasOrder(q.Members[i].Subscription))
 	compareAssignment(tell, kafkaAssignment, q.assigned[i])
-	tell("the partition of the subscription as a key", said[4], c.keys.partition(q.subscriptions[i]))
 	c.members++
 	c.bytes += len(kafkaSubscription) + len(q.subscriptions[i]) + len(kafkaAssignment) + len(q.assignments[i])
 	return nil

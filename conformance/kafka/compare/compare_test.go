@@ -24,15 +24,16 @@ func TestJudgeFindsNoDifferenceWhereThereIsNone(t *testing.T) {
 func TestJudgeFindsEveryDifference(t *testing.T) {
 	answers := answersOfOurs(t)
 	busy := slices.IndexFunc(answers, func(line string) bool { return strings.Contains(line, ":1") })
-	for field := 2; field < 7; field++ {
+	for field := 2; field < 6; field++ {
 		assert.ErrorContains(t, judge(asked, fileOf(t, doctored(answers, busy, field))), "in 50 groups", "field %d", field)
 	}
 	assert.ErrorContains(t, judge(asked, fileOf(t, doctored(answers, busy, 1))), "in place of one about member")
+	assert.ErrorContains(t, judge(asked, fileOf(t, doctored(answers, keyCount-1, 2))), "Kafka chooses")
 }
 
 func TestJudgeWantsAnAnswerToEveryGroup(t *testing.T) {
 	answers := answersOfOurs(t)
-	assert.ErrorContains(t, judge(asked, fileOf(t, nil)), "group 0: no answer")
+	assert.ErrorContains(t, judge(asked, fileOf(t, answers[:keyCount])), "group 0: no answer")
 	assert.ErrorContains(t, judge(asked, fileOf(t, answers[:len(answers)-1])), "group 49: no answer")
 	assert.ErrorContains(t, judge(asked, fileOf(t, append(answers, "group 50"))), "an answer too many: group 50")
 }
@@ -43,10 +44,12 @@ func TestUsage(t *testing.T) {
 	}
 }
 
-// answersOfOurs returns the answers that Kafka gives if it agrees with package assign.
+// answersOfOurs returns the answers that Kafka gives if it agrees with us.
 func answersOfOurs(t *testing.T) []string {
 	var lines []string
-	ours := newKeys()
+	for _, k := range drawKeys() {
+		lines = append(lines, "key "+text(k.bytes)+" "+k.partition())
+	}
 	for number := range uint64(asked) {
 		q, err := ask(number)
 		require.NoError(t, err)
@@ -55,7 +58,7 @@ func answersOfOurs(t *testing.T) []string {
 			ordered, err := assign.EncodeSubscription(inKafkasOrder(m.Subscription))
 			require.NoError(t, err)
 			lines = append(lines, strings.Join([]string{"member", text(m.ID), plainSubscription(m.Subscription),
-				text(ordered), plainAssignment(q.assigned[i]), text(q.assignments[i]), ours.partition(q.subscriptions[i])}, " "))
+				text(ordered), plainAssignment(q.assigned[i]), text(q.assignments[i])}, " "))
 		}
 	}
 	return lines

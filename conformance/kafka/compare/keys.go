@@ -2,31 +2,57 @@ package main
 
 import (
 	"context"
-	"math"
+	"fmt"
+	"math/rand/v2"
 	"strconv"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// keys is a topic to which records with keys are sent.
-type keys struct{ *event.Topic }
+// keyCount is how many keys are compared (EX-16).
+const keyCount = 10_000
 
-// partitions is the same number as in Oracle.java.
-const partitions = 61
+// A key is the key of a record for a topic with this number of partitions.
+type key struct {
+	bytes      string
+	partitions int
+}
 
-func newKeys() keys {
-	b, _ := event.New(math.MaxInt32, event.Options{MaxPayload: broker.MaxMaxPayload, Binary: true, KafkaLimits: true})
-	_, _ = b.Create("t", partitions)
-	t, _ := b.Topic("t")
-	return keys{t}
+// drawKeys returns distinct keys of 1 to 40 bytes. Every call returns the same keys.
+func drawKeys() (keys []key) {
+	random := rand.NewChaCha8([32]byte{})
+	for seen := map[string]bool{}; len(keys) < keyCount; {
+		data := make([]byte, 1+random.Uint64()%40)
+		_, _ = random.Read(data)
+		if !seen[string(data)] {
+			seen[string(data)] = true
+			keys = append(keys, key{string(data), 2 + len(keys)%(event.MaxPartitions-1)})
+		}
+	}
+	return keys
 }
 
 // partition returns the partition that the broker chooses for the key, or its error.
-func (k keys) partition(key []byte) string {
-	sent, err := k.Send(context.Background(), "", event.SendOptions{Key: string(key)})
+func (k key) partition() string {
+	b, _ := event.New(1, event.Options{Binary: true})
+	_, _ = b.Create("t", k.partitions)
+	sent, err := b.Send(context.Background(), "t", "", event.SendOptions{Key: k.bytes})
 	if err != nil {
 		return err.Error()
 	}
 	return strconv.Itoa(sent.Partition)
+}
+
+// keys returns an error for the first key for which Kafka chooses another partition.
+func (c *comparison) keys() error {
+	for _, k := range drawKeys() {
+		fields, err := c.next("key", text(k.bytes), 3)
+		if err != nil {
+			return err
+		}
+		if ours := k.partition(); fields[2] != ours {
+			return fmt.Errorf("key %x with %d partitions: Kafka chooses %s, and we choose %s", k.bytes, k.partitions, fields[2], ours)
+		}
+	}
+	return nil
 }

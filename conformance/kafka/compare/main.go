@@ -1,7 +1,7 @@
 // Command compare compares range assignment with Kafka's, for random consumer groups
-// (RA-03, RA-04). ci/kafka runs these steps:
+// (RA-03, RA-04), and the partitions of random keys (EX-16). ci/kafka runs these steps:
 //
-//	compare write GROUPS FILE      writes random groups
+//	compare write GROUPS FILE      writes random keys and groups
 //	java eventbroker.Oracle ...    writes Kafka's answers
 //	compare judge GROUPS ANSWERS   compares them with ours
 package main

@@ -47,13 +47,16 @@ func ask(number uint64) (*question, error) {
 	return q, nil
 }
 
-// write writes the groups for Kafka.
+// write writes the keys and the groups for Kafka.
 func write(groups uint64, name string) error {
 	file, err := os.Create(name)
 	if err != nil {
 		return err
 	}
 	out := bufio.NewWriter(file)
+	for _, k := range drawKeys() {
+		_, _ = fmt.Fprintln(out, "key", text(k.bytes), k.partitions) // Flush returns the error
+	}
 	for number := range groups {
 		q, err := ask(number)
 		if err != nil {

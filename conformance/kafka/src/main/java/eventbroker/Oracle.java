@@ -27,8 +27,11 @@ import org.apache.kafka.common.TopicPartition;
  * {@link Plain}, and its assignment as bytes. Package assign has made the bytes.
  *
  * <p>The result has a line for each member. It has the fields that Kafka decodes from those bytes,
- * Kafka's bytes for the same subscription, Kafka's bytes for the assignment from its range
- * assignor, and the partition that Kafka's producer chooses if those bytes are the key of a record.
+ * Kafka's bytes for the same subscription, and Kafka's bytes for the assignment from its range
+ * assignor.
+ *
+ * <p>Lines {@code key BYTES PARTITIONS} come before the groups. The result has the partition that
+ * Kafka's producer chooses for each of them.
  */
 public final class Oracle {
     private record Member(
@@ -56,8 +59,6 @@ public final class Oracle {
         }
     }
 
-    private static final int PARTITIONS = 61; // a prime, so that every bit of the hash counts
-
     private final Map<String, Integer> partitions = new HashMap<>();
     private final List<Member> members = new ArrayList<>();
 
@@ -74,6 +75,11 @@ public final class Oracle {
                         group.answer(answers);
                         group = new Oracle();
                         answers.write(line + "\n");
+                    }
+                    case "key" -> {
+                        byte[] key = Text.bytes(fields[1]).array();
+                        int partition = BuiltInPartitioner.partitionForKey(key, Integer.parseInt(fields[2]));
+                        answers.write("key " + fields[1] + " " + partition + "\n");
                     }
                     case "topic" -> group.partitions.put(Text.string(fields[1]), Integer.valueOf(fields[2]));
                     case "member" -> group.members.add(Member.of(fields));
@@ -105,7 +111,6 @@ public final class Oracle {
                 Plain.readSubscription(member.subscriptionBytes()).toString(),
                 Text.of(ConsumerProtocol.serializeSubscription(member.subscription().toKafka(), version)),
                 Plain.readAssignment(member.assignmentBytes()),
-                Text.of(ConsumerProtocol.serializeAssignment(new Assignment(assigned, userData), version)),
-                BuiltInPartitioner.partitionForKey(member.subscriptionBytes().array(), PARTITIONS) + "\n");
+                Text.of(ConsumerProtocol.serializeAssignment(new Assignment(assigned, userData), version)) + "\n");
     }
 }
