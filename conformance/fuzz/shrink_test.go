@@ -73,7 +73,7 @@ func TestShrink_ToTheSmallest(t *testing.T) {
 	for name, want := range map[string]int{
 		"event/ack compares members without regard to case.":           5, // create, publish, join, poll, ack
 		"message/ack accepts earlier attempts.":                        7,
-		"pubsub/seek keeps the number of failed attempts.":             6,
+		"pubsub/seek keeps the number of failed attempts.":             7, // 6 only if the trace finds it with status
 		"pubsub/A failed redelivery counts for the next message, too.": 9,
 		"assign/Owned partitions must not be missing.":                 2, // a case needs one step that succeeds
 		"event/The constructor refuses a max_payload of 0.":            1, // the constructor, and one step because a case needs it

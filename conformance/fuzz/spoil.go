@@ -95,7 +95,8 @@ func (d drawer) wrongScalar(name string, of surface.Scalar, value any, k known) 
 // wrongName returns another valid name, or an invalid one.
 func (d drawer) wrongName(name string, k known) any {
 	if names := k.names[name]; len(names) > 0 && d.oneIn(2) {
-		return pick(d, names...)
+		existing := pick(d, names...)
+		return pick(d, existing, existing, strings.ToUpper(existing), strings.ToLower(existing))
 	}
 	switch d.IntN(6) {
 	case 0, 1:

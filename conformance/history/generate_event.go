@@ -100,7 +100,10 @@ func (g *eventGenerator) cursors(topic, group string) []model.EventCursor {
 
 // sendOptions make some calls wait for room, which other threads may make meanwhile.
 func (g *eventGenerator) sendOptions(partition int64) map[string]any {
-	options := map[string]any{"time": int64(0), "timeout": pick[int64](g.drawer, 0, 5, 20)}
+	options := map[string]any{"time": g.Int64N(1000), "timeout": pick[int64](g.drawer, 0, 5, 20)}
+	if g.chance(30) {
+		options["headers"] = []any{[]any{"h", g.payload()}}
+	}
 	if g.chance(30) {
 		options["partition"] = partition
 	} else if g.chance(50) {

@@ -110,6 +110,8 @@ func (v *values) add(t surface.Type) {
 		v.add(t.Of)
 	case surface.Optional:
 		v.add(t.Of)
+	case surface.Extra:
+		v.add(t.Of)
 	case *surface.Tuple:
 		form = "`[" + strings.Join(v.names(t.Fields, ""), ", ") + "]`"
 	case *surface.Struct:
