@@ -108,7 +108,7 @@ static void full(void) {
 
 static uint64_t sender_of(uint64_t broker, const char *payload) {
     uint64_t sender = 0;
-    CHECK_EQ(eb_event_sender(broker, S("t"), 0, S(payload), ATTRIBUTES(frame), &sender), EB_OK);
+    CHECK_EQ(eb_event_sender(broker, S("t"), 0, payload, 1, ATTRIBUTES(frame), &sender), EB_OK);
     return sender;
 }
 
