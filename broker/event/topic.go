@@ -44,10 +44,10 @@ func (t *Topic) Consumer(group, member string) (*Consumer, error) {
 // for the member.
 func (t *Topic) Join(group, member string) (*Consumer, error) {
 	c, err := t.Consumer(group, member)
-	if err != nil {
+	if err != nil { // mutation: the adapters call Consumer.Join, which returns the partitions
 		return nil, err
 	}
-	_, err = c.Join() // mutation: the adapters call Join again anyway
+	_, err = c.Join() // mutation: as above
 	return c, err
 }
 
