@@ -99,7 +99,7 @@ func checkCapacity(capacity int, kafkaLimits bool) error {
 		return broker.CheckRange("capacity_per_partition", capacity, 1, math.MaxInt32)
 	}
 	err := broker.CheckRange("capacity_per_partition", capacity, 1, MaxCapacity)
-	if capacity > MaxCapacity { // mutation: cases do not compare messages
+	if capacity > MaxCapacity {
 		return fmt.Errorf("%w; the option kafka_limits allows more", err)
 	}
 	return err

@@ -75,7 +75,7 @@ func (g *group) endIdleWait(deleted bool) {
 	if g.idle != nil {
 		g.idle.deleted = deleted // mutation: no sequential case waits for another call
 		close(g.idle.over)       // mutation: as above
-		g.idle = nil             // mutation: as above
+		g.idle = nil
 	}
 }
 

@@ -22,7 +22,7 @@ cases:
     spec: [OP-02]
     needs: [kafka_limits, describe]
     why: programs written for Kafka have such names
-    new: [5, {kafka_limits: true}]
+    new: [1, {kafka_limits: true}]
     steps:
       - {call: [create, orders.created, 1], returns: true}
       - {call: [create, {repeat: x, times: 249}, 1], returns: true}
