@@ -115,11 +115,12 @@ func (l *Limits) identifier(name string, value any, is func(string) bool) (strin
 	return s, err
 }
 
-// isKafkaName reports whether a name has 1 to 249 bytes of A-Z a-z 0-9 . _ -, and is not one of
-// the names of folders.
+var kafkaName = regexp.MustCompile(`^[A-Za-z0-9._-]{1,249}$`)
+
+// isKafkaName reports whether a name has 1 to 249 bytes of A-Z a-z 0-9 . _ -, and is neither "."
+// nor "..".
 func isKafkaName(name string) bool {
-	valid := regexp.MustCompile(`^[A-Za-z0-9._-]{1,249}$`)
-	return valid.MatchString(name) && name != "." && name != ".."
+	return kafkaName.MatchString(name) && name != "." && name != ".."
 }
 
 // payload validates a payload. The rule is says which ones are valid without Binary.
