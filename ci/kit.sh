@@ -17,6 +17,21 @@ kit_programs() {
     cmake --build "$build/adapters"
 }
 
+# cluster_programs takes the server from the module of the benchmarks, so that users of the
+# project do not download it.
+cluster_programs() {
+    cd "$root"
+    go build -C conformance/bench -o "$build/bin/nats-server" github.com/nats-io/nats-server/v2
+    go build -o "$build/bin/" ./broker/cluster/cmd/eventbroker-replica
+}
+
+# with_cluster COMMAND...: runs tests that start servers and replicas. Without these variables,
+# such tests are skipped. It requires `needs cluster`.
+with_cluster() {
+    cluster_programs
+    NATS_SERVER=$build/bin/nats-server EVENTBROKER_REPLICA=$build/bin/eventbroker-replica "$@"
+}
+
 # build_kit prints to standard error, because standard output belongs to its caller.
 build_kit() {
     {

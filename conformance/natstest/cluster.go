@@ -1,0 +1,205 @@
+// Package natstest starts real NATS servers with JetStream for tests. The environment
+// variable NATS_SERVER has the path of the program; `ci/test 'Cluster*'` builds it and
+// sets the variable. The package is made for Linux.
+package natstest
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+)
+
+// Options change the servers.
+type Options struct {
+	Config    string // more lines for the configuration of each server, for example "max_payload: 1024"
+	JetStream string // more lines for its block jetstream, for example "sync_interval: always"
+}
+
+// A Cluster is one server, or several that know each other.
+type Cluster struct {
+	Servers []*Server
+
+	dir   string
+	ports []io.Closer // see reserve
+}
+
+// A Server keeps its ports and its files when it is killed and started again.
+type Server struct {
+	Process
+	Name string
+	URL  string
+
+	route, monitor string // addresses
+}
+
+// New starts n servers, and stops them at the end of the test. It skips the test if
+// NATS_SERVER is not set.
+func New(t testing.TB, n int, o Options) *Cluster {
+	t.Helper()
+	if os.Getenv("NATS_SERVER") == "" {
+		t.Skip("NATS_SERVER is not set: ci/test 'Cluster*' builds the server and runs this test")
+	}
+	c, err := Start(n, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(c.Stop)
+	return c
+}
+
+// Start starts n servers on free loopback ports, and waits until JetStream is ready. The
+// caller must call Stop.
+func Start(n int, o Options) (*Cluster, error) {
+	if os.Getenv("NATS_SERVER") == "" {
+		return nil, errors.New("NATS_SERVER must have the path of nats-server")
+	}
+	dir, err := os.MkdirTemp("", "natstest")
+	if err != nil {
+		return nil, err
+	}
+	c := &Cluster{dir: dir}
+	if err := c.start(n, o); err != nil {
+		c.Stop()
+		return nil, err
+	}
+	return c, nil
+}
+
+func (c *Cluster) start(n int, o Options) (err error) {
+	var routes []string
+	for i := range n {
+		var addresses [3]string
+		for j := range addresses {
+			if addresses[j], err = c.reserve(); err != nil {
+				return err
+			}
+		}
+		s := &Server{Name: fmt.Sprint("server", i), URL: "nats://" + addresses[0], route: addresses[1], monitor: addresses[2]}
+		c.Servers, routes = append(c.Servers, s), append(routes, "nats://"+s.route)
+	}
+	for _, s := range c.Servers {
+		path := filepath.Join(c.dir, s.Name)
+		config := fmt.Sprintf("server_name: %s\nlisten: %s\nhttp: %s\njetstream {\nstore_dir: %q\n%s\n}\n%s\n",
+			s.Name, strings.TrimPrefix(s.URL, "nats://"), s.monitor, path, o.JetStream, o.Config)
+		if n > 1 {
+			config += fmt.Sprintf("cluster {name: test, listen: %s, routes: [%s]}\n", s.route, strings.Join(routes, ", "))
+		}
+		if err := os.WriteFile(path+".conf", []byte(config), 0o600); err != nil {
+			return err
+		}
+		s.Args, s.Log = []string{os.Getenv("NATS_SERVER"), "--config", path + ".conf"}, path+".log"
+		if err := s.Start(); err != nil {
+			return err
+		}
+	}
+	return c.Ready()
+}
+
+// reserve returns a free address, and keeps an idle connection on it until Stop. A server can
+// still listen there, but the kernel gives the port to no other test, even while the
+// server is down.
+func (c *Cluster) reserve() (string, error) {
+	syscall.ForkLock.RLock() // otherwise a child that is just starting could keep the listener open
+	defer syscall.ForkLock.RUnlock()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = listener.Close() }()
+	address := listener.Addr().String()
+	near, err := net.Dial("tcp", address)
+	if err != nil {
+		return "", err
+	}
+	far, err := listener.Accept()
+	if err != nil {
+		return "", errors.Join(err, near.Close())
+	}
+	c.ports = append(c.ports, near, far)
+	return address, nil
+}
+
+// URL returns the URLs of all servers, with commas.
+func (c *Cluster) URL() string {
+	var urls []string
+	for _, s := range c.Servers {
+		urls = append(urls, s.URL)
+	}
+	return strings.Join(urls, ",")
+}
+
+// patience is long enough for a busy machine. Servers are usually ready within seconds.
+const patience = 2 * time.Minute
+
+// Ready waits until all servers are healthy and have caught up with their leaders.
+func (c *Cluster) Ready() error {
+	deadline := time.Now().Add(patience)
+	for _, s := range c.Servers {
+		for err := s.check(len(c.Servers)); err != nil; err = s.check(len(c.Servers)) {
+			if !s.Running() || time.Now().After(deadline) {
+				return fmt.Errorf("%s is not ready: %w\n%s", s.Name, err, s.Output())
+			}
+			time.Sleep(20 * time.Millisecond)
+		}
+	}
+	return nil
+}
+
+// check returns nil if the server is healthy. A leader must also know all n servers, because
+// otherwise it refuses a stream with n copies.
+func (s *Server) check(n int) error {
+	var state struct {
+		Meta struct {
+			Leader   string
+			Replicas []struct{ Offline bool }
+		} `json:"meta_cluster"`
+	}
+	if err := errors.Join(s.Monitor("healthz", &struct{}{}), s.Monitor("jsz", &state)); err != nil {
+		return err
+	}
+	known := 1
+	for _, other := range state.Meta.Replicas {
+		if !other.Offline {
+			known++
+		}
+	}
+	if state.Meta.Leader == s.Name && known < n {
+		return fmt.Errorf("it knows %d of %d servers", known, n)
+	}
+	return nil
+}
+
+// Monitor decodes a page of the server's monitoring port, for example "connz".
+func (s *Server) Monitor(page string, into any) error {
+	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
+	response, err := client.Get("http://" + s.monitor + "/" + page)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }()
+	if response.StatusCode != http.StatusOK {
+		text, _ := io.ReadAll(response.Body)
+		return fmt.Errorf("%s: %s", page, text)
+	}
+	return json.NewDecoder(response.Body).Decode(into)
+}
+
+// Stop kills the servers and removes their files.
+func (c *Cluster) Stop() {
+	for _, s := range c.Servers {
+		s.Kill()
+	}
+	for _, port := range c.ports {
+		_ = port.Close()
+	}
+	_ = os.RemoveAll(c.dir)
+}

@@ -1,0 +1,68 @@
+package natstest
+
+import (
+	"os"
+	"os/exec"
+	"runtime"
+)
+
+// A Process is a child process that never outlives its parent, even if the parent is
+// killed. One goroutine at a time may use it.
+type Process struct {
+	Args []string // the program and its arguments
+	Log  string   // the file to which its output is appended
+
+	cmd    *exec.Cmd
+	exited chan struct{}
+}
+
+// Start starts the process, or starts it again after Kill. It does not wait until the
+// process is ready; for servers, [Cluster.Ready] does.
+func (p *Process) Start() error {
+	log, err := os.OpenFile(p.Log, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = log.Close() }()
+	cmd, started, exited := exec.Command(p.Args[0], p.Args[1:]...), make(chan error), make(chan struct{})
+	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, dieWithParent
+	p.cmd, p.exited = cmd, exited
+	go func() {
+		defer close(exited)
+		runtime.LockOSThread() // Linux kills the child when the thread that started it ends
+		defer runtime.UnlockOSThread()
+		started <- cmd.Start()
+		_ = cmd.Wait()
+	}()
+	return <-started
+}
+
+// Running reports whether the process has started and not ended.
+func (p *Process) Running() bool {
+	select {
+	case <-p.exited:
+		return false
+	default:
+		return p.cmd != nil && p.cmd.Process != nil
+	}
+}
+
+// Kill sends SIGKILL if the process is running, and waits for its end.
+func (p *Process) Kill() {
+	if p.Running() {
+		_ = p.cmd.Process.Kill()
+		<-p.exited
+	}
+}
+
+// Pause stops the process until Resume. Its connections stay open.
+func (p *Process) Pause() error { return p.cmd.Process.Signal(pause) }
+
+// Resume continues the process after Pause.
+func (p *Process) Resume() error { return p.cmd.Process.Signal(resume) }
+
+// Output returns the end of the log.
+func (p *Process) Output() string {
+	text, _ := os.ReadFile(p.Log)
+	return string(text[max(0, len(text)-4096):])
+}

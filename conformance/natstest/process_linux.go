@@ -1,0 +1,7 @@
+package natstest
+
+import "syscall"
+
+const pause, resume = syscall.SIGSTOP, syscall.SIGCONT
+
+var dieWithParent = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
