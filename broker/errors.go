@@ -34,6 +34,14 @@ var (
 
 	// ErrDiskFull means that the disk is full. The call changed nothing.
 	ErrDiskFull = errors.New("disk full")
+
+	// ErrUnreachable means that no server or no replica of the cluster could be reached. The call
+	// changed nothing.
+	ErrUnreachable = errors.New("unreachable")
+
+	// ErrUnknownOutcome means that the cluster did not answer in time. The call takes effect
+	// before all later calls of this connection, or never.
+	ErrUnknownOutcome = errors.New("unknown outcome")
 )
 
 // An ArgumentError names an invalid argument. Get it with [errors.As]. It

@@ -37,6 +37,10 @@ func (b *Broker) AppendPublishMany(dst []int64, topic string, messages []Message
 	if err := broker.CheckCount("messages", len(messages), MaxBatch); err != nil {
 		return dst, err
 	}
+	if b.remote != nil {
+		offsets, err := ask[[]int64](b.remote, call{Op: "publish_many", Topic: topic, Messages: onHeap(messages)})
+		return append(dst, offsets...), err
+	}
 	for i := range messages {
 		if err := b.checkMessage(t, &messages[i]); err != nil {
 			return dst, batchError(err, "messages", "message", i)
@@ -74,6 +78,10 @@ func (b *Broker) AppendAckMany(dst []bool, topic, group, member string, position
 	}
 	if err := broker.CheckCount("positions", len(positions), MaxBatch); err != nil {
 		return dst, err
+	}
+	if b.remote != nil {
+		acked, err := ask[[]bool](b.remote, call{Op: "ack_many", Topic: topic, Group: group, Member: member, Positions: onHeap(positions)})
+		return append(dst, acked...), err
 	}
 	t := c.topic.state
 	for i, p := range positions {

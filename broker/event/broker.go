@@ -29,6 +29,7 @@ package event
 import (
 	"fmt"
 	"math"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -71,8 +72,9 @@ type Options = broker.Options
 type Broker struct {
 	capacity   int
 	limits     broker.Limits
-	created    time.Time // see now
-	createdAt  int64     // the same in milliseconds since 1970
+	created    time.Time   // see now
+	createdAt  int64       // the same in milliseconds since 1970
+	remote     *connection // nil unless the topics are in a cluster
 	topics     table
 	deliveries counter // the number of the last delivery by Next (EX-03)
 }
@@ -112,6 +114,9 @@ func checkCapacity(capacity int, kafkaLimits bool) error {
 // to it.
 func (b *Broker) Close() error {
 	b.topics.close()
+	if b.remote != nil {
+		b.remote.close()
+	}
 	return nil
 }
 
@@ -121,6 +126,9 @@ func (b *Broker) Close() error {
 // It fails with [broker.ErrInvalidArgument] if the name is malformed or the
 // count is out of range, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b.remote, call{Op: "create", Topic: topic, Count: partitionCount})
+	}
 	if err := b.topics.checkOpen(); err != nil {
 		return false, err
 	}
@@ -137,6 +145,12 @@ func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
 // [broker.ErrInvalidArgument] if the topic does not exist, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Topic(name string) (*Topic, error) {
+	if b.remote != nil {
+		if _, err := ask[bool](b.remote, call{Op: "topic", Topic: name}); err != nil {
+			return nil, err
+		}
+		name = strings.Clone(name) // the handle keeps it
+	}
 	t, err := b.topics.find(name)
 	if err != nil {
 		return nil, err
@@ -209,6 +223,9 @@ func (b *Broker) Leave(topic, group, member string) (bool, error) {
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the
 // name is malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeleteGroup(topic, group string) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b.remote, call{Op: "delete_group", Topic: topic, Group: group})
+	}
 	t, g, err := b.lockGroup(topic, group)
 	if err != nil {
 		return false, err
@@ -241,6 +258,9 @@ func (b *Broker) lockGroup(topic, name string) (*topicState, *group, error) {
 // It fails with [broker.ErrInvalidArgument] if the name is malformed, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeleteTopic(topic string) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b.remote, call{Op: "delete_topic", Topic: topic})
+	}
 	if err := b.topics.checkOpen(); err != nil {
 		return false, err
 	}
@@ -259,6 +279,9 @@ func (b *Broker) DeleteTopic(topic string) (bool, error) {
 // name is malformed, or the partition has no such offset, and with [broker.ErrClosed] after
 // [Broker.Close].
 func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b.remote, call{Op: "seek", Topic: topic, Group: group, Partition: partition, Offset: offset})
+	}
 	t, g, err := b.lockGroup(topic, group)
 	if err != nil {
 		return false, err

@@ -72,7 +72,7 @@ func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOpti
 	if err := checkWait("timeout", o.Timeout); err != nil {
 		return err
 	}
-	c, err := b.joinAs(topic, group, o.Member)
+	c, err := b.joinAs(ctx, topic, group, o.Member)
 	if err != nil {
 		return err
 	}
@@ -98,13 +98,19 @@ func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
 }
 
 // joinAs joins the group as a new member. The default name is random. When the member has left,
-// all calls of the consumer fail, even if another member has the same name then.
-func (b *Broker) joinAs(topic, group, member string) (*Consumer, error) {
+// all calls of the consumer fail, even if another member has the same name then. For hurry, see
+// [remoteConsumer].
+func (b *Broker) joinAs(hurry context.Context, topic, group, member string) (*Consumer, error) {
+	member = cmp.Or(member, rand.Text())
+	if b.remote != nil {
+		r := b.remote.newConsumer(topic, group, member)
+		return &Consumer{topic: Topic{b, standIn(topic)}, group: group, member: member, link: r}, r.joinNew(hurry)
+	}
 	handle, err := b.Topic(topic)
 	if err != nil {
 		return nil, err
 	}
-	c, err := handle.Consumer(group, cmp.Or(member, rand.Text()))
+	c, err := handle.Consumer(group, member)
 	if err != nil {
 		return nil, err
 	}

@@ -16,8 +16,9 @@ import (
 type Consumer struct {
 	topic         Topic
 	group, member string
-	cached        *member // found by the last call, or nil; guarded by the topic's lock
-	fixed         bool    // whether it stands only for the cached member, not for a later one of the same name
+	cached        *member         // found by the last call, or nil; guarded by the topic's lock
+	fixed         bool            // whether it stands only for the cached member, not for a later one of the same name
+	link          *remoteConsumer // see remote
 }
 
 // Join adds the member to the group and returns its partitions, like
@@ -29,6 +30,9 @@ func (c *Consumer) Join() ([]int, error) {
 
 // JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
 func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
+	if r := c.remote(); r != nil {
+		return r.join(room)
+	}
 	c, err = c.lookUp()
 	if err != nil {
 		return nil, 0, err
@@ -49,6 +53,9 @@ func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) 
 // Leave removes the member from the group and reports whether it was a member,
 // like [Broker.Leave].
 func (c *Consumer) Leave() (bool, error) {
+	if r := c.remote(); r != nil {
+		return r.leave()
+	}
 	c, err := c.lookUp()
 	if err != nil {
 		return false, err
@@ -77,6 +84,9 @@ func (c *Consumer) AppendPoll(dst []Record, maxRecords int) ([]Record, error) {
 // [Broker.AppendPollWithin].
 func (c *Consumer) AppendPollWithin(dst []Record, maxRecords, room int) (records []Record, need int, err error) {
 	if c.topic.isStale() {
+		if r := c.remote(); r != nil {
+			return r.poll(dst, maxRecords, room)
+		}
 		var err error
 		if c, err = c.lookUp(); err != nil {
 			return dst, 0, err
@@ -109,6 +119,9 @@ func (c *Consumer) Retry(partition int, offset int64) (bool, error) {
 
 func (c *Consumer) settle(partition int, offset int64, commit bool) (bool, error) {
 	if c.topic.isStale() {
+		if r := c.remote(); r != nil {
+			return r.settle(partition, offset, commit)
+		}
 		var err error
 		if c, err = c.lookUp(); err != nil {
 			return false, err

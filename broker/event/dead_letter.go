@@ -13,6 +13,9 @@ import (
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the name is
 // malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeadLetters(topic, group string) ([]ConsumerRecord, error) {
+	if b.remote != nil {
+		return ask[[]ConsumerRecord](b.remote, call{Op: "dead_letters", Topic: topic, Group: group})
+	}
 	t, g, err := b.lockGroup(topic, group)
 	if err != nil {
 		return nil, err
@@ -32,12 +35,18 @@ func (b *Broker) DeadLetters(topic, group string) ([]ConsumerRecord, error) {
 // malformed, a number is below 1 or there are more than [MaxDeadLetters], and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Redeliver(topic, group string, deliveries []int64) (int, error) {
+	if b.remote != nil {
+		return ask[int](b.remote, call{Op: "redeliver", Topic: topic, Group: group, Deliveries: deliveries})
+	}
 	return b.removeLetters(topic, group, deliveries, offer)
 }
 
 // Discard deletes the dead letters with these delivery numbers, and returns how many it has
 // found. It fails like [Broker.Redeliver].
 func (b *Broker) Discard(topic, group string, deliveries []int64) (int, error) {
+	if b.remote != nil {
+		return ask[int](b.remote, call{Op: "discard", Topic: topic, Group: group, Deliveries: deliveries})
+	}
 	return b.removeLetters(topic, group, deliveries, discard)
 }
 

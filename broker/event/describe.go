@@ -40,6 +40,9 @@ type GroupPartition struct {
 // Topics returns the names of all topics, sorted. It fails with [broker.ErrClosed] after
 // [Broker.Close].
 func (b *Broker) Topics() ([]string, error) {
+	if b.remote != nil {
+		return ask[[]string](b.remote, call{Op: "topics"})
+	}
 	b.topics.writers.Lock()
 	defer b.topics.writers.Unlock()
 	if err := b.topics.checkOpen(); err != nil {
@@ -59,6 +62,9 @@ func (b *Broker) Topics() ([]string, error) {
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Groups(topic string) ([]string, error) {
+	if b.remote != nil {
+		return ask[[]string](b.remote, call{Op: "groups", Topic: topic})
+	}
 	t, err := b.topics.find(topic)
 	if err != nil {
 		return nil, err
@@ -70,6 +76,9 @@ func (b *Broker) Groups(topic string) ([]string, error) {
 
 // Describe returns the state of the topic at one instant. It fails like [Broker.Groups].
 func (b *Broker) Describe(topic string) (TopicDescription, error) {
+	if b.remote != nil {
+		return ask[TopicDescription](b.remote, call{Op: "describe", Topic: topic})
+	}
 	t, err := b.topics.find(topic)
 	if err != nil {
 		return TopicDescription{}, err

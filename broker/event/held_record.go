@@ -5,11 +5,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"log/slog"
 	"math"
 	"sync"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A HeldRecord is a record that your code is handling, in the body of a loop ([Broker.Consume])
@@ -17,7 +19,8 @@ import (
 // settles the record. To decide yourself what happens with it, call [HeldRecord.Ack],
 // [HeldRecord.Retry], [HeldRecord.Reject] or [HeldRecord.Release]. The first of these calls
 // counts. Each returns false if it came too late, because the record was already settled or
-// belongs to another member now.
+// belongs to another member now. On a cluster it also returns false if no answer came in time; the
+// settlement is then carried out when the cluster is back.
 type HeldRecord struct {
 	Topic      string
 	Partition  int   // from 0
@@ -39,22 +42,22 @@ func (r *HeldRecord) String() string { return fmt.Sprintf("%s/%d/%d", r.Topic, r
 
 // Ack acknowledges the record. Call it before you leave a loop with break or return, if you
 // have finished the work.
-func (r *HeldRecord) Ack() bool { return r.settle(Ack, 0) != Late }
+func (r *HeldRecord) Ack() bool { return counts(r.settle(Ack, 0)) }
 
 // Retry says that the attempt has failed. The record is delivered again after the back-off, or
 // becomes a dead letter if this was the last attempt.
 func (r *HeldRecord) Retry() bool { return r.RetryAfter(r.retries.rest(r.Attempt)) }
 
 // RetryAfter is [HeldRecord.Retry] with another rest than the back-off, at most [MaxWait].
-func (r *HeldRecord) RetryAfter(rest time.Duration) bool { return r.fail(rest) != Late }
+func (r *HeldRecord) RetryAfter(rest time.Duration) bool { return counts(r.fail(rest)) }
 
 // Reject makes the record a dead letter at once.
-func (r *HeldRecord) Reject() bool { return r.settle(Reject, 0) != Late }
+func (r *HeldRecord) Reject() bool { return counts(r.settle(Reject, 0)) }
 
 // Release gives the record back without counting an attempt. It is delivered again after the
 // rest, which is at most [MaxWait]. Use it if the record is not to blame, for example because a
 // server is down.
-func (r *HeldRecord) Release(rest time.Duration) bool { return r.settle(Release, rest) != Late }
+func (r *HeldRecord) Release(rest time.Duration) bool { return counts(r.settle(Release, rest)) }
 
 // Revoked reports whether the record was taken away from you, because its partition moved to
 // another member, or because of a seek, a deletion or [Broker.Close]. Somebody else may handle
@@ -65,22 +68,38 @@ func (r *HeldRecord) Revoked() bool {
 	return !r.settled && r.tell(Keep, 0) == Late
 }
 
-// settle ends the delivery. It returns [Settled], [Late] or [NoRoom].
+// unanswered is the result of a settlement that a cluster has not answered in time.
+const unanswered = -2
+
+// counts reports whether the settlement with this result is known to have ended its delivery.
+func counts(result int) bool { return result == Settled || result == NoRoom }
+
+// settle ends the delivery. It returns [Settled], [Late], [NoRoom] or unanswered.
 func (r *HeldRecord) settle(outcome Outcome, rest time.Duration) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if r.settled {
+		return Late
+	}
 	result := r.tell(outcome, min(max(rest, 0), MaxWait))
-	r.settled = r.settled || result != Late
+	r.settled = result != Late
 	return result
 }
 
 func (r *HeldRecord) tell(outcome Outcome, rest time.Duration) int {
 	s := Settlement{Partition: r.Partition, Delivery: r.delivery, Outcome: outcome, Rest: rest}
-	told, err := r.consumer.AppendNext(context.Background(), Taken{}, []Settlement{s}, 0, &NextOptions{})
-	if err != nil { // the member has left, or the broker is closed
-		return Late
+	ctx := context.Background()
+	if link := r.consumer.link; link != nil {
+		ctx = link.hurry
 	}
-	return told.Settled[0]
+	told, err := r.consumer.AppendNext(ctx, Taken{}, []Settlement{s}, 0, &NextOptions{})
+	switch {
+	case err == nil:
+		return told.Settled[0]
+	case remote.IsOutage(err):
+		return unanswered
+	}
+	return Late // the member has left, or the broker is closed
 }
 
 // fail settles the record after a failed attempt.
@@ -94,15 +113,26 @@ func (r *HeldRecord) fail(rest time.Duration) int {
 func (r *HeldRecord) isLastAttempt() bool { return r.Attempt >= r.retries.maxAttempts }
 
 // hold waits for a record and takes it. It returns nil if ctx or the time is over, and an error
-// if the member can get no more records.
+// if the member can get no more records. Without a timeout, it waits for the end of an outage.
 func (c *Consumer) hold(ctx context.Context, timeout time.Duration, retries retries) (*HeldRecord, error) {
+	for ctx.Err() == nil {
+		r, err := c.tryHold(ctx, timeout, retries)
+		if timeout != Forever || !remote.IsOutage(err) {
+			return r, err
+		}
+		slog.Warn("waiting for the cluster", "topic", c.topic.Name(), "group", c.group, "error", err)
+	}
+	return nil, nil
+}
+
+func (c *Consumer) tryHold(ctx context.Context, timeout time.Duration, retries retries) (*HeldRecord, error) {
 	taken, err := c.AppendNext(ctx, Taken{}, nil, 1, &NextOptions{Timeout: timeout})
 	if err == nil && len(taken.Records) > 0 {
 		r := &taken.Records[0]
 		return &HeldRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Payload: r.Payload, Attributes: r.Attributes, Attempt: r.Attempt,
 			consumer: c, delivery: r.Delivery, retries: retries}, nil
 	}
-	if err == nil { // the time is over, or the member is gone
+	if err == nil && ctx.Err() == nil { // the time is over, or the member is gone
 		_, err = c.AppendNext(ctx, taken, nil, 0, &NextOptions{})
 	}
 	if ctx.Err() != nil {

@@ -20,6 +20,9 @@ import (
 // [broker.ErrInvalidArgument] if the topic or the group does not exist, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) WaitIdle(ctx context.Context, topic, group string) error {
+	if b.remote != nil {
+		return b.remote.waitIdle(ctx, topic, group)
+	}
 	for {
 		t, g, err := b.lockGroup(topic, group)
 		if err != nil {
@@ -31,7 +34,7 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string) error {
 		}
 		if g == nil {
 			t.mu.Unlock()
-			return &broker.ArgumentError{Argument: "group", Reason: strconv.Quote(group) + " does not exist"}
+			return unknownGroup(group)
 		}
 		wait := g.watchIdle()
 		t.mu.Unlock()
@@ -46,6 +49,10 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string) error {
 			return nil
 		}
 	}
+}
+
+func unknownGroup(group string) error {
+	return &broker.ArgumentError{Argument: "group", Reason: strconv.Quote(group) + " does not exist"}
 }
 
 // An idleWait ends when a group has settled every record.
@@ -86,9 +93,18 @@ func (t *topicState) checkIdleWait(g *group, wait *idleWait, cause error) error 
 	if g.idle != wait {
 		return nil
 	}
+	return notIdleError(cause, t.backlog(g))
+}
+
+func notIdleError(cause error, backlog string) error {
 	if errors.Is(cause, context.DeadlineExceeded) {
 		cause = broker.ErrTimedOut
 	}
+	return fmt.Errorf("%w: %s", cause, backlog)
+}
+
+// backlog says what is left for a group that is not idle.
+func (t *topicState) backlog(g *group) string {
 	left := 0 // mutation: cases do not compare messages
 	for _, p := range t.describeGroup(g).Partitions {
 		left += p.Lag // mutation: as above
@@ -96,6 +112,6 @@ func (t *topicState) checkIdleWait(g *group, wait *idleWait, cause error) error 
 	var first ConsumerRecord
 	i := bits.TrailingZeros64(g.ready | g.work.offered)
 	t.read(&first, g, i, g.work.offered&bit(i) != 0) // mutation: cases do not compare messages
-	return fmt.Errorf("%w: group %q has not settled all records of topic %q: %d left, the first in partition %d at offset %d, attempt %d",
-		cause, g.name, t.name, left, first.Partition, first.Offset, first.Attempt)
+	return fmt.Sprintf("group %q has not settled all records of topic %q: %d left, the first in partition %d at offset %d, attempt %d",
+		g.name, t.name, left, first.Partition, first.Offset, first.Attempt)
 }

@@ -17,6 +17,9 @@ type Rebalance struct {
 // It returns the error of ctx if ctx ends first, and otherwise fails like [Consumer.Next]. Only
 // one goroutine should call it for a member, because every change is returned only once.
 func (c *Consumer) NextRebalance(ctx context.Context) (Rebalance, error) {
+	if r := c.remote(); r != nil {
+		return r.nextRebalance(ctx)
+	}
 	t, m, err := c.lockMember(nil)
 	if err != nil {
 		return Rebalance{}, err
@@ -56,6 +59,9 @@ func (m *member) collectMoves() *moves {
 // watchDeliveries returns a channel that is closed when another call may have ended deliveries
 // of the member. It is nil if the member has left.
 func (c *Consumer) watchDeliveries() <-chan struct{} {
+	if r := c.remote(); r != nil {
+		return r.watchDeliveries()
+	}
 	t, m, err := c.lockMember(nil)
 	if err != nil {
 		return nil

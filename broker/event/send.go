@@ -41,10 +41,11 @@ type SendOptions struct {
 // argument is too long, not valid UTF-8 or out of range, and with [broker.ErrClosed] after
 // [Broker.Close].
 func (b *Broker) Send(ctx context.Context, topic, payload string, o SendOptions) (Position, error) {
-	t, err := b.Topic(topic)
+	found, err := b.topics.find(topic)
 	if err != nil {
 		return Position{}, err
 	}
+	t := Topic{b, found}
 	return t.Send(ctx, payload, o)
 }
 

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -27,6 +28,8 @@ type Sender struct {
 	number    int           // tells which sender came first
 	place     *list.Element // nil when the wait has ended
 	published bool
+
+	remote *queuedRecord // nil unless the queue is in a cluster
 }
 
 // Send publishes a record with a key, headers and a time, like [Broker.Send].
@@ -34,32 +37,44 @@ func (t *Topic) Send(ctx context.Context, payload string, o SendOptions) (Positi
 	if err := ctx.Err(); err != nil {
 		return Position{}, err
 	}
-	s, err := t.StartSend(payload, o)
-	if err != nil {
-		return Position{}, err
+	var position Position
+	s, err := t.startSend(ctx, payload, o, o.Timeout != 0)
+	if err == nil {
+		position, err = s.stopAfter(ctx, o.Timeout)
 	}
-	switch {
-	case s.done == nil || o.Timeout == 0:
-	case o.Timeout == Forever:
-		_ = s.Wait(ctx)
-	default:
-		limit, cancel := context.WithTimeout(ctx, o.Timeout)
-		_ = s.Wait(limit)
-		cancel()
-	}
-	position, err := s.Stop()
 	if ended := ctx.Err(); err != nil && ended != nil {
 		return Position{}, fmt.Errorf("%w: %w", ended, err)
 	}
 	return position, err
 }
 
+// stopAfter waits for room, and then stops the sender.
+func (s *Sender) stopAfter(ctx context.Context, timeout time.Duration) (Position, error) {
+	switch {
+	case s.done == nil || timeout == 0:
+	case timeout == Forever:
+		_ = s.Wait(ctx)
+	default:
+		limit, cancel := context.WithTimeout(ctx, timeout)
+		_ = s.Wait(limit)
+		cancel()
+	}
+	return s.Stop()
+}
+
 // StartSend does the same as [Topic.Send], but does not wait: if there is no room, the record
 // waits in a queue until you call [Sender.Stop], which returns the result. SendOptions.Timeout
 // has no effect.
 func (t *Topic) StartSend(payload string, o SendOptions) (*Sender, error) {
+	return t.startSend(context.Background(), payload, o, true)
+}
+
+func (t *Topic) startSend(ctx context.Context, payload string, o SendOptions, mayWait bool) (*Sender, error) {
 	if _, err := t.current(); err != nil {
 		return nil, err
+	}
+	if t.broker.remote != nil {
+		return t.broker.remote.startSend(ctx, t.Name(), payload, o, mayWait)
 	}
 	record, err := t.broker.newRecord(payload, &o)
 	if err != nil {
@@ -116,6 +131,9 @@ func (s *Sender) Wait(ctx context.Context) error {
 // Stop returns the position of the record if it was published. Otherwise it removes the record
 // from the queue and returns an error, which matches [broker.ErrFull] if the topic still exists.
 func (s *Sender) Stop() (Position, error) {
+	if s.remote != nil {
+		return s.remote.stop()
+	}
 	if s.done == nil {
 		return s.position, nil
 	}

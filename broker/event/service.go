@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"runtime/debug"
 	"slices"
 	"sync"
@@ -52,6 +53,7 @@ type Service struct {
 
 	taking context.Context // ends when the workers must take no more records
 	stop   context.CancelFunc
+	hurry  context.CancelFunc // shortens the waits for a cluster that does not answer
 
 	removed  sync.Once     // logs that somebody has removed the member
 	working  atomic.Int32  // number of workers
@@ -59,7 +61,11 @@ type Service struct {
 	reports  sync.WaitGroup
 	ended    chan struct{} // closed when all goroutines have ended; the watcher is the last
 
-	mu     sync.Mutex                         // guards everything below; taken before the lock of a HeldRecord
+	// Workers share this lock while they settle. Stop takes it alone, because it must find each
+	// record either in held or settled.
+	settling sync.RWMutex
+
+	mu     sync.Mutex                         // guards everything below
 	held   map[*HeldRecord]context.CancelFunc // records whose handlers are running
 	failed context.Context                    // ends with the first error of a handler since the last WaitIdle
 	fail   context.CancelCauseFunc            // ends failed
@@ -93,12 +99,14 @@ func (b *Broker) Serve(topic, group string, handler Handler, o ServeOptions) (*S
 	if handler == nil {
 		return nil, &broker.ArgumentError{Argument: "handler", Reason: "is nil"}
 	}
-	c, err := b.joinAs(topic, group, o.Member)
+	hurried, hurry := context.WithCancel(context.Background())
+	c, err := b.joinAs(hurried, topic, group, o.Member)
 	if err != nil {
+		hurry()
 		return nil, err
 	}
 	s := &Service{consumer: c, handler: handler, retries: retries, finished: make(chan struct{}), ended: make(chan struct{}),
-		held: map[*HeldRecord]context.CancelFunc{}}
+		hurry: hurry, held: map[*HeldRecord]context.CancelFunc{}}
 	s.taking, s.stop = context.WithCancel(context.Background())
 	s.failed, s.fail = context.WithCancelCause(context.Background())
 	s.start(&o)
@@ -134,10 +142,11 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 		return nil
 	case <-ctx.Done():
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	s.hurry()
+	s.settling.Lock()
+	defer s.settling.Unlock()
 	_, _ = s.consumer.Leave() // fails if the topic does not exist any more
-	for r, cancel := range s.held {
+	for r, cancel := range s.running() {
 		cancel()
 		late = append(late, r)
 	}
@@ -254,20 +263,21 @@ func (s *Service) call(r *HeldRecord) {
 	}
 }
 
-// settle settles the record and removes it from held. It does so under the lock, because Stop
-// must find the record either in held or settled.
+// settle settles the record and removes it from held.
 func (s *Service) settle(ctx context.Context, r *HeldRecord, err error) int {
 	var failure error
 	if err != nil && ctx.Err() == nil {
 		failure = fmt.Errorf("%v: attempt %d: %w", r, r.Attempt, err)
 	}
+	s.settling.RLock()
+	defer s.settling.RUnlock()
 	s.mu.Lock()
-	defer s.mu.Unlock()
 	if failure != nil {
 		s.fail(failure) // first, because WaitIdle may return after the settlement
 	}
 	s.held[r]()
 	delete(s.held, r)
+	s.mu.Unlock()
 	if err == nil {
 		return r.settle(Ack, 0)
 	}
@@ -279,7 +289,7 @@ func (r *HeldRecord) log(group string, result int, err error, stack string) {
 	then := "retry"
 	if result == Late {
 		then = "nothing, because the record was settled or revoked before"
-	} else if result == Settled && r.isLastAttempt() {
+	} else if result != NoRoom && r.isLastAttempt() {
 		then = "dead letter"
 	}
 	attributes := []any{"topic", r.Topic, "group", group, "partition", r.Partition, "offset", r.Offset,
@@ -307,10 +317,15 @@ func (s *Service) watch() {
 	}
 }
 
-func (s *Service) cancelRevoked() {
+// running returns a copy of held, so that the lock is free while the broker is asked.
+func (s *Service) running() map[*HeldRecord]context.CancelFunc {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for r, cancel := range s.held {
+	return maps.Clone(s.held)
+}
+
+func (s *Service) cancelRevoked() {
+	for r, cancel := range s.running() {
 		if r.Revoked() {
 			cancel()
 		}

@@ -16,7 +16,8 @@ import (
 type table struct {
 	seed   maphash.Seed
 	limits *broker.Limits                               // of the broker
-	slots  atomic.Pointer[[]atomic.Pointer[topicState]] // nil when the broker is closed
+	slots  atomic.Pointer[[]atomic.Pointer[topicState]] // nil when the broker is closed, or in a cluster
+	remote atomic.Bool                                  // whether the broker is in a cluster and open; find then returns stand-ins
 
 	writers sync.Mutex // guards used and every store to slots; taken before the lock of a topic
 	used    int        // slots, including those with tombstones
@@ -42,6 +43,7 @@ func (t *table) close() {
 		topic.stale.Store(true)
 	}
 	t.slots.Store(nil)
+	t.remote.Store(false)
 	for _, topic := range topics { // no call begins to wait any more, because the slots are gone
 		topic.mu.Lock()
 		topic.wakeAll()
@@ -63,7 +65,7 @@ func (t *table) all() []*topicState {
 }
 
 func (t *table) checkOpen() error {
-	if t.slots.Load() == nil {
+	if t.slots.Load() == nil && !t.remote.Load() { // mutation: cases do not close brokers
 		return broker.ErrClosed
 	}
 	return nil
@@ -75,6 +77,9 @@ func (t *table) checkOpen() error {
 func (t *table) find(name string) (*topicState, error) {
 	slots := t.slots.Load()
 	if slots == nil {
+		if t.remote.Load() {
+			return standIn(name), nil
+		}
 		return nil, broker.ErrClosed
 	}
 	if len(name) <= broker.MaxKafkaName { // do not hash a longer one

@@ -37,7 +37,14 @@ func (t *Topic) Consumer(group, member string) (*Consumer, error) {
 	if err := t.broker.checkNames(group, member); err != nil {
 		return nil, err
 	}
-	return &Consumer{topic: Topic{t.broker, state}, group: strings.Clone(group), member: strings.Clone(member)}, nil
+	c := &Consumer{topic: Topic{t.broker, state}, group: strings.Clone(group), member: strings.Clone(member)}
+	if t.broker.remote != nil {
+		if _, err := t.broker.Topic(state.name); err != nil {
+			return nil, err
+		}
+		c.link = c.remote()
+	}
+	return c, nil
 }
 
 // Join adds the member to the group, like [Broker.Join], and returns a handle
@@ -59,6 +66,9 @@ func (t *Topic) Publish(partition int, payload string) (int64, error) {
 		var err error
 		if state, err = t.lookUp(); err != nil {
 			return 0, err
+		}
+		if t.broker.remote != nil {
+			return t.broker.remote.publish(state.name, partition, payload)
 		}
 	}
 	if err := state.checkPartition(partition); err != nil {

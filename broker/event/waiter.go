@@ -33,6 +33,9 @@ func (c *Consumer) Next(ctx context.Context, settlements []Settlement, maxRecord
 //
 // It returns the error of ctx if ctx has ended, and otherwise fails like Next.
 func (c *Consumer) Wait(ctx context.Context) error {
+	if r := c.remote(); r != nil {
+		return r.wait(ctx)
+	}
 	t, m, err := c.lockMember(nil)
 	if err != nil {
 		return err

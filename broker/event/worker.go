@@ -141,6 +141,9 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	if ctx.Err() != nil { // not under the topic's lock, because ctx may be of any type, or nil
 		maxRecords = 0 // mutation: the adapters cancel no call
 	}
+	if c.topic.broker.remote != nil {
+		return c.remote().next(ctx, dst, settlements, maxRecords, o)
+	}
 	t, m, err := c.lockMember(settlements)
 	if err != nil {
 		return dst, err

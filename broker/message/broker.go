@@ -16,10 +16,12 @@
 package message
 
 import (
+	"context"
 	"math"
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // MaxAttempts is the highest value of maxAttempts in [New].
@@ -50,6 +52,7 @@ type Options = broker.Options
 type Broker struct {
 	maxAttempts int
 	limits      broker.Limits
+	remote      remote.Client // nil unless the topics are in a cluster
 
 	mu     sync.RWMutex      // guards topics
 	topics map[string]*topic // nil once closed
@@ -73,8 +76,13 @@ func New(maxAttempts int, options Options) (*Broker, error) {
 // [broker.ErrClosed]. Closing twice is allowed. It always returns nil.
 func (b *Broker) Close() error {
 	b.mu.Lock()
-	defer b.mu.Unlock()
 	b.topics = nil
+	b.mu.Unlock()
+	if b.remote != nil {
+		ctx, cancel := context.WithTimeout(context.Background(), remote.Grace)
+		defer cancel()
+		b.remote.Close(ctx)
+	}
 	return nil
 }
 
@@ -84,6 +92,9 @@ func (b *Broker) Close() error {
 // It fails with [broker.ErrInvalidArgument] if the name is malformed, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) CreateTopic(topic string) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b, call{Op: "create_topic", Topic: topic})
+	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.topics == nil {
@@ -107,6 +118,9 @@ func (b *Broker) CreateTopic(topic string) (bool, error) {
 // the payload is too long, or not valid UTF-8 without Options.Binary, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Publish(topic, payload string) (int64, error) {
+	if b.remote != nil {
+		return ask[int64](b, call{Op: "publish", Topic: topic, Payload: payload})
+	}
 	t, err := b.find(topic)
 	if err != nil {
 		return 0, err
@@ -134,6 +148,10 @@ func (b *Broker) Poll(topic, group string) (d Delivery, waits bool, err error) {
 // count as delivered: poll again with a larger buffer. If room is negative, even an
 // empty payload is too long.
 func (b *Broker) PollWithin(topic, group string, room int) (d Delivery, waits bool, err error) {
+	if b.remote != nil {
+		p, err := ask[polled](b, call{Op: "poll", Topic: topic, Group: group, Room: room})
+		return p.Delivery, p.Waits, err
+	}
 	t, err := b.findFor(topic, group)
 	if err != nil {
 		return Delivery{}, false, err
@@ -151,6 +169,9 @@ func (b *Broker) PollWithin(topic, group string, room int) (d Delivery, waits bo
 // group's name is malformed, the offset is negative or the attempt is below 1,
 // and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Ack(topic, group string, offset int64, attempt int) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b, call{Op: "ack", Topic: topic, Group: group, Offset: offset, Attempt: attempt})
+	}
 	return b.settle(topic, group, offset, attempt, (*cursor).ack)
 }
 
@@ -163,6 +184,9 @@ func (b *Broker) Ack(topic, group string, offset int64, attempt int) (bool, erro
 // group's name is malformed, the offset is negative or the attempt is below 1,
 // and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Nack(topic, group string, offset int64, attempt int) (bool, error) {
+	if b.remote != nil {
+		return ask[bool](b, call{Op: "nack", Topic: topic, Group: group, Offset: offset, Attempt: attempt})
+	}
 	return b.settle(topic, group, offset, attempt, func(c *cursor) { c.nack(b.maxAttempts) })
 }
 
@@ -186,6 +210,9 @@ func (b *Broker) settle(topic, group string, offset int64, attempt int, end func
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the
 // group's name is malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeadLetters(topic, group string) ([]DeadLetter, error) {
+	if b.remote != nil {
+		return ask[[]DeadLetter](b, call{Op: "dead_letters", Topic: topic, Group: group})
+	}
 	t, err := b.findFor(topic, group)
 	if err != nil {
 		return nil, err

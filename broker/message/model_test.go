@@ -16,14 +16,6 @@ func TestBrokerAgreesWithTheModel(t *testing.T) {
 			return fuzztest.Broker{}, err
 		}
 		b := made.Interface().(*Broker)
-		operations := gocall.Methods("message", b)
-		operations["poll"] = func(topic, group string) (*Delivery, error) {
-			delivery, ok, err := b.Poll(topic, group)
-			if !ok {
-				return nil, err
-			}
-			return &delivery, err
-		}
-		return fuzztest.Broker{Operations: operations, Check: b.check}, nil
+		return fuzztest.Broker{Operations: gocall.Methods("message", b), Check: b.check}, nil
 	})
 }

@@ -39,8 +39,9 @@ type Misuse string
 
 func (m Misuse) Error() string { return string(m) }
 
-// Call calls a function that returns an error and perhaps a value before it. If the function
-// waits until its context ends, it does not wait: its deadline has passed.
+// Call calls a function that returns an error and perhaps a value before it. If a bool stands
+// between them, false means null. If the function waits
+// until its context ends, it does not wait: its deadline has passed.
 func Call(function any, args []any) (any, error) {
 	value, err := Prepare(function, args)()
 	if err != nil {
@@ -92,7 +93,7 @@ func Prepare(function any, args []any) func() (reflect.Value, error) {
 	return func() (reflect.Value, error) {
 		out := f.Call(in)
 		err, _ := out[len(out)-1].Interface().(error)
-		if len(out) == 1 {
+		if len(out) == 1 || len(out) == 3 && !out[1].Bool() {
 			return reflect.ValueOf((*struct{})(nil)), err
 		}
 		return out[0], err

@@ -132,6 +132,9 @@ func (f *finder) visit(n ast.Node) bool {
 	case *ast.BranchStmt:
 		f.swap(n.TokPos, n.Tok)
 	case *ast.IfStmt:
+		if strings.Contains(string(f.source[f.file.Offset(n.If):f.file.Offset(n.Body.Lbrace)]), ".remote") {
+			return false // only a broker in a cluster gets here, and mutants run in one process
+		}
 		f.negate(n.Cond)
 	case *ast.ForStmt:
 		f.negate(n.Cond)

@@ -1,0 +1,221 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A client is a [remote.Client]. Calls that come while a request is under way share the next one.
+type client struct {
+	sender  *sender
+	timeout time.Duration
+	queued  signal
+
+	open  context.Context // ends when Close begins; canceled under mu
+	close context.CancelFunc
+	abort context.CancelFunc // makes run give up
+	ended chan struct{}      // closed when run has returned
+
+	mu    sync.Mutex // guards queue and the calls
+	queue []*call    // not sent yet
+}
+
+type call struct {
+	data      []byte
+	persist   bool // stays in the queue when it is abandoned
+	abandoned bool // its caller is gone
+
+	done  chan struct{} // closed when value and err are set
+	value []byte
+	err   error
+}
+
+// A signal wakes a goroutine, now or when it waits the next time.
+type signal chan struct{}
+
+func newSignal() signal { return make(signal, 1) }
+
+func (s signal) raise() {
+	select {
+	case s <- struct{}{}:
+	default:
+	}
+}
+
+func startClient(s *sender, timeout time.Duration) *client {
+	ctx, abort := context.WithCancel(context.Background())
+	c := &client{sender: s, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
+	c.open, c.close = context.WithCancel(context.Background())
+	go c.run(ctx)
+	return c
+}
+
+func (c *client) Call(ctx context.Context, data []byte, persist bool) ([]byte, error) {
+	made := &call{data: data, persist: persist, done: make(chan struct{})}
+	c.mu.Lock()
+	if c.open.Err() != nil {
+		c.mu.Unlock()
+		return nil, broker.ErrClosed
+	}
+	c.queue = append(c.queue, made)
+	c.mu.Unlock()
+	c.queued.raise()
+
+	began, over := time.Now(), time.NewTimer(c.timeout)
+	defer over.Stop()
+	for ended := ctx.Done(); ; ended = nil {
+		select {
+		case <-made.done:
+			return made.value, made.err
+		case <-ended:
+			over.Reset(min(remote.Grace, c.timeout-time.Since(began)))
+		case <-over.C:
+			return c.abandon(made)
+		}
+	}
+}
+
+// abandon returns what is known about a call whose time is over.
+func (c *client) abandon(late *call) ([]byte, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	select {
+	case <-late.done:
+		return late.value, late.err
+	default:
+	}
+	if i := slices.Index(c.queue, late); i >= 0 && !late.persist {
+		c.queue = slices.Delete(c.queue, i, i+1)
+		return nil, c.sender.silence()
+	}
+	late.abandoned = true
+	// Only the text of the cause, because its kind would say that nothing has happened.
+	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome, c.sender.silence().Error())
+}
+
+func (c *client) Watch(ctx context.Context, condition []byte) error {
+	watching, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(c.open, cancel)()
+	switch {
+	case c.sender.watch(watching, condition):
+		return nil
+	case ctx.Err() != nil:
+		return ctx.Err()
+	}
+	return broker.ErrClosed
+}
+
+func (c *client) Close(ctx context.Context) {
+	c.mu.Lock()
+	c.close()
+	c.mu.Unlock()
+	defer context.AfterFunc(ctx, c.abort)()
+	<-c.ended
+}
+
+// run sends the calls, and renews the lease if none come.
+func (c *client) run(ctx context.Context) {
+	defer close(c.ended)
+	defer c.sender.transport.Close()
+	for ctx.Err() == nil && c.wait() {
+		c.send(ctx)
+	}
+	for calls := c.take(); len(calls) > 0; calls = c.take() {
+		c.finish(calls, nil, broker.ErrClosed)
+	}
+	_ = c.sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+}
+
+// wait returns true when it is time for a request, and false if the client is closed and has
+// nothing left to send.
+func (c *client) wait() bool {
+	renewal := time.After(min(c.sender.hello.Lease, defaultLease) / 5)
+	for {
+		runtime.Gosched() // callers that have just got their results often call again
+		c.mu.Lock()
+		waiting, closed := len(c.queue) > 0, c.open.Err() != nil
+		c.mu.Unlock()
+		if waiting || closed {
+			return waiting
+		}
+		select {
+		case <-renewal:
+			return true
+		case <-c.queued:
+		case <-c.open.Done():
+		}
+	}
+}
+
+func (c *client) send(ctx context.Context) {
+	if c.sender.session == 0 {
+		if err := c.sender.open(ctx); err != nil {
+			c.finish(c.take(), nil, err)
+			return
+		}
+	}
+	calls := c.take()
+	data := make([][]byte, len(calls))
+	for i := range calls {
+		data[i] = calls[i].data
+	}
+	results, err := c.sender.send(ctx, data)
+	if !errors.Is(err, errNotSent) {
+		c.finish(calls, results, err)
+		return
+	}
+	// Keep the calls back until a replica answers, so that their outcome stays certain.
+	c.putBack(calls)
+	for errors.Is(err, errNotSent) {
+		sleep(ctx, retryPause)
+		_, err = c.sender.send(ctx, nil)
+	}
+}
+
+// take removes the calls for one request from the queue.
+func (c *client) take() []*call {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	n := 0
+	for size := 0; n < len(c.queue) && size < maxPart; n++ {
+		size += len(c.queue[n].data)
+	}
+	calls := slices.Clone(c.queue[:n])
+	c.queue = slices.Delete(c.queue, 0, n)
+	return calls
+}
+
+func (c *client) putBack(calls []*call) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.queue = append(slices.DeleteFunc(calls, func(c *call) bool { return c.abandoned && !c.persist }), c.queue...)
+}
+
+// finish gives the calls their results, or all the same error. What an abandoned call has taken
+// is given back before all other calls.
+func (c *client) finish(calls []*call, results []remote.Result, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for i, made := range calls {
+		switch {
+		case err != nil:
+			made.err = err
+		case results[i].Error != nil:
+			made.err = results[i].Error
+		case made.abandoned && results[i].Undo != nil:
+			c.queue = slices.Insert(c.queue, 0, &call{data: results[i].Undo, done: make(chan struct{})})
+		default:
+			made.value = results[i].Value
+		}
+		close(made.done)
+	}
+}

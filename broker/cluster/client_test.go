@@ -1,0 +1,321 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/message"
+	"github.com/eventbroker/eventbroker/conformance/fuzz/fuzztest"
+	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The replicas are restored from a snapshot after every call, so a snapshot must have everything.
+func TestBrokersAgreeWithTheModel(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		for system, connect := range map[string]any{
+			"event": func(limit int, o broker.Options) (*event.Broker, error) {
+				return Connect(t.Context(), &cable{world: w}, limit, Options{Options: o})
+			},
+			"message": func(limit int, o broker.Options) (*message.Broker, error) {
+				return ConnectMessage(t.Context(), &cable{world: w}, limit, Options{Options: o})
+			},
+		} {
+			fuzztest.Compare(t, system, 60, func(args []any) (fuzztest.Broker, error) {
+				require.NoError(t, Reset(t.Context(), &cable{world: w}))
+				made, err := gocall.Prepare(connect, args)()
+				if err != nil {
+					return fuzztest.Broker{}, err
+				}
+				b := made.Interface().(interface{ Close() error })
+				t.Cleanup(func() { _ = b.Close() })
+				return fuzztest.Broker{Operations: gocall.Methods(system, b), Check: w.reload, Close: b.Close}, nil
+			})
+		}
+	})
+}
+
+func TestEveryCallHappensOnce(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		const clients, each = 4, 150
+		patient := Options{Timeout: time.Hour, Lease: time.Hour}
+		var sent, got sync.Map // position => payload
+		var threads sync.WaitGroup
+		w.unruly.Store(true)
+		for i := range clients {
+			b, _ := w.connect(patient)
+			c := join(b, "m")
+			threads.Go(func() {
+				for k := range each {
+					payload := fmt.Sprint(i, k)
+					sent.Store(must(b.Send(t.Context(), "t", payload, event.SendOptions{Timeout: event.Forever})), payload)
+					if i == 0 && k%10 == 0 {
+						w.restart(rand.N(len(w.replicas)))
+					}
+				}
+			})
+			threads.Go(func() {
+				for range each {
+					r := must(c.AppendNext(t.Context(), event.Taken{}, nil, 1, &event.NextOptions{Timeout: time.Hour})).Records[0]
+					assert.True(t, must(c.Ack(r.Partition, r.Offset)))
+					got.Store(event.Position{Partition: r.Partition, Offset: r.Offset}, r.Payload)
+				}
+			})
+		}
+		threads.Wait()
+		w.unruly.Store(false)
+		time.Sleep(time.Minute) // for all delayed messages
+
+		for position, payload := range sent.Range {
+			assert.True(t, got.CompareAndDelete(position, payload), position)
+		}
+		b, _ := w.connect(patient)
+		logs := must(b.Describe("t")).Partitions
+		assert.EqualValues(t, clients*each, logs[0].Next+logs[1].Next)
+		w.restart(0)
+		synctest.Wait()
+		assert.Equal(t, w.replicas[0].Load().Status(), w.replicas[1].Load().Status())
+	})
+}
+
+func TestLargeCallsTravelInParts(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{Options: broker.Options{MaxPayload: broker.MaxMaxPayload}, Timeout: time.Hour, Lease: time.Hour})
+		w.unruly.Store(true)
+		payload := strings.Repeat("0123456789", broker.MaxMaxPayload/10)
+		must(b.PublishMany("t", []event.Message{{Partition: 0, Payload: payload}, {Partition: 1, Payload: payload[1:]}}))
+		records := must(join(b, "m").Poll(2))
+		assert.True(t, records[0].Payload == payload && records[1].Payload == payload[1:])
+	})
+}
+
+func TestConnect_Refuses(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		_, c := w.connect(Options{})
+		for argument, err := range map[string]error{
+			"capacity_per_partition": errorOf(Connect(t.Context(), c, 3, Options{})),
+			"binary":                 errorOf(Connect(t.Context(), c, 2, Options{Options: broker.Options{Binary: true}})),
+			"timeout":                errorOf(Connect(t.Context(), c, 2, Options{Timeout: -1})),
+			"lease":                  errorOf(Connect(t.Context(), c, 2, Options{Lease: time.Second})),
+		} {
+			var wrong *broker.ArgumentError
+			require.ErrorAs(t, err, &wrong)
+			assert.Equal(t, argument, wrong.Argument)
+		}
+		w.down.Store(true)
+		assert.ErrorIs(t, errorOf(Connect(t.Context(), c, 2, Options{})), broker.ErrTimedOut)
+		c.cut.Store(true)
+		assert.ErrorIs(t, errorOf(Connect(t.Context(), c, 2, Options{})), broker.ErrUnreachable)
+	})
+}
+
+func TestErrorsSayWhatIsKnown(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		c.cut.Store(true)
+		assert.ErrorIs(t, errorOf(b.Create("unreachable", 1)), broker.ErrUnreachable)
+		c.cut.Store(false)
+		must(b.Topics())
+
+		w.down.Store(true)
+		err := errorOf(b.Create("unknown", 1))
+		assert.ErrorIs(t, err, broker.ErrUnknownOutcome)
+		assert.NotErrorIs(t, err, broker.ErrTimedOut)
+		assert.ErrorIs(t, errorOf(b.Create("timed-out", 1)), broker.ErrTimedOut)
+		w.down.Store(false)
+		assert.Equal(t, []string{"t", "unknown"}, must(b.Topics()))
+
+		require.NoError(t, Reset(t.Context(), c))
+		assert.ErrorIs(t, errorOf(b.Topics()), broker.ErrUnknownOutcome)
+		assert.Empty(t, must(b.Topics()))
+	})
+}
+
+func TestAbandonedCallsGiveBack(t *testing.T) {
+	for name, call := range map[string]func(*event.Broker) error{
+		"poll": func(b *event.Broker) error { return errorOf(b.Poll("t", "g", "m", 2)) },
+		"next": func(b *event.Broker) error { return errorOf(b.NextAt("t", "g", "m", nil, 2, time.Now())) },
+		"serve": func(b *event.Broker) error {
+			return errorOf(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{Member: "z"}))
+		},
+		"send": func(b *event.Broker) error {
+			return errorOf(b.Send(context.Background(), "t", "", event.SendOptions{Partition: new(int), Timeout: event.Forever}))
+		},
+	} {
+		inWorld(t, func(t *testing.T, w *world) {
+			b, c := w.connect(Options{Lease: time.Hour})
+			must(b.PublishMany("t", []event.Message{{}, {}, {Partition: 1}}))
+			must(join(b, "m").Poll(1)) // stays in flight
+			before := group(b)
+			c.deaf.Store(true)
+			assert.ErrorIs(t, call(b), broker.ErrUnknownOutcome, name)
+			c.deaf.Store(false)
+			assert.Equal(t, before, group(b), name)
+			assert.True(t, must(b.Ack("t", "g", "m", 0, 0)), name)
+			assert.Equal(t, 1, group(b).Partitions[0].Lag, name)
+		})
+	}
+}
+
+func TestLease(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		dying, c := w.connect(Options{})
+		living, _ := w.connect(Options{})
+		must(living.PublishMany("t", []event.Message{{Partition: 0}, {Partition: 1}}))
+		join(dying, "a")
+		heir := join(living, "a") // like a process that was started again
+		must(dying.Poll("t", "g", "a", 1))
+		must(join(dying, "b").Poll(1))
+		before := group(living)
+
+		w.down.Store(true)
+		time.Sleep(time.Minute)
+		w.down.Store(false)
+		for _, jump := range []time.Duration{0, 100 * time.Hour, -100 * time.Hour} {
+			w.skew.Store(int64(jump))
+			time.Sleep(2 * defaultLease)
+			require.Equal(t, before, group(living), "neither an outage nor a jump ends a lease")
+		}
+
+		must(dying.Topics())
+		c.cut.Store(true)
+		require.NoError(t, w.reload())
+		began := time.Now()
+		records := must(heir.Next(t.Context(), nil, 2)).Records
+		assert.WithinRange(t, time.Now(), began.Add(defaultLease), began.Add(defaultLease+maxStep))
+		require.Len(t, records, 2)
+		assert.Equal(t, 1, records[0].Attempt)
+		assert.Equal(t, []string{"a"}, group(living).Members)
+
+		c.cut.Store(false)
+		assert.False(t, must(dying.Ack("t", "g", "b", 1, 0)))
+		assert.Equal(t, []string{"a", "b"}, group(living).Members, "the member is back")
+
+		c.cut.Store(true)
+		time.Sleep(retention + 2*defaultLease)
+		c.cut.Store(false)
+		time.Sleep(time.Second)
+		assert.Equal(t, []string{"a"}, group(dying).Members, "it came too late")
+
+		require.NoError(t, living.Close())
+		assert.Empty(t, group(dying).Members)
+	})
+}
+
+func TestWaitsSurviveReplicasAndOutages(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		ctx, c := t.Context(), join(b, "m")
+		send := func() int64 {
+			return must(b.Send(ctx, "t", "", event.SendOptions{Partition: new(int), Timeout: event.Forever})).Offset
+		}
+		sends := []chan int64{later(send), later(send), later(send), later(send), later(send)}
+		retry := must(c.Next(ctx, nil, 1)).Records[0].Settle(event.Retry)
+		retry.Rest = 100_123 * time.Millisecond
+		began := time.Now()
+		next := later(func() event.Taken { return must(c.Next(ctx, []event.Settlement{retry}, 1)) })
+		idle := later(func() error { return b.WaitIdle(ctx, "t", "g") })
+		must(c.NextRebalance(ctx))
+		moved := later(func() event.Rebalance { return must(c.NextRebalance(ctx)) })
+
+		w.down.Store(true)
+		w.restart(0)
+		w.restart(1)
+		time.Sleep(2 * defaultTimeout)
+		w.down.Store(false)
+		require.NoError(t, w.reload())
+
+		assert.Equal(t, 2, (<-next).Records[0].Attempt)
+		assert.WithinDuration(t, began.Add(retry.Rest), time.Now(), time.Millisecond)
+		for offset, sent := range sends {
+			assert.Empty(t, idle)
+			assert.EqualValues(t, offset, <-sent)
+			must(b.Seek("t", "g", 0, int64(offset+1)))
+		}
+		require.NoError(t, <-idle)
+
+		other := join(b, "z")
+		assert.Equal(t, []int{1}, (<-moved).Revoked)
+		must(other.Leave())
+		assert.Equal(t, []int{1}, must(c.NextRebalance(ctx)).Assigned)
+		must(join(b, "z").Leave())
+		assert.Equal(t, event.Rebalance{Revoked: []int{1}, Assigned: []int{1}}, must(c.NextRebalance(ctx)))
+	})
+}
+
+func TestClose_EndsWaits(t *testing.T) {
+	for outage, sendFails := range map[bool]error{false: broker.ErrClosed, true: broker.ErrUnknownOutcome} {
+		inWorld(t, func(t *testing.T, w *world) {
+			b, _ := w.connect(Options{})
+			ctx, c := t.Context(), join(b, "m")
+			must(b.PublishMany("t", make([]event.Message, 2)))
+			must(c.Poll(1))
+			must(c.NextRebalance(ctx))
+			sender := must(must(b.Topic("t")).StartSend("", event.SendOptions{Partition: new(int)}))
+			next := later(func() event.Taken { return must(c.Next(ctx, nil, 1)) })
+			wait := later(func() error { return c.Wait(ctx) })
+			idle := later(func() error { return b.WaitIdle(ctx, "t", "g") })
+			moved := later(func() event.Rebalance { return must(c.NextRebalance(ctx)) })
+			assert.Zero(t, len(next)+len(wait)+len(idle)+len(moved))
+
+			w.down.Store(outage)
+			began := time.Now()
+			require.NoError(t, b.Close())
+			assert.Empty(t, (<-next).Records)
+			assert.NoError(t, <-wait)
+			assert.ErrorIs(t, <-idle, broker.ErrClosed)
+			assert.Equal(t, []int{0, 1}, (<-moved).Revoked)
+			assert.NoError(t, sender.Wait(ctx))
+			assert.ErrorIs(t, errorOf(sender.Stop()), sendFails)
+			assert.ErrorIs(t, errorOf(c.Poll(1)), broker.ErrClosed)
+			assert.LessOrEqual(t, time.Since(began), 2*time.Second)
+		})
+	}
+}
+
+func TestServe_GoesOnAfterAnOutage(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{Lease: time.Hour})
+		held, proceed := make(chan *event.HeldRecord), make(chan bool)
+		s := must(b.Serve("t", "g", func(ctx context.Context, r *event.HeldRecord) error {
+			held <- r
+			select {
+			case <-proceed:
+			case <-ctx.Done():
+			}
+			return nil
+		}, event.ServeOptions{Member: "m"}))
+		must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Payload: "second"}}))
+
+		first := <-held
+		c.cut.Store(true)
+		assert.False(t, first.Revoked())
+		proceed <- true
+		time.Sleep(5 * defaultTimeout)
+		c.cut.Store(false)
+		assert.Equal(t, "second", (<-held).Payload)
+
+		must(join(b, "a").Leave()) // ends the context of the handler
+		assert.Equal(t, "second", (<-held).Payload)
+
+		synctest.Wait()
+		c.cut.Store(true)
+		began := time.Now()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		assert.Len(t, s.Stop(ctx), 1)
+		assert.Less(t, time.Since(began), defaultTimeout)
+		c.cut.Store(false)
+		assert.Empty(t, group(b).Members)
+		assert.Equal(t, 1, group(b).Partitions[0].Lag)
+	})
+}

@@ -1,0 +1,154 @@
+// Package cluster lets many processes share one event broker or message broker. Most programs
+// need only package natscluster, which runs it on NATS JetStream. Use this package to run it on
+// another engine: implement [Log] and [Transport].
+//
+// A client sends its calls to a [Replica], which appends them to the log. Every replica applies
+// the entries of the log to an ordinary broker, so all replicas have the same state, and any of
+// them can answer.
+package cluster
+
+// For people who change this package:
+//
+//	protocol.go  what clients, replicas and the log exchange
+//	client.go    collects the calls of goroutines, and decides what a failure means
+//	sender.go    numbers the batches of calls, and repeats each until it is answered
+//	replica.go   appends requests to the log, and answers when they come back
+//	watch.go     requests that wait on a replica, without an entry
+//	state.go     applies entries: sessions, leases, brokers
+//	snapshot.go  saves and loads the state
+//
+// A call happens exactly once because a client has one request under way, the state applies only
+// the next number of a session, and it keeps the results of the last number. A session that has
+// ended never returns, because a repeated request to open it gets a new ID.
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/message"
+)
+
+// MaxMessage is the size in bytes that no entry, request or answer exceeds.
+const MaxMessage = 512 << 10
+
+// An Entry is an entry of a [Log].
+type Entry struct {
+	Position uint64    // from 1, without gaps
+	Time     time.Time // when it was stored; the same for every reader
+	Data     []byte
+}
+
+// A Log puts entries into one order and keeps them. Its methods are called concurrently.
+type Log interface {
+	// Append hands an entry over and need not wait. The log may lose, repeat or delay it.
+	Append(data []byte) error
+	// Tail calls each for one entry after the other, beginning at the position from or at the
+	// earliest entry after it. It returns the first error, also of each. The replica then calls Tail
+	// again, unless the error matches [broker.ErrDamaged].
+	Tail(ctx context.Context, from uint64, each func(Entry) error) error
+	// Save stores a snapshot of the state through a position. The log keeps two snapshots, and
+	// drops the entries that the older one covers. Several replicas may save at once.
+	Save(ctx context.Context, through uint64, write func(io.Writer) error) error
+	// Load calls read with the newest snapshot, and if read fails, with the older one. It returns
+	// nil if no snapshot exists.
+	Load(ctx context.Context, read func(io.Reader) error) error
+}
+
+// A Transport takes the requests of a client to [Replica.Handle]. All clients should prefer the
+// same healthy replica, because their requests then share entries.
+type Transport interface {
+	// Request makes one attempt, and is called concurrently. If the deadline of ctx passes, the next
+	// attempt should choose a replica anew. The error may match [broker.ErrUnreachable] only if
+	// it is certain that no replica got the request.
+	Request(ctx context.Context, request []byte) (answer []byte, err error)
+	Close()
+}
+
+// Options are the options of a connection. The zero value has the defaults.
+type Options struct {
+	broker.Options
+	// Timeout is how long a call waits for an answer of the cluster, from 1 ms through 24 hours.
+	// The default is 30 seconds.
+	Timeout time.Duration
+	// Lease is how long the members of a silent client stay in their groups, from 2 seconds
+	// through 1 hour. The default is 10 seconds.
+	Lease time.Duration
+}
+
+// Connect returns the event broker of a cluster. The first client chooses the capacity and the
+// [broker.Options]; with other values, Connect fails with [broker.ErrInvalidArgument]. It closes the
+// transport if it fails, and otherwise when the broker is closed.
+func Connect(ctx context.Context, t Transport, capacityPerPartition int, o Options) (*event.Broker, error) {
+	c, err := connect(ctx, t, "event", capacityPerPartition, o)
+	if err != nil {
+		return nil, err
+	}
+	return event.NewRemote(c, c.sender.hello.Settings.Limits), nil
+}
+
+// ConnectMessage is [Connect] for the message broker.
+func ConnectMessage(ctx context.Context, t Transport, maxAttempts int, o Options) (*message.Broker, error) {
+	c, err := connect(ctx, t, "message", maxAttempts, o)
+	if err != nil {
+		return nil, err
+	}
+	return message.NewRemote(c, c.sender.hello.Settings.Limits), nil
+}
+
+const (
+	defaultTimeout = 30 * time.Second
+	defaultLease   = 10 * time.Second
+)
+
+func connect(ctx context.Context, t Transport, system string, limit int, o Options) (*client, error) {
+	timeout, lease := cmp.Or(o.Timeout, defaultTimeout), cmp.Or(o.Lease, defaultLease)
+	_, err := systems[system].newMachine(limit, o.Options)
+	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour), checkDuration("lease", lease, 2*maxStep, time.Hour))
+	limits, _ := broker.NewLimits(o.Options) // newMachine has validated them
+	s := &sender{transport: t, hello: hello{system, settings{limit, limits}, lease}}
+	if err == nil {
+		ctx, cancel := context.WithTimeout(ctx, timeout)
+		defer cancel()
+		err = s.open(ctx)
+	}
+	if err != nil {
+		t.Close()
+		return nil, err
+	}
+	return startClient(s, timeout), nil
+}
+
+func checkDuration(argument string, d, low, high time.Duration) error {
+	if low <= d && d <= high {
+		return nil
+	}
+	return &broker.ArgumentError{Argument: argument, Reason: fmt.Sprintf("%v is outside %v through %v", d, low, high)}
+}
+
+// Reset deletes both brokers of a cluster with all their records, and closes the transport. Use it
+// between tests, when no client is connected.
+func Reset(ctx context.Context, t Transport) error {
+	defer t.Close()
+	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
+	defer cancel()
+	s := &sender{transport: t, hello: hello{Lease: defaultLease}}
+	if err := s.open(ctx); err != nil {
+		return err
+	}
+	return s.end(ctx, resetRequest)
+}
+
+// systems has the brokers that a cluster can hold, by name.
+var systems = map[string]struct {
+	limit      string // name of the first argument of the constructor
+	newMachine func(int, broker.Options) (remote.Machine, error)
+}{
+	"event":   {"capacity_per_partition", event.NewMachine},
+	"message": {"max_attempts", message.NewMachine},
+}

@@ -1,0 +1,331 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const (
+	tickInterval = maxStep / 2 // longest time without an entry while clients have leases
+	overhead     = 64          // bytes that an entry or a request takes beyond its data
+	keptBatches  = 8           // how many lost batches are still answered if they come late
+	maxReloads   = 30          // before a gap counts as damage; an engine may show new snapshots late
+)
+
+var errGap = errors.New("entries are missing")
+
+// ReplicaOptions are the options of a [Replica]. The zero value has the defaults.
+type ReplicaOptions struct {
+	// SnapshotBytes is how much the log grows before the replica saves a snapshot; the default is
+	// 16 MiB. If the last snapshot was larger, the log grows by that size.
+	SnapshotBytes int
+	// Logger gets outages and snapshots. The default is [slog.Default].
+	Logger *slog.Logger
+}
+
+// A Replica holds the brokers of a cluster in memory and answers clients. It keeps nothing of its
+// own, so it may be killed at any time. Any number of goroutines may use it.
+type Replica struct {
+	log     Log
+	options ReplicaOptions
+	id      uint64
+	healthy atomic.Bool
+	ready   chan struct{}
+	queued  signal
+	tasks   sync.WaitGroup
+
+	mu      sync.Mutex // guards everything below
+	state   *state
+	queue   []pending          // for the next batch; one for each client
+	flights map[uint64]*flight // by serial: batches that have not come back from the log
+	watches map[*watch]bool
+
+	applied   time.Time     // when the last entry came, by the local clock
+	tickAfter time.Duration // from then until tick fires
+	tick      *time.Timer   // asks for an entry without requests
+
+	saving       bool
+	unsaved      int // bytes of entries since the last snapshot
+	snapshotSize int // of the last snapshot
+}
+
+// A pending is a request that waits for its answer.
+type pending struct {
+	request request
+	reply   func([]byte)
+}
+
+type flight struct {
+	requests []pending
+	landed   chan struct{}
+}
+
+// NewReplica returns a replica. Start it with [Replica.Run].
+func NewReplica(log Log, o ReplicaOptions) *Replica {
+	o.SnapshotBytes, o.Logger = cmp.Or(o.SnapshotBytes, 16<<20), cmp.Or(o.Logger, slog.Default())
+	return &Replica{log: log, options: o, id: newID(), ready: make(chan struct{}), queued: newSignal(),
+		state: newState(), flights: map[uint64]*flight{}, watches: map[*watch]bool{}, tick: time.NewTimer(0)}
+}
+
+// Run follows the log until ctx ends, and then returns nil. It waits for the end of outages. It
+// fails with [ErrFormat] or [broker.ErrDamaged] if it could go on only with a wrong state.
+func (r *Replica) Run(ctx context.Context) error {
+	defer r.healthy.Store(false)
+	defer r.tasks.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	r.tasks.Go(func() { r.write(ctx) })
+	for reloads := 0; ; reloads++ {
+		before := r.position()
+		err := r.persevere(ctx, r.load)
+		if err == nil {
+			err = r.persevere(ctx, r.follow)
+		}
+		switch {
+		case ctx.Err() != nil:
+			return nil
+		case !errors.Is(err, errGap):
+			return err
+		case r.position() > before:
+			reloads = 0
+		case reloads >= maxReloads:
+			return fmt.Errorf("%w: %w, and no snapshot covers them", broker.ErrDamaged, err)
+		default:
+			sleep(ctx, attemptTime)
+		}
+	}
+}
+
+// persevere repeats a task until it succeeds or repeating cannot help.
+func (r *Replica) persevere(ctx context.Context, task func(context.Context) error) error {
+	for logged := ""; ; sleep(ctx, retryPause) {
+		err := task(ctx)
+		wasHealthy := r.healthy.Swap(false)
+		r.queued.raise()
+		if err == nil || ctx.Err() != nil || errors.Is(err, errGap) || errors.Is(err, ErrFormat) || errors.Is(err, broker.ErrDamaged) {
+			return err
+		}
+		if wasHealthy || logged != err.Error() {
+			logged = err.Error()
+			r.options.Logger.Warn("cannot read the log; trying again", "error", err)
+		}
+	}
+}
+
+// Ready returns a channel that is closed when the replica has read the whole log for the first time.
+func (r *Replica) Ready() <-chan struct{} { return r.ready }
+
+// Healthy reports whether the replica can write to the log and read from it.
+func (r *Replica) Healthy() bool { return r.healthy.Load() }
+
+// A Status describes the state of a replica.
+type Status struct {
+	Position uint64 // of the last entry; it stands still while no client is connected
+	Clients  int
+	Digest   string // of the whole state; replicas at the same position have the same digest
+}
+
+// Status returns the status. It reads all records.
+func (r *Replica) Status() Status {
+	r.mu.Lock()
+	position, clients, copied := r.state.Position, r.state.clients(), r.state.snapshot()
+	r.mu.Unlock()
+	sum := sha256.New()
+	_ = copied.write(sum) // a hash never fails
+	return Status{position, clients, hex.EncodeToString(sum.Sum(nil))}
+}
+
+func (r *Replica) position() uint64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.state.Position
+}
+
+// Handle takes a request of a client and does not wait for the log. It calls reply at most once,
+// perhaps later; reply must neither block nor call the replica.
+func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
+	p := pending{reply: reply}
+	if decode(request, &p.request) != nil || len(p.request.Data) > maxPart {
+		reply(encode(answer{Error: remote.NewError(remote.ErrMalformed)}))
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if p.request.Kind == watchRequest {
+		r.addWatch(p)
+	} else if known := r.state.recall(&p.request); known != nil {
+		reply(encode(known))
+	} else {
+		r.queue = append(slices.DeleteFunc(r.queue, func(old pending) bool { return old.request.Client == p.request.Client }), p)
+		r.queued.raise()
+	}
+}
+
+// write appends one batch at a time. It never repeats one, because clients repeat their requests.
+func (r *Replica) write(ctx context.Context) {
+	for serial := uint64(1); r.waitForWork(ctx); serial++ {
+		data, landed := r.nextBatch(serial)
+		_ = r.log.Append(data) // an error is the same as a lost entry
+		select {
+		case <-landed:
+		case <-ctx.Done():
+		case <-time.After(attemptTime):
+			if r.healthy.Swap(false) {
+				r.options.Logger.Warn("the log does not store entries; trying again")
+			}
+		}
+	}
+}
+
+// waitForWork returns true when a batch is due, and false when ctx ends.
+func (r *Replica) waitForWork(ctx context.Context) bool {
+	for ticked := false; ctx.Err() == nil; {
+		r.mu.Lock()
+		due := len(r.queue) > 0 || !r.Healthy() || ticked && r.state.clients() > 0
+		r.mu.Unlock()
+		if due {
+			return true
+		}
+		select {
+		case <-r.tick.C:
+			ticked = true
+		case <-r.queued:
+		case <-ctx.Done():
+		}
+	}
+	return false
+}
+
+func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{}) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	b, f, size := batch{Replica: r.id, Serial: serial}, &flight{landed: make(chan struct{})}, overhead
+	for _, p := range r.queue {
+		if size += overhead + len(p.request.Data); size > MaxMessage {
+			break
+		}
+		b.Requests, f.requests = append(b.Requests, p.request), append(f.requests, p)
+	}
+	r.queue = slices.Delete(r.queue, 0, len(f.requests))
+	r.flights[serial] = f
+	delete(r.flights, serial-keptBatches)
+	return encode(b), f.landed
+}
+
+// follow applies entries until an error. It reads the last entry again, to see that the log is
+// still the same.
+func (r *Replica) follow(ctx context.Context) error {
+	return r.log.Tail(ctx, max(r.position(), 1), func(e Entry) error {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		switch last := r.state.Position; {
+		case e.Position == last+1:
+			return r.apply(ctx, e)
+		case e.Position > last:
+			return fmt.Errorf("%w between %d and %d", errGap, last, e.Position)
+		case e.Position == last && !e.Time.Equal(r.state.Time):
+			return fmt.Errorf("%w: the log has replaced entry %d", broker.ErrDamaged, last)
+		}
+		return nil
+	})
+}
+
+// apply applies the next entry. The caller holds r.mu, also for land, setTick and save.
+func (r *Replica) apply(ctx context.Context, e Entry) error {
+	var b batch
+	if err := decode(e.Data, &b); errors.Is(err, ErrFormat) {
+		return fmt.Errorf("entry %d: %w", e.Position, err)
+	} else if err != nil {
+		return fmt.Errorf("%w: entry %d: %w", broker.ErrDamaged, e.Position, err)
+	}
+	answers := r.state.apply(e, b.Requests)
+	r.unsaved += overhead + len(e.Data)
+	if f := r.flights[b.Serial]; f != nil && b.Replica == r.id {
+		delete(r.flights, b.Serial)
+		r.land(f, answers)
+		if !r.saving && r.unsaved >= max(r.options.SnapshotBytes, r.snapshotSize) {
+			r.save(ctx)
+		}
+	}
+	r.applied = time.Now()
+	r.setTick(tickInterval)
+	for w := range r.watches {
+		r.checkWatch(w)
+	}
+	return nil
+}
+
+// land answers the requests of an own batch.
+func (r *Replica) land(f *flight, answers []*answer) {
+	defer close(f.landed)
+	for i, p := range f.requests {
+		if answers[i] != nil {
+			p.reply(encode(answers[i]))
+		}
+	}
+	if r.healthy.Swap(true) {
+		return
+	}
+	select {
+	case <-r.ready:
+		r.options.Logger.Info("the log works again", "position", r.state.Position)
+	default:
+		close(r.ready)
+	}
+}
+
+func (r *Replica) setTick(afterLastEntry time.Duration) {
+	r.tickAfter = afterLastEntry
+	r.tick.Reset(afterLastEntry - time.Since(r.applied))
+}
+
+// save copies the state and stores it in the background. If that fails, the log only stays longer
+// until the next snapshot.
+func (r *Replica) save(ctx context.Context) {
+	position, copied := r.state.Position, r.state.snapshot()
+	r.saving, r.unsaved = true, 0
+	r.tasks.Go(func() {
+		var size byteCount
+		err := r.log.Save(ctx, position, func(w io.Writer) error { return copied.write(io.MultiWriter(w, &size)) })
+		if err != nil && ctx.Err() == nil {
+			r.options.Logger.Warn("cannot save a snapshot", "position", position, "error", err)
+		}
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.saving = false; err == nil {
+			r.snapshotSize = int(size)
+		}
+	})
+}
+
+// load replaces the state by the newest snapshot, unless the state is newer.
+func (r *Replica) load(ctx context.Context) error {
+	return r.log.Load(ctx, func(from io.Reader) error {
+		var size byteCount
+		loaded, err := readState(io.TeeReader(from, &size))
+		if err != nil {
+			r.options.Logger.Warn("cannot read a snapshot", "error", err)
+			return err
+		}
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if loaded.Position > r.state.Position {
+			r.state, r.unsaved, r.snapshotSize = loaded, 0, int(size)
+			r.options.Logger.Info("loaded a snapshot", "position", loaded.Position, "bytes", int(size))
+		}
+		return nil
+	})
+}

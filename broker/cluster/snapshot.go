@@ -1,0 +1,115 @@
+package cluster
+
+import (
+	"bufio"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// A snapshot is a copy of the state: the ledger, and the images of the machines in the order of
+// their names. It shares the payloads with the state, so making it takes little time. Stored, it
+// begins with the format and ends with a CRC-32.
+type snapshot []any
+
+// residue is the CRC-32 of any data that ends with its own CRC-32.
+const residue = 0x2144df1c
+
+func (s *state) snapshot() snapshot {
+	l := s.ledger
+	l.Settings, l.Sessions = maps.Clone(l.Settings), map[uint64]*session{}
+	for client, c := range s.Sessions {
+		copied := *c
+		l.Sessions[client] = &copied
+	}
+	parts := snapshot{l}
+	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
+		parts = append(parts, s.machines[name].Image())
+	}
+	return parts
+}
+
+func (s snapshot) write(w io.Writer) error {
+	sum := crc32.NewIEEE()
+	w = io.MultiWriter(w, sum)
+	if _, err := w.Write([]byte{format}); err != nil {
+		return err
+	}
+	for _, part := range s {
+		if err := codec.Write(w, part); err != nil {
+			return err
+		}
+	}
+	return binary.Write(w, binary.LittleEndian, sum.Sum32())
+}
+
+// readState reads a snapshot. The error is that of the source, or matches [ErrFormat] or
+// [broker.ErrDamaged].
+func readState(from io.Reader) (*state, error) {
+	sum, watched := crc32.NewIEEE(), &source{Reader: from}
+	r, s := bufio.NewReader(io.TeeReader(watched, sum)), newState()
+	if found, err := r.ReadByte(); err == nil && found != format {
+		return nil, checkFormat(found)
+	}
+	images, err := s.readParts(r)
+	rest, _ := io.Copy(io.Discard, r)
+	if watched.err != nil {
+		return nil, watched.err
+	}
+	if err != nil || rest != crc32.Size || sum.Sum32() != residue {
+		return nil, fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
+	}
+	for name, image := range images { // only now, because machines trust their images
+		s.machines[name].Restore(image)
+	}
+	return s, nil
+}
+
+// readParts reads the ledger, creates empty machines, and returns their images.
+func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
+	if err := codec.Read(r, &s.ledger); err != nil {
+		return nil, err
+	}
+	images := map[string]any{}
+	for _, name := range slices.Sorted(maps.Keys(s.Settings)) {
+		if err := s.provide(name, s.Settings[name]); err != nil {
+			return nil, err
+		}
+		images[name] = s.machines[name].Image()
+		if err := codec.Read(r, images[name]); err != nil {
+			return nil, err
+		}
+	}
+	return images, nil
+}
+
+// A source keeps the first error of a reader, to tell a broken connection from a broken snapshot.
+type source struct {
+	io.Reader
+	err error
+}
+
+func (s *source) Read(p []byte) (int, error) {
+	if s.err != nil {
+		return 0, s.err
+	}
+	n, err := s.Reader.Read(p)
+	if err != io.EOF {
+		s.err = err
+	}
+	return n, err
+}
+
+// A byteCount counts the bytes that are written to it.
+type byteCount int
+
+func (c *byteCount) Write(p []byte) (int, error) {
+	*c += byteCount(len(p))
+	return len(p), nil
+}

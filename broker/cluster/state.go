@@ -1,0 +1,217 @@
+package cluster
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const (
+	// maxStep is the most that the clock of the leases advances from one entry to the next. So
+	// neither an outage nor a jump of the log's time ends the lease of a living client.
+	maxStep = time.Second
+	// leaseCheck is how often the leases are checked.
+	leaseCheck = 100 * time.Millisecond
+	// retention is how long a session is kept after its lease has ended.
+	retention = time.Hour
+)
+
+// A state is what the entries of the log have built. It is the same in every replica.
+type state struct {
+	ledger
+	machines map[string]remote.Machine // by system
+}
+
+// A ledger is the state without the brokers.
+type ledger struct {
+	Position uint64              // of the last entry
+	Time     time.Time           // of the last entry
+	Clock    time.Duration       // for leases; see maxStep
+	Settings map[string]settings // by system
+	Sessions map[uint64]*session // by client
+	Opened   remote.Session      // the last session that was opened
+}
+
+type session struct {
+	ID      remote.Session
+	System  string
+	Lease   time.Duration
+	Renewed time.Duration // the clock at its last request
+	Absent  bool
+
+	Number  uint64 // of its last request
+	Parts   []byte // of the calls that it is sending; only appended to
+	Results []byte // of its last request; never changed
+}
+
+func newState() *state {
+	return &state{ledger{Settings: map[string]settings{}, Sessions: map[uint64]*session{}}, map[string]remote.Machine{}}
+}
+
+// apply applies an entry. It returns an answer for each request, or nil if the request is obsolete.
+func (s *state) apply(e Entry, requests []request) []*answer {
+	before := s.Clock
+	s.Clock += min(max(e.Time.Sub(s.Time), 0), maxStep)
+	s.Position, s.Time = e.Position, e.Time.Round(0)
+	answers := make([]*answer, len(requests))
+	for i := range requests {
+		answers[i] = s.applyRequest(&requests[i])
+	}
+	if s.Clock/leaseCheck != before/leaseCheck {
+		s.checkLeases()
+	}
+	return answers
+}
+
+func (s *state) applyRequest(r *request) *answer {
+	if r.Kind == openRequest && s.Sessions[r.Client] == nil {
+		if err := s.open(r); err != nil {
+			return &answer{Error: remote.NewError(err), Position: s.Position}
+		}
+	}
+	if c := s.find(r); c != nil && r.Number == c.Number+1 {
+		s.advance(c, r)
+	}
+	if s.find(r) == nil {
+		return &answer{Forgotten: true, Position: s.Position}
+	}
+	return s.recall(r)
+}
+
+// find returns the session of the request, or nil.
+func (s *state) find(r *request) *session {
+	if c := s.Sessions[r.Client]; c != nil && (c.ID == r.Session || r.Kind == openRequest) {
+		return c
+	}
+	return nil
+}
+
+// recall returns the answer if the request is the last one of its session, and otherwise nil.
+func (s *state) recall(r *request) *answer {
+	c := s.find(r)
+	if c == nil || c.Number != r.Number || r.Skip < 0 || r.Skip > len(c.Results) {
+		return nil
+	}
+	rest := c.Results[r.Skip:]
+	return &answer{Session: c.ID, Position: s.Position, Data: rest[:min(len(rest), maxPart)], More: len(rest) > maxPart}
+}
+
+func (s *state) open(r *request) error {
+	var h hello
+	if codec.Decode(r.Data, &h) != nil {
+		return remote.ErrMalformed
+	}
+	if h.System != "" {
+		if err := s.provide(h.System, h.Settings); err != nil {
+			return err
+		}
+	}
+	s.Opened++
+	s.Sessions[r.Client] = &session{ID: s.Opened, System: h.System, Lease: h.Lease, Renewed: s.Clock}
+	return nil
+}
+
+// provide creates the broker, or checks that it has the wanted settings.
+func (s *state) provide(name string, wanted settings) error {
+	system, known := systems[name]
+	if !known {
+		return remote.ErrMalformed
+	}
+	if s.machines[name] != nil {
+		return wanted.compare(s.Settings[name], system.limit)
+	}
+	m, err := system.newMachine(wanted.Limit, broker.Options(wanted.Limits))
+	if err == nil {
+		s.machines[name], s.Settings[name] = m, wanted
+	}
+	return err
+}
+
+// compare returns an error for the first difference.
+func (s settings) compare(has settings, limit string) error {
+	for _, a := range []struct {
+		name        string
+		wanted, has any
+	}{
+		{limit, s.Limit, has.Limit},
+		{"max_payload", s.Limits.MaxPayload, has.Limits.MaxPayload},
+		{"binary", s.Limits.Binary, has.Limits.Binary},
+		{"kafka_limits", s.Limits.KafkaLimits, has.Limits.KafkaLimits},
+	} {
+		if a.wanted != a.has {
+			return &broker.ArgumentError{Argument: a.name, Reason: fmt.Sprintf("is %v, but the broker in the cluster was created with %v", a.wanted, a.has)}
+		}
+	}
+	return nil
+}
+
+// advance applies the next request of a session.
+func (s *state) advance(c *session, r *request) {
+	c.Number, c.Renewed, c.Results = r.Number, s.Clock, nil
+	if c.Absent && r.Kind != closeRequest {
+		s.setPresence(r.Client, remote.Present)
+	}
+	switch r.Kind {
+	case partRequest:
+		c.Parts = append(c.Parts, r.Data...)
+	case callsRequest:
+		c.Results, c.Parts = s.call(c, append(c.Parts, r.Data...)), nil
+	case closeRequest:
+		s.setPresence(r.Client, remote.Gone)
+	case resetRequest:
+		clear(s.Sessions)
+		clear(s.Settings)
+		clear(s.machines)
+	}
+}
+
+// call returns the results of a list of calls, or nil if the list is malformed.
+func (s *state) call(c *session, data []byte) []byte {
+	var calls [][]byte
+	m := s.machines[c.System]
+	if m == nil || codec.Decode(data, &calls) != nil {
+		return nil
+	}
+	results := make([]remote.Result, len(calls))
+	for i, call := range calls {
+		results[i] = m.Apply(c.ID, s.Time, call)
+	}
+	return codec.Append(nil, results)
+}
+
+func (s *state) checkLeases() {
+	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
+		c := s.Sessions[client]
+		if overdue := s.Clock - c.Renewed - c.Lease; overdue > retention {
+			s.setPresence(client, remote.Gone)
+		} else if overdue > 0 && !c.Absent {
+			s.setPresence(client, remote.Absent)
+		}
+	}
+}
+
+func (s *state) setPresence(client uint64, p remote.Presence) {
+	c := s.Sessions[client]
+	c.Absent = p != remote.Present
+	if p == remote.Gone {
+		delete(s.Sessions, client)
+	}
+	if m := s.machines[c.System]; m != nil {
+		m.SetPresence(c.ID, p)
+	}
+}
+
+// clients returns the number of sessions with a lease.
+func (s *state) clients() (n int) {
+	for _, c := range s.Sessions {
+		if !c.Absent {
+			n++
+		}
+	}
+	return n
+}

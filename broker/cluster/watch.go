@@ -1,0 +1,67 @@
+package cluster
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// longestWatch is how long a replica keeps a watch. The client then asks again; otherwise it
+// would not notice that the replica has died.
+const longestWatch = time.Second
+
+// A watch is a request that waits for a condition, for example for a record. It takes nothing, so
+// nothing is lost if its client or its replica dies.
+type watch struct {
+	pending
+	condition condition
+	timer     *time.Timer
+
+	state *state // to which due belongs
+	due   func() int64
+}
+
+// The caller of these methods holds r.mu.
+
+func (r *Replica) addWatch(p pending) {
+	w := &watch{pending: p}
+	if codec.Decode(p.request.Data, &w.condition) != nil {
+		return
+	}
+	r.watches[w] = true
+	w.timer = time.AfterFunc(min(w.condition.Wait, longestWatch), func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.endWatch(w, answer{More: true})
+	})
+	r.checkWatch(w)
+}
+
+// checkWatch answers if the condition holds. If the condition waits for the end of a rest,
+// checkWatch orders an entry for that time, because only entries tell the log's time.
+func (r *Replica) checkWatch(w *watch) {
+	if r.state.Position < w.condition.Position {
+		return
+	}
+	c := r.state.find(&w.request)
+	if c == nil || c.System == "" {
+		r.endWatch(w, answer{Forgotten: true})
+		return
+	}
+	if w.state != r.state {
+		w.state, w.due = r.state, r.state.machines[c.System].Watch(w.condition.Data)
+	}
+	if left := w.due() - max(r.state.Time.UnixMilli(), 0); left <= 0 {
+		r.endWatch(w, answer{})
+	} else if left < r.tickAfter.Milliseconds() {
+		r.setTick(time.Duration(left) * time.Millisecond)
+	}
+}
+
+func (r *Replica) endWatch(w *watch, a answer) {
+	if r.watches[w] {
+		delete(r.watches, w)
+		w.timer.Stop()
+		w.reply(encode(a))
+	}
+}

@@ -1,0 +1,217 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/stretchr/testify/assert"
+)
+
+// A world is a cluster in memory, and its [Log]. It runs in a bubble of package synctest, so
+// timeouts and leases take no time.
+type world struct {
+	t        *testing.T
+	replicas [2]atomic.Pointer[process]
+	unruly   atomic.Bool // entries, requests and answers are lost, repeated and delayed
+	down     atomic.Bool // the log stores nothing
+	skew     atomic.Int64
+
+	mu        sync.Mutex
+	entries   []Entry
+	dropped   uint64 // entries that Tail no longer returns
+	grown     chan struct{}
+	snapshots map[uint64][]byte
+}
+
+type process struct {
+	*Replica
+	kill func()
+	wait func() error
+}
+
+func inWorld(t *testing.T, test func(*testing.T, *world)) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{t: t, grown: make(chan struct{}), snapshots: map[uint64][]byte{}}
+		for i := range w.replicas {
+			w.replicas[i].Store(w.start())
+			<-w.replicas[i].Load().Ready()
+			t.Cleanup(func() { w.replicas[i].Load().kill() })
+		}
+		test(t, w)
+	})
+}
+
+func (w *world) start() *process {
+	r := NewReplica(w, ReplicaOptions{SnapshotBytes: 4 << 10, Logger: slog.New(slog.DiscardHandler)})
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan error, 1)
+	go func() { ended <- r.Run(ctx) }()
+	wait := sync.OnceValue(func() error { return <-ended })
+	return &process{r, func() { cancel(); _ = wait() }, wait}
+}
+
+func (w *world) restart(i int) {
+	old := w.replicas[i].Swap(w.start())
+	old.kill()
+	assert.NoError(w.t, old.wait())
+}
+
+// reload gives every replica the state from a snapshot that is made now.
+func (w *world) reload() (err error) {
+	for i := 0; i < len(w.replicas) && err == nil; i++ {
+		var data bytes.Buffer
+		r := w.replicas[i].Load()
+		r.mu.Lock()
+		_ = r.state.snapshot().write(&data)
+		r.state, err = readState(&data)
+		r.mu.Unlock()
+	}
+	return err
+}
+
+// carry delivers a message.
+func (w *world) carry(message []byte, deliver func()) {
+	assert.LessOrEqual(w.t, len(message), MaxMessage)
+	if w.unruly.Load() && rand.N(10) == 0 {
+		time.AfterFunc(rand.N(5*time.Second), deliver)
+	}
+	if !w.unruly.Load() || rand.N(10) > 0 {
+		deliver()
+	}
+}
+
+func (w *world) Append(data []byte) error {
+	w.carry(data, func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if !w.down.Load() {
+			w.entries = append(w.entries, Entry{uint64(len(w.entries) + 1), time.Now().Add(time.Duration(w.skew.Load())), data})
+			close(w.grown)
+			w.grown = make(chan struct{})
+		}
+	})
+	return nil
+}
+
+func (w *world) Tail(ctx context.Context, from uint64, each func(Entry) error) error {
+	for ctx.Err() == nil {
+		if w.unruly.Load() && rand.N(50) == 0 {
+			sleep(ctx, rand.N(20*time.Second)) // long enough for a gap
+			return errors.New("connection lost")
+		}
+		w.mu.Lock()
+		entries, grown := w.entries[max(from-1, w.dropped):], w.grown
+		w.mu.Unlock()
+		for _, e := range entries {
+			if err := each(e); err != nil {
+				return err
+			}
+			from = e.Position + 1
+		}
+		select {
+		case <-grown:
+		case <-ctx.Done():
+		}
+	}
+	return ctx.Err()
+}
+
+func (w *world) Save(_ context.Context, through uint64, write func(io.Writer) error) error {
+	var data bytes.Buffer
+	err := write(&data)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.snapshots[through] = data.Bytes()
+	if positions := slices.Sorted(maps.Keys(w.snapshots)); len(positions) > 2 {
+		delete(w.snapshots, positions[0])
+		w.dropped = positions[1]
+	}
+	return err
+}
+
+func (w *world) Load(_ context.Context, read func(io.Reader) error) (err error) {
+	w.mu.Lock()
+	snapshots := maps.Clone(w.snapshots)
+	w.mu.Unlock()
+	for _, position := range slices.Backward(slices.Sorted(maps.Keys(snapshots))) {
+		if err = read(bytes.NewReader(snapshots[position])); err == nil {
+			break
+		}
+	}
+	return err
+}
+
+// A cable is the [Transport] of one client.
+type cable struct {
+	*world
+	cut, deaf atomic.Bool // requests do not leave; answers do not arrive
+	chosen    atomic.Int64
+}
+
+func (c *cable) Close() {}
+
+func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
+	if c.cut.Load() || c.unruly.Load() && rand.N(20) == 0 {
+		return nil, broker.ErrUnreachable
+	}
+	chosen, answers := c.chosen.Load(), make(chan []byte, 4)
+	c.carry(request, func() {
+		c.replicas[chosen].Load().Handle(request, func(answer []byte) {
+			if !c.deaf.Load() && !c.cut.Load() {
+				c.carry(answer, func() { answers <- answer })
+			}
+		})
+	})
+	select {
+	case answer := <-answers:
+		return answer, nil
+	case <-ctx.Done():
+		c.chosen.Store(1 - chosen)
+		return nil, ctx.Err()
+	}
+}
+
+// connect returns a broker with a capacity of 2, and the topic t with 2 partitions.
+func (w *world) connect(o Options) (*event.Broker, *cable) {
+	c := &cable{world: w}
+	b := must(Connect(w.t.Context(), c, 2, o))
+	w.t.Cleanup(func() { _ = b.Close() })
+	must(b.Create("t", 2))
+	return b, c
+}
+
+func join(b *event.Broker, member string) *event.Consumer {
+	return must(must(b.Topic("t")).Join("g", member))
+}
+
+func group(b *event.Broker) event.GroupDescription { return must(b.Describe("t")).Groups[0] }
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func errorOf[T any](_ T, err error) error { return err }
+
+// later starts a call, and returns when the call has returned or waits.
+func later[T any](call func() T) chan T {
+	result := make(chan T, 1)
+	go func() { result <- call() }()
+	synctest.Wait()
+	return result
+}

@@ -1,0 +1,189 @@
+package event
+
+// mutation: the cases for mutants run in one process; see the tests of package cluster
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A connection makes the calls of a broker in a cluster, where a [machine] carries them out. No
+// call waits there. To wait, the connection watches until the call is worth making again.
+type connection struct {
+	client  remote.Client
+	broker  *Broker
+	senders sync.Map // *queuedRecord => nil: those that are not stopped yet
+}
+
+// A call is an operation with its arguments, on its way to the replicas.
+type call struct {
+	Op, Topic, Group, Member, Payload string
+
+	Partition, Count, Room int
+	Offset                 int64
+	Joined                 int64 // stamp of the member, or 0 for any member with this name
+	Stamp                  int64 // of the earlier call that this one refers to
+	Now                    time.Time
+	Send                   *SendOptions
+	Messages               []Message
+	Positions              []Position
+	Settlements            []Settlement
+	Deliveries             []int64
+}
+
+// sized is the result of a call for a limited buffer.
+type sized[T any] struct {
+	Items []T
+	Need  int
+}
+
+// sent is the result of the calls send and start_send.
+type sent struct {
+	Position Position
+	Waiting  int64 // stamp of the sender if the record waits for room, otherwise 0
+}
+
+// ownership is the result of the call of that name.
+type ownership struct {
+	Owned uint64 // set of the member's partitions
+	Moved uint64 // set of the partitions that changed their owner after the earlier call
+	Stamp int64
+}
+
+// NewRemote is for package cluster. It returns a broker that hands all calls to the client.
+func NewRemote(client remote.Client, limits broker.Limits) *Broker {
+	b := &Broker{limits: limits}
+	b.remote = &connection{client: client, broker: b}
+	b.topics.remote.Store(true)
+	return b
+}
+
+// standIn returns a topic that has only a name.
+func standIn(name string) *topicState {
+	t := &topicState{name: name}
+	t.stale.Store(true)
+	return t
+}
+
+// onHeap copies a list for a call. Otherwise the compiler would move the caller's list to the
+// heap, also for a broker in this process.
+func onHeap[T any](list []T) []T { return append([]T(nil), list...) }
+
+// ask makes a call that has no context.
+func ask[Value any](n *connection, c call) (Value, error) {
+	return askUntil[Value](context.Background(), n, c)
+}
+
+func askUntil[Value any](ctx context.Context, n *connection, c call) (none Value, err error) {
+	if err := cmp.Or(n.broker.topics.checkOpen(), c.checkLengths(n.broker)); err != nil {
+		return none, err
+	}
+	// If these calls were dropped, their partitions would be blocked as long as the client lives.
+	persist := c.Op == "leave" || slices.ContainsFunc(c.Settlements, func(s Settlement) bool { return s.Outcome != Keep })
+	return remote.Call[Value](ctx, n.client, &c, persist)
+}
+
+// checkLengths keeps huge arguments out of the log.
+func (c *call) checkLengths(b *Broker) error {
+	l := &b.limits
+	err := cmp.Or(remote.CheckLength(l, "topic", c.Topic), remote.CheckLength(l, "group", c.Group), remote.CheckLength(l, "member", c.Member),
+		l.CheckPayload(c.Payload), broker.CheckCount("settlements", len(c.Settlements), MaxBatch), broker.CheckCount("deliveries", len(c.Deliveries), MaxDeadLetters))
+	if err == nil && c.Send != nil {
+		return b.checkTexts(c.Payload, c.Send)
+	}
+	for i := 0; err == nil && i < len(c.Messages); i++ {
+		if err := l.CheckPayload(c.Messages[i].Payload); err != nil {
+			return batchError(err, "messages", "message", i)
+		}
+	}
+	return err
+}
+
+// watch waits until the call is worth making.
+func (n *connection) watch(ctx context.Context, c call) error {
+	return n.client.Watch(ctx, codec.Append(nil, &c))
+}
+
+// close stops the senders first, because their results end with the session.
+func (n *connection) close() {
+	ctx, cancel := context.WithTimeout(context.Background(), remote.Grace)
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { n.client.Close(ctx) })() // ends the calls of the senders
+	var stops sync.WaitGroup
+	for q := range n.senders.Range {
+		stops.Go(func() { _, _ = q.(*queuedRecord).stop() })
+	}
+	stops.Wait()
+	n.client.Close(ctx)
+}
+
+func (n *connection) publish(topic string, partition int, payload string) (int64, error) {
+	return ask[int64](n, call{Op: "publish", Topic: topic, Partition: partition, Payload: payload})
+}
+
+func (n *connection) waitIdle(ctx context.Context, topic, group string) error {
+	for c := (call{Op: "backlog", Topic: topic, Group: group}); ; _ = n.watch(ctx, c) {
+		ended := ctx.Err()
+		backlog, err := askUntil[string](ctx, n, c)
+		if remote.IsOutage(err) {
+			backlog, ended = "the cluster does not answer", ctx.Err()
+		} else if backlog == "" {
+			return err
+		}
+		if ended != nil {
+			return notIdleError(ended, backlog)
+		}
+	}
+}
+
+// A queuedRecord is the record of a [Sender] that waits for room in the cluster.
+type queuedRecord struct {
+	stop func() (Position, error)
+}
+
+// startSend returns a sender. Without mayWait, it fails if the partition is full.
+func (n *connection) startSend(ctx context.Context, topic, payload string, o SendOptions, mayWait bool) (*Sender, error) {
+	c := call{Op: "send", Topic: topic, Payload: payload, Send: &o}
+	if mayWait {
+		c.Op = "start_send"
+	}
+	result, err := askUntil[sent](ctx, n, c)
+	if err != nil {
+		return nil, err
+	}
+	if result.Waiting == 0 {
+		return &Sender{position: result.Position}, nil
+	}
+	return n.newSender(ctx, call{Op: "stop_send", Stamp: result.Waiting}), nil
+}
+
+func (n *connection) newSender(ctx context.Context, stop call) *Sender {
+	s := &Sender{done: make(chan struct{}), remote: &queuedRecord{}}
+	watching, cancel := context.WithCancel(context.Background())
+	s.remote.stop = sync.OnceValues(func() (Position, error) {
+		defer n.senders.Delete(s.remote)
+		cancel()
+		<-s.done
+		position, err := remote.Call[Position](ctx, n.client, &stop, true)
+		if errors.Is(err, broker.ErrClosed) {
+			err = fmt.Errorf("%w: the broker was closed while the record waited for room", broker.ErrUnknownOutcome)
+		} else if errors.Is(err, broker.ErrFull) {
+			err = cmp.Or(n.broker.topics.checkOpen(), err)
+		}
+		return position, err
+	})
+	n.senders.Store(s.remote, nil)
+	go func() {
+		defer close(s.done)
+		_ = n.watch(watching, stop)
+	}()
+	return s
+}

@@ -1,0 +1,161 @@
+package event
+
+// mutation: the cases for mutants run in one process; see the tests of package cluster
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// An image is the whole state of a machine, except what can be derived from the rest.
+type image struct {
+	Stamp, Deliveries int64
+	Topics            map[string]topicImage
+	Senders           map[int64]senderImage
+}
+
+type topicImage struct {
+	Partitions []partitionImage
+	Groups     map[string]groupImage
+	Turn       int
+}
+
+type partitionImage struct {
+	Base    int64
+	Records []recordImage
+}
+
+type recordImage struct {
+	Text       string
+	Attributes int32
+}
+
+type groupImage struct {
+	Members map[string]int // name => member.next
+	Places  []placeImage
+	Dead    []ConsumerRecord
+	Claims  claims
+
+	InFlight, Numbered, Redelivered, Offered, Resting uint64
+}
+
+type placeImage struct {
+	Committed, Delivery, Since, Rests int64
+	Failures, Letters                 int
+	Offered                           []ConsumerRecord
+}
+
+type senderImage struct {
+	Session            remote.Session
+	Topic              string
+	Partition          int
+	Record             recordImage
+	Position           Position
+	Waiting, Published bool // neither, if the topic was deleted
+}
+
+func (m *machine) Image() any {
+	copied := &image{m.stamp, m.broker.deliveries.Load(), map[string]topicImage{}, map[int64]senderImage{}}
+	for _, t := range m.broker.topics.all() {
+		copied.Topics[t.name] = t.image()
+	}
+	for stamp, s := range m.senders {
+		copied.Senders[stamp] = senderImage{s.session, s.state.name, s.partition, s.record.image(), s.position, s.place != nil, s.published}
+	}
+	return copied
+}
+
+func (m *machine) Restore(from any) {
+	saved, b := from.(*image), m.broker
+	m.stamp = saved.Stamp
+	b.deliveries.Store(saved.Deliveries)
+	for name, topic := range saved.Topics {
+		t := newTopicState(name, len(topic.Partitions), b.capacity, &b.deliveries)
+		t.restore(topic)
+		_, _ = b.topics.add(t) // the broker is open, and the name is new
+	}
+	for _, stamp := range slices.Sorted(maps.Keys(saved.Senders)) { // the order of the queues
+		s := saved.Senders[stamp]
+		m.senders[stamp] = ownedSender{s.restore(b), s.Session}
+	}
+}
+
+func (saved senderImage) restore(b *Broker) *Sender {
+	s := &Sender{state: standIn(saved.Topic), record: saved.Record.restore(), partition: saved.Partition,
+		position: saved.Position, published: saved.Published, done: make(chan struct{})}
+	if saved.Waiting {
+		s.state, _ = b.topics.find(saved.Topic)
+		s.state.enqueue(s)
+	}
+	s.topic = Topic{b, s.state}
+	return s
+}
+
+func (e *entry) image() recordImage { return recordImage{e.text, e.attributes} }
+
+func (r recordImage) restore() entry { return entry{text: r.Text, attributes: r.Attributes} }
+
+func (t *topicState) image() topicImage {
+	copied := topicImage{Groups: map[string]groupImage{}, Turn: t.turn}
+	for i := range t.partitions {
+		log := &t.partitions[i].log
+		records := make([]recordImage, log.Len())
+		for k := range records {
+			records[k] = log.At(log.Base() + int64(k)).image()
+		}
+		copied.Partitions = append(copied.Partitions, partitionImage{log.Base(), records})
+	}
+	for name, g := range t.groups {
+		copied.Groups[name] = g.image()
+	}
+	return copied
+}
+
+func (t *topicState) restore(saved topicImage) {
+	t.turn = saved.Turn
+	for i, p := range saved.Partitions {
+		t.partitions[i].log.StartAt(p.Base)
+		for _, r := range p.Records {
+			t.partitions[i].log.Append(r.restore())
+		}
+	}
+	for name, group := range saved.Groups {
+		g := group.restore(name)
+		for i := range t.partitions {
+			t.partitions[i].addGroup(g, g.committed[i], bit(i))
+		}
+		t.groups[name] = g
+	}
+}
+
+func (g *group) image() groupImage {
+	w := g.work
+	copied := groupImage{Members: map[string]int{}, Dead: slices.Clone(w.dead),
+		Claims:   claims{maps.Clone(g.claims.Members), slices.Clone(g.claims.Partitions), g.claims.Changed},
+		InFlight: g.inFlight, Numbered: w.numbered, Redelivered: w.redelivered, Offered: w.offered, Resting: w.resting}
+	for _, m := range g.members {
+		copied.Members[m.name] = m.next
+	}
+	for i, p := range w.places {
+		copied.Places = append(copied.Places, placeImage{g.committed[i], p.delivery, p.since, p.rests, p.failures, p.letters, slices.Clone(p.offered)})
+	}
+	return copied
+}
+
+// restore sets the fields of work and place without their names, so that it stops compiling when
+// they get a field that the image lacks.
+func (saved groupImage) restore(name string) *group {
+	g := &group{name: name, byName: map[string]*member{}, claims: &saved.Claims}
+	var places []place
+	for _, p := range saved.Places {
+		g.committed = append(g.committed, p.Committed)
+		places = append(places, place{p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered})
+	}
+	for member, next := range saved.Members { // before the deliveries, which a rebalance would end
+		g.join(member).next = next
+	}
+	g.inFlight = saved.InFlight
+	g.work = &work{places, saved.Dead, saved.Numbered, saved.Redelivered, saved.Offered, saved.Resting}
+	return g
+}

@@ -1,0 +1,400 @@
+package event
+
+// mutation: the cases for mutants run in one process; see the tests of package cluster
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A machine is a [remote.Machine]: an ordinary broker, and a note of what each client holds in it.
+// Only one goroutine uses the broker, so the machine reads its state without locks.
+type machine struct {
+	broker  *Broker
+	stamp   int64                 // counts calls and changes of presence; names what they create
+	senders map[int64]ownedSender // by stamp: senders that had to wait and are not stopped yet
+
+	// Of the current call.
+	session remote.Session
+	now     time.Time
+	undo    *call
+}
+
+type ownedSender struct {
+	*Sender
+	session remote.Session
+}
+
+// claims say what the clients of a cluster hold in a group.
+type claims struct {
+	Members    map[string]memberClaim // by name; includes the members of absent clients
+	Partitions []partitionClaim
+	Changed    int64 // stamp of the last rebalance or seek
+}
+
+type memberClaim struct {
+	Session remote.Session // that joined last
+	Joined  int64          // stamp; differs from that of earlier members with this name
+}
+
+type partitionClaim struct {
+	Session remote.Session // that took the last record
+	Taken   int64          // stamp of that call
+	Owner   int64          // Joined of the owner, or 0
+	Moved   int64          // stamp of the last change of the owner
+}
+
+// NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
+func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
+	b, err := New(capacityPerPartition, options)
+	return &machine{broker: b, senders: map[int64]ownedSender{}}, err
+}
+
+func (m *machine) Apply(from remote.Session, now time.Time, data []byte) remote.Result {
+	var c call
+	if codec.Decode(data, &c) != nil {
+		return remote.NewResult(nil, remote.ErrMalformed)
+	}
+	m.stamp++
+	m.session, m.now, m.undo = from, time.UnixMilli(min(max(now.UnixMilli(), 0), 1000*latest)), nil
+	result := remote.NewResult(m.apply(&c))
+	if m.undo != nil {
+		result.Undo = codec.Append(nil, m.undo)
+	}
+	return result
+}
+
+func (m *machine) apply(c *call) (any, error) {
+	switch b := m.broker; c.Op {
+	case "create":
+		return b.Create(c.Topic, c.Count)
+	case "topic":
+		_, err := b.Topic(c.Topic)
+		return true, err
+	case "topics":
+		return b.Topics()
+	case "groups":
+		return b.Groups(c.Topic)
+	case "describe":
+		return b.Describe(c.Topic)
+	case "delete_topic":
+		return b.DeleteTopic(c.Topic)
+	case "delete_group":
+		return b.DeleteGroup(c.Topic, c.Group)
+	case "publish":
+		return b.Publish(c.Topic, c.Partition, c.Payload)
+	case "publish_many":
+		return b.PublishMany(c.Topic, c.Messages)
+	case "ack":
+		return b.Ack(c.Topic, c.Group, c.Member, c.Partition, c.Offset)
+	case "ack_many":
+		return b.AckMany(c.Topic, c.Group, c.Member, c.Positions)
+	case "retry":
+		return b.Retry(c.Topic, c.Group, c.Member, c.Partition, c.Offset)
+	case "dead_letters":
+		return b.DeadLetters(c.Topic, c.Group)
+	case "redeliver":
+		return b.Redeliver(c.Topic, c.Group, c.Deliveries)
+	case "discard":
+		return b.Discard(c.Topic, c.Group, c.Deliveries)
+	case "seek":
+		return m.seek(c)
+	case "join":
+		return m.join(c)
+	case "join_new":
+		return m.joinNew(c)
+	case "leave":
+		return m.leave(c)
+	case "poll":
+		return m.poll(c)
+	case "next":
+		return m.next(c)
+	case "give_back":
+		if g := m.group(c); g != nil {
+			g.giveBack(func(p partitionClaim) bool { return p.Session == m.session && p.Taken == c.Stamp })
+		}
+		return true, nil
+	case "ownership":
+		return m.ownership(c)
+	case "backlog":
+		return m.backlog(c)
+	case "send", "start_send":
+		return m.send(c)
+	case "stop_send":
+		return m.stopSend(c.Stamp)
+	}
+	return nil, remote.ErrMalformed
+}
+
+// group returns the group of the call, or nil.
+func (m *machine) group(c *call) *group {
+	t, err := m.broker.topics.find(c.Topic)
+	if err != nil {
+		return nil
+	}
+	return t.groups[c.Group]
+}
+
+// means reports whether the call is for the member that has the name now, not for an earlier one.
+func (c *call) means(g *group) bool {
+	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined)
+}
+
+func (m *machine) consumer(c *call) (*Consumer, error) {
+	consumer, err := m.broker.consumer(c.Topic, c.Group, c.Member)
+	consumer.fixed = !c.means(m.group(c)) // so that it finds no member
+	return &consumer, err
+}
+
+func (m *machine) seek(c *call) (bool, error) {
+	found, err := m.broker.Seek(c.Topic, c.Group, c.Partition, c.Offset)
+	if found {
+		m.noteChange(m.group(c))
+	}
+	return found, err
+}
+
+func (m *machine) join(c *call) (sized[int], error) {
+	g := m.group(c)
+	isNew := g == nil || g.byName[c.Member] == nil
+	partitions, need, err := m.broker.JoinWithin(c.Topic, c.Group, c.Member, c.Room)
+	if err == nil && need <= c.Room {
+		m.claimMember(c, isNew)
+	}
+	return sized[int]{partitions, need}, err
+}
+
+func (m *machine) joinNew(c *call) (joined int64, err error) {
+	if c.Member == "" { // joinAs would choose a random name
+		return 0, remote.ErrMalformed
+	}
+	if _, err := m.broker.joinAs(context.Background(), c.Topic, c.Group, c.Member); err != nil {
+		return 0, err
+	}
+	m.claimMember(c, true)
+	m.undo = &call{Op: "leave", Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: m.stamp}
+	return m.stamp, nil
+}
+
+func (m *machine) claimMember(c *call, isNew bool) {
+	g := m.group(c)
+	if g.claims == nil {
+		g.claims = &claims{Members: map[string]memberClaim{}, Partitions: make([]partitionClaim, len(g.committed))}
+		g.worker() // so every group of a machine has its work
+	}
+	claim := memberClaim{m.session, m.stamp}
+	if !isNew {
+		claim.Joined = g.claims.Members[c.Member].Joined
+	}
+	g.claims.Members[c.Member] = claim
+	m.noteChange(g)
+}
+
+func (m *machine) leave(c *call) (bool, error) {
+	consumer, err := m.consumer(c)
+	if err != nil {
+		return false, err
+	}
+	left, err := consumer.Leave()
+	if g := m.group(c); c.means(g) {
+		delete(g.claims.Members, c.Member)
+		m.noteChange(g)
+	}
+	return left, err
+}
+
+// noteChange follows every rebalance and seek.
+func (m *machine) noteChange(g *group) {
+	g.claims.Changed = m.stamp
+	for i := range g.claims.Partitions {
+		var joined int64
+		if owner := g.owner(i); owner != nil {
+			joined = g.claims.Members[owner.name].Joined
+		}
+		if p := &g.claims.Partitions[i]; p.Owner != joined {
+			p.Owner, p.Moved = joined, m.stamp
+		}
+	}
+}
+
+func (m *machine) poll(c *call) (sized[Record], error) {
+	records, need, err := m.broker.AppendPollWithin(nil, c.Topic, c.Group, c.Member, c.Count, c.Room)
+	for _, r := range records {
+		m.claimRecord(c, r.Partition)
+	}
+	return sized[Record]{records, need}, err
+}
+
+func (m *machine) next(c *call) (Taken, error) {
+	consumer, err := m.consumer(c)
+	if err != nil {
+		return Taken{}, err
+	}
+	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, &NextOptions{Room: c.Room, Now: m.orNow(c.Now)})
+	for _, r := range taken.Records {
+		m.claimRecord(c, r.Partition)
+	}
+	return taken, err
+}
+
+// orNow replaces the zero time by the log's time; otherwise the broker would read the clock.
+func (m *machine) orNow(given time.Time) time.Time {
+	if given.IsZero() {
+		return m.now
+	}
+	return given
+}
+
+func (m *machine) claimRecord(c *call, partition int) {
+	p := &m.group(c).claims.Partitions[partition]
+	p.Session, p.Taken = m.session, m.stamp
+	if m.undo == nil {
+		m.undo = &call{Op: "give_back", Topic: c.Topic, Group: c.Group, Stamp: m.stamp}
+	}
+}
+
+// giveBack ends the chosen deliveries without counting an attempt.
+func (g *group) giveBack(chosen func(partitionClaim) bool) {
+	for i, p := range g.claims.Partitions {
+		if chosen(p) {
+			g.inFlight &^= bit(i)
+			g.work.redelivered &^= bit(i)
+		}
+	}
+}
+
+func (m *machine) ownership(c *call) (ownership, error) {
+	consumer, err := m.consumer(c)
+	if err != nil {
+		return ownership{}, err
+	}
+	found := consumer.topic.state.find(consumer)
+	if found == nil {
+		return ownership{}, consumer.notMemberError()
+	}
+	o := ownership{Owned: found.owned, Stamp: m.stamp}
+	for i, p := range found.group.claims.Partitions {
+		if p.Moved > c.Stamp {
+			o.Moved |= bit(i)
+		}
+	}
+	return o, nil
+}
+
+// backlog says what the group has not settled, or returns "" if it is idle.
+func (m *machine) backlog(c *call) (string, error) {
+	t, g, err := m.broker.lockGroup(c.Topic, c.Group)
+	if err != nil {
+		return "", err
+	}
+	defer t.mu.Unlock()
+	switch {
+	case g == nil:
+		return "", unknownGroup(c.Group)
+	case g.isIdle():
+		return "", nil
+	}
+	return t.backlog(g), nil
+}
+
+func (m *machine) send(c *call) (sent, error) {
+	if c.Send == nil {
+		return sent{}, remote.ErrMalformed
+	}
+	t, err := m.broker.Topic(c.Topic)
+	if err != nil {
+		return sent{}, err
+	}
+	c.Send.Time = m.orNow(c.Send.Time)
+	s, err := t.StartSend(c.Payload, *c.Send)
+	if err != nil {
+		return sent{}, err
+	}
+	if s.done == nil || c.Op == "send" {
+		position, err := s.Stop()
+		return sent{Position: position}, err
+	}
+	m.senders[m.stamp] = ownedSender{s, m.session}
+	m.undo = &call{Op: "stop_send", Stamp: m.stamp}
+	return sent{Waiting: m.stamp}, nil
+}
+
+func (m *machine) stopSend(stamp int64) (Position, error) {
+	s, found := m.senders[stamp]
+	if !found || s.session != m.session {
+		return Position{}, fmt.Errorf("%w: the cluster has forgotten the record that waited for room", broker.ErrUnknownOutcome)
+	}
+	delete(m.senders, stamp)
+	return s.Stop()
+}
+
+func (m *machine) Watch(condition []byte) func() int64 {
+	var c call
+	_ = codec.Decode(condition, &c) // any condition is harmless
+	return func() int64 { return m.due(&c) }
+}
+
+// due returns from when it is worth making the call.
+func (m *machine) due(c *call) int64 {
+	waits := false
+	if c.Op == "stop_send" {
+		s, found := m.senders[c.Stamp]
+		waits = found && s.place != nil
+	} else if g := m.group(c); c.means(g) {
+		switch found := g.byName[c.Member]; {
+		case c.Op == "backlog":
+			waits = !g.isIdle()
+		case c.Op == "ownership":
+			waits = g.claims.Changed <= c.Stamp
+		case found != nil:
+			available, restEnds := g.work.available(found, 0)
+			if waits = available == 0; waits && restEnds > 0 {
+				return restEnds
+			}
+		}
+	}
+	if waits {
+		return remote.Never
+	}
+	return 0
+}
+
+// SetPresence leaves the senders of an absent client in their queues, because it may come back.
+func (m *machine) SetPresence(session remote.Session, presence remote.Presence) {
+	m.stamp++
+	for _, t := range m.broker.topics.all() {
+		for _, g := range t.groups {
+			m.setPresence(g, session, presence)
+		}
+	}
+	for stamp, s := range m.senders {
+		if s.session == session && presence == remote.Gone {
+			s.state.dequeue(s.Sender)
+			delete(m.senders, stamp)
+		}
+	}
+}
+
+func (m *machine) setPresence(g *group, session remote.Session, presence remote.Presence) {
+	g.giveBack(func(p partitionClaim) bool { return p.Session == session })
+	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
+		if g.claims.Members[name].Session != session {
+			continue
+		}
+		if presence == remote.Present {
+			g.join(name)
+		} else if found := g.byName[name]; found != nil {
+			g.leave(found)
+		}
+		if presence == remote.Gone {
+			delete(g.claims.Members, name)
+		}
+		m.noteChange(g)
+	}
+}

@@ -1,0 +1,150 @@
+package event
+
+// mutation: the cases for mutants run in one process; see the tests of package cluster
+import (
+	"context"
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A remoteConsumer makes the calls of a [Consumer] in a cluster.
+type remoteConsumer struct {
+	*connection
+	names  call            // Topic, Group, Member and Joined
+	hurry  context.Context // when it has ended, leave and settlements wait only briefly for the cluster
+	leader chan struct{}   // full while a call of Next watches; see [waiter]
+
+	mu    sync.Mutex // guards known
+	known ownership  // at the last call of nextRebalance
+}
+
+func (n *connection) newConsumer(topic, group, member string) *remoteConsumer {
+	return &remoteConsumer{connection: n, names: call{Topic: topic, Group: group, Member: member},
+		hurry: context.Background(), leader: make(chan struct{}, 1)}
+}
+
+// remote returns nil if the broker is in this process.
+func (c *Consumer) remote() *remoteConsumer {
+	if b := c.topic.broker; c.link == nil && b != nil && b.remote != nil { // a consumer for one call
+		return b.remote.newConsumer(c.topic.state.name, c.group, c.member)
+	}
+	return c.link
+}
+
+// named adds the names of the member to a call.
+func (r *remoteConsumer) named(c call) call {
+	c.Topic, c.Group, c.Member, c.Joined = r.names.Topic, r.names.Group, r.names.Member, r.names.Joined
+	return c
+}
+
+func (r *remoteConsumer) join(room int) ([]int, int, error) {
+	joined, err := ask[sized[int]](r.connection, r.named(call{Op: "join", Room: room}))
+	if err == nil && joined.Items == nil {
+		joined.Items = []int{}
+	}
+	return joined.Items, joined.Need, err
+}
+
+func (r *remoteConsumer) joinNew(hurry context.Context) (err error) {
+	r.hurry = hurry
+	r.names.Joined, err = askUntil[int64](hurry, r.connection, r.named(call{Op: "join_new"}))
+	return err
+}
+
+func (r *remoteConsumer) leave() (bool, error) {
+	return askUntil[bool](r.hurry, r.connection, r.named(call{Op: "leave"}))
+}
+
+func (r *remoteConsumer) poll(dst []Record, maxRecords, room int) ([]Record, int, error) {
+	polled, err := ask[sized[Record]](r.connection, r.named(call{Op: "poll", Count: maxRecords, Room: room}))
+	return append(dst, polled.Items...), polled.Need, err
+}
+
+func (r *remoteConsumer) settle(partition int, offset int64, commit bool) (bool, error) {
+	c := r.named(call{Op: "retry", Partition: partition, Offset: offset})
+	if commit {
+		c.Op = "ack"
+	}
+	return ask[bool](r.connection, c)
+}
+
+func (r *remoteConsumer) next(ctx context.Context, dst Taken, settlements []Settlement, maxRecords int, o *NextOptions) (Taken, error) {
+	c := r.named(call{Op: "next", Settlements: onHeap(settlements), Count: maxRecords, Room: o.Room, Now: o.Now})
+	taken, err := askUntil[Taken](ctx, r.connection, c)
+	if err == nil && len(taken.Records) == 0 && maxRecords > 0 && o.Timeout != 0 {
+		if o.Timeout != Forever {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, o.Timeout)
+			defer cancel()
+		}
+		taken.Records = r.take(ctx, r.named(call{Op: "next", Count: maxRecords, Room: o.Room}))
+	}
+	return Taken{append(dst.Settled, taken.Settled...), append(dst.Records, taken.Records...)}, err
+}
+
+// take waits for records, like [waiter.take].
+func (r *remoteConsumer) take(ctx context.Context, next call) []ConsumerRecord {
+	select {
+	case r.leader <- struct{}{}:
+		defer func() { <-r.leader }()
+	case <-ctx.Done():
+		return nil
+	}
+	for r.watch(ctx, next) == nil {
+		if taken, err := askUntil[Taken](ctx, r.connection, next); len(taken.Records) > 0 || isFinal(err) {
+			return taken.Records
+		}
+	}
+	return nil
+}
+
+// isFinal reports whether an error ends a wait. An outage does not.
+func isFinal(err error) bool { return err != nil && !remote.IsOutage(err) }
+
+func (r *remoteConsumer) wait(ctx context.Context) error {
+	c := r.named(call{Op: "next"})
+	if _, err := askUntil[Taken](ctx, r.connection, c); isFinal(err) {
+		return err
+	}
+	_ = r.watch(ctx, c)
+	return ctx.Err()
+}
+
+func (r *remoteConsumer) nextRebalance(ctx context.Context) (Rebalance, error) {
+	for waited := false; ; waited = true {
+		r.mu.Lock()
+		before := r.known
+		now, err := askUntil[ownership](ctx, r.connection, r.named(call{Op: "ownership", Stamp: before.Stamp}))
+		if remote.IsOutage(err) {
+			now = ownership{Owned: before.Owned, Stamp: before.Stamp}
+		}
+		r.known = now
+		r.mu.Unlock()
+		kept := before.Owned & now.Owned &^ now.Moved
+		if revoked, assigned := before.Owned&^kept, now.Owned&^kept; revoked|assigned != 0 || waited && isFinal(err) {
+			return Rebalance{indices(revoked), indices(assigned)}, nil
+		}
+		if isFinal(err) {
+			return Rebalance{}, err
+		}
+		if r.watch(ctx, r.named(call{Op: "ownership", Stamp: now.Stamp})) != nil && ctx.Err() != nil {
+			return Rebalance{}, ctx.Err()
+		}
+	}
+}
+
+// watchDeliveries is [Consumer.watchDeliveries]. Its goroutine ends at the latest when the member
+// leaves or the broker is closed.
+func (r *remoteConsumer) watchDeliveries() <-chan struct{} {
+	now, err := askUntil[ownership](r.hurry, r.connection, r.named(call{Op: "ownership"}))
+	if isFinal(err) {
+		return nil
+	}
+	changed := make(chan struct{})
+	go func() {
+		defer close(changed)
+		_ = r.watch(context.Background(), r.named(call{Op: "ownership", Stamp: now.Stamp}))
+	}()
+	return changed
+}

@@ -1,0 +1,143 @@
+// Package remote is the border between the brokers and package cluster. A connected broker hands
+// its calls to a [Client]. The cluster takes them to the [Machine] of every replica, exactly once
+// and in the same order, without knowing what they mean.
+package remote
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// Grace is how long a call still waits for its answer after its context has ended. So the end of a
+// context makes an outcome unknown only if the cluster is in trouble.
+const Grace = 2 * time.Second
+
+// A Client is a connection to a cluster. Any number of goroutines may use it.
+type Client interface {
+	// Call returns the value or the error of [Machine.Apply], or an error of the connection. With
+	// persist, the client goes on trying after Call has given up.
+	Call(ctx context.Context, call []byte, persist bool) ([]byte, error)
+	// Watch returns nil when the condition of [Machine.Watch] has held at some time since the
+	// last call. It fails only if ctx ends or the client is closed.
+	Watch(ctx context.Context, condition []byte) error
+	// Close finishes the calls in progress and ends the session. It gives up when ctx ends.
+	Close(ctx context.Context)
+}
+
+// Call encodes a call, makes it, and decodes its value.
+func Call[Value any](ctx context.Context, c Client, call any, persist bool) (value Value, err error) {
+	data, err := c.Call(ctx, codec.Append(nil, call), persist)
+	if err != nil {
+		return value, err
+	}
+	if err := codec.Decode(data, &value); err != nil {
+		return value, fmt.Errorf("%w: the answer is malformed: %w", broker.ErrUnknownOutcome, err)
+	}
+	return value, nil
+}
+
+// A Session identifies one connection of a client.
+type Session = uint64
+
+// A Machine is the broker of a replica. Its results depend only on the calls of its methods: it
+// reads no clock, and the order of maps never shows. It is not safe for concurrent use.
+type Machine interface {
+	// Apply carries out a call at the log's time. The call may be malformed.
+	Apply(from Session, now time.Time, call []byte) Result
+	// Watch returns a function that tells from when a condition holds if no more calls come, in
+	// milliseconds since 1970: 0, the end of a rest, or [Never]. It changes nothing.
+	Watch(condition []byte) (due func() int64)
+	// SetPresence tells that the presence of a client has changed.
+	SetPresence(Session, Presence)
+	// Image returns a pointer to a copy of the whole state, for package codec.
+	Image() any
+	// Restore gives a new machine the state of an image.
+	Restore(image any)
+}
+
+// Never is the due time of a condition that only another call can fulfil.
+const Never = math.MaxInt64
+
+// Presence says whether a client is alive.
+type Presence int
+
+// A session begins as Present.
+const (
+	Present Presence = iota
+	Absent           // its lease has ended, but it may come back
+	Gone             // its session has ended
+)
+
+// A Result is the outcome of a call.
+type Result struct {
+	Value []byte
+	Error *Error
+	Undo  []byte // the call that gives back what this call took, if the caller is gone; may be nil
+}
+
+// NewResult encodes the error, or else the value.
+func NewResult(value any, err error) Result {
+	if err != nil {
+		return Result{Error: NewError(err)}
+	}
+	return Result{Value: codec.Append(nil, value)}
+}
+
+// An Error is an error of a broker that package codec can encode.
+type Error struct {
+	Text     string
+	Kind     string // the text of one of the kinds
+	Argument *broker.ArgumentError
+}
+
+var kinds = []error{broker.ErrFull, broker.ErrTimedOut, broker.ErrUnreachable}
+
+// NewError converts an error that is not nil.
+func NewError(err error) *Error {
+	e := &Error{Text: err.Error()}
+	errors.As(err, &e.Argument)
+	for _, kind := range kinds {
+		if errors.Is(err, kind) {
+			e.Kind = kind.Error()
+		}
+	}
+	return e
+}
+
+func (e *Error) Error() string { return e.Text }
+
+// Unwrap returns the error of package broker that the original error matched.
+func (e *Error) Unwrap() error {
+	if e.Argument != nil {
+		return e.Argument
+	}
+	for _, kind := range kinds {
+		if e.Kind == kind.Error() {
+			return kind
+		}
+	}
+	return broker.ErrUnknownOutcome
+}
+
+// ErrMalformed is the result of a call that no client of this version makes.
+var ErrMalformed = &broker.ArgumentError{Argument: "call", Reason: "is malformed"}
+
+// IsOutage reports whether a call failed because the cluster did not answer.
+func IsOutage(err error) bool {
+	return errors.Is(err, broker.ErrUnreachable) || errors.Is(err, broker.ErrTimedOut) || errors.Is(err, broker.ErrUnknownOutcome)
+}
+
+// CheckLength returns an error if a name is too long to be valid. Clients validate only lengths,
+// so that huge arguments stay out of the log; the machine validates the rest.
+func CheckLength(limits *broker.Limits, argument, name string) error {
+	if len(name) <= broker.MaxKafkaName {
+		return nil
+	}
+	return limits.CheckName(argument, name)
+}

@@ -1,0 +1,135 @@
+package message
+
+// mutation: the cases for mutants run in one process; see the tests of package cluster
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A call is an operation with its arguments, on its way to the replicas of a cluster.
+type call struct {
+	Op, Topic, Group, Payload string
+	Offset                    int64
+	Attempt, Room             int
+}
+
+type polled struct {
+	Delivery Delivery
+	Waits    bool
+}
+
+// NewRemote is for package cluster. It returns a broker that hands all calls to the client.
+func NewRemote(client remote.Client, limits broker.Limits) *Broker {
+	return &Broker{limits: limits, remote: client, topics: map[string]*topic{}}
+}
+
+// ask makes a call in the cluster.
+func ask[Value any](b *Broker, c call) (none Value, err error) {
+	b.mu.RLock()
+	if b.topics == nil {
+		err = broker.ErrClosed
+	}
+	b.mu.RUnlock()
+	err = cmp.Or(err, remote.CheckLength(&b.limits, "topic", c.Topic), remote.CheckLength(&b.limits, "group", c.Group), b.limits.CheckPayload(c.Payload))
+	if err != nil {
+		return none, err
+	}
+	return remote.Call[Value](context.Background(), b.remote, &c, false)
+}
+
+// A machine is a [remote.Machine]. No call waits, and a client holds nothing, because every poll
+// returns the delivery that is in flight.
+type machine struct{ broker *Broker }
+
+// NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
+func NewMachine(maxAttempts int, options Options) (remote.Machine, error) {
+	b, err := New(maxAttempts, options)
+	return machine{b}, err
+}
+
+func (machine) Watch([]byte) func() int64 { return func() int64 { return remote.Never } }
+
+func (machine) SetPresence(remote.Session, remote.Presence) {}
+
+func (m machine) Apply(_ remote.Session, _ time.Time, data []byte) remote.Result {
+	var c call
+	if codec.Decode(data, &c) != nil {
+		return remote.NewResult(nil, remote.ErrMalformed)
+	}
+	return remote.NewResult(c.apply(m.broker))
+}
+
+func (c *call) apply(b *Broker) (any, error) {
+	switch c.Op {
+	case "create_topic":
+		return b.CreateTopic(c.Topic)
+	case "publish":
+		return b.Publish(c.Topic, c.Payload)
+	case "poll":
+		d, waits, err := b.PollWithin(c.Topic, c.Group, c.Room)
+		return polled{d, waits}, err
+	case "ack":
+		return b.Ack(c.Topic, c.Group, c.Offset, c.Attempt)
+	case "nack":
+		return b.Nack(c.Topic, c.Group, c.Offset, c.Attempt)
+	case "dead_letters":
+		return b.DeadLetters(c.Topic, c.Group)
+	}
+	return nil, remote.ErrMalformed
+}
+
+// An image is the whole state of a machine, by topic.
+type image map[string]topicImage
+
+type topicImage struct {
+	Payloads []string
+	Groups   map[string]cursorImage
+}
+
+type cursorImage struct {
+	Position    int64
+	Attempt     int
+	InFlight    bool
+	DeadLetters []int64 // offsets
+}
+
+func (m machine) Image() any {
+	topics := image{}
+	for name, t := range m.broker.topics {
+		copied := topicImage{make([]string, t.log.Len()), map[string]cursorImage{}}
+		for offset := range t.log.Next() {
+			copied.Payloads[offset] = *t.log.At(offset)
+		}
+		for group, c := range t.groups {
+			var letters []int64
+			for _, letter := range c.deadLetters {
+				letters = append(letters, letter.offset)
+			}
+			copied.Groups[group] = cursorImage{c.position, c.attempt, c.inFlight, letters}
+		}
+		topics[name] = copied
+	}
+	return &topics
+}
+
+func (m machine) Restore(from any) {
+	for name, saved := range *from.(*image) {
+		t := newTopic(name)
+		for _, payload := range saved.Payloads {
+			t.log.Append(payload)
+		}
+		for group, c := range saved.Groups {
+			var letters []deadLetter
+			for _, offset := range c.DeadLetters {
+				letters = append(letters, deadLetter{offset, m.broker.maxAttempts})
+			}
+			t.groups[group] = &cursor{c.Position, c.Attempt, c.InFlight, letters}
+		}
+		m.broker.topics[name] = t
+	}
+}
