@@ -1,0 +1,137 @@
+// Command eventbroker-replica runs a replica of a cluster on NATS JetStream. See --help.
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"text/tabwriter"
+
+	"github.com/spf13/pflag"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+)
+
+const help = `Holds the brokers of a cluster in memory, and answers their clients.
+
+  eventbroker-replica --name orders            run until SIGTERM or Ctrl-C
+  eventbroker-replica --name orders --status   list the replicas that run
+
+Run two or three with the same name: one answers, and the others stand by. All
+data is in NATS JetStream, so you may kill a replica at any time. A replica waits
+for servers that are starting or down. To keep a password out of the list of
+processes, set NATS_URL=tls://user:password@host:4222.
+
+Options:
+%s
+Exit status:
+  0  stopped by a signal; with --status, a replica is healthy
+  1  the servers refuse the replica; with --status, no replica is healthy
+  2  wrong arguments
+  3  restarting does not help: a server or stream is unsuitable, the log is
+     damaged, or it has a newer format
+`
+
+var errUsage = errors.New("see eventbroker-replica --help")
+
+func main() {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop) // a second signal kills
+	err := run(ctx, os.Args[1:], os.Stdout)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "eventbroker-replica:", err)
+	}
+	os.Exit(exitStatus(err))
+}
+
+func exitStatus(err error) int {
+	switch {
+	case err == nil:
+		return 0
+	case errors.Is(err, errUsage):
+		return 2
+	case errors.Is(err, natscluster.ErrUnsuitable), errors.Is(err, broker.ErrDamaged), errors.Is(err, cluster.ErrFormat):
+		return 3
+	}
+	return 1
+}
+
+func run(ctx context.Context, arguments []string, out io.Writer) error {
+	var o natscluster.ReplicaOptions
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.SortFlags = false
+	name := flags.String("name", "", "the `NAME` that clients connect to (required)")
+	server := flags.String("server", "", "`URL` of a NATS server, or several with commas (default $NATS_URL, or nats://127.0.0.1:4222)")
+	status := flags.Bool("status", false, "list the replicas and exit")
+	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
+	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0, "save a snapshot after `N` bytes of log (default 16 MiB)")
+	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
+	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
+	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
+	flags.StringVar(&o.Security.Key, "key", "", "PEM `FILE` with the key of that certificate")
+	flags.Usage = func() { fmt.Fprintf(out, help, flags.FlagUsagesWrapped(84)) }
+	err := flags.Parse(arguments)
+	url := cmp.Or(*server, os.Getenv("NATS_URL"), "nats://127.0.0.1:4222")
+	switch {
+	case errors.Is(err, pflag.ErrHelp):
+		return nil
+	case err != nil:
+		option, _, _ := strings.Cut(err.Error(), "=") // the value may be a password
+		return fmt.Errorf("%s; %w", option, errUsage)
+	case flags.NArg() > 0:
+		return fmt.Errorf("every argument must belong to an option; %w", errUsage)
+	case *name == "":
+		return fmt.Errorf("--name is required; %w", errUsage)
+	case *status:
+		err = printStatus(ctx, url, *name, o.Security, out)
+	default:
+		err = serve(ctx, url, *name, o)
+	}
+	if wrong := new(broker.ArgumentError); errors.As(err, &wrong) {
+		option := strings.NewReplacer("url", "server", "_", "-").Replace(wrong.Argument)
+		return fmt.Errorf("--%s: %s; %w", option, wrong.Reason, errUsage)
+	}
+	return err
+}
+
+func serve(ctx context.Context, url, name string, o natscluster.ReplicaOptions) error {
+	replica, err := natscluster.StartReplica(ctx, url, name, o)
+	if errors.Is(err, context.Canceled) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	slog.Info("ready", "name", name)
+	context.AfterFunc(ctx, func() { _ = replica.Close() }) // Wait returns the same error
+	return replica.Wait()
+}
+
+func printStatus(ctx context.Context, url, name string, s natscluster.Security, out io.Writer) error {
+	replicas, err := natscluster.Status(ctx, url, name, s)
+	if err != nil {
+		return err
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "ID\tHOST\tSTATE\tCLIENTS\tPOSITION\tDIGEST")
+	err = errors.New("no replica is healthy")
+	for _, r := range replicas {
+		state := "unhealthy"
+		if r.Healthy {
+			if state, err = "standby", nil; r.Serving {
+				state = "serving"
+			}
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%d\t%.12s\n", r.ID, r.Host, state, r.Clients, r.Position, r.Digest)
+	}
+	return cmp.Or(table.Flush(), err)
+}

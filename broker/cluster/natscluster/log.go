@@ -1,0 +1,166 @@
+package natscluster
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+)
+
+const (
+	heartbeat    = 500 * time.Millisecond
+	maxIdleBeats = 4        // between an append and the next entry
+	maxMissing   = 30       // answers in a row before a stream counts as deleted; a starting server may err
+	tailBuffer   = 64 << 10 // entries; the server's flow control limits their bytes
+)
+
+var errLostOnTheWay = errors.New("an entry was lost between the server and the replica")
+
+// A streamLog is a [cluster.Log] on two streams. One goroutine calls Tail and Load.
+type streamLog struct {
+	conn               *nats.Conn
+	js                 jetstream.JetStream
+	name               string
+	entries, snapshots jetstream.Stream
+	missing            int // answers in a row that a stream does not exist
+
+	receipts   atomic.Value // subject for the receipts of appends; "" once the tail has its first entry
+	appended   atomic.Bool  // since the last entry came
+	progressed atomic.Bool  // an entry or a chunk came since the replica last looked
+}
+
+func (l *streamLog) Append(data []byte) error {
+	l.appended.Store(true)
+	receipts, _ := l.receipts.Load().(string)
+	return l.conn.PublishMsg(&nats.Msg{Subject: logSubject.of(l.name), Reply: receipts, Data: data})
+}
+
+// Tail creates a consumer for each call, which the server deletes when its subscription has ended.
+// The ordered consumer of nats.go stalled for minutes when servers were killed.
+func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Entry) error) error {
+	messages := make(chan *nats.Msg, tailBuffer)
+	inbox, receipts := l.conn.NewInbox(), l.conn.NewInbox()
+	for _, subject := range []string{inbox, receipts} {
+		subscription, err := l.conn.ChanSubscribe(subject, messages)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = subscription.Unsubscribe() }() // fails only after Close
+	}
+	l.receipts.Store(receipts)
+	err := l.createConsumer(ctx, inbox, from)
+	t, silence := tail{log: l, each: each}, time.NewTimer(0)
+	for err == nil {
+		silence.Reset(3 * heartbeat)
+		select {
+		case m := <-messages:
+			switch {
+			case m.Subject == receipts:
+				err = checkReceipt(m, from)
+			case m.Header.Get("Status") != "":
+				err = t.control(m)
+			default:
+				err = t.deliver(m)
+			}
+		case <-silence.C:
+			err = errors.New("the server sends no heartbeat")
+		case <-ctx.Done():
+			err = ctx.Err()
+		}
+	}
+	return err
+}
+
+func (l *streamLog) createConsumer(ctx context.Context, inbox string, from uint64) error {
+	if !l.conn.IsConnected() {
+		return nats.ErrDisconnected
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*heartbeat) // short, because a dead server may have been chosen
+	defer cancel()
+	_, err := l.entries.CreatePushConsumer(ctx, jetstream.ConsumerConfig{
+		DeliverSubject: inbox, DeliverPolicy: jetstream.DeliverByStartSequencePolicy, OptStartSeq: from,
+		AckPolicy: jetstream.AckNonePolicy, FlowControl: true, IdleHeartbeat: heartbeat,
+		Replicas: 1, MemoryStorage: true, InactiveThreshold: answerTime,
+	})
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = errors.New("JetStream does not answer")
+	}
+	return l.checkDeleted(l.entries, err)
+}
+
+// checkDeleted returns the error of a request, or [broker.ErrDamaged] if the stream stays missing.
+func (l *streamLog) checkDeleted(s jetstream.Stream, err error) error {
+	if !errors.Is(err, jetstream.ErrStreamNotFound) {
+		l.missing = 0
+	} else if l.missing++; l.missing >= maxMissing {
+		return fmt.Errorf("%w: stream %s was deleted", broker.ErrDamaged, s.CachedInfo().Config.Name)
+	}
+	return err
+}
+
+// checkReceipt fails if a new entry got a position that the replica has passed. Asking for the
+// stream's last position would prove nothing, because a server that is behind may answer.
+func checkReceipt(m *nats.Msg, from uint64) error {
+	var receipt jetstream.PubAck
+	_ = json.Unmarshal(m.Data, &receipt) // a refusal has no position
+	if 0 < receipt.Sequence && receipt.Sequence < from {
+		return fmt.Errorf("%w: stream %s was replaced or has lost its end: it ends at entry %d, but had reached %d",
+			broker.ErrDamaged, receipt.Stream, receipt.Sequence, from)
+	}
+	return nil
+}
+
+// A tail handles the messages of one consumer.
+type tail struct {
+	log       *streamLog
+	each      func(cluster.Entry) error
+	delivered uint64
+	idleBeats int
+}
+
+func (t *tail) deliver(m *nats.Msg) error {
+	meta, err := m.Metadata()
+	if err != nil {
+		return err
+	}
+	if t.delivered++; meta.Sequence.Consumer != t.delivered {
+		return errLostOnTheWay
+	}
+	t.idleBeats = 0
+	t.log.receipts.Store("")
+	t.log.appended.Store(false)
+	if t.delivered > 1 { // the replica reads the first entry for the second time
+		t.log.progressed.Store(true)
+	}
+	return t.each(cluster.Entry{Position: meta.Sequence.Stream, Time: meta.Timestamp, Data: m.Data})
+}
+
+// control handles flow control, heartbeats and the end of the consumer.
+func (t *tail) control(m *nats.Msg) error {
+	if m.Header.Get("Status") != "100" {
+		return fmt.Errorf("the server has ended the consumer: %s", m.Header.Get("Description"))
+	}
+	if resume := cmp.Or(m.Reply, m.Header.Get("Nats-Consumer-Stalled")); resume != "" {
+		return t.log.conn.Publish(resume, nil)
+	}
+	if m.Header.Get("Nats-Last-Consumer") != strconv.FormatUint(t.delivered, 10) {
+		return errLostOnTheWay
+	}
+	if t.log.appended.Load() {
+		t.idleBeats++
+	}
+	if t.idleBeats > maxIdleBeats { // the consumer may be on a server that is behind
+		return errors.New("new entries do not arrive; the servers may lack a majority or disk space")
+	}
+	return nil
+}

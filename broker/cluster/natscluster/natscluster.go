@@ -1,0 +1,97 @@
+// Package natscluster lets many processes share one event broker or message broker through NATS
+// JetStream. Start a NATS server and the program eventbroker-replica, and call [Connect].
+//
+// In all functions, url is the address of a server, such as "nats://127.0.0.1:4222", or several with
+// commas between them. The name tells apart the clusters on the same servers; it has 1 to 64
+// characters out of A-Z a-z 0-9 _ and -.
+package natscluster
+
+// For people who change this package:
+//
+//	connection.go  connects to the servers; lists the subjects
+//	transport.go   the client's requests
+//	replica.go     decides which replica takes the requests
+//	status.go      asks all replicas for their status
+//	stream.go      creates and checks the streams
+//	log.go         appends and tails
+//	snapshot.go    saves and loads
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/nats-io/nats.go"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/message"
+)
+
+// Security says how a process and the servers recognize each other. A user and password, or a
+// token, go into the URL: "tls://user:password@host".
+type Security struct {
+	Credentials string        // NATS credentials file, with a JWT and a seed
+	CA          string        // PEM file with the authorities that sign the servers' certificates
+	Certificate string        // PEM file with the certificate of this process
+	Key         string        // PEM file with the key of that certificate
+	NATS        []nats.Option // for other methods, for example [nats.Nkey]
+}
+
+// Options are the options of a connection. The zero value has the defaults.
+type Options struct {
+	MaxPayload          int           // see [broker.Options]
+	Binary, KafkaLimits bool          // see [broker.Options]
+	Timeout, Lease      time.Duration // see [cluster.Options]
+	Security            Security
+}
+
+func (o Options) cluster() cluster.Options {
+	return cluster.Options{Timeout: o.Timeout, Lease: o.Lease,
+		Options: broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits}}
+}
+
+// Connect returns the event broker of a cluster. The first client chooses the capacity, MaxPayload,
+// Binary and KafkaLimits; with other values, Connect fails with [broker.ErrInvalidArgument].
+//
+// It fails with [broker.ErrUnreachable] at once if no server accepts the connection, and after the
+// timeout if no replica runs. Once connected, the broker reconnects by itself and ctx has no effect.
+func Connect(ctx context.Context, url, name string, capacityPerPartition int, o Options) (b *event.Broker, err error) {
+	err = withTransport(ctx, url, name, o.Security, func(ctx context.Context, t cluster.Transport) error {
+		b, err = cluster.Connect(ctx, t, capacityPerPartition, o.cluster())
+		return err
+	})
+	return b, err
+}
+
+// ConnectMessage is [Connect] for the message broker.
+func ConnectMessage(ctx context.Context, url, name string, maxAttempts int, o Options) (b *message.Broker, err error) {
+	err = withTransport(ctx, url, name, o.Security, func(ctx context.Context, t cluster.Transport) error {
+		b, err = cluster.ConnectMessage(ctx, t, maxAttempts, o.cluster())
+		return err
+	})
+	return b, err
+}
+
+// Reset deletes both brokers of a cluster with all their records. Use it between tests, when no
+// client is connected.
+func Reset(ctx context.Context, url, name string, s Security) error {
+	return withTransport(ctx, url, name, s, cluster.Reset)
+}
+
+// withTransport calls use with a transport that connects at its first request, so that invalid
+// arguments are reported without a server. If the servers refuse, it stops use and returns the reason.
+func withTransport(ctx context.Context, url, name string, s Security, use func(context.Context, cluster.Transport) error) error {
+	d, err := newDialer(url, name, clientInbox, s)
+	if err != nil {
+		return err
+	}
+	ctx, refuse := context.WithCancelCause(ctx)
+	defer refuse(nil)
+	err = use(ctx, &transport{dialer: d, refuse: refuse})
+	if cause := context.Cause(ctx); err != nil && errors.Is(cause, broker.ErrUnreachable) {
+		return cause
+	}
+	return err
+}

@@ -1,0 +1,222 @@
+package natscluster
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/nats-io/nats.go"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+)
+
+const (
+	announceInterval = 100 * time.Millisecond
+	takeOverAfter    = 6 // intervals in which no older replica has announced itself
+)
+
+// ReplicaOptions are the options of a [Replica]. The zero value has the defaults.
+type ReplicaOptions struct {
+	// Copies is how many servers store the log and the snapshots, from 1 through 5. The default is
+	// 3, or 1 on a server that runs alone. Existing streams must have at least as many.
+	Copies        int
+	SnapshotBytes int          // see [cluster.ReplicaOptions]
+	Logger        *slog.Logger // see [cluster.ReplicaOptions]
+	Security      Security
+}
+
+// A Replica holds the brokers of a cluster in memory. The oldest healthy replica answers the clients,
+// and the others stand by. If two answer for a while, calls still happen exactly once.
+type Replica struct {
+	id     string // sorts by age
+	log    *streamLog
+	core   *cluster.Replica
+	logger *slog.Logger
+
+	standBy atomic.Int64                      // intervals until this replica takes over
+	calls   atomic.Pointer[nats.Subscription] // nil while it stands by
+
+	stop context.CancelCauseFunc
+	done chan struct{}
+	err  error // set before done is closed
+}
+
+// StartReplica makes this process a replica, and creates the streams if they are missing. It waits
+// for servers that are still starting, and returns when the replica has read the log. After that,
+// ctx has no effect. It fails with [ErrUnsuitable] if a server or stream could lose entries.
+func StartReplica(ctx context.Context, url, name string, o ReplicaOptions) (*Replica, error) {
+	d, err := newDialer(url, name, replicaInbox, o.Security)
+	if err = cmp.Or(err, broker.CheckRange("copies", o.Copies, 0, 5)); err != nil {
+		return nil, err
+	}
+	if o.SnapshotBytes < 0 {
+		return nil, invalid("snapshot_bytes", "%d is negative", o.SnapshotBytes)
+	}
+	life, stop := context.WithCancelCause(context.Background())
+	r := &Replica{id: time.Now().UTC().Format("20060102T150405.000000Z-") + rand.Text()[:4],
+		logger: cmp.Or(o.Logger, slog.Default()), stop: stop, done: make(chan struct{})}
+	ready := make(chan struct{})
+	go func() {
+		defer close(r.done)
+		defer stop(nil)
+		if r.err = r.open(life, d, o.Copies); r.err == nil {
+			r.core = cluster.NewReplica(r.log, cluster.ReplicaOptions{SnapshotBytes: o.SnapshotBytes, Logger: r.logger})
+			r.err = r.run(life, ready)
+		}
+		if cause := context.Cause(life); cause != nil && !errors.Is(cause, context.Canceled) {
+			r.err = cause
+		}
+	}()
+	select {
+	case <-ready:
+		return r, nil
+	case <-r.done:
+		return nil, r.err
+	case <-ctx.Done():
+		return nil, errors.Join(fmt.Errorf("%w: the replica is not ready: %w", broker.ErrTimedOut, ctx.Err()), r.Close())
+	}
+}
+
+// Close stops the replica and returns the same as [Replica.Wait].
+func (r *Replica) Close() error {
+	r.stop(nil)
+	return r.Wait()
+}
+
+// Wait returns when the replica has stopped: nil after [Replica.Close], an error of
+// [cluster.Replica.Run], or the reason why the servers refuse the replica. Outages do not stop it.
+func (r *Replica) Wait() error {
+	<-r.done
+	return r.err
+}
+
+// open sets r.log. Each attempt connects anew, and so may reach another server.
+func (r *Replica) open(ctx context.Context, d *dialer, copies int) error {
+	for logged := ""; ; {
+		conn, err := d.dial(r.stop)
+		if err == nil {
+			if r.log, err = openLog(ctx, conn, d.name, copies); err == nil {
+				return nil
+			}
+			conn.Close()
+		} else if !isOutage(err) {
+			return err
+		}
+		if errors.Is(err, ErrUnsuitable) || ctx.Err() != nil {
+			return err
+		}
+		if logged != err.Error() {
+			logged = err.Error()
+			r.logger.Warn("waiting for the servers", "error", err)
+		}
+		time.Sleep(retryPause)
+	}
+}
+
+// isOutage reports whether connecting failed because of the network, and not because of a password
+// or certificate.
+func isOutage(err error) bool {
+	var failure *net.OpError
+	return errors.Is(err, nats.ErrNoServers) || errors.Is(err, io.EOF) || errors.As(err, &failure) && failure.Op != "remote error"
+}
+
+func (r *Replica) run(ctx context.Context, ready chan<- struct{}) error {
+	conn := r.log.conn
+	defer conn.Close()
+	conn.SetClosedHandler(func(*nats.Conn) {
+		r.stop(fmt.Errorf("%w: the server has closed the connection: %w", broker.ErrUnreachable, conn.LastError()))
+	})
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	defer r.stop(nil)
+	for s, handler := range map[subject]nats.MsgHandler{healthySubject: r.handleAnnouncement, statusSubject: r.handleStatus} {
+		if _, err := conn.Subscribe(s.of(r.log.name), handler); err != nil {
+			return err
+		}
+	}
+	tasks.Go(func() { every(ctx, switchTime, r.watchProgress()) })
+	tasks.Go(func() {
+		select {
+		case <-r.core.Ready():
+			r.announce()
+			_ = conn.FlushTimeout(answerTime) // only saves the first client a retry
+			close(ready)
+			every(ctx, announceInterval, r.announce)
+		case <-ctx.Done():
+		}
+	})
+	return r.core.Run(ctx)
+}
+
+// watchProgress returns a task that switches the server if the replica is unhealthy, and has read
+// nothing from the same server since the last run.
+func (r *Replica) watchProgress() func() {
+	server := r.log.conn.ConnectedServerId()
+	return func() {
+		before := server
+		server = r.log.conn.ConnectedServerId()
+		if !r.log.progressed.Swap(false) && !r.core.Healthy() && server == before {
+			switchServer(r.log.conn)
+		}
+	}
+}
+
+// announce starts or stops taking calls, and tells the other replicas if this one is healthy. It
+// ignores errors, because it soon runs again.
+func (r *Replica) announce() {
+	healthy := r.core.Healthy()
+	serve := r.standBy.Add(-1) < 0 && healthy
+	if calls := r.calls.Load(); serve && calls == nil {
+		// Without a queue group, because a paused replica would keep its share of the calls.
+		calls, _ = r.log.conn.Subscribe(callSubject.of(r.log.name), r.handleCall)
+		r.calls.Store(calls)
+		r.logger.Info("answering clients", "id", r.id)
+	} else if !serve && calls != nil {
+		_ = calls.Drain()
+		r.calls.Store(nil)
+		r.logger.Info("standing by", "id", r.id)
+	}
+	if healthy {
+		_ = r.log.conn.Publish(healthySubject.of(r.log.name), []byte(r.id))
+	}
+}
+
+func (r *Replica) handleAnnouncement(m *nats.Msg) {
+	if string(m.Data) < r.id {
+		r.standBy.Store(takeOverAfter)
+	}
+}
+
+func (r *Replica) handleCall(m *nats.Msg) {
+	r.core.Handle(m.Data, func(answer []byte) { r.reply(m, answer) })
+}
+
+// reply answers only to the inbox of a client. Otherwise a client could use the permissions of the
+// replica, for example to write to the log. It blocks only while the connection does, and then the
+// replica is cut off from the log as well.
+func (r *Replica) reply(m *nats.Msg, answer []byte) {
+	if strings.HasPrefix(m.Reply, clientInbox.of(r.log.name)+".") {
+		_ = r.log.conn.Publish(m.Reply, answer) // the client asks again
+	}
+}
+
+func every(ctx context.Context, interval time.Duration, task func()) {
+	for {
+		select {
+		case <-time.After(interval):
+			task()
+		case <-ctx.Done():
+			return
+		}
+	}
+}

@@ -1,0 +1,165 @@
+package natscluster
+
+// The stream of snapshots is laid out like an object store: each snapshot is a row of chunks on a
+// subject of its own, and the last message on the subject "index" lists the complete snapshots.
+// The object store of nats.go is not used, because it keeps the chunks of a killed writer for ever,
+// cannot compare and swap, and reads through an ordered consumer.
+//
+// A saver replaces the index only if the index has not changed since before its first chunk. So
+// listed snapshots never overlap, and all that precedes the older one is garbage.
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+)
+
+const (
+	chunkSize = cluster.MaxMessage / 2 // leaves room for Base64, in which the server returns it
+	storeTime = 5 * time.Second        // limit of a request that moves a chunk or writes to the disk
+)
+
+// A snapshot is an element of the index.
+type snapshot struct {
+	Through uint64 `json:"through"` // position in the log
+	Subject string `json:"subject"`
+	First   uint64 `json:"first"` // sequence number of the first chunk
+	Last    uint64 `json:"last"`
+}
+
+func (l *streamLog) indexSubject() string { return snapshotSubject.of(l.name) + ".index" }
+
+// readIndex returns the snapshots, the newest first, and the sequence number of the index.
+func (l *streamLog) readIndex(ctx context.Context) (index []snapshot, sequence uint64, err error) {
+	ctx, cancel := context.WithTimeout(ctx, answerTime)
+	defer cancel()
+	m, err := l.snapshots.GetLastMsgForSubject(ctx, l.indexSubject())
+	if errors.Is(err, jetstream.ErrMsgNotFound) {
+		return nil, 0, nil
+	}
+	if err != nil {
+		return nil, 0, fmt.Errorf("index of snapshots: %w", err)
+	}
+	if err := json.Unmarshal(m.Data, &index); err != nil {
+		return nil, 0, fmt.Errorf("%w: index of snapshots: %w", broker.ErrDamaged, err)
+	}
+	return index, m.Sequence, nil
+}
+
+// Save returns nil without storing the snapshot if another replica was faster.
+func (l *streamLog) Save(ctx context.Context, through uint64, write func(io.Writer) error) error {
+	index, sequence, err := l.readIndex(ctx)
+	if err != nil || len(index) > 0 && index[0].Through >= through {
+		return err
+	}
+	w := &chunkWriter{ctx, l, snapshot{Through: through, Subject: snapshotSubject.of(l.name) + "." + rand.Text()}}
+	buffer := bufio.NewWriterSize(w, chunkSize)
+	if err = write(buffer); err == nil {
+		err = buffer.Flush()
+	}
+	if err != nil {
+		_ = purge(ctx, l.snapshots, jetstream.WithPurgeSubject(w.Subject)) // otherwise a later Save does it
+		return err
+	}
+	index = append([]snapshot{w.snapshot}, index[:min(len(index), 1)]...)
+	data, _ := json.Marshal(index) // numbers and strings never fail
+	_, err = l.store(ctx, l.indexSubject(), data, jetstream.WithExpectLastSequencePerSubject(sequence))
+	if errors.Is(err, &jetstream.APIError{ErrorCode: jetstream.JSErrCodeStreamWrongLastSequence}) {
+		return purge(ctx, l.snapshots, jetstream.WithPurgeSubject(w.Subject))
+	}
+	if err != nil || len(index) == 1 {
+		return err
+	}
+	// The entry at Through stays, because a replica compares it with the snapshot.
+	return errors.Join(purge(ctx, l.entries, jetstream.WithPurgeSequence(index[1].Through)),
+		purge(ctx, l.snapshots, jetstream.WithPurgeSequence(index[1].First)))
+}
+
+func (l *streamLog) store(ctx context.Context, subject string, data []byte, o ...jetstream.PublishOpt) (*jetstream.PubAck, error) {
+	ctx, cancel := context.WithTimeout(ctx, storeTime)
+	defer cancel()
+	return l.js.Publish(ctx, subject, data, o...)
+}
+
+func purge(ctx context.Context, s jetstream.Stream, what jetstream.StreamPurgeOpt) error {
+	ctx, cancel := context.WithTimeout(ctx, storeTime)
+	defer cancel()
+	return s.Purge(ctx, what)
+}
+
+func (l *streamLog) Load(ctx context.Context, read func(io.Reader) error) error {
+	index, _, err := l.readIndex(ctx)
+	if err = l.checkDeleted(l.snapshots, err); err != nil {
+		return err
+	}
+	for _, s := range index {
+		r := &chunkReader{ctx: ctx, log: l, rest: s}
+		failure := read(r)
+		if failure == nil {
+			return nil
+		}
+		if err == nil || r.failed { // a failed request goes first, because trying again may help
+			err = fmt.Errorf("snapshot through entry %d: %w", s.Through, failure)
+		}
+	}
+	return err
+}
+
+type chunkWriter struct {
+	ctx context.Context
+	log *streamLog
+	snapshot
+}
+
+func (w *chunkWriter) Write(p []byte) (n int, err error) {
+	for chunk := range slices.Chunk(p, chunkSize) {
+		receipt, err := w.log.store(w.ctx, w.Subject, chunk)
+		if err != nil {
+			return n, err
+		}
+		if w.Last = receipt.Sequence; w.First == 0 {
+			w.First = w.Last
+		}
+		n += len(chunk)
+	}
+	return n, nil
+}
+
+type chunkReader struct {
+	ctx    context.Context
+	log    *streamLog
+	rest   snapshot // the chunks that are still to be fetched
+	unread []byte
+	failed bool
+}
+
+func (r *chunkReader) Read(p []byte) (int, error) {
+	if len(r.unread) == 0 {
+		if r.rest.First > r.rest.Last {
+			return 0, io.EOF
+		}
+		ctx, cancel := context.WithTimeout(r.ctx, storeTime)
+		defer cancel()
+		m, err := r.log.snapshots.GetMsg(ctx, r.rest.First, jetstream.WithGetMsgSubject(r.rest.Subject))
+		if err != nil {
+			r.failed = true
+			return 0, err
+		}
+		r.unread, r.rest.First = m.Data, m.Sequence+1
+		r.log.progressed.Store(true)
+	}
+	n := copy(p, r.unread)
+	r.unread = r.unread[n:]
+	return n, nil
+}
