@@ -79,7 +79,7 @@ func closeBroker[T io.Closer](handle C.uint64_t) (result C.int64_t) {
 		defer e.recover(&result)
 		if b, ok := e.value.(T); ok {
 			if e.poison.Load() == nil {
-				_ = b.Close() // never fails: the broker is in memory only
+				_ = b.Close() // never fails
 			} else {
 				go func() { _ = b.Close() }() // could wait for a lock that the panic has left locked
 			}

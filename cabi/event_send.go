@@ -13,11 +13,12 @@ import (
 //export shim_go_event_send
 func shim_go_event_send(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		t, err := b.Topic(topic)
+		options, err := readSendOptions(e, partition, attributes, timeout)
 		if err != nil {
 			return 0, err
 		}
-		return send(e, t, partition, payload, attributes, timeout, offset)
+		at, err := b.Send(context.Background(), topic, copyString(payload), options)
+		return putPosition(offset, at, err)
 	})
 }
 
@@ -64,17 +65,13 @@ func shim_go_event_sender_check(handle C.uint64_t) C.int64_t {
 //export shim_go_event_topic_send
 func shim_go_event_topic_send(handle C.uint64_t, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, t *event.Topic) (int64, error) {
-		return send(e, t, partition, payload, attributes, timeout, offset)
+		options, err := readSendOptions(e, partition, attributes, timeout)
+		if err != nil {
+			return 0, err
+		}
+		at, err := t.Send(context.Background(), copyString(payload), options)
+		return putPosition(offset, at, err)
 	})
-}
-
-func send(e *entry, t *event.Topic, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) (int64, error) {
-	options, err := readSendOptions(e, partition, attributes, timeout)
-	if err != nil {
-		return 0, err
-	}
-	at, err := t.Send(context.Background(), copyString(payload), options)
-	return putPosition(offset, at, err)
 }
 
 // putPosition writes the offset and returns the partition.

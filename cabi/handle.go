@@ -8,8 +8,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// A handleTable maps handles to entries. A handle consists of a generation (the
-// upper 31 bits; the sign bit is 0) and a slot (the lower 32 bits, from 1).
+// A handleTable maps handles to entries. A handle consists of the sign bit, which is 0,
+// the bit connected, a generation (30 bits) and a slot (the lower 32 bits, from 1).
 // When a handle is closed, its slot is used again with the next generation, so
 // that the old handle remains invalid.
 type handleTable struct {
@@ -46,7 +46,10 @@ func (e *entry) checkOpen() error {
 	return nil
 }
 
-const lastGeneration = 1<<31 - 1
+const (
+	lastGeneration = 1<<30 - 1
+	connected      = 1 << 62 // EB_CONNECTED
+)
 
 var handles = newHandleTable()
 
@@ -74,6 +77,11 @@ func (t *handleTable) add(value any) uint64 {
 	return t.store(&entry{value: value, poison: new(atomic.Pointer[string])})
 }
 
+// addConnected adds a broker in a cluster.
+func (t *handleTable) addConnected(value any) uint64 {
+	return t.store(&entry{handle: connected, value: value, poison: new(atomic.Pointer[string])})
+}
+
 // addTo adds an object that belongs to the broker of owner.
 func (t *handleTable) addTo(owner *entry, value any) uint64 {
 	return t.store(&entry{value: value, broker: owner.broker, poison: owner.poison})
@@ -94,7 +102,7 @@ func (t *handleTable) store(e *entry) uint64 {
 	}
 	slot := t.free[len(t.free)-1]
 	t.free = t.free[:len(t.free)-1]
-	e.handle = uint64(t.generations[slot])<<32 | uint64(slot+1)
+	e.handle |= e.broker&connected | uint64(t.generations[slot])<<32 | uint64(slot+1)
 	if e.broker == 0 {
 		e.broker = e.handle
 	}

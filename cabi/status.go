@@ -15,6 +15,7 @@ var statuses = []struct {
 	err    error
 	status C.int64_t
 }{
+	{broker.ErrUnknownOutcome, C.EB_UNKNOWN_OUTCOME}, // first, because all others say that nothing has changed
 	{broker.ErrInvalidArgument, C.EB_INVALID_ARGUMENT},
 	{broker.ErrClosed, C.EB_CLOSED},
 	{broker.ErrTimedOut, C.EB_TIMED_OUT},
@@ -22,6 +23,7 @@ var statuses = []struct {
 	{broker.ErrDamaged, C.EB_DAMAGED},
 	{broker.ErrDiskFull, C.EB_DISK_FULL},
 	{broker.ErrStorage, C.EB_STORAGE},
+	{broker.ErrUnreachable, C.EB_UNREACHABLE},
 	{broker.ErrFull, C.EB_FULL},
 }
 

@@ -111,11 +111,30 @@ static void subscriptions(void) {
     CHECK_REFUSES(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, NULL), "worker");
 }
 
+static void check_connect(eb_connect_options options, const char *argument) {
+    uint64_t broker;
+    options.size = options.size == 0 ? (int64_t)sizeof options : options.size;
+    CHECK_REFUSES(eb_event_connect(S("nats://127.0.0.1:1"), S("n"), 1, &options, &broker), argument);
+    CHECK_REFUSES(eb_message_connect(S("nats://127.0.0.1:1"), S("n"), 1, &options, &broker), argument);
+}
+
+/* Wrong options are refused without a server. */
+static void connections(void) {
+    check_connect((eb_connect_options){.size = 7}, "options");
+    check_connect((eb_connect_options){.size = 16, .max_payload = -1, .binary = 2}, "max_payload");
+    check_connect((eb_connect_options){.binary = 2}, "binary");
+    check_connect((eb_connect_options){.timeout = INT64_MIN}, "timeout");
+    check_connect((eb_connect_options){.lease = 1999}, "lease");
+    check_connect((eb_connect_options){.credentials = "x", .credentials_len = INT64_MAX}, "credentials");
+    check_connect((eb_connect_options){.ca = "x", .ca_len = -1}, "ca");
+}
+
 int main(void) {
     for (size_t i = 0; i < sizeof systems / sizeof *systems; i++)
         sizes(&systems[i]), switches(&systems[i]);
     lifted();
     pubsub();
     subscriptions();
+    connections();
     return 0;
 }

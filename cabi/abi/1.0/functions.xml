@@ -9,6 +9,7 @@
     <elf-symbol name='eb_event_ack' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_ack_many' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_close' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
+    <elf-symbol name='eb_event_connect' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_ack' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_close' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
@@ -52,6 +53,7 @@
     <elf-symbol name='eb_last_error' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_message_ack' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_message_close' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
+    <elf-symbol name='eb_message_connect' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_message_create_topic' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_message_dead_letters' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_message_nack' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
@@ -632,7 +634,51 @@
     </function-decl>
   </abi-instr>
   <abi-instr address-size='64' path='shim_new.c' language='LANG_C11'>
-    <class-decl name='eb_event_options' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-29'>
+    <class-decl name='eb_connect_options' size-in-bits='896' is-struct='yes' visibility='default' id='type-id-29'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='max_payload' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='binary' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='kafka_limits' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+        <var-decl name='timeout' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='320'>
+        <var-decl name='lease' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='384'>
+        <var-decl name='credentials' type-id='type-id-7' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='448'>
+        <var-decl name='credentials_len' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='512'>
+        <var-decl name='ca' type-id='type-id-7' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='576'>
+        <var-decl name='ca_len' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='640'>
+        <var-decl name='certificate' type-id='type-id-7' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='704'>
+        <var-decl name='certificate_len' type-id='type-id-4' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='768'>
+        <var-decl name='key' type-id='type-id-7' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='832'>
+        <var-decl name='key_len' type-id='type-id-4' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='eb_event_options' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-30'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-4' visibility='default'/>
       </data-member>
@@ -646,7 +692,7 @@
         <var-decl name='kafka_limits' type-id='type-id-4' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_message_options' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-30'>
+    <class-decl name='eb_message_options' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-31'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-4' visibility='default'/>
       </data-member>
@@ -660,19 +706,42 @@
         <var-decl name='kafka_limits' type-id='type-id-4' visibility='default'/>
       </data-member>
     </class-decl>
-    <typedef-decl name='eb_event_options' type-id='type-id-29' id='type-id-31'/>
-    <typedef-decl name='eb_message_options' type-id='type-id-30' id='type-id-32'/>
-    <qualified-type-def type-id='type-id-31' const='yes' id='type-id-33'/>
-    <pointer-type-def type-id='type-id-33' size-in-bits='64' id='type-id-34'/>
+    <typedef-decl name='eb_connect_options' type-id='type-id-29' id='type-id-32'/>
+    <typedef-decl name='eb_event_options' type-id='type-id-30' id='type-id-33'/>
+    <typedef-decl name='eb_message_options' type-id='type-id-31' id='type-id-34'/>
     <qualified-type-def type-id='type-id-32' const='yes' id='type-id-35'/>
     <pointer-type-def type-id='type-id-35' size-in-bits='64' id='type-id-36'/>
+    <qualified-type-def type-id='type-id-33' const='yes' id='type-id-37'/>
+    <pointer-type-def type-id='type-id-37' size-in-bits='64' id='type-id-38'/>
+    <qualified-type-def type-id='type-id-34' const='yes' id='type-id-39'/>
+    <pointer-type-def type-id='type-id-39' size-in-bits='64' id='type-id-40'/>
     <function-decl name='eb_event_new' mangled-name='eb_event_new' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_new@@EB_1'>
       <parameter type-id='type-id-4' name='capacity_per_partition'/>
-      <parameter type-id='type-id-34' name='options'/>
+      <parameter type-id='type-id-38' name='options'/>
       <parameter type-id='type-id-25' name='broker'/>
       <return type-id='type-id-4'/>
     </function-decl>
     <function-decl name='eb_message_new' mangled-name='eb_message_new' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_message_new@@EB_1'>
+      <parameter type-id='type-id-4' name='max_attempts'/>
+      <parameter type-id='type-id-40' name='options'/>
+      <parameter type-id='type-id-25' name='broker'/>
+      <return type-id='type-id-4'/>
+    </function-decl>
+    <function-decl name='eb_event_connect' mangled-name='eb_event_connect' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_connect@@EB_1'>
+      <parameter type-id='type-id-7' name='url'/>
+      <parameter type-id='type-id-4' name='url_len'/>
+      <parameter type-id='type-id-7' name='name'/>
+      <parameter type-id='type-id-4' name='name_len'/>
+      <parameter type-id='type-id-4' name='capacity_per_partition'/>
+      <parameter type-id='type-id-36' name='options'/>
+      <parameter type-id='type-id-25' name='broker'/>
+      <return type-id='type-id-4'/>
+    </function-decl>
+    <function-decl name='eb_message_connect' mangled-name='eb_message_connect' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_message_connect@@EB_1'>
+      <parameter type-id='type-id-7' name='url'/>
+      <parameter type-id='type-id-4' name='url_len'/>
+      <parameter type-id='type-id-7' name='name'/>
+      <parameter type-id='type-id-4' name='name_len'/>
       <parameter type-id='type-id-4' name='max_attempts'/>
       <parameter type-id='type-id-36' name='options'/>
       <parameter type-id='type-id-25' name='broker'/>
@@ -680,7 +749,7 @@
     </function-decl>
   </abi-instr>
   <abi-instr address-size='64' path='shim_next.c' language='LANG_C11'>
-    <class-decl name='eb_event_settlement' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-37'>
+    <class-decl name='eb_event_settlement' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-41'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='partition' type-id='type-id-4' visibility='default'/>
       </data-member>
@@ -697,11 +766,11 @@
         <var-decl name='result' type-id='type-id-4' visibility='default'/>
       </data-member>
     </class-decl>
-    <typedef-decl name='eb_event_settlement' type-id='type-id-37' id='type-id-38'/>
-    <pointer-type-def type-id='type-id-38' size-in-bits='64' id='type-id-39'/>
+    <typedef-decl name='eb_event_settlement' type-id='type-id-41' id='type-id-42'/>
+    <pointer-type-def type-id='type-id-42' size-in-bits='64' id='type-id-43'/>
     <function-decl name='eb_event_consumer_next' mangled-name='eb_event_consumer_next' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_consumer_next@@EB_1'>
       <parameter type-id='type-id-17' name='consumer'/>
-      <parameter type-id='type-id-39' name='settlements'/>
+      <parameter type-id='type-id-43' name='settlements'/>
       <parameter type-id='type-id-4' name='count'/>
       <parameter type-id='type-id-4' name='max_records'/>
       <parameter type-id='type-id-4' name='timeout_ms'/>
@@ -711,7 +780,7 @@
     </function-decl>
     <function-decl name='eb_event_consumer_next_at' mangled-name='eb_event_consumer_next_at' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_consumer_next_at@@EB_1'>
       <parameter type-id='type-id-17' name='consumer'/>
-      <parameter type-id='type-id-39' name='settlements'/>
+      <parameter type-id='type-id-43' name='settlements'/>
       <parameter type-id='type-id-4' name='count'/>
       <parameter type-id='type-id-4' name='max_records'/>
       <parameter type-id='type-id-4' name='now_ms'/>
@@ -726,7 +795,7 @@
     </function-decl>
   </abi-instr>
   <abi-instr address-size='64' path='shim_pubsub.c' language='LANG_C11'>
-    <class-decl name='eb_pubsub_options' size-in-bits='768' is-struct='yes' visibility='default' id='type-id-40'>
+    <class-decl name='eb_pubsub_options' size-in-bits='768' is-struct='yes' visibility='default' id='type-id-44'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-4' visibility='default'/>
       </data-member>
@@ -764,7 +833,7 @@
         <var-decl name='kafka_limits' type-id='type-id-4' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_pubsub_subscription' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-41'>
+    <class-decl name='eb_pubsub_subscription' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-45'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-4' visibility='default'/>
       </data-member>
@@ -781,14 +850,14 @@
         <var-decl name='filtered' type-id='type-id-4' visibility='default'/>
       </data-member>
     </class-decl>
-    <typedef-decl name='eb_pubsub_options' type-id='type-id-40' id='type-id-42'/>
-    <typedef-decl name='eb_pubsub_subscription' type-id='type-id-41' id='type-id-43'/>
-    <qualified-type-def type-id='type-id-42' const='yes' id='type-id-44'/>
-    <pointer-type-def type-id='type-id-44' size-in-bits='64' id='type-id-45'/>
-    <qualified-type-def type-id='type-id-43' const='yes' id='type-id-46'/>
-    <pointer-type-def type-id='type-id-46' size-in-bits='64' id='type-id-47'/>
+    <typedef-decl name='eb_pubsub_options' type-id='type-id-44' id='type-id-46'/>
+    <typedef-decl name='eb_pubsub_subscription' type-id='type-id-45' id='type-id-47'/>
+    <qualified-type-def type-id='type-id-46' const='yes' id='type-id-48'/>
+    <pointer-type-def type-id='type-id-48' size-in-bits='64' id='type-id-49'/>
+    <qualified-type-def type-id='type-id-47' const='yes' id='type-id-50'/>
+    <pointer-type-def type-id='type-id-50' size-in-bits='64' id='type-id-51'/>
     <function-decl name='eb_pubsub_new' mangled-name='eb_pubsub_new' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_pubsub_new@@EB_1'>
-      <parameter type-id='type-id-45' name='options'/>
+      <parameter type-id='type-id-49' name='options'/>
       <parameter type-id='type-id-25' name='broker'/>
       <return type-id='type-id-4'/>
     </function-decl>
@@ -804,7 +873,7 @@
       <parameter type-id='type-id-7' name='name'/>
       <parameter type-id='type-id-4' name='name_len'/>
       <parameter type-id='type-id-17' name='cookie'/>
-      <parameter type-id='type-id-47' name='options'/>
+      <parameter type-id='type-id-51' name='options'/>
       <parameter type-id='type-id-25' name='worker'/>
       <return type-id='type-id-4'/>
     </function-decl>

@@ -43,7 +43,7 @@
       <enumerator name='EB_DAMAGED' value='-9'/>
       <enumerator name='EB_DISK_FULL' value='-10'/>
       <enumerator name='EB_UNREACHABLE' value='-11'/>
-      <enumerator name='EB_OUTCOME_UNKNOWN' value='-12'/>
+      <enumerator name='EB_UNKNOWN_OUTCOME' value='-12'/>
       <enumerator name='EB_STORAGE' value='-13'/>
       <enumerator name='EB_FULL' value='-14'/>
     </enum-decl>
@@ -51,7 +51,51 @@
     <type-decl name='long int' size-in-bits='64' id='type-id-9'/>
     <type-decl name='short int' size-in-bits='16' id='type-id-10'/>
     <type-decl name='signed char' size-in-bits='8' id='type-id-11'/>
-    <class-decl name='eb_event_consumer_record' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-12'>
+    <class-decl name='eb_connect_options' size-in-bits='896' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-12'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='max_payload' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='binary' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='kafka_limits' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+        <var-decl name='timeout' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='320'>
+        <var-decl name='lease' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='384'>
+        <var-decl name='credentials' type-id='type-id-14' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='448'>
+        <var-decl name='credentials_len' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='512'>
+        <var-decl name='ca' type-id='type-id-14' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='576'>
+        <var-decl name='ca_len' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='640'>
+        <var-decl name='certificate' type-id='type-id-14' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='704'>
+        <var-decl name='certificate_len' type-id='type-id-13' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='768'>
+        <var-decl name='key' type-id='type-id-14' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='832'>
+        <var-decl name='key_len' type-id='type-id-13' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='eb_event_consumer_record' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-15'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -59,19 +103,19 @@
         <var-decl name='delivery' type-id='type-id-13' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='partition' type-id='type-id-14' visibility='default'/>
+        <var-decl name='partition' type-id='type-id-16' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='160'>
-        <var-decl name='attempt' type-id='type-id-14' visibility='default'/>
+        <var-decl name='attempt' type-id='type-id-16' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='payload_len' type-id='type-id-14' visibility='default'/>
+        <var-decl name='payload_len' type-id='type-id-16' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='224'>
-        <var-decl name='attributes_len' type-id='type-id-14' visibility='default'/>
+        <var-decl name='attributes_len' type-id='type-id-16' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_event_message' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-15'>
+    <class-decl name='eb_event_message' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-17'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='partition' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -79,7 +123,7 @@
         <var-decl name='payload_len' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_event_options' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-16'>
+    <class-decl name='eb_event_options' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-18'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -93,7 +137,7 @@
         <var-decl name='kafka_limits' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_event_position' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-17'>
+    <class-decl name='eb_event_position' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-19'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='partition' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -101,18 +145,18 @@
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_event_record' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-18'>
+    <class-decl name='eb_event_record' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-20'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='partition' type-id='type-id-14' visibility='default'/>
+        <var-decl name='partition' type-id='type-id-16' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='96'>
-        <var-decl name='payload_len' type-id='type-id-14' visibility='default'/>
+        <var-decl name='payload_len' type-id='type-id-16' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_event_settlement' size-in-bits='320' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-19'>
+    <class-decl name='eb_event_settlement' size-in-bits='320' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-21'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='partition' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -129,18 +173,18 @@
         <var-decl name='result' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_message_header' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-20'>
+    <class-decl name='eb_message_header' size-in-bits='128' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-22'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='attempts' type-id='type-id-14' visibility='default'/>
+        <var-decl name='attempts' type-id='type-id-16' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='96'>
-        <var-decl name='payload_len' type-id='type-id-14' visibility='default'/>
+        <var-decl name='payload_len' type-id='type-id-16' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_message_options' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-21'>
+    <class-decl name='eb_message_options' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-23'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -154,7 +198,7 @@
         <var-decl name='kafka_limits' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_pubsub_dead_letter' size-in-bits='192' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-22'>
+    <class-decl name='eb_pubsub_dead_letter' size-in-bits='192' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-24'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -162,18 +206,18 @@
         <var-decl name='attempts' type-id='type-id-13' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='payload_len' type-id='type-id-14' visibility='default'/>
+        <var-decl name='payload_len' type-id='type-id-16' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='160'>
-        <var-decl name='error_len' type-id='type-id-14' visibility='default'/>
+        <var-decl name='error_len' type-id='type-id-16' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_pubsub_delivery' size-in-bits='448' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-23'>
+    <class-decl name='eb_pubsub_delivery' size-in-bits='448' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-25'>
       <data-member access='public' layout-offset-in-bits='0'>
-        <var-decl name='token' type-id='type-id-24' visibility='default'/>
+        <var-decl name='token' type-id='type-id-26' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='cookie' type-id='type-id-24' visibility='default'/>
+        <var-decl name='cookie' type-id='type-id-26' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
@@ -191,7 +235,7 @@
         <var-decl name='payload_len' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_pubsub_options' size-in-bits='768' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-25'>
+    <class-decl name='eb_pubsub_options' size-in-bits='768' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-27'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -214,7 +258,7 @@
         <var-decl name='max_payload' type-id='type-id-13' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='path' type-id='type-id-26' visibility='default'/>
+        <var-decl name='path' type-id='type-id-14' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
         <var-decl name='path_len' type-id='type-id-13' visibility='default'/>
@@ -229,12 +273,12 @@
         <var-decl name='kafka_limits' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_pubsub_subscription' size-in-bits='320' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-27'>
+    <class-decl name='eb_pubsub_subscription' size-in-bits='320' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-28'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-13' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='group' type-id='type-id-26' visibility='default'/>
+        <var-decl name='group' type-id='type-id-14' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
         <var-decl name='group_len' type-id='type-id-13' visibility='default'/>
@@ -246,7 +290,7 @@
         <var-decl name='filtered' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='eb_pubsub_subscription_status' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-28'>
+    <class-decl name='eb_pubsub_subscription_status' size-in-bits='256' is-struct='yes' is-non-reachable='yes' visibility='default' id='type-id-29'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='offset' type-id='type-id-13' visibility='default'/>
       </data-member>
@@ -260,34 +304,35 @@
         <var-decl name='reason_len' type-id='type-id-13' visibility='default'/>
       </data-member>
     </class-decl>
-    <typedef-decl name='eb_event_consumer_record' type-id='type-id-12' id='type-id-29'/>
-    <typedef-decl name='eb_event_message' type-id='type-id-15' id='type-id-30'/>
-    <typedef-decl name='eb_event_options' type-id='type-id-16' id='type-id-31'/>
-    <typedef-decl name='eb_event_position' type-id='type-id-17' id='type-id-32'/>
-    <typedef-decl name='eb_event_record' type-id='type-id-18' id='type-id-33'/>
-    <typedef-decl name='eb_event_settlement' type-id='type-id-19' id='type-id-34'/>
-    <typedef-decl name='eb_message_header' type-id='type-id-20' id='type-id-35'/>
-    <typedef-decl name='eb_message_options' type-id='type-id-21' id='type-id-36'/>
-    <typedef-decl name='eb_pubsub_dead_letter' type-id='type-id-22' id='type-id-37'/>
-    <typedef-decl name='eb_pubsub_delivery' type-id='type-id-23' id='type-id-38'/>
-    <typedef-decl name='eb_pubsub_options' type-id='type-id-25' id='type-id-39'/>
-    <typedef-decl name='eb_pubsub_subscription' type-id='type-id-27' id='type-id-40'/>
-    <typedef-decl name='eb_pubsub_subscription_status' type-id='type-id-28' id='type-id-41'/>
-    <typedef-decl name='int16_t' type-id='type-id-10' id='type-id-42'/>
-    <typedef-decl name='int32_t' type-id='type-id-8' id='type-id-14'/>
+    <typedef-decl name='eb_connect_options' type-id='type-id-12' id='type-id-30'/>
+    <typedef-decl name='eb_event_consumer_record' type-id='type-id-15' id='type-id-31'/>
+    <typedef-decl name='eb_event_message' type-id='type-id-17' id='type-id-32'/>
+    <typedef-decl name='eb_event_options' type-id='type-id-18' id='type-id-33'/>
+    <typedef-decl name='eb_event_position' type-id='type-id-19' id='type-id-34'/>
+    <typedef-decl name='eb_event_record' type-id='type-id-20' id='type-id-35'/>
+    <typedef-decl name='eb_event_settlement' type-id='type-id-21' id='type-id-36'/>
+    <typedef-decl name='eb_message_header' type-id='type-id-22' id='type-id-37'/>
+    <typedef-decl name='eb_message_options' type-id='type-id-23' id='type-id-38'/>
+    <typedef-decl name='eb_pubsub_dead_letter' type-id='type-id-24' id='type-id-39'/>
+    <typedef-decl name='eb_pubsub_delivery' type-id='type-id-25' id='type-id-40'/>
+    <typedef-decl name='eb_pubsub_options' type-id='type-id-27' id='type-id-41'/>
+    <typedef-decl name='eb_pubsub_subscription' type-id='type-id-28' id='type-id-42'/>
+    <typedef-decl name='eb_pubsub_subscription_status' type-id='type-id-29' id='type-id-43'/>
+    <typedef-decl name='int16_t' type-id='type-id-10' id='type-id-44'/>
+    <typedef-decl name='int32_t' type-id='type-id-8' id='type-id-16'/>
     <typedef-decl name='int64_t' type-id='type-id-9' id='type-id-13'/>
-    <typedef-decl name='int8_t' type-id='type-id-11' id='type-id-43'/>
-    <typedef-decl name='uint16_t' type-id='type-id-44' id='type-id-45'/>
-    <typedef-decl name='uint32_t' type-id='type-id-46' id='type-id-47'/>
-    <typedef-decl name='uint64_t' type-id='type-id-48' id='type-id-24'/>
-    <typedef-decl name='uint8_t' type-id='type-id-49' id='type-id-50'/>
+    <typedef-decl name='int8_t' type-id='type-id-11' id='type-id-45'/>
+    <typedef-decl name='uint16_t' type-id='type-id-46' id='type-id-47'/>
+    <typedef-decl name='uint32_t' type-id='type-id-48' id='type-id-49'/>
+    <typedef-decl name='uint64_t' type-id='type-id-50' id='type-id-26'/>
+    <typedef-decl name='uint8_t' type-id='type-id-51' id='type-id-52'/>
     <type-decl name='unnamed-enum-underlying-type-32' is-anonymous='yes' size-in-bits='32' alignment-in-bits='32' id='type-id-3'/>
-    <type-decl name='unsigned char' size-in-bits='8' id='type-id-49'/>
-    <type-decl name='unsigned int' size-in-bits='32' id='type-id-46'/>
-    <type-decl name='unsigned long int' size-in-bits='64' id='type-id-48'/>
-    <type-decl name='unsigned short int' size-in-bits='16' id='type-id-44'/>
-    <qualified-type-def type-id='type-id-1' const='yes' id='type-id-51'/>
-    <pointer-type-def type-id='type-id-51' size-in-bits='64' id='type-id-26'/>
+    <type-decl name='unsigned char' size-in-bits='8' id='type-id-51'/>
+    <type-decl name='unsigned int' size-in-bits='32' id='type-id-48'/>
+    <type-decl name='unsigned long int' size-in-bits='64' id='type-id-50'/>
+    <type-decl name='unsigned short int' size-in-bits='16' id='type-id-46'/>
+    <qualified-type-def type-id='type-id-1' const='yes' id='type-id-53'/>
+    <pointer-type-def type-id='type-id-53' size-in-bits='64' id='type-id-14'/>
     <var-decl name='a_symbol' type-id='type-id-8' mangled-name='a_symbol' visibility='default' elf-symbol-id='a_symbol'/>
   </abi-instr>
 </abi-corpus>

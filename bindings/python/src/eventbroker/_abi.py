@@ -11,6 +11,7 @@ from ._ffi import function
 
 needed = function("eb_needed")
 event_new = function("eb_event_new", int64, pointer, pointer)
+event_connect = function("eb_event_connect", string, int64, string, int64, int64, pointer, pointer)
 event_close = function("eb_event_close", handle)
 event_create = function("eb_event_create", handle, string, int64, int64)
 event_join = function("eb_event_join", handle, string, int64, string, int64, string, int64, pointer, int64)
@@ -54,6 +55,7 @@ event_redeliver = function("eb_event_redeliver", handle, string, int64, string, 
 event_discard = function("eb_event_discard", handle, string, int64, string, int64, pointer, int64)
 event_wait_idle = function("eb_event_wait_idle", handle, string, int64, string, int64, int64)
 message_new = function("eb_message_new", int64, pointer, pointer)
+message_connect = function("eb_message_connect", string, int64, string, int64, int64, pointer, pointer)
 message_close = function("eb_message_close", handle)
 message_create_topic = function("eb_message_create_topic", handle, string, int64)
 message_publish = function("eb_message_publish", handle, string, int64, string, int64)
