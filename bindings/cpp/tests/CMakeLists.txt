@@ -53,6 +53,10 @@ foreach(target cpp_test memory_test refused_thread_test)
   endif()
 endforeach()
 
+# Needs a NATS server and a replica, so ci/test builds and runs it in a step of its own.
+add_executable(cluster_test EXCLUDE_FROM_ALL cluster_test.cpp)
+target_link_libraries(cluster_test PRIVATE eventbroker::eventbroker GTest::gtest_main)
+
 if(EVENTBROKER_SANITIZE)
   include("${repository}/cabi/test/deliberate.cmake")
 else() # tests for which sanitizers are useless

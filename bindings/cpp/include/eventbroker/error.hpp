@@ -1,7 +1,8 @@
 /// error.hpp - the errors that the brokers throw.
 ///
 /// They also throw std::bad_alloc and std::invalid_argument. The message of the latter names the argument, for
-/// example "invalid argument: max_records: 65 is outside 1 through 64". A call that throws has changed nothing.
+/// example "invalid argument: max_records: 65 is outside 1 through 64". A call that throws has changed nothing,
+/// unless it throws unknown_outcome_error.
 #pragma once
 
 #include <eventbroker.h>
@@ -72,7 +73,24 @@ class [[gnu::visibility("default")]] disk_full_error : public std::runtime_error
     using std::runtime_error::runtime_error;
 };
 
+/// No server or no replica of the cluster can be reached.
+class [[gnu::visibility("default")]] unreachable_error : public std::runtime_error {
+  public:
+    using std::runtime_error::runtime_error;
+};
+
+/// The cluster has not answered in time. The call takes effect before all later calls of this connection, or never.
+class [[gnu::visibility("default")]] unknown_outcome_error : public std::runtime_error {
+  public:
+    using std::runtime_error::runtime_error;
+};
+
 namespace detail {
+
+/// Returns whether the status says that a cluster has not answered.
+constexpr bool is_outage(std::int64_t status) noexcept {
+    return status == EB_UNREACHABLE || status == EB_TIMED_OUT || status == EB_UNKNOWN_OUTCOME;
+}
 
 /// Returns the message of the last call that failed in this thread. If there is none, describes the status.
 inline std::string message(std::int64_t status) {
@@ -97,6 +115,8 @@ inline std::string message(std::int64_t status) {
     case EB_DAMAGED: throw damaged_error(message(status));
     case EB_STORAGE: throw storage_error(message(status));
     case EB_DISK_FULL: throw disk_full_error(message(status));
+    case EB_UNREACHABLE: throw unreachable_error(message(status));
+    case EB_UNKNOWN_OUTCOME: throw unknown_outcome_error(message(status));
     default: throw internal_error(message(status));
     }
 }

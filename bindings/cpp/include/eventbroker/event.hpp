@@ -71,6 +71,18 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     EventBroker(Integer capacity_per_partition, const Options &options)
         : Owner(eb_event_new, capacity_per_partition.value("capacity_per_partition"), options) {}
 
+    /// Connects to the broker with this name in a cluster. The URL names one NATS server, or several with commas. The
+    /// first client creates the broker; later ones must give the same capacity and BrokerOptions.
+    ///
+    /// Each call then waits for the cluster. After ConnectOptions::timeout it throws unreachable_error or
+    /// timed_out_error if nothing has changed, and otherwise unknown_outcome_error. Services, and loops without a
+    /// timeout, wait until the cluster is back. close() makes the members of this connection leave.
+    [[nodiscard]] static EventBroker connect(Text url, Text name, Integer capacity_per_partition,
+                                             const ConnectOptions &options = {}) {
+        return connect_with(eb_event_connect, url, name, capacity_per_partition.value("capacity_per_partition"),
+                            options);
+    }
+
     /// Adds a topic with partition_count empty partitions, from 1 through 64, and returns true. If the topic
     /// exists, it returns false and changes nothing.
     bool create(Text topic, Integer partition_count) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/options.hpp>
 
@@ -66,6 +67,20 @@ class Owner : public Handle<Close> {
     template <typename Options>
     Owner(Create<Options> create, std::int64_t argument, const BrokerOptions &options)
         : Owner(open(create, argument, options), true) {}
+
+    /// Connects to a broker in a cluster.
+    static Broker connect_with(decltype(eb_event_connect) *connect, Text url, Text name, std::int64_t argument,
+                               const ConnectOptions &given) {
+        require_abi(eb_abi_version());
+        const Text credentials = given.credentials, ca = given.ca, certificate = given.certificate, key = given.key;
+        const eb_connect_options options{
+            sizeof options,      given.max_payload,  given.binary,       given.kafka_limits, given.timeout.count(),
+            given.lease.count(), credentials.data(), credentials.size(), ca.data(),          ca.size(),
+            certificate.data(),  certificate.size(), key.data(),         key.size()};
+        std::uint64_t handle = 0;
+        check(connect(url.data(), url.size(), name.data(), name.size(), argument, &options, &handle));
+        return Broker(Owner(handle, true));
+    }
 
   private:
     using Handle<Close>::Handle;

@@ -35,7 +35,8 @@ class Hand;
 ///
 /// You rarely need its methods, because the loop or the service settles the record when your code has finished. Each
 /// method settles it at once; what your code does with the record afterwards has no effect. The methods return whether
-/// the record was still yours: false means that it was already settled, or that another member has it now.
+/// the record was still yours: false means that it was already settled, or that another member has it now. They also
+/// return false if a cluster does not answer in time; the record is then settled when the cluster is back.
 class HeldRecord {
   public:
     std::string topic;
@@ -90,6 +91,9 @@ class HeldRecord {
         const std::int64_t status = member_->settle(done);
         if (status == EB_CLOSED || status == EB_INVALID_ARGUMENT) { // the member has left, or its topic is deleted
             return false;
+        }
+        if (detail::is_outage(status)) { // does not revoke the record
+            return done.outcome == EB_EVENT_KEEP;
         }
         detail::check(status);
         return done.result != 0;
@@ -152,7 +156,7 @@ class Hand {
     /// Settles the record, if there is one.
     void settle(eb_event_settlement done) noexcept {
         if (std::exchange(held_, 0) == 1) {
-            record_.member_->settle(done);
+            record_.member_->settle_last(done);
         }
     }
 

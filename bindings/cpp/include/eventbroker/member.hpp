@@ -10,16 +10,20 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <future>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <random>
 #include <string>
+#include <thread>
+#include <utility>
 
 namespace eventbroker::detail {
 
 /// A member of a group, with the rules for failed attempts. Closing a handle ends the calls that wait with it. So the
 /// member waits for records with one handle, which stop() closes, and does everything else with another.
-class Member {
+class Member : public std::enable_shared_from_this<Member> {
   public:
     /// Checks all arguments, but does not join.
     Member(Topic &of, Text in, const std::optional<std::string> &given_name, std::int64_t max_attempts,
@@ -30,11 +34,20 @@ class Member {
           max_attempts_(check_range("max_attempts", max_attempts, 0, std::numeric_limits<std::int32_t>::max())),
           backoff_(check_time("backoff", backoff)) {}
 
-    void join() { settling_.join(); }
+    void join() {
+        try {
+            settling_.join();
+        } catch (const unknown_outcome_error &) { // the member may still join, and would then block its partitions
+            leave();
+            throw;
+        }
+    }
 
     /// Leaves the group, which gives back all records in flight. Call it only once, because a new member may have the
     /// same name.
-    void leave() noexcept { eb_event_consumer_leave(settling_.handle()); }
+    void leave() noexcept {
+        clean_up([this] { eb_event_consumer_leave(settling_.handle()); });
+    }
 
     /// Ends the calls that wait for records or rebalances.
     void stop() noexcept { waiting_.close(); }
@@ -50,24 +63,31 @@ class Member {
     }
 
     /// Settles count deliveries, 0 or 1, and waits for a record. Returns 1 if there is one, 0 if the time is over,
-    /// after stop(), or if the broker is closed, and otherwise a status.
+    /// after stop(), or if the broker is closed, and otherwise a status. Without a timeout, it waits for the end of an
+    /// outage.
     std::int64_t next(eb_event_settlement &done, std::int64_t count, std::int64_t timeout, void *buffer,
                       std::int64_t size) noexcept {
-        const std::int64_t result = eb_event_consumer_next(waiting_.handle(), &done, count, 1, timeout, buffer, size);
-        if (result == EB_CLOSED) { // by stop() or with the broker; nothing was settled
-            settle(done, count);
-            return 0;
+        for (;; count = 0) { // the library keeps a settlement until the cluster is back
+            std::int64_t result = eb_event_consumer_next(waiting_.handle(), &done, count, 1, timeout, buffer, size);
+            if (result == EB_CLOSED && count == 1) { // by stop() or with the broker; nothing was settled
+                settle_last(done);
+            } else if (result == 0) { // asks whether the member still exists
+                result = eb_event_consumer_next(waiting_.handle(), nullptr, 0, 0, 0, nullptr, 0);
+            }
+            if (!is_outage(result) || (timeout != -1 && !is_stopped())) {
+                return result == EB_CLOSED ? 0 : result;
+            }
         }
-        if (result != 0 || is_stopped()) {
-            return result;
-        }
-        const std::int64_t status = settle(done, 0); // whether the member still exists
-        return status == EB_CLOSED ? 0 : status;
     }
 
-    /// Settles count deliveries, 0 or 1, and returns 0 or a status.
-    std::int64_t settle(eb_event_settlement &done, std::int64_t count = 1) noexcept {
-        return eb_event_consumer_next(settling_.handle(), &done, count, 0, 0, nullptr, 0);
+    /// Settles a delivery, and returns 0 or a status.
+    std::int64_t settle(eb_event_settlement &done) noexcept {
+        return eb_event_consumer_next(settling_.handle(), &done, 1, 0, 0, nullptr, 0);
+    }
+
+    /// Settles the last delivery of a loop or a worker.
+    void settle_last(eb_event_settlement done) noexcept {
+        clean_up([this, done]() mutable { settle(done); });
     }
 
     /// Returns what follows the attempt if it fails: a rest, or nothing if it is the last one.
@@ -85,6 +105,23 @@ class Member {
     const std::string name;
 
   private:
+    /// Makes a call whose result is not needed. If a cluster does not answer within a second, the call goes on in the
+    /// background, so that an outage does not hold up destructors.
+    template <typename Call>
+    void clean_up(Call call) noexcept {
+        if ((settling_.handle() & EB_CONNECTED) == 0) {
+            return call();
+        }
+        try {
+            std::packaged_task<void()> task([call, alive = shared_from_this()]() mutable { call(); });
+            const std::future<void> done = task.get_future();
+            std::thread(std::move(task)).detach();
+            done.wait_for(std::chrono::seconds(1));
+        } catch (const std::exception &) { // the system has no thread or no memory left
+            call();
+        }
+    }
+
     /// Returns a name that no other process uses.
     static std::string random_name() {
         std::random_device random;

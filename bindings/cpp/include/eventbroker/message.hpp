@@ -80,6 +80,12 @@ class MessageBroker : public detail::Owner<MessageBroker, eb_message_close> {
     MessageBroker(Integer max_attempts, const Options &options)
         : Owner(eb_message_new, max_attempts.value("max_attempts"), options) {}
 
+    /// Connects to the message broker with this name in a cluster, like EventBroker::connect.
+    [[nodiscard]] static MessageBroker connect(Text url, Text name, Integer max_attempts,
+                                               const ConnectOptions &options = {}) {
+        return connect_with(eb_message_connect, url, name, max_attempts.value("max_attempts"), options);
+    }
+
     /// Adds an empty topic and returns true. If the topic exists, it returns false and changes nothing.
     bool create_topic(Text topic) {
         return detail::check(eb_message_create_topic(handle(), topic.data(), topic.size())) == 1;

@@ -1,9 +1,11 @@
-/// options.hpp - BrokerOptions: the options of an EventBroker and of a MessageBroker.
+/// options.hpp - BrokerOptions and ConnectOptions: the options of an EventBroker and of a MessageBroker.
 #pragma once
 
 #include <eventbroker.h>
 
+#include <chrono>
 #include <cstdint>
+#include <string>
 
 namespace eventbroker {
 
@@ -19,6 +21,20 @@ struct BrokerOptions {
     /// Allows the names that Kafka allows for topics: 1 to 249 characters, also with dots, except for "." and "..". In
     /// an EventBroker it also allows partitions with up to 2,147,483,647 records instead of 1,000.
     bool kafka_limits = false;
+};
+
+/// Options of EventBroker::connect and MessageBroker::connect. All clients must give the same BrokerOptions.
+struct ConnectOptions : BrokerOptions {
+    /// How long a call waits for the cluster.
+    std::chrono::milliseconds timeout = std::chrono::seconds(30);
+
+    /// How long the members of this connection stay in their groups after the process has died, from 2 s through 1 h.
+    std::chrono::milliseconds lease = std::chrono::seconds(10);
+
+    std::string credentials{}; ///< path of a NATS credentials file
+    std::string ca{};          ///< path of the certificates that TLS trusts
+    std::string certificate{}; ///< path of this client's TLS certificate
+    std::string key{};         ///< path of the certificate's private key
 };
 
 } // namespace eventbroker

@@ -1,0 +1,158 @@
+// Brokers in a cluster, with a real server and replica: ci/test 'Cluster: bindings'.
+#include "seen.hpp"
+#include "throws.hpp"
+
+#include <eventbroker/event.hpp>
+#include <eventbroker/message.hpp>
+
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+using namespace eventbroker;
+
+namespace {
+
+/// Starts the program that an environment variable names. It ends with this process at the latest.
+template <typename... Arguments>
+pid_t start(const char *variable, Arguments... arguments) {
+    const char *program = std::getenv(variable);
+    if (program == nullptr) {
+        throw std::runtime_error(std::string(variable) + " does not name a program");
+    }
+    const pid_t child = fork();
+    if (child == 0) {
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+        execl(program, program, arguments..., nullptr);
+        _exit(1);
+    }
+    return child;
+}
+
+/// Repeats a call with a short timeout, because a busy machine looks like an outage.
+template <typename Call>
+auto insist(Call call) {
+    for (;;) {
+        try {
+            return call();
+        } catch (const std::runtime_error &) {
+        }
+    }
+}
+
+/// A server and a replica. The topic t has one partition with the record a.
+class Cluster : public testing::Test {
+  protected:
+    Cluster() {
+        const std::string log = mkdtemp(folder.data()) + std::string("/log");
+        server = start("NATS_SERVER", "-js", "-a", "127.0.0.1", "-p", "-1", "-sd", folder.c_str(), "-l", log.c_str());
+        EXPECT_TRUE(eventually([&] {
+            std::ifstream words(log);
+            while (words >> url && url.find("127.0.0.1:") != 0) {
+            }
+            return words.good();
+        }));
+        url = "nats://" + url;
+        replica = start("EVENTBROKER_REPLICA", "--server", url.c_str(), "--name", "n");
+        broker = connect(1h);
+        broker.create("t", 1);
+        broker.send("t", "a");
+    }
+
+    ~Cluster() override {
+        broker.close();
+        for (const pid_t process : {replica, server}) {
+            kill(process, SIGKILL);
+            waitpid(process, nullptr, 0);
+        }
+        std::filesystem::remove_all(folder);
+    }
+
+    EventBroker connect(std::chrono::milliseconds timeout) const {
+        return insist([&] { return EventBroker::connect(url, "n", 2, {{}, timeout, 1h}); });
+    }
+
+    template <typename Call>
+    void while_silent(Call call) const {
+        kill(server, SIGSTOP);
+        waitpid(server, nullptr, WUNTRACED);
+        call();
+        kill(server, SIGCONT);
+    }
+
+    bool members_leave() {
+        return eventually([&] { return broker.describe("t").groups.at(0).members.empty(); });
+    }
+
+    std::string folder = testing::TempDir() + "clusterXXXXXX", url;
+    pid_t server, replica;
+    EventBroker broker{1};
+};
+
+TEST(Connect, Errors) {
+    ConnectOptions options{{}, 300ms};
+    const auto connect = [&] { return EventBroker::connect("nats://127.0.0.1:1", "n", 1, options); };
+    thrown<unreachable_error>(connect);
+    options.ca = "missing";
+    EXPECT_TRUE(refuses("ca", connect));
+}
+
+TEST_F(Cluster, ConnectionsShareTheBrokers) {
+    EXPECT_EQ(connect(1h).topic("t").join("g", "m").poll(1).at(0).payload, "a");
+    EXPECT_TRUE(members_leave());
+    const ConnectOptions binary{{0, true}};
+    MessageBroker messages = MessageBroker::connect(url, "n", 3, binary);
+    messages.create_topic("t");
+    messages.publish("t", "\xff");
+    EXPECT_EQ(MessageBroker::connect(url, "n", 3, binary).poll("t", "g"), (Delivery{"t", 0, "\xff", 1}));
+}
+
+TEST_F(Cluster, AServiceOutlastsAnOutage) {
+    EventBroker hasty = connect(300ms);
+    Event began, silent, asked;
+    std::atomic<int> calls = 0;
+    const auto handle = [&](const HeldRecord &record) {
+        ++calls;
+        began.set();
+        silent.wait();
+        EXPECT_FALSE(record.revoked());
+        asked.set();
+    };
+    const Service service = insist([&] { return hasty.serve("t", "g", handle); });
+    began.wait();
+    while_silent([&] {
+        silent.set();
+        asked.wait();
+        for (int i = 0; i < 2; ++i) { // meanwhile, the call of the worker times out, too
+            thrown<unknown_outcome_error>([&] { hasty.leave("t", "g", "nobody"); });
+        }
+    });
+    broker.send("t", "b");
+    broker.wait_idle("t", "g", hang_limit);
+    EXPECT_EQ(calls, 2);
+}
+
+TEST_F(Cluster, AServiceStopsDuringAnOutage) {
+    Service service = broker.serve("t", "g", [](const HeldRecord &) {});
+    service.wait_idle(hang_limit);
+    while_silent([&] { const Service destroyed = std::move(service); });
+    EXPECT_TRUE(members_leave());
+}
+
+TEST_F(Cluster, AFailedJoinLeavesNoMember) {
+    EventBroker hasty = connect(300ms);
+    const auto member = insist([&] {
+        Topic topic = hasty.topic("t");
+        return std::make_shared<detail::Member>(topic, "g", std::nullopt, 1, 0ms);
+    });
+    while_silent([&] { EXPECT_THROW(member->join(), std::runtime_error); });
+    EXPECT_TRUE(insist([&] { return hasty.groups("t"); }).empty() || members_leave());
+}
+
+} // namespace
