@@ -11,6 +11,8 @@
  * The interpreter's lock is held during a call, unless it copies much data. That
  * cannot deadlock: the library never calls Python, and these calls never wait for
  * another call. If next has to wait for a record, or send for room, they do so in Python.
+ *
+ * Neither holds for a broker in a cluster, so all its calls go to the Python methods.
  */
 #ifndef ACCEL_H
 #define ACCEL_H
@@ -143,7 +145,9 @@ extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], message
 #define CALL                             \
     Call call = {args, count, keywords}; \
     if (PyErr_CheckSignals() < 0)        \
-    return NULL
+        return NULL;                     \
+    if (HANDLE(self) & EB_CONNECTED)     \
+    return call_python(self, &call, __func__)
 #define ENTRY(name, function) \
     { name, (PyCFunction)(void (*)(void))(function), METH_FASTCALL | METH_KEYWORDS, NULL }
 #define HANDLE(self) (((Owner *)(self))->handle)

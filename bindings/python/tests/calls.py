@@ -36,6 +36,7 @@ _NOT_CALLED = (
         "anext",
         "asend",
         "close",
+        "connect",
         "from_handle",
         "subscriber",
     ),  # they do not use the library at once

@@ -31,7 +31,7 @@ def eventually(holds: Callable[[], object]) -> None:
 def waits(thread: int) -> bool:
     """Return whether the thread is in a call of Consumer.next that waits for a record."""
     caller = sys._current_frames()[thread].f_back
-    return caller is not None and caller.f_code.co_name == "_wait"
+    return caller is not None and caller.f_code.co_name == "_take_more"
 
 
 class Collector:

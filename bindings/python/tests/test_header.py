@@ -18,6 +18,8 @@ from eventbroker import (
     InUseError,
     StorageError,
     TimedOutError,
+    UnknownOutcomeError,
+    UnreachableError,
     _argument,
     _batch,
     _broker,
@@ -64,6 +66,8 @@ def test_statuses() -> None:
         value("EB_IN_USE"): InUseError,
         value("EB_DAMAGED"): DamagedError,
         value("EB_DISK_FULL"): DiskFullError,
+        value("EB_UNREACHABLE"): UnreachableError,
+        value("EB_UNKNOWN_OUTCOME"): UnknownOutcomeError,
         value("EB_STORAGE"): StorageError,
         value("EB_FULL"): FullError,
     } == _ffi._EXCEPTIONS
@@ -101,6 +105,7 @@ def members_of(name: str) -> list[tuple[str, str]]:
 OPTIONS = [
     ("eb_event_options", _ffi.Options),
     ("eb_message_options", _ffi.Options),
+    ("eb_connect_options", _ffi.ConnectOptions),
     ("eb_pubsub_options", _ffi.PubSubOptions),
     ("eb_pubsub_subscription", _ffi.PubSubSubscription),
 ]

@@ -199,7 +199,7 @@ def test_wrong_handles() -> None:
 
 
 def test_other_statuses_are_internal_errors() -> None:
-    for status in (-5, -6, -11, -12, -99):
+    for status in (-5, -6, -99):
         assert type(_ffi.error_of(status)) is InternalError
     with ThreadPoolExecutor(1) as fresh:  # a thread without a last error
         assert str(fresh.submit(_ffi.error_of, -5).result()) == "internal error"

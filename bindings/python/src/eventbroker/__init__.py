@@ -41,6 +41,8 @@ from ._error import (
     InUseError,
     StorageError,
     TimedOutError,
+    UnknownOutcomeError,
+    UnreachableError,
 )
 from ._event_broker import EventBroker
 from ._handlers import Message
@@ -86,6 +88,8 @@ __all__ = [
     "TimedOutError",
     "Topic",
     "TopicDescription",
+    "UnknownOutcomeError",
+    "UnreachableError",
     "accelerated",
     "assign",
 ]

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from ctypes import byref, sizeof
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn, TypedDict
 from weakref import WeakValueDictionary
 
 from . import _ffi
-from ._argument import UINT64_MAX, check_bool, check_int
+from ._argument import UINT64_MAX, check_bool, check_int, encode, encode_path, to_milliseconds
+from ._errand import run
 from ._error import ClosedError
 from ._owner import Owner
 from ._payload import Generic, Payload
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from os import PathLike
 
     from typing_extensions import Self
 
@@ -22,6 +24,19 @@ MAX_PAYLOAD = 1024 * 1024
 
 
 open_brokers: WeakValueDictionary[int, Broker[Any]] = WeakValueDictionary()  # by handle; no PubSubs
+
+
+class ConnectOptions(TypedDict, total=False):
+    """The options that EventBroker.connect describes."""
+
+    max_payload: int
+    kafka_limits: bool
+    timeout: float
+    lease: float
+    credentials: str | PathLike[str] | None
+    ca: str | PathLike[str] | None
+    certificate: str | PathLike[str] | None
+    key: str | PathLike[str] | None
 
 
 class Broker(Owner, Generic[Payload]):
@@ -50,6 +65,26 @@ class Broker(Owner, Generic[Payload]):
         self._binary = binary
         self._own_new(close, new, limit, byref(options))
         open_brokers[self._handle] = self
+
+    @classmethod
+    def _connect(
+        cls,
+        close: Callable[[int], int],
+        connect: Callable[..., int],
+        limit: int,
+        url: str,
+        name: str,
+        binary: bool,
+        given: ConnectOptions,
+    ) -> Self:
+        """Return a broker in a cluster. The functions are like those of _create_broker."""
+        u, n, options = encode("url", url), encode("name", name), _encode_options(binary, {**given})
+        broker = cls.__new__(cls)
+        broker._binary = binary
+        arguments = (u, len(u), n, len(n), limit, byref(options))
+        run(lambda: broker._own_new(close, connect, *arguments), lambda _: broker.close())
+        open_brokers[broker._handle] = broker
+        return broker
 
     @classmethod
     def from_handle(cls, handle: int, *, binary: bool = False) -> Self:
@@ -86,6 +121,24 @@ class Broker(Owner, Generic[Payload]):
     def __repr__(self) -> str:
         state = f"handle={self._handle:#x}" if self._handle else "closed"
         return f"<{type(self).__name__} {state}>"
+
+
+def _encode_options(binary: bool, left: dict[str, Any]) -> _ffi.ConnectOptions:
+    options = _ffi.ConnectOptions(
+        size=sizeof(_ffi.ConnectOptions),
+        max_payload=check_int("max_payload", left.pop("max_payload", 0)),
+        binary=check_bool("binary", binary),
+        kafka_limits=check_bool("kafka_limits", left.pop("kafka_limits", False)),
+        timeout=to_milliseconds("timeout", left.pop("timeout", 0)),
+        lease=to_milliseconds("lease", left.pop("lease", 0)),
+    )
+    for name, path in left.items():
+        if name not in ConnectOptions.__annotations__:
+            raise TypeError(f"connect() got an unexpected keyword argument {name!r}")
+        data = b"" if path is None else encode_path(name, path)
+        setattr(options, name, data)
+        setattr(options, f"{name}_len", len(data))
+    return options
 
 
 def raise_closed() -> NoReturn:

@@ -7,6 +7,7 @@ items without gaps.
 from __future__ import annotations
 
 from ctypes import addressof, c_char
+from functools import partial
 from itertools import accumulate
 from struct import Struct, unpack_from
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
@@ -14,7 +15,8 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 from ._abi import needed
 from ._broker import DEFAULT_PAYLOAD
 from ._consumer_record import ConsumerRecord
-from ._ffi import BUFFER_TOO_SMALL, check
+from ._errand import needs_helper, run
+from ._ffi import BUFFER_TOO_SMALL, CONNECTED, check
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -42,6 +44,9 @@ def call_with_buffer(
     call: Callable[..., int], arguments: tuple[object, ...], read: Callable[..., _T], *how: object
 ) -> _T:
     """Make a call that also takes a buffer, and return read(buffer, result of the call, *how)."""
+    if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_helper():
+        again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *how)
+        return run(again)
     try:
         spare = _spare.pop()
     except IndexError:

@@ -45,6 +45,20 @@ class DiskFullError(OSError):
     """The disk is full. The call changed nothing."""
 
 
+class UnreachableError(ConnectionError):
+    """No server or no replica of the cluster can be reached. The call changed nothing."""
+
+
+class UnknownOutcomeError(RuntimeError):
+    """The cluster has not answered in time, so repeating the call may do the same thing twice.
+
+    The call takes effect before all later calls of this connection, or never.
+    """
+
+
+OUTAGE = (UnreachableError, TimedOutError, UnknownOutcomeError)  # a cluster does not answer
+
+
 def report(error: BaseException) -> None:
     """Pass the exception to threading.excepthook, as if it had ended this thread."""
     thread = threading.current_thread()

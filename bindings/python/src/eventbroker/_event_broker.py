@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from ctypes import c_int64, c_uint8
+from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
 
@@ -13,19 +14,23 @@ from ._batch import encode_deliveries, encode_messages, encode_positions
 from ._broker import DEFAULT_PAYLOAD, Broker, raise_closed
 from ._buffer import call_with_buffer, read_bytes, read_consumer_records, read_records
 from ._description import read_description, read_names
-from ._ffi import TIMED_OUT, check
+from ._errand import call, needs_helper, run
+from ._ffi import CONNECTED, TIMED_OUT, check
 from ._member import DEFAULT_ATTEMPTS, DEFAULT_BACKOFF, Member
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
-from ._send import Position, Sending
+from ._send import ClusterSending, Position, Sending
 from ._service import Service
-from ._topic import MAX_PARTITIONS, Partitions, Topic
+from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back
 from ._wait import call_and_wait
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
+    from typing_extensions import Unpack
+
+    from ._broker import ConnectOptions
     from ._consumer_record import ConsumerRecord
     from ._description import TopicDescription
     from ._send import Headers
@@ -35,7 +40,7 @@ if TYPE_CHECKING:
 
 @accelerate(BrokerRecord, Position)
 class EventBroker(Broker[Payload]):
-    """An in-process event broker.
+    """An event broker in this process. For a broker that processes share, see connect.
 
     A topic consists of partitions, which are bounded logs. The members of a
     consumer group divide the partitions among them, poll records in order, and
@@ -124,6 +129,69 @@ class EventBroker(Broker[Payload]):
         create = (_abi.event_close, _abi.event_new, capacity)
         self._create_broker(*create, max_payload, binary, kafka_limits)
 
+    @overload
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: Literal[False] = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: Literal[True],
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[bytes]: ...
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: bool = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[Any]:
+        """Connect to the broker with this name in a cluster.
+
+        The first client creates the broker; later ones must give the same capacity, max_payload,
+        binary and kafka_limits. All methods work, but each call waits for the cluster. Services,
+        and loops without a timeout, wait until an outage is over. close makes the members of
+        this connection leave.
+
+        Args:
+            url: a NATS server, for example "nats://localhost:4222", or several with commas.
+            name: the name that the replicas were started with.
+            capacity: how many records a partition can hold; see EventBroker().
+            binary: see EventBroker().
+            **options: max_payload and kafka_limits of EventBroker(), and these:
+                timeout: how many seconds a call waits for the cluster. The default is 30.
+                lease: how many seconds members stay in their groups after this process has
+                    died, from 2 through 3,600. The default is 10.
+                credentials: path of a NATS credentials file.
+                ca: path of the certificates that TLS trusts.
+                certificate, key: paths of this client's TLS certificate and its private key.
+
+        Raises:
+            ValueError: an argument is malformed, out of range, or differs from the first client's.
+            TypeError: an argument has the wrong type.
+            UnreachableError: no server or no replica can be reached. Every method can raise this
+                error and the next two.
+            TimedOutError: the cluster is silent. Nothing has changed.
+            UnknownOutcomeError: the cluster has not answered, and the call may still take effect.
+        """
+        connect = (_abi.event_close, _abi.event_connect, check_int("capacity", capacity))
+        return cls._connect(*connect, url, name, binary, options)
+
     def create(self, topic: str, partition_count: int) -> bool:
         """Add a topic with partition_count empty partitions, from 1 through 64.
 
@@ -138,7 +206,7 @@ class EventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
         count = check_int("partition_count", partition_count)
-        return check(_abi.event_create(handle, t, len(t), count)) == 1
+        return call(_abi.event_create, handle, t, len(t), count) == 1
 
     def topic(self, name: str) -> Topic[Payload]:
         """Look up a topic once, for many calls.
@@ -173,8 +241,8 @@ class EventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
         owned = Partitions()
-        count = _abi.event_join(handle, t, len(t), g, len(g), m, len(m), owned, MAX_PARTITIONS)
-        return owned[: check(count)]
+        names = (t, len(t), g, len(g), m, len(m))
+        return owned[: call(_abi.event_join, handle, *names, owned, MAX_PARTITIONS)]
 
     def leave(self, topic: str, group: str, member: str) -> bool:
         """Remove a member from a consumer group.
@@ -192,7 +260,7 @@ class EventBroker(Broker[Payload]):
         """
         handle = self._handle or raise_closed()
         t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
-        return check(_abi.event_leave(handle, t, len(t), g, len(g), m, len(m))) == 1
+        return call(_abi.event_leave, handle, t, len(t), g, len(g), m, len(m)) == 1
 
     def delete_group(self, topic: str, group: str) -> bool:
         """Delete a consumer group with its members and its progress.
@@ -211,7 +279,7 @@ class EventBroker(Broker[Payload]):
         """
         handle = self._handle or raise_closed()
         t, g = encode("topic", topic), encode("group", group)
-        return check(_abi.event_delete_group(handle, t, len(t), g, len(g))) == 1
+        return call(_abi.event_delete_group, handle, t, len(t), g, len(g)) == 1
 
     def delete_topic(self, topic: str) -> bool:
         """Delete a topic with its records and groups.
@@ -229,7 +297,7 @@ class EventBroker(Broker[Payload]):
         """
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
-        return check(_abi.event_delete_topic(handle, t, len(t))) == 1
+        return call(_abi.event_delete_topic, handle, t, len(t)) == 1
 
     def publish(self, topic: str, partition: int, payload: Payload) -> int:
         """Append a payload to a partition and return its offset.
@@ -248,7 +316,7 @@ class EventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         t, p = encode("topic", topic), check_int("partition", partition)
         data = encode("payload", payload, self._binary)
-        return check(_abi.event_publish(handle, t, len(t), p, data, len(data)))
+        return call(_abi.event_publish, handle, t, len(t), p, data, len(data))
 
     def send(
         self,
@@ -312,12 +380,13 @@ class EventBroker(Broker[Payload]):
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
         If you cancel a task that waits, its record is not published, unless there was room just
-        before.
+        before. On a cluster, a record that is already on its way may be published, too.
         """
         return await self._sending(topic, payload, key, headers, time, partition).asend(timeout)
 
     def _sending(self, *record: Any) -> Sending:
-        return Sending(self._handle or raise_closed(), self._binary, *record)
+        kind = Sending if self._handle < CONNECTED else ClusterSending
+        return kind(self._handle or raise_closed(), self._binary, *record)
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
         """Publish up to 1,024 payloads atomically.
@@ -340,7 +409,7 @@ class EventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         t, (data, count) = encode("topic", topic), encode_messages(messages, self._binary)
         offsets = (c_int64 * count)()
-        check(_abi.event_publish_many(handle, t, len(t), data, len(data), count, offsets))
+        call(_abi.event_publish_many, handle, t, len(t), data, len(data), count, offsets)
         return offsets[:]
 
     def poll(
@@ -365,6 +434,9 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
+        if handle >= CONNECTED and needs_helper():
+            undo = partial(give_back, partial(self.retry, topic, group, member))
+            return run(partial(EventBroker.poll, self, topic, group, member, max_records), undo)
         t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
         limit = check_int("max_records", max_records)
         arguments = (handle, t, len(t), g, len(g), m, len(m), limit)
@@ -416,7 +488,7 @@ class EventBroker(Broker[Payload]):
         data, count = encode_positions(positions)
         acked = (c_uint8 * count)()
         names = (t, len(t), g, len(g), m, len(m))
-        check(_abi.event_ack_many(handle, *names, data, count, acked))
+        call(_abi.event_ack_many, handle, *names, data, count, acked)
         return [one == 1 for one in acked]
 
     def retry(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
@@ -436,7 +508,7 @@ class EventBroker(Broker[Payload]):
 
     def _settle(
         self,
-        call: Callable[..., int],
+        function: Callable[..., int],
         topic: str,
         group: str,
         member: str,
@@ -446,7 +518,7 @@ class EventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
         p, o = check_int("partition", partition), check_int("offset", offset)
-        return check(call(handle, t, len(t), g, len(g), m, len(m), p, o)) == 1
+        return call(function, handle, t, len(t), g, len(g), m, len(m), p, o) == 1
 
     def wait_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
         """Wait until a group has settled every record: each is acknowledged or a dead letter.
@@ -513,12 +585,12 @@ class EventBroker(Broker[Payload]):
         return self._call_with_deliveries(_abi.event_discard, topic, group, deliveries)
 
     def _call_with_deliveries(
-        self, call: Callable[..., int], topic: str, group: str, deliveries: Iterable[int]
+        self, function: Callable[..., int], topic: str, group: str, deliveries: Iterable[int]
     ) -> int:
         handle = self._handle or raise_closed()
         t, g = encode("topic", topic), encode("group", group)
         numbers = encode_deliveries(deliveries)
-        return check(call(handle, t, len(t), g, len(g), numbers, len(numbers)))
+        return call(function, handle, t, len(t), g, len(g), numbers, len(numbers))
 
     def seek(self, topic: str, group: str, partition: int, offset: int) -> bool:
         """Make a group continue at an offset of a partition.
@@ -545,7 +617,7 @@ class EventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         t, g = encode("topic", topic), encode("group", group)
         p, o = check_int("partition", partition), check_int("offset", offset)
-        return check(_abi.event_seek(handle, t, len(t), g, len(g), p, o)) == 1
+        return call(_abi.event_seek, handle, t, len(t), g, len(g), p, o) == 1
 
     def consume(
         self,

@@ -18,7 +18,8 @@ class HeldRecord(Generic[Payload]):
     You rarely need its methods, because the loop or the service settles the record when
     your code has finished. Each method settles it at once. What your code does with the
     record afterwards has no effect. The methods return whether the record was still yours;
-    False means that it was already settled, or that another member has it now.
+    False means that it was already settled, or that another member has it now. They also return
+    False if a cluster does not answer in time; the record is then settled when the cluster is back.
 
     >>> from eventbroker import EventBroker
     >>> with EventBroker(10) as broker:
@@ -93,11 +94,11 @@ class HeldRecord(Generic[Payload]):
 
         Then another member gets it, so a long computation can stop early.
         """
-        return not self._member.settle(self._record.keep())
+        return self._member.settle(self._record.keep()) == 0
 
     def ack(self) -> bool:
         """Acknowledge the record: it is done."""
-        return self._member.settle(self._record.ack()) != 0
+        return bool(self._member.settle(self._record.ack()))
 
     def retry(self, rest: float | None = None) -> bool:
         """Count a failed attempt: deliver the record again, or keep it as a dead letter.
@@ -113,16 +114,16 @@ class HeldRecord(Generic[Payload]):
         """
         if rest is not None:
             to_milliseconds("rest", rest, 0)
-        return self._member.settle(self._member.fail(self, rest)) != 0
+        return bool(self._member.settle(self._member.fail(self, rest)))
 
     def reject(self) -> bool:
         """Keep the record as a dead letter now. EventBroker.dead_letters returns it."""
-        return self._member.settle(self._record.reject()) != 0
+        return bool(self._member.settle(self._record.reject()))
 
     def release(self, rest: float = 0) -> bool:
         """Give the record back without counting an attempt. See retry for rest."""
         to_milliseconds("rest", rest, 0)
-        return self._member.settle(self._record.release(rest)) != 0
+        return bool(self._member.settle(self._record.release(rest)))
 
     def __repr__(self) -> str:
         fields = [f"{name}={getattr(self, name)!r}" for name in self.__match_args__]

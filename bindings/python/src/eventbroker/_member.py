@@ -2,23 +2,33 @@
 
 from __future__ import annotations
 
+import logging
 import os
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from . import _abi
 from ._argument import INT32_MAX, check_int, encode, to_milliseconds, value_error
-from ._error import ClosedError
+from ._errand import Errand, run
+from ._error import OUTAGE, ClosedError
+from ._ffi import CONNECTED
 from ._held_record import HeldRecord
 from ._topic import Consumer
 
 if TYPE_CHECKING:
-    from ._consumer_record import Rebalance, Settlement, Taken
+    from collections.abc import Callable
+
+    from ._consumer_record import Rebalance, Settlement
     from ._event_broker import EventBroker
+
+_T = TypeVar("_T")
 
 DEFAULT_ATTEMPTS = 3
 DEFAULT_BACKOFF = 0.1  # s
 _LONGEST_BACKOFF = 10.0  # s
 _MAX_DOUBLINGS = 20  # more than from 1 ms to the longest back-off
+
+logger = logging.getLogger("eventbroker")
 
 
 class _Membership(Consumer[Any]):
@@ -26,8 +36,15 @@ class _Membership(Consumer[Any]):
 
     @staticmethod
     def _free(handle: int) -> int:
-        _abi.event_consumer_leave(handle)
-        return int(_abi.event_consumer_close(handle))
+        def leave() -> None:
+            _abi.event_consumer_leave(handle)
+            _abi.event_consumer_close(handle)
+
+        if handle < CONNECTED:
+            leave()
+        else:
+            Errand(leave).start().wait_briefly()
+        return 0
 
 
 class Member:
@@ -52,67 +69,116 @@ class Member:
             name = os.urandom(8).hex()  # unique across processes
         self._max_attempts = check_int("max_attempts", max_attempts, 0, INT32_MAX)
         self._backoff = to_milliseconds("backoff", backoff) / 1000
-        self._topic = broker.topic(topic)
-        self._waiting = self._topic.consumer(group, name)
-        self._watching = self._topic.consumer(group, name)  # is not closed when it leaves
+        self._broker = broker
         self._settling: Consumer[Any] | None = None
+        self._errands: set[Errand[Any]] = set()  # of clean_up; they may still be running
+        self._stopped = False
         self.topic, self.group, self.name = topic, group, name
+        self.connected = broker._handle >= CONNECTED
+        if not self.connected:  # otherwise in join, which an event loop can await
+            self._look_up()
+
+    def _look_up(self) -> None:
+        self._topic = self._broker.topic(self.topic)
+        self._waiting = self._topic.consumer(self.group, self.name)
+        self._watching = self._topic.consumer(self.group, self.name)  # stays open when it leaves
+        if self._stopped:
+            self.stop()
 
     def join(self) -> None:
         """Join the group. Raise ValueError if it has a member with this name.
 
         When one of the two left, the other one would get no more records.
         """
+        if self.connected:
+            run(self._look_up)
+            run(self._join, lambda _: self.leave())
+        else:
+            self._join()
+
+    def _join(self) -> None:
         if not self._is_random:
-            for group in self._topic._broker.describe(self.topic).groups:
+            for group in self._broker.describe(self.topic).groups:
                 if group.name == self.group and self.name in group.members:
                     raise value_error("member", f"{self.name!r} is already in the group")
         g, m = encode("group", self.group), encode("member", self.name)
         names = (self._topic._handle, g, len(g), m, len(m))
-        self._settling = _Membership._of(
-            self._topic._broker, self.topic, _abi.event_consumer, *names
-        )
-        self._settling.join()
+        self._settling = _Membership._of(self._broker, self.topic, _abi.event_consumer, *names)
+        try:
+            self._settling.join()
+        except OUTAGE:  # the member may still join, and would then block its partitions
+            self.leave()
+            raise
 
     def take(
         self, done: HeldRecord[Any] | None, timeout: float | None = None
     ) -> HeldRecord[Any] | None:
         """Acknowledge a record, and wait for the next one.
 
-        Return None after stop, if the broker is closed, or if the time is over.
+        Return None after stop, if the broker is closed, or if the time is over. Without a
+        timeout, wait for the end of an outage.
         """
-        try:
-            return self._hold(self._waiting.next([done._record] if done else (), 1, timeout))
-        except ClosedError:
-            if done is not None:
-                done.ack()
+        while True:
+            try:
+                taken = self._waiting.next([done._record] if done else (), 1, timeout)
+                if taken.records:
+                    return HeldRecord(taken.records[0], self)
+                done = None
+                self._waiting.next((), 0)  # raises the error that has ended the wait, if any
+            except ClosedError:
+                if done is not None:
+                    self.clean_up(done.ack)
+            except OUTAGE as error:
+                self._note_outage(error, timeout)
+                done = None  # the library keeps the settlement until the cluster is back
+                continue
             return None
 
     async def atake(
         self, done: HeldRecord[Any] | None, timeout: float | None = None
     ) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""
-        try:
-            # Nothing else may be awaited: a task that is cancelled would lose the record.
-            taken = await self._waiting.anext([done._record] if done else (), 1, timeout)
-            return self._hold(taken)
-        except ClosedError:
-            if done is not None:
-                done.ack()
+        while True:
+            try:
+                taken = await self._waiting.anext([done._record] if done else (), 1, timeout)
+                if taken.records:  # await nothing now: a cancelled task would lose the record
+                    return HeldRecord(taken.records[0], self)
+                done = None
+                await self._waiting.anext((), 0)
+            except ClosedError:
+                if done is not None:
+                    self.clean_up(done.ack)
+            except OUTAGE as error:
+                self._note_outage(error, timeout)
+                done = None
+                continue
             return None
 
-    def _hold(self, taken: Taken[Any]) -> HeldRecord[Any] | None:
-        if taken.records:
-            return HeldRecord(taken.records[0], self)
-        self._waiting.next((), 0)  # raises the error that has ended the wait, if there was one
-        return None
+    def _note_outage(self, error: Exception, timeout: float | None) -> None:
+        """Log the error. A loop with a timeout raises it, because records may be left."""
+        if self._stopped:
+            return
+        if timeout is not None:
+            raise error
+        logger.warning("group %s of %s waits for the cluster: %s", self.group, self.topic, error)
 
-    def settle(self, settlement: Settlement) -> int:
-        """Settle a record at once. Return what Consumer.next returns for it."""
+    def settle(self, settlement: Settlement) -> int | None:
+        """Settle a record at once. Return what Consumer.next returns, or None in an outage."""
         try:
             return self._settling.next([settlement], 0).settled[0] if self._settling else 0
         except (ClosedError, ValueError):  # the member has left, or its topic is deleted
             return 0
+        except OUTAGE:
+            return None
+
+    def clean_up(self, work: Callable[[], _T]) -> _T | None:
+        """Return work(), or None if it goes on in the background because it waits for a cluster."""
+        if not self.connected:
+            return work()
+        errand: Errand[_T] = Errand(work).start()
+        self._errands -= {old for old in tuple(self._errands) if old.done}
+        self._errands.add(errand)
+        return errand.result() if errand.wait_briefly() else None
 
     def fail(self, held: HeldRecord[Any], rest: float | None = None) -> Settlement:
         """Return the settlement of a failed attempt."""
@@ -126,7 +192,7 @@ class Member:
 
     def wait_idle(self, timeout: float | None) -> None:
         """Wait until the group has settled every record. See EventBroker.wait_idle."""
-        self._topic._broker.wait_idle(self.topic, self.group, timeout)
+        self._broker.wait_idle(self.topic, self.group, timeout)
 
     def next_rebalance(self) -> Rebalance | None:
         """Wait until the partitions of the member change. Return None when it has left."""
@@ -137,10 +203,17 @@ class Member:
 
     def stop(self) -> None:
         """End the calls that wait for records. It takes no lock, so signal handlers may call it."""
-        self._waiting.close()
+        self._stopped = True
+        if hasattr(self, "_waiting"):
+            self._waiting.close()
 
     def leave(self) -> None:
         """Leave the group, which gives back all records that are in flight."""
-        self._waiting.close()
+        self.stop()
+        self.clean_up(partial(self._leave_after, tuple(self._errands)))
+
+    def _leave_after(self, settlements: tuple[Errand[Any], ...]) -> None:
+        for errand in settlements:
+            errand.wait()
         if self._settling is not None:
             self._settling.close()

@@ -10,6 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
+from ._errand import arun
 from ._error import ForkedError
 from ._payload import Generic, Payload
 
@@ -48,10 +49,13 @@ class Records(Generic[Payload]):
         """
         self._member.stop()
 
-    def __enter__(self) -> Self:
+    def _set_home(self) -> None:
         if self._home is not None:
             raise RuntimeError("each `with` needs its own call of consume")
         self._home = _find_task() or threading.get_ident()
+
+    def __enter__(self) -> Self:
+        self._set_home()
         self._member.join()
         return self
 
@@ -72,7 +76,11 @@ class Records(Generic[Payload]):
 
     async def __aenter__(self) -> Self:
         self._is_async = True
-        return self.__enter__()
+        if not self._member.connected:
+            return self.__enter__()
+        self._set_home()
+        await arun(self._member.join, lambda _: self._member.leave())
+        return self
 
     async def __aexit__(
         self,
@@ -80,7 +88,10 @@ class Records(Generic[Payload]):
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        self.__exit__(kind, error, traceback)
+        if self._member.connected and kind is not GeneratorExit:  # which may forbid awaiting
+            await arun(partial(self.__exit__, kind, error, traceback))
+        else:
+            self.__exit__(kind, error, traceback)
 
     def __iter__(self) -> Iterator[HeldRecord[Payload]]:
         if self._is_async:
@@ -133,12 +144,8 @@ class _Hand:
         if record is None:
             return
         with suppress(ForkedError):  # in a forked child, it remains the parent's record
-            if record is self.done:
-                record.ack()
-            elif failed:
-                record.retry()
-            else:
-                record.release()
+            unfinished = record.retry if failed else record.release
+            record._member.clean_up(record.ack if record is self.done else unfinished)
 
 
 class _Loop:

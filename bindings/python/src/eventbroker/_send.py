@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import time
 from collections.abc import Mapping
 from ctypes import byref, c_int64, c_uint64
@@ -20,6 +21,7 @@ from ._argument import (
     value_error,
 )
 from ._batch import copy_pair
+from ._errand import Errand, arun, run
 from ._ffi import FULL, check
 from ._poller import Poller
 from ._wait import call_and_wait, find_end
@@ -104,6 +106,49 @@ class Sending:
 
     def _position(self, partition: int) -> Position:
         return Position(check(partition), self._offset.value)
+
+
+class ClusterSending(Sending):
+    """A record for a broker in a cluster, where each step is an errand."""
+
+    def send(self, timeout: float | None) -> Position:
+        """Publish the record, and wait for room if there is none."""
+        check_timeout(timeout)
+        try:
+            if position := run(partial(self._begin, timeout), lambda _: self._stop()):
+                return position
+            call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
+        except BaseException:
+            self._cancel()
+            raise
+        return run(self._end)
+
+    async def asend(self, timeout: float | None) -> Position:
+        """Do the same as send for asyncio."""
+        end, poller = find_end(timeout), Poller.of_running_loop()
+        begin = partial(self._begin, timeout)
+        if position := await arun(begin, lambda _: self._stop(), poller.sends):
+            return position
+        try:
+            await poller.wait(self._sender.value, end - time.monotonic())
+            return await arun(self._end, limit=poller.sends)
+        except asyncio.CancelledError:
+            await arun(self._cancel)
+            raise
+
+    def _begin(self, timeout: float | None) -> Position | None:
+        """Publish the record, or put it into the queue and return None."""
+        partition = self._try()
+        if partition != FULL or timeout == 0:
+            return self._position(partition)
+        self._enqueue()
+        return None
+
+    def _end(self) -> Position:
+        return self._position(self._stop())
+
+    def _cancel(self) -> None:
+        Errand(self._stop).start().wait_briefly()
 
 
 def _encode_attributes(

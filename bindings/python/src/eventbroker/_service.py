@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import inspect
-import logging
 import os
 import threading
 import time
@@ -12,6 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from . import _coroutines, _worker
 from ._argument import check_handler, check_int
 from ._error import ClosedError, TimedOutError, report
+from ._member import logger
 from ._payload import Generic, Payload
 from ._wait import find_end
 
@@ -33,8 +33,6 @@ _SLICE = 0.02  # s: how soon wait_idle notices an error
 _PAUSE = 0.002  # s
 
 _stopping: set[threading.Thread] = set()  # the threads that are waiting in Service.stop
-
-_logger = logging.getLogger("eventbroker")
 
 
 class Service(Generic[Payload]):
@@ -138,7 +136,7 @@ class Service(Generic[Payload]):
             try:
                 self._member.wait_idle(timeout)
             except (ClosedError, TimedOutError, ValueError) as error:
-                _logger.warning("%r stops before its group is idle: %s", self, error)
+                logger.warning("%r stops before its group is idle: %s", self, error)
         return self.stop(None if timeout is None else max(0.0, end - time.monotonic()))
 
     def wait_idle(self, timeout: float | None = 10.0) -> None:
@@ -206,8 +204,9 @@ class Service(Generic[Payload]):
                 time.sleep(_PAUSE)
         finally:
             _stopping.discard(me)
-        late = [self._held.pop(thread, None) for thread in running]
-        return [record for record in late if record is not None and record.release()]
+        late = [record for thread in running if (record := self._held.pop(thread, None))]
+        released = self._member.clean_up(lambda: [record for record in late if record.release()])
+        return late if released is None else released
 
     def _find_running(self, me: threading.Thread) -> list[threading.Thread]:
         """Return the threads for which me has to wait in stop."""
@@ -224,7 +223,7 @@ class Service(Generic[Payload]):
                 done = record if self._handle(record) else None
         except ValueError as error:  # the topic or the group was deleted
             self._remember(error)
-            _logger.error("%r has ended: %s", self, error)
+            logger.error("%r has ended: %s", self, error)
         finally:
             self._held.pop(thread, None)
             if not self._held:
@@ -286,13 +285,15 @@ def _call(function: Callable[[Any], object], argument: object) -> None:
 def _log(error: BaseException, text: str, *arguments: object) -> None:
     """Log the exception of a user's function."""
     try:
-        _logger.warning(text, *arguments, exc_info=error)
+        logger.warning(text, *arguments, exc_info=error)
     except BaseException as broken:  # of a log handler or filter; it must not end the thread
         report(broken)
 
 
-def _describe(settlement: Settlement, result: int) -> str:
+def _describe(settlement: Settlement, result: int | None) -> str:
     """Say what became of a record whose handler has failed."""
+    if result is None:
+        return "The record will be settled when the cluster is back."
     if result == 0:
         return "The record was settled before, or another member has it."
     if result < 0:

@@ -28,7 +28,7 @@ def find_end(timeout: float | None) -> float:
     return inf if seconds is None else time.monotonic() + seconds
 
 
-def slices(timeout: float | None) -> Iterator[int]:
+def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
     """Return how many milliseconds each call of the library may wait, until the time is over.
 
     The main thread gets short times, so that Ctrl-C works. This is no generator, because Python
@@ -40,7 +40,7 @@ def slices(timeout: float | None) -> Iterator[int]:
     end = find_end(timeout)
     if find_greenlet_package():
         return iter(lambda: _pause(end - time.monotonic()), -1)
-    longest = SLICE if threading.get_ident() == threading.main_thread().ident else _LONGEST
+    longest = short if threading.get_ident() == threading.main_thread().ident else _LONGEST
     return iter(lambda: max(0, ceil(min(1000 * (end - time.monotonic()), longest))), 0)
 
 

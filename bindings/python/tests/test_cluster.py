@@ -1,0 +1,287 @@
+"""Brokers in a cluster, with a real server and replica: ci/test 'Cluster: bindings'."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import signal
+import subprocess
+import sys
+import threading
+import traceback
+from contextlib import contextmanager, suppress
+from functools import partial
+from queue import Queue
+from typing import TYPE_CHECKING, Any
+from unittest.mock import patch
+
+import pytest
+from handlers import HANG, eventually
+
+from eventbroker import (
+    Consumer,
+    EventBroker,
+    ForkedError,
+    FullError,
+    HeldRecord,
+    MessageBroker,
+    UnknownOutcomeError,
+    UnreachableError,
+)
+from eventbroker._error import OUTAGE
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+    from pathlib import Path
+
+NEVER = 3600  # seconds; a test that waits for this timeout or lease hangs
+SOON = 0.3
+
+
+class Cluster:
+    """A server with a replica."""
+
+    def __init__(self, server: int, url: str) -> None:
+        self.server, self.url = server, url
+
+    def connect(self, timeout: float = NEVER) -> EventBroker:
+        return EventBroker.connect(self.url, name="n", capacity=2, timeout=timeout, lease=NEVER)
+
+    @contextmanager
+    def silent(self) -> Iterator[None]:
+        os.kill(self.server, signal.SIGSTOP)
+        os.waitpid(self.server, os.WUNTRACED)
+        try:
+            yield
+        finally:
+            os.kill(self.server, signal.SIGCONT)
+
+
+@contextmanager
+def running(variable: str, *arguments: str | Path) -> Iterator[int]:
+    program = os.environ.get(variable) or pytest.skip(f"{variable} does not name a program")
+    with subprocess.Popen([program, *arguments]) as process:
+        try:
+            yield process.pid
+        finally:
+            process.kill()
+
+
+@pytest.fixture
+def cluster(tmp_path: Path) -> Iterator[Cluster]:
+    folders = ("-sd", tmp_path, "--ports_file_dir", tmp_path)
+    with running("NATS_SERVER", "-js", "-a", "127.0.0.1", "-p", "-1", *folders) as server:
+        eventually(lambda: any(file.read_text() for file in tmp_path.glob("*.ports")))
+        [url] = json.loads(next(tmp_path.glob("*.ports")).read_text())["nats"]
+        with running("EVENTBROKER_REPLICA", "--server", url, "--name", "n"):
+            yield Cluster(server, url)
+
+
+@pytest.fixture
+def broker(cluster: Cluster) -> Iterator[EventBroker]:
+    """A connection whose calls do not time out. The topic t has one partition with the record a."""
+    with cluster.connect() as connected:
+        connected.create("t", 1)
+        connected.publish("t", 0, "a")
+        yield connected
+
+
+@pytest.fixture
+def hasty(cluster: Cluster) -> Iterator[EventBroker]:
+    """A connection whose calls time out soon."""
+    with insist(lambda: cluster.connect(SOON)) as connected:
+        yield connected
+
+
+def insist(call: Callable[[], Any]) -> Any:
+    """Repeat a call with a short timeout, because a busy machine looks like an outage."""
+    while True:
+        with suppress(*OUTAGE):
+            return call()
+
+
+def members(broker: EventBroker) -> list[str]:
+    return [member for group in broker.describe("t").groups for member in group.members]
+
+
+def interrupt(call: Callable[[], object]) -> None:
+    """Press Ctrl-C when the call waits for a helper, and check that this ends it."""
+    main = threading.get_ident()
+
+    def press() -> None:
+        def stack() -> list[str]:
+            return [frame.name for frame in traceback.extract_stack(sys._current_frames()[main])]
+
+        eventually(lambda: stack()[-2:] == ["result", "wait"])
+        os.kill(os.getpid(), signal.SIGINT)
+
+    threading.Thread(target=press).start()
+    with pytest.raises(KeyboardInterrupt):
+        call()
+
+
+def test_connections_share_the_brokers(cluster: Cluster, broker: EventBroker) -> None:
+    with cluster.connect() as other:
+        assert other.topic("t").send("b", key="k") == (0, 1)
+        with pytest.raises(FullError, match="no group"):
+            other.send("t", "c", timeout=0.01)
+    with broker.consume("t", "g", timeout=0) as records:
+        assert [(r.payload, r.key) for r in records] == [("a", None), ("b", "k")]
+    with pytest.raises(ValueError, match="capacity"):
+        EventBroker.connect(cluster.url, name="n", capacity=3)
+    long = b"\xff" * 2**20
+    with MessageBroker.connect(
+        cluster.url, name="n", max_attempts=1, binary=True, max_payload=len(long)
+    ) as messages:
+        messages.create_topic("t")
+        messages.publish("t", long)
+        assert messages.poll("t", "g") == ("t", 0, long, 1)
+
+
+def test_errors_of_connect(tmp_path: Path) -> None:
+    connect: Any = partial(EventBroker.connect, "nats://127.0.0.1:1", name="n", capacity=1)
+    with pytest.raises(UnreachableError):
+        connect(timeout=SOON)
+    with pytest.raises(TypeError, match="timout"):
+        connect(timout=1)
+    for option in ("credentials", "ca"):
+        with pytest.raises(ValueError, match=f"{option}: .*missing"):
+            connect(**{option: tmp_path / "missing"})
+
+
+def test_a_settlement_with_an_unknown_outcome_is_carried_out(
+    cluster: Cluster, broker: EventBroker, hasty: EventBroker
+) -> None:
+    consumer = insist(lambda: hasty.topic("t").join("g", "m"))
+    [record], _ = insist(consumer.next)
+    with cluster.silent(), pytest.raises(UnknownOutcomeError):
+        consumer.next([record])
+    broker.wait_idle("t", "g", HANG)
+
+
+def test_a_service_outlasts_an_outage(
+    cluster: Cluster, broker: EventBroker, hasty: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    held: Queue[HeldRecord] = Queue()
+    finish = threading.Event()
+
+    def handle(record: HeldRecord) -> None:
+        held.put(record)
+        finish.wait(HANG)
+
+    with insist(lambda: hasty.serve("t", "g", handle)):
+        first = held.get(timeout=HANG)
+        with cluster.silent():
+            assert not first.revoked
+            finish.set()
+            eventually(lambda: caplog.text.count("waits for the cluster") >= 2)
+        broker.publish("t", 0, "b")
+        assert held.get(timeout=HANG).payload == "b"
+    eventually(lambda: not members(broker))
+
+
+def test_an_async_loop_outlasts_an_outage(
+    cluster: Cluster, broker: EventBroker, hasty: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def loop(records: Any) -> None:
+        assert (await anext(records)).payload == "a"
+        with cluster.silent():
+            second = asyncio.ensure_future(anext(records))
+            await asyncio.to_thread(eventually, lambda: "waits for the cluster" in caplog.text)
+        await broker.asend("t", "b")
+        assert (await second).payload == "b"
+
+    asyncio.run(loop(aiter(insist(lambda: hasty.consume("t", "g").__enter__()))))
+
+
+def test_tasks_run_during_an_outage(cluster: Cluster, broker: EventBroker) -> None:
+    consumer = broker.topic("t").join("g", "m")
+
+    async def enter() -> None:
+        async with broker.consume("t", "h"):
+            pass
+
+    async def cancel_calls() -> None:
+        with cluster.silent():
+            for call in (consumer.anext(), broker.asend("t", "b"), enter()):
+                task = asyncio.ensure_future(call)
+                await asyncio.sleep(0)
+                assert task.cancel()
+                await asyncio.wait([task])
+
+    asyncio.run(cancel_calls())
+    eventually(lambda: broker.groups("t") == ["g", "h"] and members(broker) == ["m"])
+    assert [(r.payload, r.attempt) for r in consumer.next(timeout=HANG).records] == [("a", 1)]
+
+
+def test_a_failed_join_leaves_no_member(
+    cluster: Cluster, broker: EventBroker, hasty: EventBroker
+) -> None:
+    records = hasty.consume("t", "g")
+    join = Consumer.join
+
+    def join_in_outage(consumer: Consumer) -> None:
+        with cluster.silent():
+            join(consumer)
+
+    with patch.object(Consumer, "join", join_in_outage), pytest.raises(OUTAGE):
+        records.__enter__()
+    insist(hasty.topics)  # comes after the join
+    eventually(lambda: not members(broker))
+
+
+def test_ctrl_c_ends_calls_and_loses_no_record(cluster: Cluster, broker: EventBroker) -> None:
+    consumers = [broker.topic("t").join(group, "m") for group in "fgh"]
+    with cluster.silent():
+        interrupt(cluster.connect)
+        interrupt(lambda: EventBroker.from_handle(broker.handle).publish("t", 0, "b"))
+        interrupt(lambda: broker.send("t", "c", timeout=None))
+        interrupt(lambda: broker.poll("t", "f", "m", 1))
+        interrupt(lambda: consumers[1].poll(1))
+        interrupt(consumers[2].next)
+        interrupt(broker.topics)
+    for consumer in consumers:
+        assert [record.payload for record in consumer.next(timeout=HANG).records] == ["a"]
+
+
+def test_a_loop_ends_during_an_outage(cluster: Cluster, broker: EventBroker) -> None:
+    records = broker.consume("t", "g").__enter__()
+    next(iter(records))
+    with cluster.silent():
+        records.__exit__(None, None, None)
+    eventually(lambda: not members(broker))
+    assert broker.describe("t").groups[0].partitions[0].committed == 0
+
+
+def test_a_forked_child_leaves_the_connection_alone(cluster: Cluster, broker: EventBroker) -> None:
+    broker.join("t", "g", "m")
+    if (child := os.fork()) == 0:
+        try:
+            for call in (broker.topics, cluster.connect):
+                with pytest.raises(ForkedError):
+                    call()
+            broker.close()
+            os._exit(0)
+        finally:
+            os._exit(1)
+    assert os.waitpid(child, 0)[1] == 0
+    assert members(broker) == ["m"]
+
+
+@pytest.mark.parametrize("outage", [False, True])
+def test_exit(
+    cluster: Cluster, broker: EventBroker, run_python: Callable[..., Any], outage: bool
+) -> None:
+    ended = run_python(f"""
+import os, signal
+from eventbroker import EventBroker
+broker = EventBroker.connect({cluster.url!r}, name="n", capacity=2, timeout={NEVER}, lease={NEVER})
+broker.join("t", "g", "m")
+broker.serve("t", "h", id).wait_idle({HANG})
+if {outage}:
+    os.kill({cluster.server}, signal.SIGSTOP)
+""")
+    os.kill(cluster.server, signal.SIGCONT)
+    assert (ended.returncode, ended.stderr) == (0, "")
+    eventually(lambda: outage or not members(broker))
