@@ -4,6 +4,7 @@
 //	broker/event      event broker: partitioned topics and consumer groups
 //	broker/message    message broker: one log per topic, retries and dead letters
 //	broker/pubsub     pub-sub broker: calls your handlers
+//	broker/cluster    one event broker or message broker for many processes
 //	broker/assign     Kafka's range assignment
 package broker
 
@@ -85,7 +86,8 @@ package broker
 //
 // The message broker holds at most one lock at a time. The event broker locks the
 // table before a topic to delete the topic or to close the broker. Its services
-// take their locks in this order: service, held record, topic. The pub-sub
+// take their locks in this order: settling, then the service or a held record, then
+// the topic. The pub-sub
 // broker takes its locks in this order: workers, table of topics, topic,
 // then queue or count of calls. While it calls the journal, it holds the lock of
 // the topic, or the lock of the table if it is creating a topic.

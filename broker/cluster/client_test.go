@@ -123,6 +123,7 @@ func TestErrorsSayWhatIsKnown(t *testing.T) {
 		b, c := w.connect(Options{})
 		c.cut.Store(true)
 		assert.ErrorIs(t, errorOf(b.Create("unreachable", 1)), broker.ErrUnreachable)
+		assert.ErrorIs(t, errorOf(b.Create(strings.Repeat("x", 250), 1)), broker.ErrInvalidArgument, "is never sent")
 		c.cut.Store(false)
 		must(b.Topics())
 
@@ -130,6 +131,9 @@ func TestErrorsSayWhatIsKnown(t *testing.T) {
 		err := errorOf(b.Create("unknown", 1))
 		assert.ErrorIs(t, err, broker.ErrUnknownOutcome)
 		assert.NotErrorIs(t, err, broker.ErrTimedOut)
+		c.cut.Store(true) // a later attempt that reaches no replica says nothing about the first one
+		time.Sleep(2 * attemptTime)
+		c.cut.Store(false)
 		assert.ErrorIs(t, errorOf(b.Create("timed-out", 1)), broker.ErrTimedOut)
 		w.down.Store(false)
 		assert.Equal(t, []string{"t", "unknown"}, must(b.Topics()))
@@ -200,14 +204,45 @@ func TestLease(t *testing.T) {
 		assert.False(t, must(dying.Ack("t", "g", "b", 1, 0)))
 		assert.Equal(t, []string{"a", "b"}, group(living).Members, "the member is back")
 
+		require.NoError(t, living.Close())
+		assert.Equal(t, []string{"b"}, group(dying).Members)
+	})
+}
+
+func TestLease_ALongAbsenceEndsTheSession(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		gone, c := w.connect(Options{})
+		b, _ := w.connect(Options{})
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		join(gone, "gone")
+		sender := must(must(gone.Topic("t")).StartSend("", event.SendOptions{Partition: new(int)}))
 		c.cut.Store(true)
 		time.Sleep(retention + 2*defaultLease)
+		join(b, "m")
+		must(b.Seek("t", "g", 0, 2))
+		assert.Zero(t, group(b).Partitions[0].Lag)
 		c.cut.Store(false)
-		time.Sleep(time.Second)
-		assert.Equal(t, []string{"a"}, group(dying).Members, "it came too late")
+		require.NoError(t, sender.Wait(t.Context()))
+		assert.ErrorIs(t, errorOf(sender.Stop()), broker.ErrUnknownOutcome)
+		assert.Equal(t, []string{"m"}, group(gone).Members)
+	})
+}
 
-		require.NoError(t, living.Close())
-		assert.Empty(t, group(dying).Members)
+func TestConsume_LeavesALaterMemberOfItsNameAlone(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		must(b.Publish("t", 0, ""))
+		turns := 0
+		for _, err := range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{Member: "m", Timeout: time.Second}) {
+			if turns++; turns == 1 {
+				must(b.Leave("t", "g", "m"))
+				join(b, "m")
+			} else {
+				assert.ErrorIs(t, err, broker.ErrInvalidArgument)
+			}
+		}
+		assert.Equal(t, 2, turns)
+		assert.Equal(t, []string{"m"}, group(b).Members)
 	})
 }
 
@@ -223,13 +258,13 @@ func TestWaitsSurviveReplicasAndOutages(t *testing.T) {
 		retry.Rest = 100_123 * time.Millisecond
 		began := time.Now()
 		next := later(func() event.Taken { return must(c.Next(ctx, []event.Settlement{retry}, 1)) })
-		idle := later(func() error { return b.WaitIdle(ctx, "t", "g") })
 		must(c.NextRebalance(ctx))
-		moved := later(func() event.Rebalance { return must(c.NextRebalance(ctx)) })
 
 		w.down.Store(true)
 		w.restart(0)
 		w.restart(1)
+		idle := later(func() error { return b.WaitIdle(ctx, "t", "g") })
+		moved := later(func() event.Rebalance { return must(c.NextRebalance(ctx)) })
 		time.Sleep(2 * defaultTimeout)
 		w.down.Store(false)
 		require.NoError(t, w.reload())
@@ -297,6 +332,7 @@ func TestServe_GoesOnAfterAnOutage(t *testing.T) {
 		must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Payload: "second"}}))
 
 		first := <-held
+		synctest.Wait()
 		c.cut.Store(true)
 		assert.False(t, first.Revoked())
 		proceed <- true

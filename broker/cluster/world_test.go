@@ -179,7 +179,9 @@ func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
 	case answer := <-answers:
 		return answer, nil
 	case <-ctx.Done():
-		c.chosen.Store(1 - chosen)
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+			c.chosen.Store(1 - chosen)
+		}
 		return nil, ctx.Err()
 	}
 }

@@ -18,6 +18,10 @@
 // [broker.ErrClosed]; otherwise it is a [*broker.ArgumentError], which names the
 // wrong argument and matches [broker.ErrInvalidArgument] in [errors.Is].
 //
+// Package natscluster returns a Broker that many processes share. All its calls wait for the
+// network, and may also fail with [broker.ErrUnreachable], [broker.ErrTimedOut] or
+// [broker.ErrUnknownOutcome].
+//
 // The names of topics, groups and members have 1 to 64 characters: letters A-Z
 // and a-z, digits, _ and -. Options.KafkaLimits allows more.
 //
@@ -112,6 +116,8 @@ func checkCapacity(capacity int, kafkaLimits bool) error {
 //
 // A [Topic] or [Consumer] keeps its topic in memory as long as your program refers
 // to it.
+//
+// On a cluster, Close ends only this connection: its members leave, and the topics stay.
 func (b *Broker) Close() error {
 	b.topics.close()
 	if b.remote != nil {

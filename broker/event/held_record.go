@@ -33,7 +33,7 @@ type HeldRecord struct {
 	delivery int64
 	retries  retries
 
-	mu      sync.Mutex // held while a method asks the broker; guards settled
+	mu      sync.Mutex // held while a method settles the record; guards settled
 	settled bool       // by a method, not by the end of the delivery
 }
 
@@ -63,9 +63,12 @@ func (r *HeldRecord) Release(rest time.Duration) bool { return counts(r.settle(R
 // another member, or because of a seek, a deletion or [Broker.Close]. Somebody else may handle
 // the record now, so stop if you can. In a handler, the context has then ended, too.
 func (r *HeldRecord) Revoked() bool {
+	if r.tell(Keep, 0) != Late {
+		return false
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return !r.settled && r.tell(Keep, 0) == Late
+	return !r.settled
 }
 
 // unanswered is the result of a settlement that a cluster has not answered in time.

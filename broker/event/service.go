@@ -57,6 +57,7 @@ type Service struct {
 
 	removed  sync.Once     // logs that somebody has removed the member
 	working  atomic.Int32  // number of workers
+	looks    atomic.Int64  // counts the calls of running
 	finished chan struct{} // closed when all workers have ended
 	reports  sync.WaitGroup
 	ended    chan struct{} // closed when all goroutines have ended; the watcher is the last
@@ -214,10 +215,14 @@ func (s *Service) work() {
 			close(s.finished)
 		}
 	}()
-	for r := s.next(); r != nil; r = s.next() {
-		s.call(r)
+	for !over {
+		looks := s.looks.Load()
+		if r := s.next(); r != nil {
+			s.call(r, looks)
+		} else {
+			over = true
+		}
 	}
-	over = true
 }
 
 // next returns nil if the worker must end.
@@ -235,8 +240,8 @@ func (s *Service) next() *HeldRecord {
 var errEnded = errors.New("the handler ended its goroutine")
 
 // call calls the handler, settles the record and logs a failure. Stop looks for its name on the
-// stack.
-func (s *Service) call(r *HeldRecord) {
+// stack. looks is the value of s.looks before the record was taken.
+func (s *Service) call(r *HeldRecord, looks int64) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s.mu.Lock()
 	s.held[r] = cancel
@@ -247,7 +252,7 @@ func (s *Service) call(r *HeldRecord) {
 			r.log(s.consumer.group, result, err, stack)
 		}
 	}()
-	if r.Revoked() { // perhaps before the watcher could find it in held
+	if s.looks.Load() != looks && r.Revoked() { // the watcher or Stop may have missed it
 		err = nil
 		return
 	}
@@ -321,6 +326,7 @@ func (s *Service) watch() {
 func (s *Service) running() map[*HeldRecord]context.CancelFunc {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.looks.Add(1)
 	return maps.Clone(s.held)
 }
 

@@ -11,6 +11,10 @@
 // [broker.ErrClosed]; otherwise it is a [*broker.ArgumentError], which names the
 // wrong argument and matches [broker.ErrInvalidArgument] in [errors.Is].
 //
+// Package natscluster returns a Broker that many processes share. All its calls wait for the
+// network, and may also fail with [broker.ErrUnreachable], [broker.ErrTimedOut] or
+// [broker.ErrUnknownOutcome]. Its Close ends only the connection.
+//
 // The names of topics and groups have 1 to 64 characters: letters A-Z and a-z,
 // digits, _ and -. Options.KafkaLimits allows more.
 package message
