@@ -1,7 +1,7 @@
 # golangci-lint 2; run by ci/test.
 version: "2"
 run:
-  build-tags: [ebtest] # the hook of the border's panic test is code, too
+  build-tags: [ebtest, cluster] # the hook of the border's panic test and adapter-cluster are code, too
 linters:
   default: standard
   enable:

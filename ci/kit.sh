@@ -23,6 +23,7 @@ cluster_programs() {
     cd "$root"
     go build -C conformance/bench -o "$build/bin/nats-server" github.com/nats-io/nats-server/v2
     go build -o "$build/bin/" ./broker/cluster/cmd/eventbroker-replica
+    go build -o "$build/bin/adapter-cluster" -tags cluster ./conformance/adapters/go
 }
 
 # with_cluster COMMAND...: runs tests that start servers and replicas. Without these variables,

@@ -1,12 +1,14 @@
 // Command adapter-go runs the Go packages of the brokers for the conformance kit. With
 // --handles it is the surface go-handles, which looks up topics and consumers of the
 // event broker once.
+//
+// With the build tag "cluster" it is adapter-cluster, which starts NATS servers and connects
+// to them. The tag keeps NATS out of adapter-go, which `conform mutate` links hundreds of times.
 package main
 
 import (
 	"bufio"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -15,13 +17,7 @@ import (
 )
 
 func main() {
-	handles := flag.Bool("handles", false, "make calls by handle")
-	flag.Parse()
-	offered := plain
-	if *handles {
-		offered = byHandles
-	}
-	if err := offered.serve(os.Stdin, os.Stdout); err != nil {
+	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, "adapter-go:", err)
 		os.Exit(1)
 	}
@@ -70,7 +66,7 @@ func (o offer) answer(request map[string]any) map[string]any {
 	}
 	if s.close != nil {
 		if err := s.close(); err != nil {
-			panic(err) // brokers in memory can always be closed
+			panic(err) // brokers without a file can always be closed
 		}
 	}
 	return response

@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/spf13/cobra"
 )
 
@@ -21,7 +22,7 @@ has not been built.`,
 		Example: "  conform adapters",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			own := targets{own: ownNames(), timeout: defaultTimeout}
+			own := targets{own: namesOf(surface.Surfaces), timeout: defaultTimeout}
 			list, err := own.list()
 			if err != nil {
 				return err

@@ -21,7 +21,7 @@ import (
 const runLong = `Run the cases on each surface and compare the results. A surface is an
 implementation with its adapter.
 
-Without --surface and --adapter, the cases run on all surfaces of this project;
+By default, the cases run on all surfaces of this project except the clusters;
 with --adapter alone, only on that one. A PATTERN is the id of a case, or
 SYSTEM/ID, with * and ? as in a shell. Without a pattern, all cases run.
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
 	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -131,12 +132,12 @@ func TestOutsideACheckout(t *testing.T) {
 	assert.Equal(t, runner.ExitUsage, code)
 	assert.Contains(t, stderr, "conform: the source is missing: run ci/conform in a checkout")
 
-	code, out, _ := conform(t, "run", pass, "--surface="+strings.Join(ownNames(), ","))
+	code, out, _ := conform(t, "run", pass, "--surface="+strings.Join(namesOf(surface.Surfaces), ","))
 	assert.Equal(t, runner.ExitBroken, code)
-	for _, name := range ownNames() {
+	for _, name := range namesOf(surface.Surfaces) {
 		assert.Contains(t, out, "BROKEN adapter of "+name)
 	}
-	assert.Contains(t, out, "run ci/conform, which builds it")
+	assert.Contains(t, out, "run ci/conform --surface go, which builds it")
 }
 
 func TestRun_FailureCanBeRunAgain(t *testing.T) {

@@ -21,12 +21,14 @@ import (
 // targets are the flags that choose surfaces.
 type targets struct {
 	own      []string
+	cluster  bool
 	adapters []string // NAME=COMMAND
 	timeout  time.Duration
 }
 
 func (t *targets) add(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&t.own, "surface", nil, "`NAME` of a surface of this project, or several with commas")
+	flags.BoolVar(&t.cluster, "cluster", false, "the same as --surface cluster-r1,cluster-r3, which start NATS servers and do not run by default")
 	flags.StringArrayVar(&t.adapters, "adapter", nil, "`NAME=COMMAND` of an adapter; sh runs the command, or cmd on Windows; may be repeated")
 	flags.DurationVar(&t.timeout, "timeout", defaultTimeout, "time limit for the hello, for each case and for the exit of an adapter")
 }
@@ -41,22 +43,29 @@ type target struct {
 	record  adapter.Command  // for an own surface: uses the library that counts overlapping calls
 }
 
-// list returns the targets. Without flags, these are all surfaces of this project.
+// list returns the targets. Without flags, these are all surfaces of this project except
+// the clusters.
 func (t *targets) list() ([]target, error) {
 	if t.timeout <= 0 {
 		return nil, fmt.Errorf("--timeout: %v must be above 0", t.timeout)
 	}
-	if err := noneOf("--surface", t.own, ownNames()); err != nil {
+	if err := noneOf("--surface", t.own, namesOf(ownSurfaces)); err != nil {
 		return nil, err
 	}
 	var list []target
 	root := checkoutOfExecutable()
-	all := len(t.own)+len(t.adapters) == 0
-	if all && !isCheckout(root) {
-		return nil, errors.New("--adapter NAME='PROGRAM' is missing: without it, conform tests this project, and needs a checkout in which ci/conform built it")
+	chosen := t.own
+	if t.cluster {
+		chosen = slices.Concat(chosen, namesOf(surface.Clusters))
 	}
-	for _, s := range surface.Surfaces {
-		if all || slices.Contains(t.own, s.Name) {
+	if len(chosen)+len(t.adapters) == 0 {
+		if !isCheckout(root) {
+			return nil, errors.New("--adapter NAME='PROGRAM' is missing: without it, conform tests this project, and needs a checkout in which ci/conform built it")
+		}
+		chosen = namesOf(surface.Surfaces)
+	}
+	for _, s := range ownSurfaces {
+		if slices.Contains(chosen, s.Name) {
 			command := adapter.Command{Args: s.Command, Dir: root, Env: ownEnvironment(root, "lib")}
 			record := adapter.Command{Args: s.Command, Dir: root, Env: ownEnvironment(root, countingLibrary)}
 			list = append(list, target{s.Name, command, &s, record})
@@ -88,7 +97,7 @@ func (t target) missing() error {
 			continue
 		}
 		if _, err := os.Stat(filepath.Join(t.command.Dir, word)); err != nil {
-			return fmt.Errorf("%s is missing in %s: in a checkout, run ci/conform, which builds it together with this program", word, t.command.Dir)
+			return fmt.Errorf("%s is missing in %s: in a checkout, run ci/conform --surface %s, which builds it together with this program", word, t.command.Dir, t.name)
 		}
 	}
 	return nil
@@ -132,12 +141,13 @@ func isCheckout(root string) bool {
 	return err == nil
 }
 
-// ownEnvironment makes own surfaces use the library and the Python package of the
+// ownEnvironment makes own surfaces use the library, the server and the Python package of the
 // checkout, and not ones that are installed or that the environment names.
 func ownEnvironment(root, folder string) []string {
 	library := filepath.Join(root, "build", folder)
 	return append(os.Environ(),
 		"EVENTBROKER_LIBRARY="+filepath.Join(library, "libeventbroker.so.1"),
+		"NATS_SERVER="+filepath.Join(root, "build", "bin", "nats-server"),
 		"LD_LIBRARY_PATH="+inFront(library, os.Getenv("LD_LIBRARY_PATH")),
 		"PYTHONPATH="+inFront(filepath.Join(root, "bindings", "python", "src"), os.Getenv("PYTHONPATH")))
 }
@@ -172,9 +182,11 @@ func noneOf(flag string, names, all []string) error {
 	return nil
 }
 
-func ownNames() []string {
+var ownSurfaces = slices.Concat(surface.Surfaces, surface.Clusters)
+
+func namesOf(surfaces []surface.Surface) []string {
 	var names []string
-	for _, s := range surface.Surfaces {
+	for _, s := range surfaces {
 		names = append(names, s.Name)
 	}
 	return names
@@ -182,7 +194,7 @@ func ownNames() []string {
 
 // names returns the names of all surfaces, also of those that do not run.
 func (t *targets) names() []string {
-	names := ownNames()
+	names := namesOf(ownSurfaces)
 	for _, text := range t.adapters {
 		name, _, _ := strings.Cut(text, "=")
 		names = append(names, name)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -22,7 +23,7 @@ func TestTargets_OwnSurfacesJudgeTheCheckout(t *testing.T) {
 		filepath.Join(root, "build/lib") + ":/elsewhere\n" +
 		filepath.Join(root, "bindings/python/src") + ":/elsewhere\n"
 
-	list, err := (&targets{own: ownNames(), timeout: defaultTimeout}).list()
+	list, err := (&targets{own: namesOf(surface.Surfaces), timeout: defaultTimeout}).list()
 	require.NoError(t, err)
 	for _, target := range list {
 		show := exec.Command("printenv", "EVENTBROKER_LIBRARY", "LD_LIBRARY_PATH", "PYTHONPATH")
@@ -51,6 +52,8 @@ func TestTargets_AdaptersHaveTheCallersEnvironment(t *testing.T) {
 
 func TestTargets_SeveralNamesWithCommas(t *testing.T) {
 	for args, names := range map[string][]string{
+		"--cluster --surface=c":      {"c", "cluster-r1", "cluster-r3"},
+		"--surface=cluster-r3":       {"cluster-r3"},
 		"--surface=go,c":             {"go", "c"},
 		"--surface=c --surface=go":   {"go", "c"},
 		"--surface=go --adapter=a=b": {"go", "a"},

@@ -1,0 +1,54 @@
+//go:build cluster
+
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/conformance/natstest"
+)
+
+const clusterName = "corpus"
+
+// run starts the servers and a replica, which all cases share.
+func run() error {
+	count := flag.Int("servers", 1, "number of NATS servers; each has a copy of the log")
+	flag.Parse()
+	servers, err := natstest.Start(*count, natstest.Options{})
+	if err != nil {
+		return err
+	}
+	defer servers.Stop()
+	replica, err := natscluster.StartReplica(context.Background(), servers.URL(), clusterName, natscluster.ReplicaOptions{Copies: *count})
+	if err != nil {
+		return err
+	}
+	offered := offer{fmt.Sprint("cluster-r", *count), map[string]any{
+		"event":   connector(servers.URL(), natscluster.Connect, eventOperations),
+		"message": connector(servers.URL(), natscluster.ConnectMessage, messageOperations),
+	}}
+	return errors.Join(offered.serve(os.Stdin, os.Stdout), replica.Close())
+}
+
+// connector returns a constructor that deletes the broker of the previous case and connects.
+func connector[B interface{ Close() error }](
+	url string,
+	connect func(context.Context, string, string, int, natscluster.Options) (B, error),
+	operations func(B) map[string]any,
+) func(int, broker.Options) (system, error) {
+	return func(limit int, o broker.Options) (system, error) {
+		if err := natscluster.Reset(context.Background(), url, clusterName, natscluster.Security{}); err != nil {
+			return system{}, err
+		}
+		b, err := connect(context.Background(), url, clusterName, limit,
+			natscluster.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits, Lease: time.Hour})
+		return system{operations: operations(b), close: b.Close}, err
+	}
+}
