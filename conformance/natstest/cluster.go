@@ -22,6 +22,10 @@ import (
 type Options struct {
 	Config    string // more lines for the configuration of each server, for example "max_payload: 1024"
 	JetStream string // more lines for its block jetstream, for example "sync_interval: always"
+
+	// Place, if not nil, moves server i to a network namespace. It returns the address of the
+	// server there, and the words in front of its command.
+	Place func(i int, dir string) (host string, prefix []string)
 }
 
 // A Cluster is one server, or several that know each other.
@@ -37,6 +41,7 @@ type Server struct {
 	Process
 	Name string
 	URL  string
+	Dir  string // has the files of JetStream
 
 	route, monitor string // addresses
 }
@@ -77,26 +82,30 @@ func Start(n int, o Options) (*Cluster, error) {
 func (c *Cluster) start(n int, o Options) (err error) {
 	var routes []string
 	for i := range n {
-		var addresses [3]string
-		for j := range addresses {
-			if addresses[j], err = c.reserve(); err != nil {
+		s, host := &Server{Name: fmt.Sprint("server", i)}, "127.0.0.1"
+		s.Dir = filepath.Join(c.dir, s.Name)
+		if o.Place != nil {
+			host, s.Args = o.Place(i, s.Dir)
+		}
+		var ports [3]string
+		for j := range ports {
+			if ports[j], err = c.reserve(); err != nil {
 				return err
 			}
 		}
-		s := &Server{Name: fmt.Sprint("server", i), URL: "nats://" + addresses[0], route: addresses[1], monitor: addresses[2]}
+		s.URL, s.route, s.monitor = "nats://"+host+ports[0], host+ports[1], host+ports[2]
 		c.Servers, routes = append(c.Servers, s), append(routes, "nats://"+s.route)
 	}
 	for _, s := range c.Servers {
-		path := filepath.Join(c.dir, s.Name)
 		config := fmt.Sprintf("server_name: %s\nlisten: %s\nhttp: %s\njetstream {\nstore_dir: %q\n%s\n}\n%s\n",
-			s.Name, strings.TrimPrefix(s.URL, "nats://"), s.monitor, path, o.JetStream, o.Config)
+			s.Name, strings.TrimPrefix(s.URL, "nats://"), s.monitor, s.Dir, o.JetStream, o.Config)
 		if n > 1 {
 			config += fmt.Sprintf("cluster {name: test, listen: %s, routes: [%s]}\n", s.route, strings.Join(routes, ", "))
 		}
-		if err := os.WriteFile(path+".conf", []byte(config), 0o600); err != nil {
+		if err := os.WriteFile(s.Dir+".conf", []byte(config), 0o600); err != nil {
 			return err
 		}
-		s.Args, s.Log = []string{os.Getenv("NATS_SERVER"), "--config", path + ".conf"}, path+".log"
+		s.Args, s.Log = append(s.Args, os.Getenv("NATS_SERVER"), "--config", s.Dir+".conf"), s.Dir+".log"
 		if err := s.Start(); err != nil {
 			return err
 		}
@@ -104,7 +113,7 @@ func (c *Cluster) start(n int, o Options) (err error) {
 	return c.Ready()
 }
 
-// reserve returns a free address, and keeps an idle connection on it until Stop. A server can
+// reserve returns a free port as ":1234", and keeps an idle connection on it until Stop. A server can
 // still listen there, but the kernel gives the port to no other test, even while the
 // server is down.
 func (c *Cluster) reserve() (string, error) {
@@ -125,7 +134,7 @@ func (c *Cluster) reserve() (string, error) {
 		return "", errors.Join(err, near.Close())
 	}
 	c.ports = append(c.ports, near, far)
-	return address, nil
+	return strings.TrimPrefix(address, "127.0.0.1"), nil
 }
 
 // URL returns the URLs of all servers, with commas.
@@ -142,13 +151,13 @@ const patience = 2 * time.Minute
 
 // Ready waits until all servers are healthy and have caught up with their leaders.
 func (c *Cluster) Ready() error {
-	deadline := time.Now().Add(patience)
+	began := time.Now()
 	for _, s := range c.Servers {
 		for err := s.check(len(c.Servers)); err != nil; err = s.check(len(c.Servers)) {
-			if !s.Running() || time.Now().After(deadline) {
+			if !s.Running() || time.Since(began) > patience {
 				return fmt.Errorf("%s is not ready: %w\n%s", s.Name, err, s.Output())
 			}
-			time.Sleep(20 * time.Millisecond)
+			time.Sleep(10*time.Millisecond + time.Since(began)/10) // the server logs each failed check
 		}
 	}
 	return nil

@@ -1,0 +1,104 @@
+//go:build linux
+
+package outage
+
+import (
+	"context"
+	"io"
+	"log"
+	"net"
+	"net/rpc"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/message"
+	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/wire"
+	"golang.org/x/sys/unix"
+)
+
+// TestMain turns the test program into a client process if its arguments are "client SOCKET".
+func TestMain(m *testing.M) {
+	if len(os.Args) != 3 || os.Args[1] != "client" {
+		os.Exit(m.Run())
+	}
+	conn, err := net.Dial("unix", os.Args[2])
+	if err == nil {
+		err = rpc.Register(&Clients{})
+	}
+	if err != nil {
+		log.Fatal(err)
+	}
+	rpc.ServeConn(conn)
+}
+
+// Clients are the connections of a client process, by the number of the client. The test calls
+// the methods with package rpc.
+type Clients [clients]struct {
+	broker     io.Closer
+	operations map[string]any
+}
+
+// A Connection has the arguments of Connect.
+type Connection struct {
+	Client            int
+	URL, Name, System string
+	Limit             int // capacity, or number of attempts
+	Lease             time.Duration
+}
+
+func (c *Clients) Connect(to Connection, _ *struct{}) error {
+	client, options := &c[to.Client], natscluster.Options{Timeout: patience, Lease: to.Lease}
+	if to.System == "event" {
+		b, err := natscluster.Connect(context.Background(), to.URL, to.Name, to.Limit, options)
+		client.broker, client.operations = b, gocall.Methods(to.System, b)
+		return err
+	}
+	b, err := natscluster.ConnectMessage(context.Background(), to.URL, to.Name, to.Limit, options)
+	client.broker, client.operations = b, gocall.Methods(to.System, b)
+	client.operations["poll"] = func(topic, group string) (*message.Delivery, error) {
+		delivery, found, err := b.Poll(topic, group)
+		if !found {
+			return nil, err
+		}
+		return &delivery, err
+	}
+	return err
+}
+
+func (c *Clients) Close(client int, _ *struct{}) error { return c[client].broker.Close() }
+
+// A Call is one call on a broker. Package wire encodes Args.
+type Call struct {
+	Client int
+	Op     string
+	Args   []byte
+}
+
+// A Result is the result of a Call. Package wire encodes Value.
+type Result struct {
+	From, To int64
+	Value    []byte
+	Error    string
+}
+
+func (c *Clients) Call(call Call, r *Result) error {
+	args, err := wire.Decode(call.Args)
+	if err != nil {
+		return err
+	}
+	r.From = now()
+	value, err := gocall.Call(c[call.Client].operations[call.Op], args.([]any))
+	r.To, r.Error = now(), gocall.KindOf(err)
+	r.Value, err = wire.Encode(value)
+	return err
+}
+
+// now reads the monotonic clock that all processes share.
+func now() int64 {
+	var t unix.Timespec
+	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &t)
+	return t.Nano()
+}

@@ -1,0 +1,11 @@
+// Package outage tests a cluster of real processes while servers, replicas, clients, the
+// network and disks fail. It has only tests, which run on Linux; fault_test.go has the table of
+// faults.
+//
+// Each fault strikes in the middle of a history of 12 clients in 4 processes, which must be
+// linearizable. Meanwhile a ledger checks that numbered records reach waiting consumers exactly
+// once. At the end the replicas must have the same state.
+//
+// `ci/test 'Cluster: faults'` runs the short form. EVENTBROKER_ROUNDS=n selects the long form
+// with n rounds, which needs root.
+package outage
