@@ -287,6 +287,26 @@ func TestWaitsSurviveReplicasAndOutages(t *testing.T) {
 	})
 }
 
+func TestClose_GivesBackADeadLetterAtOnce(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		closing, _ := w.connect(Options{})
+		b, _ := w.connect(Options{})
+		ctx, first, second := t.Context(), join(closing, "m"), join(b, "m")
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		r := must(first.Next(ctx, nil, 1)).Records[0]
+		must(first.Next(ctx, []event.Settlement{r.Settle(event.Reject)}, 0))
+		must(b.Redeliver("t", "g", []int64{r.Delivery}))
+		must(first.Next(ctx, nil, 1))
+		wait := later(func() error { return second.Wait(ctx) })
+		require.NoError(t, w.reload())
+
+		require.NoError(t, closing.Close())
+		synctest.Wait()
+		assert.Len(t, wait, 1)
+		assert.True(t, must(second.Ack(0, must(second.Poll(1))[0].Offset)))
+	})
+}
+
 func TestClose_EndsWaits(t *testing.T) {
 	for outage, sendFails := range map[bool]error{false: broker.ErrClosed, true: broker.ErrUnknownOutcome} {
 		inWorld(t, func(t *testing.T, w *world) {

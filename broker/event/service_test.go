@@ -270,7 +270,8 @@ func TestService_SkipsRevokedRecords(t *testing.T) {
 		t.Error("called for a record that somebody else may have")
 		return nil
 	}}
-	s.call(r)
+	s.cancelRevoked()
+	s.call(r, 0)
 	assert.Empty(t, s.held)
 }
 
