@@ -16,7 +16,8 @@ import (
 )
 
 // packages are the public ones.
-var packages = []string{"broker", "broker/event", "broker/message", "broker/pubsub", "broker/pubsub/disk", "broker/assign"}
+var packages = []string{"broker", "broker/event", "broker/message", "broker/pubsub", "broker/pubsub/disk", "broker/assign",
+	"broker/cluster", "broker/cluster/natscluster"}
 
 // Checks that names in brackets are links: go doc shows a broken one with its brackets.
 func TestGoDoc_Links(t *testing.T) {

@@ -23,8 +23,10 @@ type program struct {
 	stop     string
 }
 
-// programs returns all programs in a language.
-func programs(t *testing.T, language string) []program {
+// programs returns all programs in a language that need no cluster.
+func programs(t *testing.T, language string) []program { return findPrograms(t, language, false) }
+
+func findPrograms(t *testing.T, language string, cluster bool) []program {
 	var found []program
 	all := allBlocks(t)
 	for i, b := range all {
@@ -36,7 +38,9 @@ func programs(t *testing.T, language string) []program {
 			p.prints = all[i+1].text
 		}
 		p.comments = p.prints == ""
-		found = append(found, p)
+		if strings.Contains(p.text, pageURL) == cluster {
+			found = append(found, p)
+		}
 	}
 	require.NotEmpty(t, found)
 	return found
@@ -93,13 +97,19 @@ func TestPrograms_C(t *testing.T) {
 
 func TestPrograms_Cpp(t *testing.T) {
 	t.Parallel()
-	checkCompiled(t, programs(t, "cpp"), "c++", "-std=c++17")
+	checkCpp(t, programs(t, "cpp"))
 }
+
+func checkCpp(t *testing.T, all []program) { checkCompiled(t, all, "c++", "-std=c++17") }
 
 func TestPrograms_Python(t *testing.T) {
 	t.Parallel()
+	checkPython(t, programs(t, "python"))
+}
+
+func checkPython(t *testing.T, all []program) {
 	libraryFolder(t)
-	for _, p := range programs(t, "python") {
+	for _, p := range all {
 		t.Run(p.name, func(t *testing.T) {
 			t.Parallel()
 			c := command(t, "python3", "-W", "error", "-")
@@ -109,12 +119,15 @@ func TestPrograms_Python(t *testing.T) {
 	}
 }
 
-// Builds all Go programs at once. An overlay makes the compiler see them in folders
-// of this module that do not exist.
 func TestPrograms_Go(t *testing.T) {
 	t.Parallel()
+	checkGo(t, programs(t, "go"))
+}
+
+// checkGo builds all programs at once. An overlay makes the compiler see them in folders
+// of this module that do not exist.
+func checkGo(t *testing.T, all []program) {
 	folder := t.TempDir()
-	all := programs(t, "go")
 	replace := map[string]string{} // path that the compiler sees => file
 	for _, p := range all {
 		file := filepath.Join(folder, p.name+".txt")

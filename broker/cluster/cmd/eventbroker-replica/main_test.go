@@ -1,0 +1,58 @@
+package main
+
+import (
+	"io"
+	"os"
+	"os/exec"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/natstest"
+)
+
+func TestWrongArguments(t *testing.T) {
+	for arguments, want := range map[string]string{
+		"":                                  "--name is required",
+		"nats://secret@host":                "must belong to an option",
+		"-server=nats://secret@host":        "unknown shorthand flag",
+		"--name a --server ftp://secret@a":  "--server: must look like",
+		"--name a --copies 6":               "--copies: 6 is outside",
+		"--name a --snapshot-bytes -1":      "--snapshot-bytes: -1 is negative",
+		"--name a --credentials missing":    "--credentials: ",
+		"--name a --status --ca missing":    "--ca: ",
+		"--name a --certificate no --key a": "--certificate: nats: error loading",
+	} {
+		err := run(t.Context(), strings.Fields(arguments), io.Discard)
+		require.ErrorContains(t, err, want)
+		assert.NotContains(t, err.Error(), "secret")
+		assert.Equal(t, 2, exitStatus(err))
+	}
+}
+
+func TestHelp(t *testing.T) {
+	t.Setenv("NATS_URL", "nats://secret@host")
+	var out strings.Builder
+	require.NoError(t, run(t.Context(), []string{"--help"}, &out))
+	assert.Contains(t, out.String(), "--server URL")
+	assert.NotContains(t, out.String(), "secret")
+}
+
+func TestRunsUntilSIGTERM(t *testing.T) {
+	t.Setenv("NATS_URL", natstest.New(t, 1, natstest.Options{}).URL())
+	var out strings.Builder
+	exit := func(option string) int { return exitStatus(run(t.Context(), []string{"--name=orders", option}, &out)) }
+	assert.Equal(t, 1, exit("--status"))
+	assert.Equal(t, 3, exit("--copies=3"))
+
+	replica := exec.CommandContext(t.Context(), os.Getenv("EVENTBROKER_REPLICA"), "--name=orders")
+	require.NoError(t, replica.Start())
+	require.Eventually(t, func() bool { return exit("--status") == 0 && strings.Contains(out.String(), "serving") },
+		2*time.Minute, 10*time.Millisecond)
+	require.NoError(t, replica.Process.Signal(syscall.SIGTERM))
+	require.NoError(t, replica.Wait())
+}

@@ -1,0 +1,169 @@
+package natscluster
+
+import (
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/nats-io/nats.go"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+)
+
+var errEnough = errors.New("enough")
+
+func testLog(t *testing.T, url string) (l *streamLog) {
+	conn := plainConnection(t, url)
+	eventually(t, func() bool {
+		var err error
+		l, err = openLog(t.Context(), conn, "orders", 0)
+		return err == nil
+	})
+	return l
+}
+
+func fill(t *testing.T, l *streamLog, entries, size int) {
+	for range entries {
+		_, err := l.js.Publish(patient(t), logSubject.of("orders"), make([]byte, size))
+		require.NoError(t, err)
+	}
+}
+
+// positions returns what one call of Tail delivers up to the position last.
+func positions(t *testing.T, l *streamLog, from, last uint64) (seen []uint64) {
+	eventually(t, func() bool {
+		seen = nil
+		return errors.Is(l.Tail(t.Context(), from, func(e cluster.Entry) error {
+			if seen = append(seen, e.Position); e.Position >= last {
+				return errEnough
+			}
+			return nil
+		}), errEnough)
+	})
+	return seen
+}
+
+func text(content string) func(io.Writer) error {
+	return func(w io.Writer) error {
+		_, err := io.WriteString(w, content)
+		return err
+	}
+}
+
+func save(t *testing.T, l *streamLog, through uint64, content string) {
+	require.NoError(t, l.Save(t.Context(), through, text(content)))
+}
+
+// saved returns all snapshots, the newest first.
+func saved(t *testing.T, l *streamLog) (all []string) {
+	require.ErrorIs(t, l.Load(t.Context(), func(r io.Reader) error {
+		data, err := io.ReadAll(r)
+		require.NoError(t, err)
+		all = append(all, string(data))
+		return errEnough
+	}), errEnough)
+	return all
+}
+
+func TestTail_PassesFlowControlAndLeavesNoConsumer(t *testing.T) {
+	l := testLog(t, servers(t, 1, "").URL())
+	fill(t, l, 20, cluster.MaxMessage)
+	require.Len(t, positions(t, l, 3, 20), 18)
+	eventually(t, func() bool { return stateOf(t, l.entries).Consumers == 0 })
+}
+
+func TestTail_NoticesALostEnd(t *testing.T) {
+	l := testLog(t, servers(t, 1, "").URL())
+	go every(t.Context(), retryPause, func() { _ = l.Append([]byte("a")) })
+	eventually(t, func() bool { return errors.Is(l.Tail(t.Context(), 1e6, nil), broker.ErrDamaged) })
+}
+
+func TestTail_EndsIfEntriesAreMissing(t *testing.T) {
+	beat := func(delivered string) *nats.Msg {
+		return &nats.Msg{Header: nats.Header{"Status": {"100"}, "Nats-Last-Consumer": {delivered}}}
+	}
+	idle := tail{log: &streamLog{}}
+	assert.ErrorIs(t, idle.control(beat("1")), errLostOnTheWay)
+	for _, appended := range []bool{false, true} {
+		idle.log.appended.Store(appended)
+		for range maxIdleBeats {
+			require.NoError(t, idle.control(beat("0")))
+		}
+	}
+	assert.ErrorContains(t, idle.control(beat("0")), "new entries do not arrive")
+	second := &nats.Msg{Sub: &nats.Subscription{}, Reply: "$JS.ACK.stream.consumer.1.2.2.0.0"}
+	assert.ErrorIs(t, idle.deliver(second), errLostOnTheWay)
+}
+
+func TestSave_KeepsTwoGenerations(t *testing.T) {
+	l := testLog(t, servers(t, 1, "").URL())
+	require.NoError(t, l.Load(t.Context(), nil))
+	fill(t, l, 5, 1)
+	save(t, l, 2, "a")
+	assert.Len(t, positions(t, l, 1, 5), 5)
+	long := strings.Repeat("abc", chunkSize) + "d"
+	save(t, l, 3, long)
+	save(t, l, 5, "c")
+	save(t, l, 4, "from a replica that is behind")
+	assert.Equal(t, []string{"c", long}, saved(t, l))
+	assert.Equal(t, []uint64{3, 4, 5}, positions(t, l, 1, 5), "a reader sees the gap")
+}
+
+func TestSave_IsOvertaken(t *testing.T) {
+	l := testLog(t, servers(t, 1, "").URL())
+	half := text(strings.Repeat("x", 2*chunkSize))
+	require.NoError(t, l.Save(t.Context(), 9, func(w io.Writer) error {
+		require.NoError(t, half(w))
+		save(t, l, 1, "a")
+		save(t, l, 2, "b")
+		return half(w)
+	}))
+	assert.Equal(t, []string{"b", "a"}, saved(t, l))
+	assert.Less(t, stateOf(t, l.snapshots).Bytes, uint64(chunkSize))
+}
+
+func TestSave_CleansUpAfterAKilledSaver(t *testing.T) {
+	l := testLog(t, servers(t, 1, "").URL())
+	save(t, l, 1, "a")
+	ctx, kill := context.WithCancel(t.Context())
+	require.Error(t, l.Save(ctx, 2, func(w io.Writer) error {
+		defer kill()
+		return text(strings.Repeat("x", 2*chunkSize))(w)
+	}))
+	assert.Equal(t, []string{"a"}, saved(t, l))
+	assert.Greater(t, stateOf(t, l.snapshots).Bytes, uint64(chunkSize))
+	save(t, l, 3, "b")
+	save(t, l, 4, "c")
+	assert.Less(t, stateOf(t, l.snapshots).Bytes, uint64(chunkSize))
+}
+
+func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {
+	c := servers(t, 1, "")
+	l, ctx, loaded := testLog(t, c.URL()), patient(t), make(chan error)
+	save(t, l, 1, "a")
+	save(t, l, 2, "b")
+	assert.Error(t, l.Save(ctx, 3, func(w io.Writer) error {
+		killed, newest := make(chan error), true
+		go func() {
+			loaded <- l.Load(ctx, func(r io.Reader) error {
+				if newest {
+					newest = false
+					c.Servers[0].Kill()
+					close(killed)
+					return broker.ErrDamaged
+				}
+				_, err := io.ReadAll(r)
+				return err
+			})
+		}()
+		<-killed
+		return text("c")(w)
+	}))
+	assert.ErrorIs(t, <-loaded, context.DeadlineExceeded, "the older snapshot may still be good")
+	assert.NoError(t, ctx.Err())
+}

@@ -1,0 +1,107 @@
+package natscluster
+
+import (
+	"log/slog"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+)
+
+func TestReplica_OldestServes(t *testing.T) {
+	url := servers(t, 1, "").URL()
+	silentReplica(t, url)
+	old, young := startReplica(t, url, ReplicaOptions{}), startReplica(t, url, ReplicaOptions{})
+	b := connect(t, url, Security{})
+	require.Equal(t, 0, publish(t, b, "a"))
+	eventually(t, func() bool {
+		all, _ := Status(t.Context(), url, "orders", Security{})
+		return len(all) == 2 && all[0].Serving && all[1].ID == young.id && all[1].Healthy && !all[1].Serving
+	})
+	require.NoError(t, old.Close())
+	require.Equal(t, 1, publish(t, b, "b"))
+}
+
+type onWrite func()
+
+func (f onWrite) Write(p []byte) (int, error) {
+	f()
+	return len(p), nil
+}
+
+func TestReplica_WaitsForItsServer(t *testing.T) {
+	server := servers(t, 1, "").Servers[0]
+	server.Kill()
+	start := onWrite(sync.OnceFunc(func() { _ = server.Start() }))
+	r, err := StartReplica(patient(t), server.URL, "orders", ReplicaOptions{Logger: slog.New(slog.NewTextHandler(start, nil))})
+	require.NoError(t, err)
+	defer func() { require.NoError(t, r.Close()) }()
+	b := connect(t, server.URL, Security{})
+	require.Equal(t, 0, publish(t, b, "a"))
+	server.Kill()
+	require.NoError(t, server.Start())
+	require.Equal(t, 1, publish(t, b, "b"))
+	require.NoError(t, b.Close())
+}
+
+// truncatedLog returns the log of a stopped replica. It has two snapshots and lacks its beginning.
+func truncatedLog(t *testing.T, url string) (l *streamLog, records int) {
+	r, b := startReplica(t, url, ReplicaOptions{SnapshotBytes: 1}), connect(t, url, Security{})
+	_, err := b.Join("t", "g", "m")
+	require.NoError(t, err)
+	for l = testLog(t, url); records < 2 || stateOf(t, l.entries).FirstSeq < 3; records++ {
+		publish(t, b, strings.Repeat("x", 1<<20))
+	}
+	require.NoError(t, b.Close())
+	require.NoError(t, r.Close())
+	return l, records
+}
+
+func TestReplica_JoinsLate(t *testing.T) {
+	url := servers(t, 1, "").URL()
+	l, records := truncatedLog(t, url)
+	noSnapshots := ReplicaOptions{SnapshotBytes: 1 << 30}
+	fromNewest := startReplica(t, url, noSnapshots)
+	save(t, l, fromNewest.core.Status().Position, "\x01damaged")
+	fromOlder := startReplica(t, url, noSnapshots)
+	eventually(t, func() bool { return fromNewest.core.Status() == fromOlder.core.Status() })
+	require.Equal(t, records, publish(t, connect(t, url, Security{}), "a"))
+}
+
+func TestReplica_RefusesUnreadableSnapshots(t *testing.T) {
+	url := servers(t, 1, "").URL()
+	l := testLog(t, url)
+	save(t, l, 1, "\x01damaged")
+	_, err := tryReplica(t, url, ReplicaOptions{})
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	save(t, l, 2, "\x02from the future")
+	_, err = tryReplica(t, url, ReplicaOptions{})
+	require.ErrorIs(t, err, cluster.ErrFormat)
+}
+
+func TestReplica_RefusesANewLogWithOldSnapshots(t *testing.T) {
+	url := servers(t, 1, "").URL()
+	l, _ := truncatedLog(t, url)
+	require.NoError(t, l.js.DeleteStream(patient(t), "EB_orders"))
+	_, err := tryReplica(t, url, ReplicaOptions{})
+	require.ErrorIs(t, err, broker.ErrDamaged)
+}
+
+func TestReplica_StopsIfItsStreamIsDeleted(t *testing.T) {
+	r := startReplica(t, servers(t, 1, "").URL(), ReplicaOptions{})
+	defer time.AfterFunc(patience, func() { _ = r.Close() }).Stop()
+	require.NoError(t, r.log.js.DeleteStream(patient(t), "EB_orders"))
+	require.EqualError(t, r.Wait(), "damaged: stream EB_orders was deleted")
+}
+
+func stateOf(t *testing.T, s jetstream.Stream) jetstream.StreamState {
+	info, err := s.Info(patient(t))
+	require.NoError(t, err)
+	return info.State
+}
