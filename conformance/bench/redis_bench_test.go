@@ -53,9 +53,10 @@ type stream struct {
 	message *redis.XAddArgs
 }
 
-func newStream(b *testing.B) *stream {
+func newStream(b *testing.B, options ...string) *stream {
 	client := redis.NewClient(&redis.Options{
-		Network: "unix", Addr: startRedis(b), DialTimeout: patience, ReadTimeout: patience, WriteTimeout: patience,
+		Network: "unix", Addr: startRedis(b, options), DialTimeout: patience, ReadTimeout: patience, WriteTimeout: patience,
+		PoolSize:   maxWorkers,
 		MaxRetries: -1, // a repeated command would add the message twice
 	})
 	s := &stream{b, client, b.Context(), &redis.XAddArgs{
@@ -68,10 +69,11 @@ func newStream(b *testing.B) *stream {
 }
 
 // startRedis starts a server that ends with the benchmark, and returns its socket.
-func startRedis(b *testing.B) string {
+func startRedis(b *testing.B, options []string) string {
 	folder := b.TempDir()
 	socket := filepath.Join(folder, "redis.sock")
 	server := exec.Command("redis-check-rdb", "--port", "0", "--unixsocket", socket, "--save", "", "--appendonly", "no", "--dir", folder)
+	server.Args = append(server.Args, options...)
 	server.Args[0] = "redis-server" // Debian's redis-tools lacks redis-server, but this is the same program, which checks its name
 	require.NoError(b, server.Start())
 	b.Cleanup(func() {

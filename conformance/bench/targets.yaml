@@ -67,6 +67,22 @@ groups:
       - {what: "pub-sub, publish to a file", ours: pubsub PublishToFile/redelivered=30000, peer: pubsub PublishToFile/redelivered=0, against: "the same, before 30,000 dead letters were redelivered", at_most: 1.5}
       - {what: "pub-sub, lanes, 10 subscribers", ours: pubsub FanOut/lanes/subscribers=10, peer: pubsub Channels/subscribers=10, against: 10 Go channels, rate: deliveries}
       - {what: "assigning 1,000 partitions to 1,000 members", ours: peers Assign/ours, peer: peers Assign/franz-go, against: franz-go's balancer}
+  - name: cluster # one process measures all sides, on the same servers
+    title: Cluster of three servers
+    rows:
+      - {what: "1 worker", ours: cluster ours/workers=1, peer: cluster jetstream/workers=1, against: JetStream consumer, rate: W}
+      - {what: "1 worker", ours: cluster ours/workers=1, peer: cluster redis/workers=1, against: Redis Streams, rate: W}
+      - {what: "16 workers", ours: cluster ours/workers=16, peer: cluster jetstream/workers=16, against: JetStream consumer, rate: W}
+      - {what: "16 workers", ours: cluster ours/workers=16, peer: cluster redis/workers=16, against: Redis Streams, rate: W}
+      - {what: "256 workers", ours: cluster ours/workers=256, peer: cluster jetstream/workers=256, against: JetStream consumer, rate: W}
+      - {what: "256 workers", ours: cluster ours/workers=256, peer: cluster redis/workers=256, against: Redis Streams, rate: W}
+      - {what: "1 worker, synced", ours: cluster synced/ours/workers=1, peer: cluster synced/jetstream/workers=1, against: JetStream consumer, rate: W}
+      - {what: "1 worker, synced", ours: cluster synced/ours/workers=1, peer: cluster synced/redis/workers=1, against: Redis Streams, rate: W}
+      - {what: "16 workers, synced", ours: cluster synced/ours/workers=16, peer: cluster synced/jetstream/workers=16, against: JetStream consumer, rate: W}
+      - {what: "16 workers, synced", ours: cluster synced/ours/workers=16, peer: cluster synced/redis/workers=16, against: Redis Streams, rate: W}
+      - {what: "256 workers, synced", ours: cluster synced/ours/workers=256, peer: cluster synced/jetstream/workers=256, against: JetStream consumer, rate: W}
+      - {what: "256 workers, synced", ours: cluster synced/ours/workers=256, peer: cluster synced/redis/workers=256, against: Redis Streams, rate: W}
+      - {what: 256 workers in 64 processes, ours: cluster ours/processes=64, peer: cluster ours/workers=256, against: in 1 process, rate: W, at_least: 0.167}
   - name: corpus # surfaces with handles run fewer cases
     title: Running the cases
     rows:

@@ -21,7 +21,11 @@ const (
 	chartFolder = "conformance/bench"
 	fullFile    = "conformance/bench/RESULTS.md"
 	readmeFile  = "README.md"
+	guideFile   = "broker/cluster/README.md"
 )
+
+// guideGroup is the group whose table is in the guide.
+const guideGroup = "cluster"
 
 type options struct {
 	rounds int
@@ -49,6 +53,7 @@ func (o options) check() error {
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
+	case o.only == guideGroup && !o.smoke: // its table says how many rounds it has
 	case o.write && (o.only != "" || o.smoke || o.rounds < 10):
 		return errors.New("--write: documents need all groups and at least 10 rounds")
 	}
@@ -92,12 +97,12 @@ func (o options) show(r results) error {
 	if err := r.writeCharts(filepath.Dir(resultsFile)); err != nil {
 		return err
 	}
-	if o.write {
-		if err := r.writeDocuments(); err != nil {
-			return err
-		}
+	if o.write && o.only == guideGroup {
+		err = writeBetween(guideFile, r.markdown())
+	} else if o.write {
+		err = r.writeDocuments()
 	}
-	return r.writeText(os.Stdout)
+	return errors.Join(err, r.writeText(os.Stdout))
 }
 
 func (r results) writeCharts(folder string) error {

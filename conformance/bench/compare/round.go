@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"sync"
 )
 
 // results has the measurements of all rounds.
@@ -75,6 +76,7 @@ func measureAll(ctx context.Context, s stage, t targets, rounds int, progress io
 }
 
 func (r *results) addRound(ctx context.Context, s stage, t targets) error {
+	s.cluster = sync.OnceValues(func() ([]byte, error) { return s.clusterBenchmark(ctx) })
 	for i, g := range t.Groups {
 		for j, row := range g.Rows {
 			if err := r.Groups[i].Rows[j].add(ctx, s, row, r.Rounds%2 == 1); err != nil {

@@ -18,6 +18,7 @@ import (
 //	event, message, pubsub, peers   a Go benchmark, for example Work/plain
 //	cpp                             a benchmark of bindings/cpp/bench
 //	python, python-c                a side of bindings/python/bench, by ctypes or the accelerator
+//	cluster                         a figure of BenchmarkCluster, which runs once in a round
 //	corpus                          a surface of the kit; a case of the corpus is the unit
 type side string
 
@@ -25,6 +26,8 @@ type side string
 type stage struct {
 	seconds float64
 	cases   []string // patterns; nil for all
+
+	cluster func() ([]byte, error) // returns the output of BenchmarkCluster in this round
 }
 
 // measure runs the side. It returns nanoseconds, unless there is another unit.
@@ -50,6 +53,12 @@ func (s stage) run(ctx context.Context, program, name, unit string) (float64, er
 		return s.pythonSide(ctx, name, "1")
 	case "python-c":
 		return s.pythonSide(ctx, name, "0")
+	case "cluster":
+		out, err := s.cluster()
+		if err != nil {
+			return 0, err
+		}
+		return goFigure(string(out), name)
 	case "corpus":
 		return s.corpus(ctx, name)
 	}
@@ -66,6 +75,14 @@ func (s stage) goBenchmark(ctx context.Context, program, name, unit string) (flo
 		return 0, err
 	}
 	return goFigure(string(out), unit)
+}
+
+// clusterBenchmark measures ten times longer than other benchmarks, because a call takes milliseconds.
+func (s stage) clusterBenchmark(ctx context.Context) ([]byte, error) {
+	cmd := exec.CommandContext(ctx, "build/bench/peers.test",
+		"-test.run", "^$", "-test.bench", exactly("Cluster"), "-test.benchtime", "1x", "-cluster.time", fmt.Sprintf("%gs", 10*s.seconds))
+	cmd.Env = append(os.Environ(), "NATS_SERVER=build/bin/nats-server", "EVENTBROKER_REPLICA=build/bin/eventbroker-replica")
+	return output(cmd)
 }
 
 // exactly returns a pattern that matches only this benchmark.
