@@ -147,6 +147,7 @@ func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {
 	l, ctx, loaded := testLog(t, c.URL()), patient(t), make(chan error)
 	save(t, l, 1, "a")
 	save(t, l, 2, "b")
+	require.Len(t, saved(t, l), 2)
 	assert.Error(t, l.Save(ctx, 3, func(w io.Writer) error {
 		killed, newest := make(chan error), true
 		go func() {

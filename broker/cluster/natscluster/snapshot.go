@@ -82,8 +82,14 @@ func (l *streamLog) Save(ctx context.Context, through uint64, write func(io.Writ
 		return err
 	}
 	// The entry at Through stays, because a replica compares it with the snapshot.
-	return errors.Join(purge(ctx, l.entries, jetstream.WithPurgeSequence(index[1].Through)),
-		purge(ctx, l.snapshots, jetstream.WithPurgeSequence(index[1].First)))
+	return errors.Join(dropBefore(ctx, l.entries, index[1].Through), dropBefore(ctx, l.snapshots, index[1].First))
+}
+
+func dropBefore(ctx context.Context, s jetstream.Stream, sequence uint64) error {
+	if sequence <= 1 { // nats-server 2.12.0 would delete all messages
+		return nil
+	}
+	return purge(ctx, s, jetstream.WithPurgeSequence(sequence))
 }
 
 func (l *streamLog) store(ctx context.Context, subject string, data []byte, o ...jetstream.PublishOpt) (*jetstream.PubAck, error) {
