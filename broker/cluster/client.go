@@ -15,7 +15,7 @@ import (
 
 // A client is a [remote.Client]. Calls that come while a request is under way share the next one.
 type client struct {
-	sender  *sender
+	courier *courier
 	timeout time.Duration
 	queued  signal
 
@@ -29,9 +29,9 @@ type client struct {
 }
 
 type call struct {
-	data      []byte
-	persist   bool // stays in the queue when it is abandoned
-	abandoned bool // its caller is gone
+	data       []byte
+	keepTrying bool // stays in the queue when it is abandoned
+	abandoned  bool // its caller is gone
 
 	done  chan struct{} // closed when value and err are set
 	value []byte
@@ -50,16 +50,16 @@ func (s signal) raise() {
 	}
 }
 
-func startClient(s *sender, timeout time.Duration) *client {
+func startClient(opened *courier, timeout time.Duration) *client {
 	ctx, abort := context.WithCancel(context.Background())
-	c := &client{sender: s, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
+	c := &client{courier: opened, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
 	c.open, c.close = context.WithCancel(context.Background())
 	go c.run(ctx)
 	return c
 }
 
-func (c *client) Call(ctx context.Context, data []byte, persist bool) ([]byte, error) {
-	made := &call{data: data, persist: persist, done: make(chan struct{})}
+func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte, error) {
+	made := &call{data: data, keepTrying: keepTrying, done: make(chan struct{})}
 	c.mu.Lock()
 	if c.open.Err() != nil {
 		c.mu.Unlock()
@@ -92,13 +92,13 @@ func (c *client) abandon(late *call) ([]byte, error) {
 		return late.value, late.err
 	default:
 	}
-	if i := slices.Index(c.queue, late); i >= 0 && !late.persist {
+	if i := slices.Index(c.queue, late); i >= 0 && !late.keepTrying {
 		c.queue = slices.Delete(c.queue, i, i+1)
-		return nil, c.sender.silence()
+		return nil, c.courier.timeoutError()
 	}
 	late.abandoned = true
 	// Only the text of the cause, because its kind would say that nothing has happened.
-	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome, c.sender.silence().Error())
+	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome, c.courier.timeoutError().Error())
 }
 
 func (c *client) Watch(ctx context.Context, condition []byte) error {
@@ -106,7 +106,7 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 	defer cancel()
 	defer context.AfterFunc(c.open, cancel)()
 	switch {
-	case c.sender.watch(watching, condition):
+	case c.courier.watch(watching, condition):
 		return nil
 	case ctx.Err() != nil:
 		return ctx.Err()
@@ -125,20 +125,20 @@ func (c *client) Close(ctx context.Context) {
 // run sends the calls, and renews the lease if none come.
 func (c *client) run(ctx context.Context) {
 	defer close(c.ended)
-	defer c.sender.transport.Close()
+	defer c.courier.transport.Close()
 	for ctx.Err() == nil && c.wait() {
 		c.send(ctx)
 	}
 	for calls := c.take(); len(calls) > 0; calls = c.take() {
 		c.finish(calls, nil, broker.ErrClosed)
 	}
-	_ = c.sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+	_ = c.courier.end(ctx, closeRequest) // if it fails, the end of the lease does the same
 }
 
 // wait returns true when it is time for a request, and false if the client is closed and has
 // nothing left to send.
 func (c *client) wait() bool {
-	renewal := time.After(min(c.sender.hello.Lease, defaultLease) / 5)
+	renewal := time.After(min(c.courier.hello.Lease, defaultLease) / 5)
 	for {
 		runtime.Gosched() // callers that have just got their results often call again
 		c.mu.Lock()
@@ -157,8 +157,8 @@ func (c *client) wait() bool {
 }
 
 func (c *client) send(ctx context.Context) {
-	if c.sender.session == 0 {
-		if err := c.sender.open(ctx); err != nil {
+	if c.courier.session == 0 {
+		if err := c.courier.open(ctx); err != nil {
 			c.finish(c.take(), nil, err)
 			return
 		}
@@ -168,7 +168,7 @@ func (c *client) send(ctx context.Context) {
 	for i := range calls {
 		data[i] = calls[i].data
 	}
-	results, err := c.sender.send(ctx, data)
+	results, err := c.courier.send(ctx, data)
 	if !errors.Is(err, errNotSent) {
 		c.finish(calls, results, err)
 		return
@@ -177,7 +177,7 @@ func (c *client) send(ctx context.Context) {
 	c.putBack(calls)
 	for errors.Is(err, errNotSent) {
 		sleep(ctx, retryPause)
-		_, err = c.sender.send(ctx, nil)
+		_, err = c.courier.send(ctx, nil)
 	}
 }
 
@@ -197,7 +197,7 @@ func (c *client) take() []*call {
 func (c *client) putBack(calls []*call) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.queue = append(slices.DeleteFunc(calls, func(c *call) bool { return c.abandoned && !c.persist }), c.queue...)
+	c.queue = append(slices.DeleteFunc(calls, func(c *call) bool { return c.abandoned && !c.keepTrying }), c.queue...)
 }
 
 // finish gives the calls their results, or all the same error. What an abandoned call has taken

@@ -98,6 +98,33 @@ func TestLargeCallsTravelInParts(t *testing.T) {
 	})
 }
 
+func TestASlowLinkKeepsItsLease(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{Options: broker.Options{MaxPayload: broker.MaxMaxPayload}})
+		c.byteTime.Store(int64(time.Second / 100_000))
+		for partition := range 2 {
+			must(b.Publish("t", partition, strings.Repeat("x", broker.MaxMaxPayload)))
+		}
+		must(join(b, "m").Poll(2))
+		assert.True(t, must(b.Ack("t", "g", "m", 0, 0)))
+	})
+}
+
+func TestLease_StandsStillWhileReplicasStart(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		must(b.Publish("t", 0, ""))
+		must(join(b, "m").Poll(1))
+		c.cut.Store(true)
+		w.loadTime.Store(int64(time.Minute))
+		w.restart(0)
+		w.restart(1)
+		<-w.replicas[0].Load().Ready()
+		c.cut.Store(false)
+		assert.True(t, must(b.Ack("t", "g", "m", 0, 0)))
+	})
+}
+
 func TestConnect_Refuses(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		_, c := w.connect(Options{})
@@ -272,6 +299,7 @@ func TestWaitsSurviveReplicasAndOutages(t *testing.T) {
 		assert.Equal(t, 2, (<-next).Records[0].Attempt)
 		assert.WithinDuration(t, began.Add(retry.Rest), time.Now(), time.Millisecond)
 		for offset, sent := range sends {
+			synctest.Wait()
 			assert.Empty(t, idle)
 			assert.EqualValues(t, offset, <-sent)
 			must(b.Seek("t", "g", 0, int64(offset+1)))
@@ -348,7 +376,7 @@ func TestServe_GoesOnAfterAnOutage(t *testing.T) {
 			case <-ctx.Done():
 			}
 			return nil
-		}, event.ServeOptions{Member: "m"}))
+		}, event.ServeOptions{Member: "m", OnRevoked: func([]int) {}}))
 		must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Payload: "second"}}))
 
 		first := <-held
@@ -369,6 +397,7 @@ func TestServe_GoesOnAfterAnOutage(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		assert.Len(t, s.Stop(ctx), 1)
+		assert.NoError(t, s.Close())
 		assert.Less(t, time.Since(began), defaultTimeout)
 		c.cut.Store(false)
 		assert.Empty(t, group(b).Members)

@@ -11,7 +11,7 @@ package cluster
 //
 //	protocol.go  what clients, replicas and the log exchange
 //	client.go    collects the calls of goroutines, and decides what a failure means
-//	sender.go    numbers the batches of calls, and repeats each until it is answered
+//	courier.go   numbers the requests, and repeats each until it is answered
 //	replica.go   appends requests to the log, and answers when they come back
 //	watch.go     requests that wait on a replica, without an entry
 //	state.go     applies entries: sessions, leases, brokers
@@ -49,7 +49,8 @@ type Log interface {
 	// Append hands an entry over and need not wait. The log may lose, repeat or delay it.
 	Append(data []byte) error
 	// Tail calls each for one entry after the other, beginning at the position from or at the
-	// earliest entry after it. It returns the first error, also of each. The replica then calls Tail
+	// earliest entry after it. It returns when reading fails or each returns an error.
+	// The replica then calls Tail
 	// again, unless the error matches [broker.ErrDamaged].
 	Tail(ctx context.Context, from uint64, each func(Entry) error) error
 	// Save stores a snapshot of the state through a position. The log keeps two snapshots, and
@@ -89,7 +90,7 @@ func Connect(ctx context.Context, t Transport, capacityPerPartition int, o Optio
 	if err != nil {
 		return nil, err
 	}
-	return event.NewRemote(c, c.sender.hello.Settings.Limits), nil
+	return event.NewRemote(c, c.courier.hello.Settings.Limits), nil
 }
 
 // ConnectMessage is [Connect] for the message broker.
@@ -98,7 +99,7 @@ func ConnectMessage(ctx context.Context, t Transport, maxAttempts int, o Options
 	if err != nil {
 		return nil, err
 	}
-	return message.NewRemote(c, c.sender.hello.Settings.Limits), nil
+	return message.NewRemote(c, c.courier.hello.Settings.Limits), nil
 }
 
 const (
@@ -111,17 +112,17 @@ func connect(ctx context.Context, t Transport, system string, limit int, o Optio
 	_, err := systems[system].newMachine(limit, o.Options)
 	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour), checkDuration("lease", lease, 2*maxStep, time.Hour))
 	limits, _ := broker.NewLimits(o.Options) // newMachine has validated them
-	s := &sender{transport: t, hello: hello{system, settings{limit, limits}, lease}}
+	c := &courier{transport: t, hello: hello{system, settings{limit, limits}, lease}}
 	if err == nil {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
-		err = s.open(ctx)
+		err = c.open(ctx)
 	}
 	if err != nil {
 		t.Close()
 		return nil, err
 	}
-	return startClient(s, timeout), nil
+	return startClient(c, timeout), nil
 }
 
 func checkDuration(argument string, d, low, high time.Duration) error {
@@ -137,11 +138,11 @@ func Reset(ctx context.Context, t Transport) error {
 	defer t.Close()
 	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
 	defer cancel()
-	s := &sender{transport: t, hello: hello{Lease: defaultLease}}
-	if err := s.open(ctx); err != nil {
+	c := &courier{transport: t, hello: hello{Lease: defaultLease}}
+	if err := c.open(ctx); err != nil {
 		return err
 	}
-	return s.end(ctx, resetRequest)
+	return c.end(ctx, resetRequest)
 }
 
 // systems has the brokers that a cluster can hold, by name.

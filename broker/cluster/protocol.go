@@ -42,8 +42,10 @@ func checkFormat(found byte) error {
 // newID returns the ID of a client or a replica. TestFormat replaces it.
 var newID = rand.Uint64
 
-// maxPart is the most data in a request or an answer. Longer data is cut into parts.
-const maxPart = MaxMessage / 2
+const (
+	maxPart   = MaxMessage / 2 // most data in a request or an answer; longer data is cut into parts
+	smallPart = 64 << 10       // most data in the first answer; the slowest link carries it in attemptTime
+)
 
 type kind int
 
@@ -97,4 +99,18 @@ type batch struct {
 	Replica  uint64 // random number of the author, which answers the requests
 	Serial   uint64 // counts the batches of the author
 	Requests []request
+}
+
+// probe replaces the format in an entry with which a replica only tests the log. Such an entry is
+// the same in all formats, so that starting another version harms no running replica.
+const probe = 0
+
+// decodeBatch decodes the data of an entry.
+func decodeBatch(data []byte) (b batch, err error) {
+	if len(data) > 0 && data[0] == probe {
+		err = codec.Decode(data[1:], &b)
+	} else {
+		err = decode(data, &b)
+	}
+	return b, err
 }

@@ -90,9 +90,9 @@ func (r *Replica) Run(ctx context.Context) error {
 	r.tasks.Go(func() { r.write(ctx) })
 	for reloads := 0; ; reloads++ {
 		before := r.position()
-		err := r.persevere(ctx, r.load)
+		err := r.retry(ctx, r.load)
 		if err == nil {
-			err = r.persevere(ctx, r.follow)
+			err = r.retry(ctx, r.follow)
 		}
 		switch {
 		case ctx.Err() != nil:
@@ -109,8 +109,8 @@ func (r *Replica) Run(ctx context.Context) error {
 	}
 }
 
-// persevere repeats a task until it succeeds or repeating cannot help.
-func (r *Replica) persevere(ctx context.Context, task func(context.Context) error) error {
+// retry repeats a task until it succeeds or repeating cannot help.
+func (r *Replica) retry(ctx context.Context, task func(context.Context) error) error {
 	for logged := ""; ; sleep(ctx, retryPause) {
 		err := task(ctx)
 		wasHealthy := r.healthy.Swap(false)
@@ -166,7 +166,7 @@ func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 	defer r.mu.Unlock()
 	if p.request.Kind == watchRequest {
 		r.addWatch(p)
-	} else if known := r.state.recall(&p.request); known != nil {
+	} else if known := r.state.recall(&p.request); known != nil && !r.state.needsRenewal(&p.request) {
 		reply(encode(known))
 	} else {
 		r.queue = append(slices.DeleteFunc(r.queue, func(old pending) bool { return old.request.Client == p.request.Client }), p)
@@ -222,7 +222,10 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{})
 	r.queue = slices.Delete(r.queue, 0, len(f.requests))
 	r.flights[serial] = f
 	delete(r.flights, serial-keptBatches)
-	return encode(b), f.landed
+	if data = encode(b); len(b.Requests) == 0 && !r.Healthy() {
+		data[0] = probe
+	}
+	return data, f.landed
 }
 
 // follow applies entries until an error. It reads the last entry again, to see that the log is
@@ -245,8 +248,8 @@ func (r *Replica) follow(ctx context.Context) error {
 
 // apply applies the next entry. The caller holds r.mu, also for land, setTick and save.
 func (r *Replica) apply(ctx context.Context, e Entry) error {
-	var b batch
-	if err := decode(e.Data, &b); errors.Is(err, ErrFormat) {
+	b, err := decodeBatch(e.Data)
+	if errors.Is(err, ErrFormat) {
 		return fmt.Errorf("entry %d: %w", e.Position, err)
 	} else if err != nil {
 		return fmt.Errorf("%w: entry %d: %w", broker.ErrDamaged, e.Position, err)
@@ -268,7 +271,7 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 	return nil
 }
 
-// land answers the requests of an own batch.
+// land answers the requests of a batch that this replica wrote.
 func (r *Replica) land(f *flight, answers []*answer) {
 	defer close(f.landed)
 	for i, p := range f.requests {

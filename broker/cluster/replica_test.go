@@ -60,6 +60,7 @@ func TestOldEntriesDoNotReviveASession(t *testing.T) {
 		b, _ := w.connect(Options{})
 		must(b.Publish("t", 0, ""))
 		require.NoError(t, b.Close())
+		synctest.Wait()
 		for _, e := range w.entries {
 			require.NoError(t, w.Append(e.Data))
 		}
@@ -96,6 +97,7 @@ func record(t *testing.T) (entries []Entry) {
 		must(b.Seek("t", "g", 0, 2))
 		must(c.NextRebalance(t.Context()))
 		group(b)
+		synctest.Wait()
 		entries = w.entries
 	})
 	return entries
@@ -107,13 +109,11 @@ func TestFormat(t *testing.T) {
 	sum, s := sha256.New(), newState()
 	sum.Write(encode(condition{1, 2, []byte{3}}))
 	for _, e := range record(t) {
-		var b batch
-		require.NoError(t, decode(e.Data, &b))
 		sum.Write(e.Data)
-		sum.Write(encode(s.apply(e, b.Requests)))
+		sum.Write(encode(s.apply(e, must(decodeBatch(e.Data)).Requests)))
 		require.NoError(t, s.snapshot().write(sum))
 	}
-	assert.Equal(t, "1 db22ba3507908215", fmt.Sprintf("%d %.8x", format, sum.Sum(nil)))
+	assert.Equal(t, "1 d9841e58e23cc06a", fmt.Sprintf("%d %.8x", format, sum.Sum(nil)))
 }
 
 // A request that made a replica panic would do so again after every restart. The fuzzer replaces
@@ -129,12 +129,11 @@ func FuzzEntry(f *testing.F) {
 		}
 		s := newState()
 		for i, e := range entries {
-			var b batch
 			if i == int(which)%len(entries) {
 				e.Data = bytes.Clone(e.Data)
 				copy(e.Data[int(at)%len(e.Data):], patch)
 			}
-			if decode(e.Data, &b) == nil {
+			if b, err := decodeBatch(e.Data); err == nil {
 				s.apply(e, b.Requests)
 			}
 		}

@@ -78,7 +78,7 @@ func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
 	}
 	images := map[string]any{}
 	for _, name := range slices.Sorted(maps.Keys(s.Settings)) {
-		if err := s.provide(name, s.Settings[name]); err != nil {
+		if err := s.ensureMachine(name, s.Settings[name]); err != nil {
 			return nil, err
 		}
 		images[name] = s.machines[name].Image()

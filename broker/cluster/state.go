@@ -32,6 +32,7 @@ type ledger struct {
 	Position uint64              // of the last entry
 	Time     time.Time           // of the last entry
 	Clock    time.Duration       // for leases; see maxStep
+	Counted  time.Time           // of the last entry that has advanced the clock
 	Settings map[string]settings // by system
 	Sessions map[uint64]*session // by client
 	Opened   remote.Session      // the last session that was opened
@@ -56,8 +57,11 @@ func newState() *state {
 // apply applies an entry. It returns an answer for each request, or nil if the request is obsolete.
 func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
-	s.Clock += min(max(e.Time.Sub(s.Time), 0), maxStep)
 	s.Position, s.Time = e.Position, e.Time.Round(0)
+	if e.Data[0] != probe { // a probe does not show that clients can renew their leases
+		s.Clock += min(max(s.Time.Sub(s.Counted), 0), maxStep)
+		s.Counted = s.Time
+	}
 	answers := make([]*answer, len(requests))
 	for i := range requests {
 		answers[i] = s.applyRequest(&requests[i])
@@ -76,6 +80,8 @@ func (s *state) applyRequest(r *request) *answer {
 	}
 	if c := s.find(r); c != nil && r.Number == c.Number+1 {
 		s.advance(c, r)
+	} else if c != nil && r.Number == c.Number {
+		c.Renewed = s.Clock
 	}
 	if s.find(r) == nil {
 		return &answer{Forgotten: true, Position: s.Position}
@@ -97,8 +103,18 @@ func (s *state) recall(r *request) *answer {
 	if c == nil || c.Number != r.Number || r.Skip < 0 || r.Skip > len(c.Results) {
 		return nil
 	}
-	rest := c.Results[r.Skip:]
-	return &answer{Session: c.ID, Position: s.Position, Data: rest[:min(len(rest), maxPart)], More: len(rest) > maxPart}
+	rest, most := c.Results[r.Skip:], maxPart
+	if r.Skip == 0 {
+		most = smallPart
+	}
+	return &answer{Session: c.ID, Position: s.Position, Data: rest[:min(len(rest), most)], More: len(rest) > most}
+}
+
+// needsRenewal reports whether a request that recall can answer should get an entry anyway.
+// Otherwise a client would lose its lease while it fetches long results.
+func (s *state) needsRenewal(r *request) bool {
+	c := s.find(r)
+	return s.Clock-c.Renewed > c.Lease/4
 }
 
 func (s *state) open(r *request) error {
@@ -107,7 +123,7 @@ func (s *state) open(r *request) error {
 		return remote.ErrMalformed
 	}
 	if h.System != "" {
-		if err := s.provide(h.System, h.Settings); err != nil {
+		if err := s.ensureMachine(h.System, h.Settings); err != nil {
 			return err
 		}
 	}
@@ -116,8 +132,8 @@ func (s *state) open(r *request) error {
 	return nil
 }
 
-// provide creates the broker, or checks that it has the wanted settings.
-func (s *state) provide(name string, wanted settings) error {
+// ensureMachine creates the broker, or checks that it has the wanted settings.
+func (s *state) ensureMachine(name string, wanted settings) error {
 	system, known := systems[name]
 	if !known {
 		return remote.ErrMalformed

@@ -27,6 +27,7 @@ type world struct {
 	replicas [2]atomic.Pointer[process]
 	unruly   atomic.Bool // entries, requests and answers are lost, repeated and delayed
 	down     atomic.Bool // the log stores nothing
+	loadTime atomic.Int64
 	skew     atomic.Int64
 
 	mu        sync.Mutex
@@ -142,7 +143,8 @@ func (w *world) Save(_ context.Context, through uint64, write func(io.Writer) er
 	return err
 }
 
-func (w *world) Load(_ context.Context, read func(io.Reader) error) (err error) {
+func (w *world) Load(ctx context.Context, read func(io.Reader) error) (err error) {
+	sleep(ctx, time.Duration(w.loadTime.Load()))
 	w.mu.Lock()
 	snapshots := maps.Clone(w.snapshots)
 	w.mu.Unlock()
@@ -157,7 +159,8 @@ func (w *world) Load(_ context.Context, read func(io.Reader) error) (err error) 
 // A cable is the [Transport] of one client.
 type cable struct {
 	*world
-	cut, deaf atomic.Bool // requests do not leave; answers do not arrive
+	cut, deaf atomic.Bool  // requests do not leave; answers do not arrive
+	byteTime  atomic.Int64 // that a byte takes
 	chosen    atomic.Int64
 }
 
@@ -177,7 +180,8 @@ func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
 	})
 	select {
 	case answer := <-answers:
-		return answer, nil
+		sleep(ctx, time.Duration(c.byteTime.Load()*int64(len(request)+len(answer))))
+		return answer, ctx.Err()
 	case <-ctx.Done():
 		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 			c.chosen.Store(1 - chosen)

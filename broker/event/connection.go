@@ -87,8 +87,8 @@ func askUntil[Value any](ctx context.Context, n *connection, c call) (none Value
 		return none, err
 	}
 	// If these calls were dropped, their partitions would be blocked as long as the client lives.
-	persist := c.Op == "leave" || slices.ContainsFunc(c.Settlements, func(s Settlement) bool { return s.Outcome != Keep })
-	return remote.Call[Value](ctx, n.client, &c, persist)
+	keepTrying := c.Op == "leave" || slices.ContainsFunc(c.Settlements, func(s Settlement) bool { return s.Outcome != Keep })
+	return remote.Call[Value](ctx, n.client, &c, keepTrying)
 }
 
 // checkLengths keeps huge arguments out of the log.

@@ -98,13 +98,13 @@ func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
 }
 
 // joinAs joins the group as a new member. The default name is random. When the member has left,
-// all calls of the consumer fail, even if another member has the same name then. For hurry, see
+// all calls of the consumer fail, even if another member has the same name then. For hurried, see
 // [remoteConsumer].
-func (b *Broker) joinAs(hurry context.Context, topic, group, member string) (*Consumer, error) {
+func (b *Broker) joinAs(hurried context.Context, topic, group, member string) (*Consumer, error) {
 	member = cmp.Or(member, rand.Text())
 	if b.remote != nil {
 		r := b.remote.newConsumer(topic, group, member)
-		return &Consumer{topic: Topic{b, standIn(topic)}, group: group, member: member, link: r}, r.joinNew(hurry)
+		return &Consumer{topic: Topic{b, standIn(topic)}, group: group, member: member, link: r}, r.joinNew(hurried)
 	}
 	handle, err := b.Topic(topic)
 	if err != nil {

@@ -61,14 +61,20 @@ func (r *HeldRecord) Release(rest time.Duration) bool { return counts(r.settle(R
 
 // Revoked reports whether the record was taken away from you, because its partition moved to
 // another member, or because of a seek, a deletion or [Broker.Close]. Somebody else may handle
-// the record now, so stop if you can. In a handler, the context has then ended, too.
+// the record now, so stop if you can. In a handler, the context has then ended, too. While
+// a cluster does not answer, Revoked returns false.
 func (r *HeldRecord) Revoked() bool {
-	if r.tell(Keep, 0) != Late {
-		return false
+	revoked, _ := r.askRevoked()
+	return revoked
+}
+
+func (r *HeldRecord) askRevoked() (revoked, answered bool) {
+	if result := r.tell(Keep, 0); result != Late {
+		return false, result != unanswered
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return !r.settled
+	return !r.settled, true
 }
 
 // unanswered is the result of a settlement that a cluster has not answered in time.
@@ -93,7 +99,7 @@ func (r *HeldRecord) tell(outcome Outcome, rest time.Duration) int {
 	s := Settlement{Partition: r.Partition, Delivery: r.delivery, Outcome: outcome, Rest: rest}
 	ctx := context.Background()
 	if link := r.consumer.link; link != nil {
-		ctx = link.hurry
+		ctx = link.hurried
 	}
 	told, err := r.consumer.AppendNext(ctx, Taken{}, []Settlement{s}, 0, &NextOptions{})
 	switch {
@@ -116,11 +122,11 @@ func (r *HeldRecord) fail(rest time.Duration) int {
 func (r *HeldRecord) isLastAttempt() bool { return r.Attempt >= r.retries.maxAttempts }
 
 // hold waits for a record and takes it. It returns nil if ctx or the time is over, and an error
-// if the member can get no more records. Without a timeout, it waits for the end of an outage.
+// if the member can get no more records. An outage is an error only if it outlasts the timeout.
 func (c *Consumer) hold(ctx context.Context, timeout time.Duration, retries retries) (*HeldRecord, error) {
-	for ctx.Err() == nil {
+	for began := time.Now(); ctx.Err() == nil; {
 		r, err := c.tryHold(ctx, timeout, retries)
-		if timeout != Forever || !remote.IsOutage(err) {
+		if !remote.IsOutage(err) || timeout != Forever && time.Since(began) >= timeout {
 			return r, err
 		}
 		slog.Warn("waiting for the cluster", "topic", c.topic.Name(), "group", c.group, "error", err)

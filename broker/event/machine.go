@@ -141,14 +141,14 @@ func (m *machine) group(c *call) *group {
 	return t.groups[c.Group]
 }
 
-// means reports whether the call is for the member that has the name now, not for an earlier one.
-func (c *call) means(g *group) bool {
+// matchesMember reports whether the call is for the member that has the name now, not for an earlier one.
+func (c *call) matchesMember(g *group) bool {
 	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined)
 }
 
 func (m *machine) consumer(c *call) (*Consumer, error) {
 	consumer, err := m.broker.consumer(c.Topic, c.Group, c.Member)
-	consumer.fixed = !c.means(m.group(c)) // so that it finds no member
+	consumer.fixed = !c.matchesMember(m.group(c)) // so that it finds no member
 	return &consumer, err
 }
 
@@ -202,7 +202,7 @@ func (m *machine) leave(c *call) (bool, error) {
 		return false, err
 	}
 	left, err := consumer.Leave()
-	if g := m.group(c); c.means(g) {
+	if g := m.group(c); c.matchesMember(g) {
 		delete(g.claims.Members, c.Member)
 		m.noteChange(g)
 	}
@@ -340,13 +340,13 @@ func (m *machine) Watch(condition []byte) func() int64 {
 	return func() int64 { return m.due(&c) }
 }
 
-// due returns from when it is worth making the call.
+// due returns the time at which a client that waits should repeat its call.
 func (m *machine) due(c *call) int64 {
 	waits := false
 	if c.Op == "stop_send" {
 		s, found := m.senders[c.Stamp]
 		waits = found && s.place != nil
-	} else if g := m.group(c); c.means(g) {
+	} else if g := m.group(c); c.matchesMember(g) {
 		switch found := g.byName[c.Member]; {
 		case c.Op == "backlog":
 			waits = !g.isIdle()

@@ -11,9 +11,9 @@ import (
 // A remoteConsumer makes the calls of a [Consumer] in a cluster.
 type remoteConsumer struct {
 	*connection
-	names  call            // Topic, Group, Member and Joined
-	hurry  context.Context // when it has ended, leave and settlements wait only briefly for the cluster
-	leader chan struct{}   // full while a call of Next watches; see [waiter]
+	names   call            // Topic, Group, Member and Joined
+	hurried context.Context // when it has ended, leave and settlements wait only briefly for the cluster
+	leader  chan struct{}   // full while a call of Next watches; see [waiter]
 
 	mu    sync.Mutex // guards known
 	known ownership  // at the last call of nextRebalance
@@ -21,7 +21,7 @@ type remoteConsumer struct {
 
 func (n *connection) newConsumer(topic, group, member string) *remoteConsumer {
 	return &remoteConsumer{connection: n, names: call{Topic: topic, Group: group, Member: member},
-		hurry: context.Background(), leader: make(chan struct{}, 1)}
+		hurried: context.Background(), leader: make(chan struct{}, 1)}
 }
 
 // remote returns nil if the broker is in this process.
@@ -46,14 +46,14 @@ func (r *remoteConsumer) join(room int) ([]int, int, error) {
 	return joined.Items, joined.Need, err
 }
 
-func (r *remoteConsumer) joinNew(hurry context.Context) (err error) {
-	r.hurry = hurry
-	r.names.Joined, err = askUntil[int64](hurry, r.connection, r.named(call{Op: "join_new"}))
+func (r *remoteConsumer) joinNew(hurried context.Context) (err error) {
+	r.hurried = hurried
+	r.names.Joined, err = askUntil[int64](hurried, r.connection, r.named(call{Op: "join_new"}))
 	return err
 }
 
 func (r *remoteConsumer) leave() (bool, error) {
-	return askUntil[bool](r.hurry, r.connection, r.named(call{Op: "leave"}))
+	return askUntil[bool](r.hurried, r.connection, r.named(call{Op: "leave"}))
 }
 
 func (r *remoteConsumer) poll(dst []Record, maxRecords, room int) ([]Record, int, error) {
@@ -91,8 +91,9 @@ func (r *remoteConsumer) take(ctx context.Context, next call) []ConsumerRecord {
 	case <-ctx.Done():
 		return nil
 	}
+	cramped := next.Room != 0 && next.Room < r.broker.maxRecord() // then a record may never fit
 	for r.watch(ctx, next) == nil {
-		if taken, err := askUntil[Taken](ctx, r.connection, next); len(taken.Records) > 0 || isFinal(err) {
+		if taken, err := askUntil[Taken](ctx, r.connection, next); len(taken.Records) > 0 || isFinal(err) || cramped {
 			return taken.Records
 		}
 	}
@@ -137,7 +138,7 @@ func (r *remoteConsumer) nextRebalance(ctx context.Context) (Rebalance, error) {
 // watchDeliveries is [Consumer.watchDeliveries]. Its goroutine ends at the latest when the member
 // leaves or the broker is closed.
 func (r *remoteConsumer) watchDeliveries() <-chan struct{} {
-	now, err := askUntil[ownership](r.hurry, r.connection, r.named(call{Op: "ownership"}))
+	now, err := askUntil[ownership](r.hurried, r.connection, r.named(call{Op: "ownership"}))
 	if isFinal(err) {
 		return nil
 	}

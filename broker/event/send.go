@@ -33,6 +33,9 @@ type SendOptions struct {
 // publishes nothing and fails with [broker.ErrFull]; the error says which group is behind. If ctx
 // ends first, the error also matches ctx.Err(). Senders get room in the order in which they came.
 //
+// On a cluster, an error that matches [broker.ErrUnknownOutcome] never matches ctx.Err(), because
+// the record may be published.
+//
 // The payload, the key and the headers share the limit Options.MaxPayload. The key and each name
 // and value of a header count as their length rounded up to a multiple of 8; a header counts 16
 // bytes more.

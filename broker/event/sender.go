@@ -4,6 +4,7 @@ package event
 import (
 	"container/list"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -42,7 +43,7 @@ func (t *Topic) Send(ctx context.Context, payload string, o SendOptions) (Positi
 	if err == nil {
 		position, err = s.stopAfter(ctx, o.Timeout)
 	}
-	if ended := ctx.Err(); err != nil && ended != nil {
+	if ended := ctx.Err(); err != nil && ended != nil && !errors.Is(err, broker.ErrUnknownOutcome) {
 		return Position{}, fmt.Errorf("%w: %w", ended, err)
 	}
 	return position, err

@@ -57,7 +57,7 @@ type Service struct {
 
 	removed  sync.Once     // logs that somebody has removed the member
 	working  atomic.Int32  // number of workers
-	looks    atomic.Int64  // counts the calls of running
+	scans    atomic.Int64  // counts the calls of running
 	finished chan struct{} // closed when all workers have ended
 	reports  sync.WaitGroup
 	ended    chan struct{} // closed when all goroutines have ended; the watcher is the last
@@ -120,10 +120,11 @@ func (s *Service) start(o *ServeOptions) {
 	for range workers {
 		go s.work()
 	}
+	joined, left := context.WithCancel(context.Background())
 	if o.OnAssigned != nil || o.OnRevoked != nil {
-		s.reports.Go(func() { s.report(o.OnAssigned, o.OnRevoked) })
+		s.reports.Go(func() { s.report(joined, o.OnAssigned, o.OnRevoked) })
 	}
-	go s.watch()
+	go s.watch(left)
 }
 
 // Stop makes the service take no more records, waits until the running handlers have finished,
@@ -216,9 +217,9 @@ func (s *Service) work() {
 		}
 	}()
 	for !over {
-		looks := s.looks.Load()
+		scans := s.scans.Load()
 		if r := s.next(); r != nil {
-			s.call(r, looks)
+			s.call(r, scans)
 		} else {
 			over = true
 		}
@@ -240,8 +241,8 @@ func (s *Service) next() *HeldRecord {
 var errEnded = errors.New("the handler ended its goroutine")
 
 // call calls the handler, settles the record and logs a failure. Stop looks for its name on the
-// stack. looks is the value of s.looks before the record was taken.
-func (s *Service) call(r *HeldRecord, looks int64) {
+// stack. scans is the value of s.scans before the record was taken.
+func (s *Service) call(r *HeldRecord, scans int64) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s.mu.Lock()
 	s.held[r] = cancel
@@ -252,7 +253,7 @@ func (s *Service) call(r *HeldRecord, looks int64) {
 			r.log(s.consumer.group, result, err, stack)
 		}
 	}()
-	if s.looks.Load() != looks && r.Revoked() { // the watcher or Stop may have missed it
+	if s.scans.Load() != scans && r.Revoked() { // the watcher or Stop may have missed it
 		err = nil
 		return
 	}
@@ -306,8 +307,8 @@ func (r *HeldRecord) log(group string, result int, err error, stack string) {
 }
 
 // watch cancels the contexts of handlers whose deliveries have ended without them. When all
-// workers have ended, it leaves the group.
-func (s *Service) watch() {
+// workers have ended, it leaves the group and calls left.
+func (s *Service) watch(left func()) {
 	defer close(s.ended)
 	for {
 		changed := s.consumer.watchDeliveries() // before the look, so that no change is missed
@@ -316,6 +317,7 @@ func (s *Service) watch() {
 		case <-changed:
 		case <-s.finished:
 			_, _ = s.consumer.Leave() // fails if the topic does not exist any more
+			left()
 			s.reports.Wait()
 			return
 		}
@@ -326,26 +328,36 @@ func (s *Service) watch() {
 func (s *Service) running() map[*HeldRecord]context.CancelFunc {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.looks.Add(1)
+	s.scans.Add(1)
 	return maps.Clone(s.held)
 }
 
+// cancelRevoked begins again if a cluster does not answer.
 func (s *Service) cancelRevoked() {
-	for r, cancel := range s.running() {
-		if r.Revoked() {
-			cancel()
+	for complete := false; !complete; {
+		complete = true
+		for r, cancel := range s.running() {
+			revoked, answered := r.askRevoked()
+			if revoked {
+				cancel()
+			}
+			if complete = answered; !complete {
+				break
+			}
 		}
 	}
 }
 
 // report calls the functions after each rebalance, until the member has left. Stop looks for its
 // name on the stack.
-func (s *Service) report(onAssigned, onRevoked func([]int)) {
-	for {
-		r, err := s.consumer.NextRebalance(context.Background())
-		if err != nil {
-			return
+func (s *Service) report(joined context.Context, onAssigned, onRevoked func([]int)) {
+	var owned []int
+	for ended := false; !ended; {
+		r, err := s.consumer.NextRebalance(joined)
+		if ended = err != nil; ended {
+			r.Revoked = slices.Sorted(slices.Values(owned))
 		}
+		owned = append(slices.DeleteFunc(owned, func(p int) bool { return slices.Contains(r.Revoked, p) }), r.Assigned...)
 		if onRevoked != nil && len(r.Revoked) > 0 {
 			onRevoked(r.Revoked)
 		}

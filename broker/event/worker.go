@@ -116,7 +116,11 @@ func (c *Consumer) MaxRecord() int {
 	if c.topic.broker == nil {
 		return 0 // mutation: the adapters have no zero Consumer
 	}
-	return consumerRecordOverhead + c.topic.broker.limits.MaxPayload + minAttributes // mutation: their buffers are larger
+	return c.topic.broker.maxRecord()
+}
+
+func (b *Broker) maxRecord() int {
+	return consumerRecordOverhead + b.limits.MaxPayload + minAttributes // mutation: their buffers are larger
 }
 
 // AppendNext is [Consumer.Next] with options. It appends to the slices of dst, and allocates

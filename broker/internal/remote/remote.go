@@ -21,8 +21,8 @@ const Grace = 2 * time.Second
 // A Client is a connection to a cluster. Any number of goroutines may use it.
 type Client interface {
 	// Call returns the value or the error of [Machine.Apply], or an error of the connection. With
-	// persist, the client goes on trying after Call has given up.
-	Call(ctx context.Context, call []byte, persist bool) ([]byte, error)
+	// keepTrying, the client goes on trying after Call has given up.
+	Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error)
 	// Watch returns nil when the condition of [Machine.Watch] has held at some time since the
 	// last call. It fails only if ctx ends or the client is closed.
 	Watch(ctx context.Context, condition []byte) error
@@ -31,8 +31,8 @@ type Client interface {
 }
 
 // Call encodes a call, makes it, and decodes its value.
-func Call[Value any](ctx context.Context, c Client, call any, persist bool) (value Value, err error) {
-	data, err := c.Call(ctx, codec.Append(nil, call), persist)
+func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (value Value, err error) {
+	data, err := c.Call(ctx, codec.Append(nil, call), keepTrying)
 	if err != nil {
 		return value, err
 	}
@@ -92,21 +92,14 @@ func NewResult(value any, err error) Result {
 // An Error is an error of a broker that package codec can encode.
 type Error struct {
 	Text     string
-	Kind     string // the text of one of the kinds
+	Full     bool
 	Argument *broker.ArgumentError
 }
 
-var kinds = []error{broker.ErrFull, broker.ErrTimedOut, broker.ErrUnreachable}
-
 // NewError converts an error that is not nil.
 func NewError(err error) *Error {
-	e := &Error{Text: err.Error()}
+	e := &Error{Text: err.Error(), Full: errors.Is(err, broker.ErrFull)}
 	errors.As(err, &e.Argument)
-	for _, kind := range kinds {
-		if errors.Is(err, kind) {
-			e.Kind = kind.Error()
-		}
-	}
 	return e
 }
 
@@ -114,13 +107,11 @@ func (e *Error) Error() string { return e.Text }
 
 // Unwrap returns the error of package broker that the original error matched.
 func (e *Error) Unwrap() error {
-	if e.Argument != nil {
+	switch {
+	case e.Argument != nil:
 		return e.Argument
-	}
-	for _, kind := range kinds {
-		if e.Kind == kind.Error() {
-			return kind
-		}
+	case e.Full:
+		return broker.ErrFull
 	}
 	return broker.ErrUnknownOutcome
 }

@@ -22,8 +22,8 @@ var (
 	errForgotten = fmt.Errorf("%w: the cluster has forgotten this connection, because it was reset or did not hear from it for an hour", broker.ErrUnknownOutcome)
 )
 
-// A sender is the client's end of a session. One goroutine sends; any may call watch and silence.
-type sender struct {
+// A courier carries the requests of a client. One goroutine sends; any may call watch and timeoutError.
+type courier struct {
 	transport Transport
 	hello     hello
 	number    uint64 // of the last request that was answered
@@ -36,13 +36,13 @@ type sender struct {
 }
 
 // open opens a session.
-func (s *sender) open(ctx context.Context) error {
+func (c *courier) open(ctx context.Context) error {
 	client := newID()
-	a, err := s.repeat(ctx, request{Kind: openRequest, Client: client, Data: codec.Append(nil, s.hello)}, false)
+	a, err := c.repeat(ctx, request{Kind: openRequest, Client: client, Data: codec.Append(nil, c.hello)}, false)
 	if err != nil && ctx.Err() != nil {
-		return withCancel(ctx, s.silence())
+		return withCancel(ctx, c.timeoutError())
 	}
-	s.setSession(client, a.Session)
+	c.setSession(client, a.Session)
 	return err
 }
 
@@ -54,19 +54,19 @@ func withCancel(ctx context.Context, err error) error {
 	return err
 }
 
-func (s *sender) setSession(client uint64, session remote.Session) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.client, s.session, s.number = client, session, 0
+func (c *courier) setSession(client uint64, session remote.Session) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.client, c.session, c.number = client, session, 0
 }
 
-func (s *sender) next(k kind, data []byte) request {
-	return request{Kind: k, Client: s.client, Session: s.session, Number: s.number + 1, Data: data}
+func (c *courier) next(k kind, data []byte) request {
+	return request{Kind: k, Client: c.client, Session: c.session, Number: c.number + 1, Data: data}
 }
 
 // end sends a request that ends the session.
-func (s *sender) end(ctx context.Context, k kind) error {
-	if _, err := s.repeat(ctx, s.next(k, nil), false); !errors.Is(err, errForgotten) {
+func (c *courier) end(ctx context.Context, k kind) error {
+	if _, err := c.repeat(ctx, c.next(k, nil), false); !errors.Is(err, errForgotten) {
 		return err
 	}
 	return nil
@@ -74,33 +74,33 @@ func (s *sender) end(ctx context.Context, k kind) error {
 
 // send returns a result for each call. After errNotSent, it is as if send had not been called.
 // After any other error, the session is over.
-func (s *sender) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
-	data, err := s.exchange(ctx, codec.Append(nil, calls))
+func (c *courier) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
+	data, err := c.exchange(ctx, codec.Append(nil, calls))
 	if err == nil && (codec.Decode(data, &results) != nil || len(results) != len(calls)) {
 		err = fmt.Errorf("%w: the answer is malformed", broker.ErrUnknownOutcome)
 	}
 	if err != nil && !errors.Is(err, errNotSent) {
-		s.setSession(0, 0)
+		c.setSession(0, 0)
 	}
 	return results, err
 }
 
 // exchange sends the data in parts, and fetches the results in parts.
-func (s *sender) exchange(ctx context.Context, data []byte) (results []byte, err error) {
+func (c *courier) exchange(ctx context.Context, data []byte) (results []byte, err error) {
 	first := true
 	for ; len(data) > maxPart; data, first = data[maxPart:], false {
-		if _, err := s.repeat(ctx, s.next(partRequest, data[:maxPart]), first); err != nil {
+		if _, err := c.repeat(ctx, c.next(partRequest, data[:maxPart]), first); err != nil {
 			return nil, err
 		}
-		s.number++
+		c.number++
 	}
-	for r := s.next(callsRequest, data); ; r.Data, r.Skip, first = nil, len(results), false {
-		a, err := s.repeat(ctx, r, first)
+	for r := c.next(callsRequest, data); ; r.Data, r.Skip, first = nil, len(results), false {
+		a, err := c.repeat(ctx, r, first)
 		if err != nil {
 			return nil, err
 		}
 		if results = append(results, a.Data...); !a.More {
-			s.number++
+			c.number++
 			return results, nil
 		}
 	}
@@ -108,10 +108,15 @@ func (s *sender) exchange(ctx context.Context, data []byte) (results []byte, err
 
 // repeat sends the request until it is answered or ctx ends. With mayWithdraw, it returns
 // errNotSent if the first attempt reaches no replica.
-func (s *sender) repeat(ctx context.Context, r request, mayWithdraw bool) (answer, error) {
+func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answer, error) {
+	size := len(r.Data)
+	if r.Skip > 0 {
+		size = maxPart
+	}
+	limit := attemptTime + attemptTime*time.Duration(size)/smallPart
 	for data := encode(r); ctx.Err() == nil; mayWithdraw = false {
-		a, err := s.attempt(ctx, data, attemptTime)
-		s.note(ctx, a, err)
+		a, err := c.attempt(ctx, data, limit)
+		c.note(ctx, a, err)
 		switch {
 		case mayWithdraw && errors.Is(err, broker.ErrUnreachable):
 			return a, errNotSent
@@ -130,11 +135,11 @@ func (s *sender) repeat(ctx context.Context, r request, mayWithdraw bool) (answe
 
 // attempt passes on the end of ctx as a cancellation, because for the transport a deadline
 // means that the replica is silent.
-func (s *sender) attempt(ctx context.Context, request []byte, limit time.Duration) (a answer, err error) {
+func (c *courier) attempt(ctx context.Context, request []byte, limit time.Duration) (a answer, err error) {
 	limited, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
-	data, err := s.transport.Request(limited, request)
+	data, err := c.transport.Request(limited, request)
 	if err != nil {
 		return a, err
 	}
@@ -145,38 +150,38 @@ func (s *sender) attempt(ctx context.Context, request []byte, limit time.Duratio
 }
 
 // note keeps the outcome of an attempt.
-func (s *sender) note(ctx context.Context, a answer, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (c *courier) note(ctx context.Context, a answer, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if err == nil {
-		s.position = a.Position
+		c.position = a.Position
 	}
 	if ctx.Err() == nil {
-		s.trouble = err
+		c.trouble = err
 	}
 }
 
-// silence returns the error of a call that could not be sent in time.
-func (s *sender) silence() error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if errors.Is(s.trouble, broker.ErrUnreachable) {
-		return s.trouble
+// timeoutError returns the error of a call that could not be sent in time.
+func (c *courier) timeoutError() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if errors.Is(c.trouble, broker.ErrUnreachable) {
+		return c.trouble
 	}
 	return fmt.Errorf("%w: the cluster does not answer", broker.ErrTimedOut)
 }
 
 // watch asks until the condition holds or ctx ends, and reports whether it holds.
-func (s *sender) watch(ctx context.Context, data []byte) bool {
+func (c *courier) watch(ctx context.Context, data []byte) bool {
 	for ctx.Err() == nil {
 		wait := longestWatch
 		if deadline, limited := ctx.Deadline(); limited {
 			wait = min(wait, time.Until(deadline))
 		}
-		s.mu.Lock()
-		r := request{Kind: watchRequest, Client: s.client, Session: s.session, Data: codec.Append(nil, condition{s.position, wait, data})}
-		s.mu.Unlock()
-		if a, err := s.attempt(ctx, encode(r), wait+attemptTime); err != nil {
+		c.mu.Lock()
+		r := request{Kind: watchRequest, Client: c.client, Session: c.session, Data: codec.Append(nil, condition{c.position, wait, data})}
+		c.mu.Unlock()
+		if a, err := c.attempt(ctx, encode(r), wait+attemptTime); err != nil {
 			sleep(ctx, retryPause)
 		} else if !a.More {
 			return true
