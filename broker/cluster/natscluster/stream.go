@@ -80,8 +80,7 @@ func openStream(ctx context.Context, js jetstream.JetStream, name, subject strin
 	return s, nil
 }
 
-// streamFault returns what is wrong with a stream, or "". It accepts max_bytes and max_msgs, because
-// with the discard policy "new" they act like a full disk.
+// streamFault returns what is wrong with a stream, or "".
 func streamFault(c jetstream.StreamConfig, subject string, copies int) string {
 	switch {
 	case !slices.Equal(c.Subjects, []string{subject}) || len(c.Sources) > 0 || c.SubjectTransform != nil:
@@ -98,6 +97,8 @@ func streamFault(c jetstream.StreamConfig, subject string, copies int) string {
 		return "discard must be new, otherwise a full stream deletes entries"
 	case c.MaxAge > 0 || c.MaxMsgsPerSubject > 0:
 		return "max_age and max_msgs_per_subject must be unlimited, because they delete entries"
+	case c.MaxBytes > 0 || c.MaxMsgs > 0:
+		return "max_bytes and max_msgs must be unlimited, because a full stream stops the cluster"
 	case c.MaxMsgSize > 0 && c.MaxMsgSize < cluster.MaxMessage:
 		return fmt.Sprintf("max_msg_size is %d; set it to at least %d", c.MaxMsgSize, cluster.MaxMessage)
 	case c.Sealed || c.DenyPurge || c.NoAck:

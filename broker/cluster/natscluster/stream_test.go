@@ -48,6 +48,7 @@ func TestCheck_Stream(t *testing.T) {
 		"discard":                func(c *config) { c.Discard = jetstream.DiscardOld },
 		"max_age":                func(c *config) { c.MaxAge = time.Hour },
 		"max_msgs_per_subject":   func(c *config) { c.MaxMsgsPerSubject = 10 },
+		"max_bytes":              func(c *config) { c.MaxBytes = 1 << 20 },
 		"max_msg_size":           func(c *config) { c.MaxMsgSize = 1024 },
 		"deny_purge":             func(c *config) { c.DenyPurge = true },
 	} {
