@@ -2,7 +2,8 @@
 // subscription gets every message published to its topic since it subscribed, in
 // order and at least once. If the handler fails, the message is offered again;
 // after the last attempt it becomes a dead letter of the subscription. The other
-// subscriptions are not affected.
+// subscriptions are not affected. Pub-sub stays in one process: it cannot connect
+// to a cluster.
 //
 // [New] takes these [Options]:
 //
