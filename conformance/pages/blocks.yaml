@@ -407,7 +407,7 @@ bindings/TROUBLESHOOTING.md:
       END
   - starts: 'eventbroker.UnreachableError: unreachable: cannot connect to a NATS'
     fails: |
-      py -c 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1", name="n", capacity=1, timeout=1)'
+      py 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1", name="n", capacity=1, timeout=1)'
 
 bindings/python/README.md:
   - starts: import signal
