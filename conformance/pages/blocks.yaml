@@ -171,7 +171,7 @@ bindings/TROUBLESHOOTING.md:
       older.connect = lambda addresses, version: None
       import eventbroker
       END
-  - starts: './app: symbol lookup error: ./app: undefined symbol: eb_event_create'
+  - starts: './app: symbol lookup error: ./app: undefined symbol: eb_event_…'
     fails: |
       cp "$APP" .
       library "long long eb_abi_version(void) { return 65536; } $others"
