@@ -299,6 +299,7 @@ func TestService_SameMemberAgain(t *testing.T) {
 				var assigned []int
 				s := serve(t, b, func(context.Context, *HeldRecord) error { return nil },
 					ServeOptions{Member: "m", OnAssigned: func(partitions []int) { assigned = partitions }})
+				synctest.Wait() // a service that stops before its first report calls neither function
 				close(end)
 				assert.Empty(t, old.Stop(t.Context()))
 				_, _ = b.Publish("t", 0, "y")
