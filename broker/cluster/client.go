@@ -83,7 +83,7 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 	}
 }
 
-// abandon returns what is known about a call whose time is over.
+// abandon ends the wait for a call. Its error says whether the call may still take effect.
 func (c *client) abandon(late *call) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -49,7 +49,7 @@ func (s snapshot) write(w io.Writer) error {
 	return binary.Write(w, binary.LittleEndian, sum.Sum32())
 }
 
-// readState reads a snapshot. The error is that of the source, or matches [ErrFormat] or
+// readState reads a snapshot. It fails with the reader's error, [ErrFormat] or
 // [broker.ErrDamaged].
 func readState(from io.Reader) (*state, error) {
 	sum, watched := crc32.NewIEEE(), &source{Reader: from}

@@ -20,7 +20,7 @@ import (
 type connection struct {
 	client  remote.Client
 	broker  *Broker
-	senders sync.Map // *queuedRecord => nil: those that are not stopped yet
+	senders sync.Map // set of *queuedRecord whose senders are not stopped yet
 }
 
 // A call is an operation with its arguments, on its way to the replicas.

@@ -103,7 +103,7 @@ func notIdleError(cause error, backlog string) error {
 	return fmt.Errorf("%w: %s", cause, backlog)
 }
 
-// backlog says what is left for a group that is not idle.
+// backlog describes the unsettled records of a busy group.
 func (t *topicState) backlog(g *group) string {
 	left := 0 // mutation: cases do not compare messages
 	for _, p := range t.describeGroup(g).Partitions {

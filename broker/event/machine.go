@@ -17,7 +17,7 @@ import (
 // Only one goroutine uses the broker, so the machine reads its state without locks.
 type machine struct {
 	broker  *Broker
-	stamp   int64                 // counts calls and changes of presence; names what they create
+	stamp   int64                 // counts calls and changes of presence; identifies members, polls and senders
 	senders map[int64]ownedSender // by stamp: senders that had to wait and are not stopped yet
 
 	// Of the current call.

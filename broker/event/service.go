@@ -312,7 +312,9 @@ func (s *Service) watch(left func()) {
 	defer close(s.ended)
 	for {
 		changed := s.consumer.watchDeliveries() // before the look, so that no change is missed
-		s.cancelRevoked()
+		for checked := false; !checked; {
+			checked = s.cancelRevoked()
+		}
 		select {
 		case <-changed:
 		case <-s.finished:
@@ -332,20 +334,18 @@ func (s *Service) running() map[*HeldRecord]context.CancelFunc {
 	return maps.Clone(s.held)
 }
 
-// cancelRevoked begins again if a cluster does not answer.
-func (s *Service) cancelRevoked() {
-	for complete := false; !complete; {
-		complete = true
-		for r, cancel := range s.running() {
-			revoked, answered := r.askRevoked()
-			if revoked {
-				cancel()
-			}
-			if complete = answered; !complete {
-				break
-			}
+// cancelRevoked reports whether it has checked all records. It stops if a cluster does not answer.
+func (s *Service) cancelRevoked() bool {
+	for r, cancel := range s.running() {
+		revoked, answered := r.askRevoked()
+		if !answered {
+			return false
+		}
+		if revoked {
+			cancel()
 		}
 	}
+	return true
 }
 
 // report calls the functions after each rebalance, until the member has left. Stop looks for its

@@ -65,7 +65,7 @@ func (t *table) all() []*topicState {
 }
 
 func (t *table) checkOpen() error {
-	if t.slots.Load() == nil && !t.remote.Load() { // mutation: cases do not close brokers
+	if t.slots.Load() == nil && !t.remote.Load() {
 		return broker.ErrClosed
 	}
 	return nil
