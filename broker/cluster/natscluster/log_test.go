@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -140,6 +141,20 @@ func TestSave_CleansUpAfterAKilledSaver(t *testing.T) {
 	save(t, l, 3, "b")
 	save(t, l, 4, "c")
 	assert.Less(t, stateOf(t, l.snapshots).Bytes, uint64(chunkSize))
+}
+
+func TestLoad_TellsDroppedChunksFromLostOnes(t *testing.T) {
+	l := testLog(t, servers(t, 1, "").URL())
+	loadAfter := func(change func()) error {
+		return l.Load(t.Context(), func(r io.Reader) error {
+			change()
+			_, err := io.ReadAll(r)
+			return err
+		})
+	}
+	save(t, l, 1, "a")
+	assert.ErrorIs(t, loadAfter(func() { save(t, l, 2, "b"); save(t, l, 3, "c") }), jetstream.ErrMsgNotFound)
+	assert.ErrorIs(t, loadAfter(func() { _ = l.snapshots.Purge(t.Context(), jetstream.WithPurgeKeep(1)) }), broker.ErrDamaged)
 }
 
 func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {

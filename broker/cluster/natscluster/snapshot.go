@@ -105,12 +105,12 @@ func purge(ctx context.Context, s jetstream.Stream, what jetstream.StreamPurgeOp
 }
 
 func (l *streamLog) Load(ctx context.Context, read func(io.Reader) error) error {
-	index, _, err := l.readIndex(ctx)
+	index, sequence, err := l.readIndex(ctx)
 	if err = l.checkDeleted(l.snapshots, err); err != nil {
 		return err
 	}
 	for _, s := range index {
-		r := &chunkReader{ctx: ctx, log: l, rest: s}
+		r := &chunkReader{ctx: ctx, log: l, index: sequence, rest: s}
 		failure := read(r)
 		if failure == nil {
 			return nil
@@ -145,6 +145,7 @@ func (w *chunkWriter) Write(p []byte) (n int, err error) {
 type chunkReader struct {
 	ctx    context.Context
 	log    *streamLog
+	index  uint64   // sequence number of the index that lists the snapshot
 	rest   snapshot // the chunks that are still to be fetched
 	unread []byte
 	failed bool
@@ -158,6 +159,11 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 		ctx, cancel := context.WithTimeout(r.ctx, storeTime)
 		defer cancel()
 		m, err := r.log.snapshots.GetMsg(ctx, r.rest.First, jetstream.WithGetMsgSubject(r.rest.Subject))
+		if errors.Is(err, jetstream.ErrMsgNotFound) {
+			if _, index, _ := r.log.readIndex(r.ctx); index == r.index { // otherwise a saver may have dropped the snapshot
+				return 0, fmt.Errorf("%w: chunks are missing", broker.ErrDamaged)
+			}
+		}
 		if err != nil {
 			r.failed = true
 			return 0, err

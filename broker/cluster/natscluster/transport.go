@@ -15,8 +15,9 @@ type transport struct {
 	dialer *dialer
 	refuse func(error)
 
-	dial sync.Once
-	conn *nats.Conn // set by dial; nil if that failed
+	dialing sync.Mutex // guards conn and closed
+	conn    *nats.Conn // nil until dialing has succeeded
+	closed  bool
 
 	mu           sync.Mutex // guards failingSince
 	failingSince time.Time  // zero after an answer
@@ -24,18 +25,13 @@ type transport struct {
 
 func (t *transport) Request(ctx context.Context, request []byte) ([]byte, error) {
 	return await(ctx, func() ([]byte, error) {
-		t.dial.Do(func() {
-			var err error
-			if t.conn, err = t.dialer.dial(t.refuse); err != nil {
-				t.refuse(err)
-			}
-		})
-		if t.conn == nil {
-			return nil, t.dialer.noServer(nats.ErrConnectionClosed)
+		conn, err := t.connection(ctx)
+		if err != nil {
+			return nil, err
 		}
-		answer, err := t.conn.RequestWithContext(ctx, callSubject.of(t.dialer.name), request)
+		answer, err := conn.RequestWithContext(ctx, callSubject.of(t.dialer.name), request)
 		if t.stuck(err) {
-			switchServer(t.conn)
+			switchServer(conn)
 		}
 		switch {
 		case errors.Is(err, nats.ErrNoResponders):
@@ -47,6 +43,22 @@ func (t *transport) Request(ctx context.Context, request []byte) ([]byte, error)
 		}
 		return answer.Data, nil
 	})
+}
+
+// connection dials if necessary. A connection reconnects by itself, except after an error from the
+// server that nats.go does not know.
+func (t *transport) connection(ctx context.Context) (_ *nats.Conn, err error) {
+	t.dialing.Lock()
+	defer t.dialing.Unlock()
+	if t.closed || ctx.Err() != nil {
+		return nil, t.dialer.noServer(nats.ErrConnectionClosed)
+	}
+	if t.conn == nil || t.conn.IsClosed() {
+		if t.conn, err = t.dialer.dial(t.refuse); err != nil {
+			t.refuse(err)
+		}
+	}
+	return t.conn, err
 }
 
 // stuck notes the outcome of a request, and reports whether it is time to try another server.
@@ -71,8 +83,10 @@ func (t *transport) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), retryPause)
 	defer cancel()
 	_, _ = await(ctx, func() ([]byte, error) {
-		t.dial.Do(func() {}) // waits for connecting, or prevents it
-		t.conn.Close()       // accepts nil
+		t.dialing.Lock()
+		defer t.dialing.Unlock()
+		t.closed = true
+		t.conn.Close() // accepts nil
 		return nil, nil
 	})
 }

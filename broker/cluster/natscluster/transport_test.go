@@ -34,6 +34,10 @@ func TestTransport_IsUnreachableOnlyIfNothingWasSent(t *testing.T) {
 		}
 	}
 	eventually(t, unreachable("start `eventbroker-replica --name orders`"))
+	conn, err := client.connection(t.Context())
+	require.NoError(t, err)
+	conn.Close() // as nats.go does after an unknown error
+	eventually(t, unreachable("no replica is ready"))
 	silentReplica(t, c.URL())
 	require.ErrorIs(t, request(), context.DeadlineExceeded)
 	c.Servers[0].Kill()
