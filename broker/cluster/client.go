@@ -169,6 +169,10 @@ func (c *client) send(ctx context.Context) {
 		data[i] = calls[i].data
 	}
 	results, err := c.courier.send(ctx, data)
+	if err == nil && len(results) < len(calls) {
+		c.putBack(calls[len(results):])
+		calls = calls[:len(results)]
+	}
 	if !errors.Is(err, errNotSent) {
 		c.finish(calls, results, err)
 		return

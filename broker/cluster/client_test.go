@@ -98,6 +98,33 @@ func TestLargeCallsTravelInParts(t *testing.T) {
 	})
 }
 
+func TestLongResultsComeInTurns(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{Options: broker.Options{MaxPayload: longResults / 8}})
+		must(b.Publish("t", 0, strings.Repeat("x", longResults/8)))
+		groups := strings.Split("abcdefghij", "")
+		for _, g := range groups {
+			must(b.Join("t", g, "m"))
+		}
+		c.cut.Store(true) // so that the polls share a request
+		var polls []chan []event.Record
+		for _, g := range groups {
+			polls = append(polls, later(func() []event.Record { return must(b.Poll("t", g, "m", 1)) }))
+		}
+		c.cut.Store(false)
+		for _, poll := range polls {
+			assert.Len(t, <-poll, 1)
+		}
+		synctest.Wait()
+		r := w.replicas[0].Load()
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		for _, s := range r.state.Sessions {
+			assert.Less(t, len(s.Results), longResults)
+		}
+	})
+}
+
 func TestASlowLinkKeepsItsLease(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{Options: broker.Options{MaxPayload: broker.MaxMaxPayload}})
@@ -252,6 +279,39 @@ func TestLease_ALongAbsenceEndsTheSession(t *testing.T) {
 		require.NoError(t, sender.Wait(t.Context()))
 		assert.ErrorIs(t, errorOf(sender.Stop()), broker.ErrUnknownOutcome)
 		assert.Equal(t, []string{"m"}, group(gone).Members)
+	})
+}
+
+func TestLease_ASuccessorKeepsTheName(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		paused, c := w.connect(Options{})
+		b, _ := w.connect(Options{})
+		old := join(paused, "m")
+		wait := later(func() error { return old.Wait(t.Context()) })
+		c.cut.Store(true)
+		assert.ErrorIs(t, errorOf(old.Leave()), broker.ErrUnknownOutcome)
+		join(b, "m")
+		require.NoError(t, w.reload())
+		c.cut.Store(false)
+		time.Sleep(defaultLease)
+		assert.Len(t, wait, 1)
+		assert.ErrorIs(t, errorOf(old.Next(t.Context(), nil, 0)), broker.ErrInvalidArgument)
+		assert.Equal(t, []string{"m"}, group(b).Members)
+		assert.True(t, must(join(paused, "m").Leave()))
+	})
+}
+
+func TestConsume_WithATimeoutEndsInAnOutage(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		must(b.Publish("t", 0, ""))
+		began := time.Now()
+		var err error
+		for _, err = range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{Timeout: time.Hour}) {
+			c.cut.Store(true)
+		}
+		assert.ErrorIs(t, err, broker.ErrUnreachable)
+		assert.Less(t, time.Since(began), time.Hour)
 	})
 }
 

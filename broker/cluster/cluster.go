@@ -50,8 +50,7 @@ type Log interface {
 	Append(data []byte) error
 	// Tail calls each for one entry after the other, beginning at the position from or at the
 	// earliest entry after it. It returns when reading fails or each returns an error.
-	// The replica then calls Tail
-	// again, unless the error matches [broker.ErrDamaged].
+	// The replica then calls Tail again, unless the error matches [broker.ErrDamaged].
 	Tail(ctx context.Context, from uint64, each func(Entry) error) error
 	// Save stores a snapshot of the state through a position. The log keeps two snapshots, and
 	// drops the entries that the older one covers. Several replicas may save at once.

@@ -72,11 +72,11 @@ func (c *courier) end(ctx context.Context, k kind) error {
 	return nil
 }
 
-// send returns a result for each call. After errNotSent, it is as if send had not been called.
-// After any other error, the session is over.
+// send returns the results of the first calls; the other calls were not made. After errNotSent, it
+// is as if send had not been called. After any other error, the session is over.
 func (c *courier) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
 	data, err := c.exchange(ctx, codec.Append(nil, calls))
-	if err == nil && (codec.Decode(data, &results) != nil || len(results) != len(calls)) {
+	if err == nil && (codec.Decode(data, &results) != nil || len(results) > len(calls)) {
 		err = fmt.Errorf("%w: the answer is malformed", broker.ErrUnknownOutcome)
 	}
 	if err != nil && !errors.Is(err, errNotSent) {

@@ -19,6 +19,8 @@ const (
 	leaseCheck = 100 * time.Millisecond
 	// retention is how long a session is kept after its lease has ended.
 	retention = time.Hour
+	// longResults is the size in bytes of results after which a request makes no more calls.
+	longResults = 8 << 20
 )
 
 // A state is what the entries of the log have built. It is the same in every replica.
@@ -186,16 +188,19 @@ func (s *state) advance(c *session, r *request) {
 	}
 }
 
-// call returns the results of a list of calls, or nil if the list is malformed.
+// call returns the results of a list of calls, or nil if the list is malformed. It leaves out the
+// remaining calls when the results are long; otherwise one short entry could exhaust the memory of
+// every replica that ever reads it.
 func (s *state) call(c *session, data []byte) []byte {
 	var calls [][]byte
 	m := s.machines[c.System]
 	if m == nil || codec.Decode(data, &calls) != nil {
 		return nil
 	}
-	results := make([]remote.Result, len(calls))
-	for i, call := range calls {
-		results[i] = m.Apply(c.ID, s.Time, call)
+	results := make([]remote.Result, 0, len(calls))
+	for i, size := 0, 0; i < len(calls) && size < longResults; i++ {
+		results = append(results, m.Apply(c.ID, s.Time, calls[i]))
+		size += len(results[i].Value)
 	}
 	return codec.Append(nil, results)
 }

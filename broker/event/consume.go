@@ -24,7 +24,8 @@ type ConsumeOptions struct {
 	// doubles with each further one, up to 10 seconds. The default, 0, means 100 ms.
 	Backoff time.Duration
 	// Timeout ends the loop if no record comes for this long, at most [MaxWait]. The default, 0,
-	// means never.
+	// means never. If a call to a cluster gets no answer, a loop with a timeout ends with that
+	// error, because records may be left. A loop without a timeout waits for the cluster.
 	Timeout time.Duration
 }
 

@@ -122,11 +122,11 @@ func (r *HeldRecord) fail(rest time.Duration) int {
 func (r *HeldRecord) isLastAttempt() bool { return r.Attempt >= r.retries.maxAttempts }
 
 // hold waits for a record and takes it. It returns nil if ctx or the time is over, and an error
-// if the member can get no more records. An outage is an error only if it outlasts the timeout.
+// if the member can get no more records. Without a timeout, it waits for the end of an outage.
 func (c *Consumer) hold(ctx context.Context, timeout time.Duration, retries retries) (*HeldRecord, error) {
-	for began := time.Now(); ctx.Err() == nil; {
+	for ctx.Err() == nil {
 		r, err := c.tryHold(ctx, timeout, retries)
-		if !remote.IsOutage(err) || timeout != Forever && time.Since(began) >= timeout {
+		if !remote.IsOutage(err) || timeout != Forever {
 			return r, err
 		}
 		slog.Warn("waiting for the cluster", "topic", c.topic.Name(), "group", c.group, "error", err)

@@ -35,7 +35,15 @@ type ownedSender struct {
 type claims struct {
 	Members    map[string]memberClaim // by name; includes the members of absent clients
 	Partitions []partitionClaim
-	Changed    int64 // stamp of the last rebalance or seek
+	Changed    int64      // stamp of the last rebalance or seek
+	Lost       []lostName // until the session joins with the name again, or ends
+}
+
+// A lostName is the name of a member that another client took while the session was absent. If
+// the session comes back, its loop must neither work for the new member nor make it leave.
+type lostName struct {
+	Session remote.Session
+	Member  string
 }
 
 type memberClaim struct {
@@ -142,13 +150,14 @@ func (m *machine) group(c *call) *group {
 }
 
 // matchesMember reports whether the call is for the member that has the name now, not for an earlier one.
-func (c *call) matchesMember(g *group) bool {
-	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined)
+func (c *call) matchesMember(g *group, from remote.Session) bool {
+	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined) &&
+		!slices.Contains(g.claims.Lost, lostName{from, c.Member})
 }
 
 func (m *machine) consumer(c *call) (*Consumer, error) {
 	consumer, err := m.broker.consumer(c.Topic, c.Group, c.Member)
-	consumer.fixed = !c.matchesMember(m.group(c)) // so that it finds no member
+	consumer.fixed = !c.matchesMember(m.group(c), m.session) // so that it finds no member
 	return &consumer, err
 }
 
@@ -189,9 +198,12 @@ func (m *machine) claimMember(c *call, isNew bool) {
 		g.worker() // so every group of a machine has its work
 	}
 	claim := memberClaim{m.session, m.stamp}
-	if !isNew {
-		claim.Joined = g.claims.Members[c.Member].Joined
+	if earlier, claimed := g.claims.Members[c.Member]; !isNew {
+		claim.Joined = earlier.Joined
+	} else if claimed {
+		g.claims.Lost = append(g.claims.Lost, lostName{earlier.Session, c.Member})
 	}
+	g.claims.Lost = slices.DeleteFunc(g.claims.Lost, func(l lostName) bool { return l == lostName{m.session, c.Member} })
 	g.claims.Members[c.Member] = claim
 	m.noteChange(g)
 }
@@ -202,7 +214,7 @@ func (m *machine) leave(c *call) (bool, error) {
 		return false, err
 	}
 	left, err := consumer.Leave()
-	if g := m.group(c); c.matchesMember(g) {
+	if g := m.group(c); c.matchesMember(g, m.session) {
 		delete(g.claims.Members, c.Member)
 		m.noteChange(g)
 	}
@@ -334,19 +346,19 @@ func (m *machine) stopSend(stamp int64) (Position, error) {
 	return s.Stop()
 }
 
-func (m *machine) Watch(condition []byte) func() int64 {
+func (m *machine) Watch(from remote.Session, condition []byte) func() int64 {
 	var c call
 	_ = codec.Decode(condition, &c) // any condition is harmless
-	return func() int64 { return m.due(&c) }
+	return func() int64 { return m.due(from, &c) }
 }
 
 // due returns the time at which a client that waits should repeat its call.
-func (m *machine) due(c *call) int64 {
+func (m *machine) due(from remote.Session, c *call) int64 {
 	waits := false
 	if c.Op == "stop_send" {
 		s, found := m.senders[c.Stamp]
 		waits = found && s.place != nil
-	} else if g := m.group(c); c.matchesMember(g) {
+	} else if g := m.group(c); c.matchesMember(g, from) {
 		switch found := g.byName[c.Member]; {
 		case c.Op == "backlog":
 			waits = !g.isIdle()
@@ -383,6 +395,7 @@ func (m *machine) SetPresence(session remote.Session, presence remote.Presence) 
 
 func (m *machine) setPresence(g *group, session remote.Session, presence remote.Presence) {
 	g.giveBack(func(p partitionClaim) bool { return p.Session == session })
+	g.claims.Lost = slices.DeleteFunc(g.claims.Lost, func(l lostName) bool { return l.Session == session && presence == remote.Gone })
 	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
 		if g.claims.Members[name].Session != session {
 			continue
