@@ -185,6 +185,19 @@ int64_t eb_event_consumer(uint64_t topic, const char *group, int64_t group_len, 
     return shim_go_event_consumer(topic, SHIM_STRING(group), SHIM_STRING(member), (uint64_t *)handle);
 }
 
+int64_t eb_event_topic_join_new(uint64_t topic, const char *group, int64_t group_len, const char *member, int64_t member_len, uint64_t *handle) {
+    SHIM_NOT_FORKED();
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "member", shim_check_string(member, member_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "handle", shim_check_pointer(handle, 8));
+    return shim_go_event_topic_join_new(topic, SHIM_STRING(group), SHIM_STRING(member), (uint64_t *)handle);
+}
+
+int64_t eb_event_consumer_hurry(uint64_t consumer) {
+    SHIM_NOT_FORKED();
+    return shim_go_event_consumer_hurry(consumer);
+}
+
 int64_t eb_event_consumer_close(uint64_t consumer) { return shim_forked() ? EB_OK : shim_go_event_consumer_close(consumer); }
 
 int64_t eb_event_consumer_join(uint64_t consumer, int32_t *partitions, int64_t cap) {

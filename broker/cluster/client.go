@@ -24,8 +24,9 @@ type client struct {
 	abort context.CancelFunc // makes run give up
 	ended chan struct{}      // closed when run has returned
 
-	mu    sync.Mutex // guards queue and the calls
-	queue []*call    // not sent yet
+	mu     sync.Mutex // guards the rest, and the calls
+	queue  []*call    // not sent yet
+	silent bool       // a call has timed out since the last answer
 }
 
 type call struct {
@@ -66,6 +67,10 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 		return nil, broker.ErrClosed
 	}
 	c.queue = append(c.queue, made)
+	grace := remote.Grace
+	if keepTrying && c.silent { // so that a worker that stops waits once, and not for each record
+		grace = 0
+	}
 	c.mu.Unlock()
 	c.queued.raise()
 
@@ -76,7 +81,7 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 		case <-made.done:
 			return made.value, made.err
 		case <-ended:
-			over.Reset(min(remote.Grace, c.timeout-time.Since(began)))
+			over.Reset(min(grace, c.timeout-time.Since(began)))
 		case <-over.C:
 			return c.abandon(made)
 		}
@@ -92,6 +97,7 @@ func (c *client) abandon(late *call) ([]byte, error) {
 		return late.value, late.err
 	default:
 	}
+	c.silent = true
 	if i := slices.Index(c.queue, late); i >= 0 && !late.keepTrying {
 		c.queue = slices.Delete(c.queue, i, i+1)
 		return nil, c.courier.timeoutError()
@@ -209,6 +215,7 @@ func (c *client) putBack(calls []*call) {
 func (c *client) finish(calls []*call, results []remote.Result, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.silent = false
 	for i, made := range calls {
 		switch {
 		case err != nil:

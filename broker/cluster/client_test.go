@@ -315,6 +315,27 @@ func TestConsume_WithATimeoutEndsInAnOutage(t *testing.T) {
 	})
 }
 
+func TestHurry_WaitsOnlyOnce(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		must(b.Publish("t", 0, ""))
+		m := must(must(b.Topic("t")).JoinNew("g", "m"))
+		ack := must(m.Next(t.Context(), nil, 1)).Records[0].Settle(event.Ack)
+		c.cut.Store(true)
+		acked := later(func() error { return errorOf(m.Next(t.Context(), []event.Settlement{ack}, 0)) })
+		began := time.Now()
+		m.Hurry()
+		assert.ErrorIs(t, <-acked, broker.ErrUnknownOutcome)
+		assert.ErrorIs(t, errorOf(m.Leave()), broker.ErrUnknownOutcome)
+		assert.Equal(t, 2*time.Second, time.Since(began))
+		c.cut.Store(false)
+		assert.Empty(t, group(b).Members)
+		assert.Zero(t, group(b).Partitions[0].Lag)
+		c.byteTime.Store(1)
+		assert.False(t, must(m.Leave()))
+	})
+}
+
 func TestConsume_LeavesALaterMemberOfItsNameAlone(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"iter"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -73,11 +74,15 @@ func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOpti
 	if err := checkWait("timeout", o.Timeout); err != nil {
 		return err
 	}
-	c, err := b.joinAs(ctx, topic, group, o.Member)
+	c, err := b.joinNew(ctx, topic, group, cmp.Or(o.Member, rand.Text()))
 	if err != nil {
 		return err
 	}
-	defer func() { _, _ = c.Leave() }() // gives back the record in flight
+	defer context.AfterFunc(ctx, c.Hurry)()
+	defer func() {
+		c.Hurry()
+		_, _ = c.Leave() // gives back the record in flight
+	}()
 	for {
 		r, err := c.hold(ctx, cmp.Or(o.Timeout, Forever), retries)
 		if r == nil || !r.yield(yield) {
@@ -91,6 +96,7 @@ func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOpti
 func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
 	defer func() {
 		if cause := recover(); cause != nil {
+			r.consumer.Hurry()
 			r.Retry()
 			panic(cause)
 		}
@@ -98,14 +104,25 @@ func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
 	return yield(r, nil)
 }
 
-// joinAs joins the group as a new member. The default name is random. When the member has left,
-// all calls of the consumer fail, even if another member has the same name then. For hurried, see
-// [remoteConsumer].
-func (b *Broker) joinAs(hurried context.Context, topic, group, member string) (*Consumer, error) {
-	member = cmp.Or(member, rand.Text())
+// JoinNew is [Topic.Join] for a name that is not in the group yet; otherwise it fails with
+// [broker.ErrInvalidArgument]. The consumer stands only for this member, and never for a later
+// member with the same name. If JoinNew fails on a cluster, no member remains.
+func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
+	state, err := t.current()
+	if err != nil {
+		return nil, err
+	}
+	return t.broker.joinNew(context.Background(), state.name, group, member)
+}
+
+func (b *Broker) joinNew(ctx context.Context, topic, group, member string) (*Consumer, error) {
 	if b.remote != nil {
-		r := b.remote.newConsumer(topic, group, member)
-		return &Consumer{topic: Topic{b, standIn(topic)}, group: group, member: member, link: r}, r.joinNew(hurried)
+		c := &Consumer{topic: Topic{b, standIn(topic)}, group: strings.Clone(group), member: strings.Clone(member)}
+		c.link = c.remote()
+		if err := c.link.joinNew(ctx); err != nil {
+			return nil, err
+		}
+		return c, nil
 	}
 	handle, err := b.Topic(topic)
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 // [HeldRecord.Retry], [HeldRecord.Reject] or [HeldRecord.Release]. The first of these calls
 // counts. Each returns false if it came too late, because the record was already settled or
 // belongs to another member now. On a cluster it also returns false if no answer came in time; the
-// settlement is then carried out when the cluster is back.
+// settlement is then carried out if the cluster comes back before the broker is closed.
 type HeldRecord struct {
 	Topic      string
 	Partition  int   // from 0
@@ -97,11 +97,7 @@ func (r *HeldRecord) settle(outcome Outcome, rest time.Duration) int {
 
 func (r *HeldRecord) tell(outcome Outcome, rest time.Duration) int {
 	s := Settlement{Partition: r.Partition, Delivery: r.delivery, Outcome: outcome, Rest: rest}
-	ctx := context.Background()
-	if link := r.consumer.link; link != nil {
-		ctx = link.hurried
-	}
-	told, err := r.consumer.AppendNext(ctx, Taken{}, []Settlement{s}, 0, &NextOptions{})
+	told, err := r.consumer.AppendNext(context.Background(), Taken{}, []Settlement{s}, 0, &NextOptions{})
 	switch {
 	case err == nil:
 		return told.Settled[0]

@@ -99,12 +99,6 @@ func (m *machine) apply(c *call) (any, error) {
 		return b.Publish(c.Topic, c.Partition, c.Payload)
 	case "publish_many":
 		return b.PublishMany(c.Topic, c.Messages)
-	case "ack":
-		return b.Ack(c.Topic, c.Group, c.Member, c.Partition, c.Offset)
-	case "ack_many":
-		return b.AckMany(c.Topic, c.Group, c.Member, c.Positions)
-	case "retry":
-		return b.Retry(c.Topic, c.Group, c.Member, c.Partition, c.Offset)
 	case "dead_letters":
 		return b.DeadLetters(c.Topic, c.Group)
 	case "redeliver":
@@ -117,25 +111,42 @@ func (m *machine) apply(c *call) (any, error) {
 		return m.join(c)
 	case "join_new":
 		return m.joinNew(c)
-	case "leave":
-		return m.leave(c)
-	case "poll":
-		return m.poll(c)
-	case "next":
-		return m.next(c)
 	case "give_back":
 		if g := m.group(c); g != nil {
 			g.giveBack(func(p partitionClaim) bool { return p.Session == m.session && p.Taken == c.Stamp })
 		}
 		return true, nil
-	case "ownership":
-		return m.ownership(c)
 	case "backlog":
 		return m.backlog(c)
 	case "send", "start_send":
 		return m.send(c)
 	case "stop_send":
 		return m.stopSend(c.Stamp)
+	}
+	return m.applyAsMember(c)
+}
+
+func (m *machine) applyAsMember(c *call) (any, error) {
+	consumer, err := m.broker.consumer(c.Topic, c.Group, c.Member)
+	if err != nil {
+		return nil, err
+	}
+	consumer.fixed = !c.matchesMember(m.group(c), m.session) // so that it finds no member
+	switch c.Op {
+	case "ack":
+		return consumer.Ack(c.Partition, c.Offset)
+	case "ack_many":
+		return consumer.appendAckMany(nil, c.Positions)
+	case "retry":
+		return consumer.Retry(c.Partition, c.Offset)
+	case "leave":
+		return m.leave(&consumer, c)
+	case "poll":
+		return m.poll(&consumer, c)
+	case "next":
+		return m.next(&consumer, c)
+	case "ownership":
+		return m.ownership(&consumer, c)
 	}
 	return nil, remote.ErrMalformed
 }
@@ -153,12 +164,6 @@ func (m *machine) group(c *call) *group {
 func (c *call) matchesMember(g *group, from remote.Session) bool {
 	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined) &&
 		!slices.Contains(g.claims.Lost, lostName{from, c.Member})
-}
-
-func (m *machine) consumer(c *call) (*Consumer, error) {
-	consumer, err := m.broker.consumer(c.Topic, c.Group, c.Member)
-	consumer.fixed = !c.matchesMember(m.group(c), m.session) // so that it finds no member
-	return &consumer, err
 }
 
 func (m *machine) seek(c *call) (bool, error) {
@@ -180,10 +185,7 @@ func (m *machine) join(c *call) (sized[int], error) {
 }
 
 func (m *machine) joinNew(c *call) (joined int64, err error) {
-	if c.Member == "" { // joinAs would choose a random name
-		return 0, remote.ErrMalformed
-	}
-	if _, err := m.broker.joinAs(context.Background(), c.Topic, c.Group, c.Member); err != nil {
+	if _, err := m.broker.joinNew(context.Background(), c.Topic, c.Group, c.Member); err != nil {
 		return 0, err
 	}
 	m.claimMember(c, true)
@@ -208,11 +210,7 @@ func (m *machine) claimMember(c *call, isNew bool) {
 	m.noteChange(g)
 }
 
-func (m *machine) leave(c *call) (bool, error) {
-	consumer, err := m.consumer(c)
-	if err != nil {
-		return false, err
-	}
+func (m *machine) leave(consumer *Consumer, c *call) (bool, error) {
 	left, err := consumer.Leave()
 	if g := m.group(c); c.matchesMember(g, m.session) {
 		delete(g.claims.Members, c.Member)
@@ -235,19 +233,15 @@ func (m *machine) noteChange(g *group) {
 	}
 }
 
-func (m *machine) poll(c *call) (sized[Record], error) {
-	records, need, err := m.broker.AppendPollWithin(nil, c.Topic, c.Group, c.Member, c.Count, c.Room)
+func (m *machine) poll(consumer *Consumer, c *call) (sized[Record], error) {
+	records, need, err := consumer.AppendPollWithin(nil, c.Count, c.Room)
 	for _, r := range records {
 		m.claimRecord(c, r.Partition)
 	}
 	return sized[Record]{records, need}, err
 }
 
-func (m *machine) next(c *call) (Taken, error) {
-	consumer, err := m.consumer(c)
-	if err != nil {
-		return Taken{}, err
-	}
+func (m *machine) next(consumer *Consumer, c *call) (Taken, error) {
 	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, &NextOptions{Room: c.Room, Now: m.orNow(c.Now)})
 	for _, r := range taken.Records {
 		m.claimRecord(c, r.Partition)
@@ -281,11 +275,7 @@ func (g *group) giveBack(chosen func(partitionClaim) bool) {
 	}
 }
 
-func (m *machine) ownership(c *call) (ownership, error) {
-	consumer, err := m.consumer(c)
-	if err != nil {
-		return ownership{}, err
-	}
+func (m *machine) ownership(consumer *Consumer, c *call) (ownership, error) {
 	found := consumer.topic.state.find(consumer)
 	if found == nil {
 		return ownership{}, consumer.notMemberError()

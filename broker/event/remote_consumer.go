@@ -12,16 +12,28 @@ import (
 type remoteConsumer struct {
 	*connection
 	names   call            // Topic, Group, Member and Joined
-	hurried context.Context // when it has ended, leave and settlements wait only briefly for the cluster
-	leader  chan struct{}   // full while a call of Next watches; see [waiter]
+	hurried context.Context // ends with [Consumer.Hurry]
+	hurry   context.CancelFunc
+	leader  chan struct{} // full while a call of Next watches; see [waiter]
 
 	mu    sync.Mutex // guards known
 	known ownership  // at the last call of nextRebalance
 }
 
 func (n *connection) newConsumer(topic, group, member string) *remoteConsumer {
-	return &remoteConsumer{connection: n, names: call{Topic: topic, Group: group, Member: member},
-		hurried: context.Background(), leader: make(chan struct{}, 1)}
+	r := &remoteConsumer{connection: n, names: call{Topic: topic, Group: group, Member: member}, leader: make(chan struct{}, 1)}
+	r.hurried, r.hurry = context.WithCancel(context.Background())
+	return r
+}
+
+// Hurry keeps an outage of a cluster from holding up a worker that stops. From now on,
+// [Consumer.Leave] and [Consumer.Next] wait at most two seconds for an answer, also if they are in
+// progress. Leaving and settling are still carried out if the cluster comes back before the broker
+// is closed. Without a cluster, Hurry does nothing.
+func (c *Consumer) Hurry() {
+	if c.link != nil {
+		c.link.hurry()
+	}
 }
 
 // remote returns nil if the broker is in this process.
@@ -46,9 +58,8 @@ func (r *remoteConsumer) join(room int) ([]int, int, error) {
 	return joined.Items, joined.Need, err
 }
 
-func (r *remoteConsumer) joinNew(hurried context.Context) (err error) {
-	r.hurried = hurried
-	r.names.Joined, err = askUntil[int64](hurried, r.connection, r.named(call{Op: "join_new"}))
+func (r *remoteConsumer) joinNew(ctx context.Context) (err error) {
+	r.names.Joined, err = askUntil[int64](ctx, r.connection, r.named(call{Op: "join_new"}))
 	return err
 }
 
@@ -71,7 +82,7 @@ func (r *remoteConsumer) settle(partition int, offset int64, commit bool) (bool,
 
 func (r *remoteConsumer) next(ctx context.Context, dst Taken, settlements []Settlement, maxRecords int, o *NextOptions) (Taken, error) {
 	c := r.named(call{Op: "next", Settlements: onHeap(settlements), Count: maxRecords, Room: o.Room, Now: o.Now})
-	taken, err := askUntil[Taken](ctx, r.connection, c)
+	taken, err := r.askNext(ctx, c)
 	if err == nil && len(taken.Records) == 0 && maxRecords > 0 && o.Timeout != 0 {
 		if o.Timeout != Forever {
 			var cancel context.CancelFunc
@@ -81,6 +92,14 @@ func (r *remoteConsumer) next(ctx context.Context, dst Taken, settlements []Sett
 		taken.Records = r.take(ctx, r.named(call{Op: "next", Count: maxRecords, Room: o.Room}))
 	}
 	return Taken{append(dst.Settled, taken.Settled...), append(dst.Records, taken.Records...)}, err
+}
+
+// askNext treats Hurry like the end of ctx.
+func (r *remoteConsumer) askNext(ctx context.Context, next call) (Taken, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(r.hurried, cancel)()
+	return askUntil[Taken](ctx, r.connection, next)
 }
 
 // take waits for records, like [waiter.take].
@@ -93,7 +112,7 @@ func (r *remoteConsumer) take(ctx context.Context, next call) []ConsumerRecord {
 	}
 	cramped := next.Room != 0 && next.Room < r.broker.maxRecord() // then a record may never fit
 	for r.watch(ctx, next) == nil {
-		if taken, err := askUntil[Taken](ctx, r.connection, next); len(taken.Records) > 0 || isFinal(err) || cramped {
+		if taken, err := r.askNext(ctx, next); len(taken.Records) > 0 || isFinal(err) || cramped {
 			return taken.Records
 		}
 	}

@@ -4,6 +4,7 @@ package event
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -53,7 +54,6 @@ type Service struct {
 
 	taking context.Context // ends when the workers must take no more records
 	stop   context.CancelFunc
-	hurry  context.CancelFunc // shortens the waits for a cluster that does not answer
 
 	removed  sync.Once     // logs that somebody has removed the member
 	working  atomic.Int32  // number of workers
@@ -100,14 +100,12 @@ func (b *Broker) Serve(topic, group string, handler Handler, o ServeOptions) (*S
 	if handler == nil {
 		return nil, &broker.ArgumentError{Argument: "handler", Reason: "is nil"}
 	}
-	hurried, hurry := context.WithCancel(context.Background())
-	c, err := b.joinAs(hurried, topic, group, o.Member)
+	c, err := b.joinNew(context.Background(), topic, group, cmp.Or(o.Member, rand.Text()))
 	if err != nil {
-		hurry()
 		return nil, err
 	}
 	s := &Service{consumer: c, handler: handler, retries: retries, finished: make(chan struct{}), ended: make(chan struct{}),
-		hurry: hurry, held: map[*HeldRecord]context.CancelFunc{}}
+		held: map[*HeldRecord]context.CancelFunc{}}
 	s.taking, s.stop = context.WithCancel(context.Background())
 	s.failed, s.fail = context.WithCancelCause(context.Background())
 	s.start(&o)
@@ -128,14 +126,16 @@ func (s *Service) start(o *ServeOptions) {
 }
 
 // Stop makes the service take no more records, waits until the running handlers have finished,
-// and leaves the group. The records that wait remain in the group; see [Service.Drain]. It returns nil if all of them finished before ctx ended. Otherwise it
-// cancels their contexts and returns their records. Other members get those that are not settled
-// yet, and no attempt counts. To not wait, pass a context that has ended.
+// and leaves the group. The records that wait remain in the group; see [Service.Drain]. It returns
+// nil if all handlers finished before ctx ended. Otherwise it cancels their contexts and returns
+// their records. Other members get those that are not settled yet, and no attempt counts. To not
+// wait, pass a context that has ended.
 //
 // Stop may be called several times. If a handler, OnAssigned or OnRevoked calls it, it does not
 // wait, and returns nil: the service leaves the group when its handlers have finished.
 func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 	s.stop()
+	s.consumer.Hurry()
 	if insideService() {
 		return nil
 	}
@@ -144,7 +144,6 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 		return nil
 	case <-ctx.Done():
 	}
-	s.hurry()
 	s.settling.Lock()
 	defer s.settling.Unlock()
 	_, _ = s.consumer.Leave() // fails if the topic does not exist any more
@@ -166,7 +165,7 @@ func insideService() bool {
 // Drain waits until the group has settled every record of the topic, and then stops like
 // [Service.Stop]. Use it at the end of a program, because the records that still wait would be
 // lost with the process. Stop publishing first. If ctx ends before, Drain logs how many records
-// are left.
+// are left. On a cluster, use Stop: the records remain, and other processes may go on publishing.
 func (s *Service) Drain(ctx context.Context) (late []*HeldRecord) {
 	if !insideService() {
 		topic, group := s.consumer.topic.Name(), s.consumer.group

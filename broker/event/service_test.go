@@ -261,7 +261,7 @@ func TestService_StopsItself(t *testing.T) {
 // A record may be revoked after the worker has taken it, but before the watcher knows about it.
 func TestService_SkipsRevokedRecords(t *testing.T) {
 	b := newTopic(t, 1)
-	c, err := b.joinAs(t.Context(), "t", "g", "")
+	c, err := b.joinNew(t.Context(), "t", "g", "m")
 	require.NoError(t, err)
 	r, err := c.hold(t.Context(), Forever, retries{})
 	require.NoError(t, err)

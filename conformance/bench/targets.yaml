@@ -82,7 +82,7 @@ groups:
       - {what: "16 workers, synced", ours: cluster synced/ours/workers=16, peer: cluster synced/redis/workers=16, against: Redis Streams, rate: W}
       - {what: "256 workers, synced", ours: cluster synced/ours/workers=256, peer: cluster synced/jetstream/workers=256, against: JetStream consumer, rate: W}
       - {what: "256 workers, synced", ours: cluster synced/ours/workers=256, peer: cluster synced/redis/workers=256, against: Redis Streams, rate: W}
-      - {what: 256 workers in 64 processes, ours: cluster ours/processes=64, peer: cluster ours/workers=256, against: in 1 process, rate: W, at_least: 0.167}
+      - {what: 256 workers in 64 processes, ours: cluster ours/processes=64, peer: cluster ours/workers=256, against: in 1 process, rate: W, at_most: 6}
   - name: corpus # surfaces with handles run fewer cases
     title: Running the cases
     rows:

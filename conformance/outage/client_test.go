@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
-	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/gocall"
 	"github.com/eventbroker/eventbroker/conformance/wire"
 	"golang.org/x/sys/unix"
@@ -58,13 +57,6 @@ func (c *Clients) Connect(to Connection, _ *struct{}) error {
 	}
 	b, err := natscluster.ConnectMessage(context.Background(), to.URL, to.Name, to.Limit, options)
 	client.broker, client.operations = b, gocall.Methods(to.System, b)
-	client.operations["poll"] = func(topic, group string) (*message.Delivery, error) {
-		delivery, found, err := b.Poll(topic, group)
-		if !found {
-			return nil, err
-		}
-		return &delivery, err
-	}
 	return err
 }
 

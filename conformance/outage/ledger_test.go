@@ -99,7 +99,7 @@ func (l *ledger) consume(c *event.Consumer) {
 	}
 }
 
-// awaitBeyond waits until each consumer has received all records so far, and more further ones.
+// awaitBeyond waits until each consumer has received all records so far, plus this many new records.
 func (l *ledger) awaitBeyond(more int64) {
 	l.mu.Lock()
 	sent := l.sent

@@ -41,6 +41,7 @@ func (r *rig) endure(faults []fault) {
 		var waits []time.Duration
 		hits, first := 0, r.seed
 		for hits < cmp.Or(rounds(r.t)*f.long, f.short) {
+			require.Less(r.t, len(waits), 50*(hits+1), "%s hits no calls", f.name)
 			leader, _ := r.stream(historyLog)
 			wait, hit := r.survive(f, victim{(leader + hits) % servers, hits % replicas, hits % processes}, l)
 			waits = append(waits, wait)

@@ -38,12 +38,13 @@ pid_t start(const char *variable, Arguments... arguments) {
 /// Repeats a call with a short timeout, because a busy machine looks like an outage.
 template <typename Call>
 auto insist(Call call) {
-    for (;;) {
+    for (const auto end = std::chrono::steady_clock::now() + hang_limit; std::chrono::steady_clock::now() < end;) {
         try {
             return call();
         } catch (const std::runtime_error &) {
         }
     }
+    return call();
 }
 
 /// A server and a replica. The topic t has one partition with the record a.
@@ -60,6 +61,7 @@ class Cluster : public testing::Test {
         }));
         url = "nats://" + url;
         replica = start("EVENTBROKER_REPLICA", "--server", url.c_str(), "--name", "n");
+        connect(1s); // fails if the replica does not start
         broker = connect(1h);
         broker.create("t", 1);
         broker.send("t", "a");
@@ -101,6 +103,8 @@ TEST(Connect, Errors) {
     thrown<unreachable_error>(connect);
     options.ca = "missing";
     EXPECT_TRUE(refuses("ca", connect));
+    options.timeout = 0ms;
+    EXPECT_TRUE(refuses("timeout", connect));
 }
 
 TEST_F(Cluster, ConnectionsShareTheBrokers) {
@@ -145,14 +149,14 @@ TEST_F(Cluster, AServiceStopsDuringAnOutage) {
     EXPECT_TRUE(members_leave());
 }
 
-TEST_F(Cluster, AFailedJoinLeavesNoMember) {
-    EventBroker hasty = connect(300ms);
-    const auto member = insist([&] {
-        Topic topic = hasty.topic("t");
-        return std::make_shared<detail::Member>(topic, "g", std::nullopt, 1, 0ms);
-    });
-    while_silent([&] { EXPECT_THROW(member->join(), std::runtime_error); });
-    EXPECT_TRUE(insist([&] { return hasty.groups("t"); }).empty() || members_leave());
+TEST_F(Cluster, ALoopEndsDuringAnOutage) {
+    for ([[maybe_unused]] const HeldRecord &record : broker.consume("t", "g")) {
+        kill(server, SIGSTOP);
+        waitpid(server, nullptr, WUNTRACED);
+        break;
+    }
+    kill(server, SIGCONT);
+    EXPECT_TRUE(members_leave());
 }
 
 } // namespace

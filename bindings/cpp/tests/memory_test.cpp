@@ -120,7 +120,7 @@ TEST(Memory, NextReturnsWhatItHasSettled) {
 TEST(Memory, LoopNeedsNoMemoryForARecord) {
     EventBroker broker(10);
     broker.create("t", 1);
-    EXPECT_GE(failures_until_success([&] { (void)broker.consume("t", "g"); }), 3);
+    EXPECT_GE(failures_until_success([&] { (void)broker.consume("t", "g"); }), 2);
     eventbroker::Records records = broker.consume("t", "g");
     EXPECT_EQ(broker.describe("t").groups.at(0).members.size(), 1U) << "a failed call has joined";
     for (const std::size_t size : {1U, 1000U, 1024U}) {

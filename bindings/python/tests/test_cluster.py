@@ -9,18 +9,17 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 import traceback
 from contextlib import contextmanager, suppress
 from functools import partial
 from queue import Queue
 from typing import TYPE_CHECKING, Any
-from unittest.mock import patch
 
 import pytest
 from handlers import HANG, eventually
 
 from eventbroker import (
-    Consumer,
     EventBroker,
     ForkedError,
     FullError,
@@ -30,6 +29,7 @@ from eventbroker import (
     UnreachableError,
 )
 from eventbroker._error import OUTAGE
+from eventbroker._poller import Poller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -96,9 +96,11 @@ def hasty(cluster: Cluster) -> Iterator[EventBroker]:
 
 def insist(call: Callable[[], Any]) -> Any:
     """Repeat a call with a short timeout, because a busy machine looks like an outage."""
-    while True:
+    end = time.monotonic() + HANG
+    while time.monotonic() < end:
         with suppress(*OUTAGE):
             return call()
+    return call()
 
 
 def members(broker: EventBroker) -> list[str]:
@@ -113,7 +115,7 @@ def interrupt(call: Callable[[], object]) -> None:
         def stack() -> list[str]:
             return [frame.name for frame in traceback.extract_stack(sys._current_frames()[main])]
 
-        eventually(lambda: stack()[-2:] == ["result", "wait"])
+        eventually(lambda: stack()[-1] == "result")
         os.kill(os.getpid(), signal.SIGINT)
 
     threading.Thread(target=press).start()
@@ -145,6 +147,8 @@ def test_errors_of_connect(tmp_path: Path) -> None:
         connect(timeout=SOON)
     with pytest.raises(TypeError, match="timout"):
         connect(timout=1)
+    with pytest.raises(ValueError, match="timeout"):
+        connect(timeout=0)
     for option in ("credentials", "ca"):
         with pytest.raises(ValueError, match=f"{option}: .*missing"):
             connect(**{option: tmp_path / "missing"})
@@ -215,20 +219,49 @@ def test_tasks_run_during_an_outage(cluster: Cluster, broker: EventBroker) -> No
     assert [(r.payload, r.attempt) for r in consumer.next(timeout=HANG).records] == [("a", 1)]
 
 
-def test_a_failed_join_leaves_no_member(
-    cluster: Cluster, broker: EventBroker, hasty: EventBroker
-) -> None:
-    records = hasty.consume("t", "g")
-    join = Consumer.join
+def test_sends_wait_for_room(broker: EventBroker) -> None:
+    broker.publish("t", 0, "b")
+    consumer = broker.topic("t").join("g", "m")
 
-    def join_in_outage(consumer: Consumer) -> None:
-        with cluster.silent():
-            join(consumer)
+    async def send() -> None:
+        tasks, waiting = [], Poller.of_running_loop()._waiting
+        for payload in ("cancelled", "c"):
+            tasks.append(asyncio.ensure_future(broker.asend("t", payload, timeout=None)))
+            await asyncio.to_thread(eventually, lambda: len(waiting) == len(tasks))
+        tasks[0].cancel()
+        await asyncio.wait(tasks[:1])
+        broker.seek("t", "g", 0, 2)
+        assert await tasks[1] == (0, 2)
 
-    with patch.object(Consumer, "join", join_in_outage), pytest.raises(OUTAGE):
-        records.__enter__()
-    insist(hasty.topics)  # comes after the join
-    eventually(lambda: not members(broker))
+    asyncio.run(send())
+    assert consumer.poll(1)[0].payload == "c"
+
+
+def test_close_comes_after_the_last_settlement(cluster: Cluster, broker: EventBroker) -> None:
+    async def fail() -> None:
+        with cluster.connect() as other, other.consume("t", "g", max_attempts=1) as records:
+            async for _ in records:
+                raise LookupError
+
+    with pytest.raises(LookupError):
+        asyncio.run(fail())
+    eventually(lambda: len(broker.dead_letters("t", "g")) == 1)
+
+
+def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker) -> None:
+    both = threading.Barrier(2, timeout=HANG)
+
+    def fail(_: HeldRecord) -> None:
+        both.wait()
+        both.wait()
+        raise LookupError
+
+    service = broker.serve("t", "g", fail, max_attempts=1)
+    both.wait()
+    with cluster.silent():
+        both.wait()
+        service.stop()
+    assert (len(broker.dead_letters("t", "g")), members(broker)) == (1, [])
 
 
 def test_ctrl_c_ends_calls_and_loses_no_record(cluster: Cluster, broker: EventBroker) -> None:

@@ -175,10 +175,10 @@ def test_a_kept_iterator_keeps_no_record(broker: EventBroker) -> None:
 
 def test_members_with_the_same_name(broker: EventBroker) -> None:
     with broker.consume("t", "g", member="m"):
-        with pytest.raises(ValueError, match="member: 'm' is already in the group"):
+        with pytest.raises(ValueError, match='member: "m" is already in the group'):
             broker.serve("t", "g", print, member="m")
         with (
-            pytest.raises(ValueError, match="member: 'm' is already in the group"),
+            pytest.raises(ValueError, match='member: "m" is already in the group'),
             broker.consume("t", "g", member="m"),
         ):
             pass

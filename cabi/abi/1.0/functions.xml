@@ -13,6 +13,7 @@
     <elf-symbol name='eb_event_consumer' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_ack' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_close' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
+    <elf-symbol name='eb_event_consumer_hurry' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_join' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_leave' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_next' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
@@ -46,6 +47,7 @@
     <elf-symbol name='eb_event_sender_wait' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_topic' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_topic_close' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
+    <elf-symbol name='eb_event_topic_join_new' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_topic_publish' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_topic_send' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_topics' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
@@ -355,6 +357,19 @@
       <parameter type-id='type-id-7' name='member'/>
       <parameter type-id='type-id-4' name='member_len'/>
       <parameter type-id='type-id-25' name='handle'/>
+      <return type-id='type-id-4'/>
+    </function-decl>
+    <function-decl name='eb_event_topic_join_new' mangled-name='eb_event_topic_join_new' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_topic_join_new@@EB_1'>
+      <parameter type-id='type-id-17' name='topic'/>
+      <parameter type-id='type-id-7' name='group'/>
+      <parameter type-id='type-id-4' name='group_len'/>
+      <parameter type-id='type-id-7' name='member'/>
+      <parameter type-id='type-id-4' name='member_len'/>
+      <parameter type-id='type-id-25' name='handle'/>
+      <return type-id='type-id-4'/>
+    </function-decl>
+    <function-decl name='eb_event_consumer_hurry' mangled-name='eb_event_consumer_hurry' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_consumer_hurry@@EB_1'>
+      <parameter type-id='type-id-17' name='consumer'/>
       <return type-id='type-id-4'/>
     </function-decl>
     <function-decl name='eb_event_consumer_close' mangled-name='eb_event_consumer_close' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_consumer_close@@EB_1'>

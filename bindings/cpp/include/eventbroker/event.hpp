@@ -28,7 +28,6 @@
 #include <eventbroker/topic.hpp>
 #include <eventbroker/words.hpp>
 
-#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
@@ -310,7 +309,6 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     /// your work is done. The loop ends after Records::stop(), after ConsumeOptions::timeout, and if the broker is
     /// closed. It throws std::invalid_argument if the member was removed or the topic deleted.
     [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) {
-        require_new(topic, group, options.member);
         return Records(this->topic(topic), group, options);
     }
 
@@ -325,7 +323,6 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     ///
     /// Throws std::system_error if the system has no thread left.
     [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler, ServeOptions options = {}) {
-        require_new(topic, group, options.member);
         return Service(std::make_shared<detail::Crew>(handle(), this->topic(topic), group, std::move(handler),
                                                       std::move(options)));
     }
@@ -340,19 +337,6 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
 
   private:
     friend Owner;
-
-    /// Refuses the name of an existing member: when one of the two leaves, the other one would get no more records.
-    void require_new(Text topic, Text group, const std::optional<std::string> &member) {
-        if (!member) {
-            return;
-        }
-        for (const GroupDescription &g : describe(topic).groups) {
-            if (group.data() != nullptr && g.name == group.string() &&
-                std::find(g.members.begin(), g.members.end(), *member) != g.members.end()) {
-                detail::refuse("member", "the group already has a member with this name");
-            }
-        }
-    }
 
     explicit EventBroker(Owner &&owner) noexcept : Owner(std::move(owner)) {}
 };

@@ -73,10 +73,24 @@ class Owner : public Handle<Close> {
                                const ConnectOptions &given) {
         require_abi(eb_abi_version());
         const Text credentials = given.credentials, ca = given.ca, certificate = given.certificate, key = given.key;
-        const eb_connect_options options{
-            sizeof options,      given.max_payload,  given.binary,       given.kafka_limits, given.timeout.count(),
-            given.lease.count(), credentials.data(), credentials.size(), ca.data(),          ca.size(),
-            certificate.data(),  certificate.size(), key.data(),         key.size()};
+        const std::int64_t timeout = given.timeout.count(), lease = given.lease.count();
+        if (timeout == 0 || lease == 0) { // the library would take the default
+            refuse(timeout == 0 ? "timeout" : "lease", "must be more than 0");
+        }
+        const eb_connect_options options{sizeof options,
+                                         given.max_payload,
+                                         given.binary,
+                                         given.kafka_limits,
+                                         timeout,
+                                         lease,
+                                         credentials.data(),
+                                         credentials.size(),
+                                         ca.data(),
+                                         ca.size(),
+                                         certificate.data(),
+                                         certificate.size(),
+                                         key.data(),
+                                         key.size()};
         std::uint64_t handle = 0;
         check(connect(url.data(), url.size(), name.data(), name.size(), argument, &options, &handle));
         return Broker(Owner(handle, true));

@@ -10,47 +10,70 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
-#include <future>
+#include <exception>
+#include <iostream>
 #include <limits>
-#include <memory>
 #include <optional>
 #include <random>
+#include <sstream>
 #include <string>
-#include <thread>
 #include <utility>
 
 namespace eventbroker::detail {
 
-/// A member of a group, with the rules for failed attempts. Closing a handle ends the calls that wait with it. So the
-/// member waits for records with one handle, which stop() closes, and does everything else with another.
-class Member : public std::enable_shared_from_this<Member> {
+/// Returns the message of an exception.
+inline std::string describe(const std::exception_ptr &error) {
+    try {
+        std::rethrow_exception(error);
+    } catch (const std::exception &known) {
+        return known.what();
+    } catch (...) {
+        return "unknown exception";
+    }
+}
+
+/// Prints the parts and the message of the error as one line to std::cerr, if there is memory for it.
+template <typename... Parts>
+void print_error(const std::exception_ptr &error, const Parts &...parts) {
+    try {
+        std::ostringstream line;
+        line.exceptions(std::ios::badbit); // rather no line than half of one
+        line << "eventbroker: ";
+        (line << ... << parts) << ": " << describe(error) << '\n';
+        std::cerr << line.str();
+    } catch (const std::exception &) { // nobody is left to tell
+    }
+}
+
+/// A member of a group, with the rules for failed attempts.
+class Member {
   public:
     /// Checks all arguments, but does not join.
-    Member(Topic &of, Text in, const std::optional<std::string> &given_name, std::int64_t max_attempts,
+    Member(Topic &&of, Text in, const std::optional<std::string> &given_name, std::int64_t max_attempts,
            std::chrono::milliseconds backoff)
         : topic(of.name()), group(in.data() == nullptr ? "" : in.string()),
           name(given_name ? *given_name : random_name()), waiting_(of.consumer(in, name)),
-          settling_(of.consumer(in, name)),
+          ending_(of.consumer(in, name)), topic_(std::move(of)),
           max_attempts_(check_range("max_attempts", max_attempts, 0, std::numeric_limits<std::int32_t>::max())),
-          backoff_(check_time("backoff", backoff)) {}
-
-    void join() {
-        try {
-            settling_.join();
-        } catch (const unknown_outcome_error &) { // the member may still join, and would then block its partitions
-            leave();
-            throw;
-        }
+          backoff_(check_time("backoff", backoff)) {
+        eb_event_consumer_hurry(ending_.handle());
     }
 
-    /// Leaves the group, which gives back all records in flight. Call it only once, because a new member may have the
-    /// same name.
+    /// Throws std::invalid_argument if the group has a member with this name.
+    void join() { settling_ = topic_.open(eb_event_topic_join_new, group, name); }
+
+    /// Leaves the group, which gives back all records in flight.
     void leave() noexcept {
-        clean_up([this] { eb_event_consumer_leave(settling_.handle()); });
+        stop();
+        eb_event_consumer_leave(settling());
     }
 
-    /// Ends the calls that wait for records or rebalances.
-    void stop() noexcept { waiting_.close(); }
+    /// Ends the calls that wait for records or rebalances, and shortens the waits for a cluster.
+    void stop() noexcept {
+        waiting_.close();
+        eb_event_consumer_hurry(settling());
+    }
+
     [[nodiscard]] bool is_stopped() const noexcept { return waiting_.handle() == 0; }
 
     [[nodiscard]] Rebalance next_rebalance() { return waiting_.next_rebalance(); }
@@ -58,7 +81,7 @@ class Member : public std::enable_shared_from_this<Member> {
     /// Returns the size of a buffer for any record.
     [[nodiscard]] std::int64_t longest() const {
         std::int64_t none = 0;
-        const std::int64_t status = eb_event_consumer_next(settling_.handle(), nullptr, 0, 1, 0, &none, 0);
+        const std::int64_t status = eb_event_consumer_next(ending_.handle(), nullptr, 0, 1, 0, &none, 0);
         return status == EB_BUFFER_TOO_SMALL ? eb_needed() : check(status);
     }
 
@@ -77,17 +100,20 @@ class Member : public std::enable_shared_from_this<Member> {
             if (!is_outage(result) || (timeout != -1 && !is_stopped())) {
                 return result == EB_CLOSED ? 0 : result;
             }
+            if (!is_stopped()) {
+                print_error(error_of(result), "group ", group, " of ", topic, " waits for the cluster");
+            }
         }
     }
 
     /// Settles a delivery, and returns 0 or a status.
     std::int64_t settle(eb_event_settlement &done) noexcept {
-        return eb_event_consumer_next(settling_.handle(), &done, 1, 0, 0, nullptr, 0);
+        return eb_event_consumer_next(settling(), &done, 1, 0, 0, nullptr, 0);
     }
 
     /// Settles the last delivery of a loop or a worker.
     void settle_last(eb_event_settlement done) noexcept {
-        clean_up([this, done]() mutable { settle(done); });
+        eb_event_consumer_next(ending_.handle(), &done, 1, 0, 0, nullptr, 0);
     }
 
     /// Returns what follows the attempt if it fails: a rest, or nothing if it is the last one.
@@ -105,22 +131,7 @@ class Member : public std::enable_shared_from_this<Member> {
     const std::string name;
 
   private:
-    /// Makes a call whose result is not needed. If a cluster does not answer within a second, the call goes on in the
-    /// background, so that an outage does not hold up destructors.
-    template <typename Call>
-    void clean_up(Call call) noexcept {
-        if ((settling_.handle() & EB_CONNECTED) == 0) {
-            return call();
-        }
-        try {
-            std::packaged_task<void()> task([call, alive = shared_from_this()]() mutable { call(); });
-            const std::future<void> done = task.get_future();
-            std::thread(std::move(task)).detach();
-            done.wait_for(std::chrono::seconds(1));
-        } catch (const std::exception &) { // the system has no thread or no memory left
-            call();
-        }
-    }
+    [[nodiscard]] std::uint64_t settling() const noexcept { return settling_ ? settling_->handle() : 0; }
 
     /// Returns a name that no other process uses.
     static std::string random_name() {
@@ -132,8 +143,10 @@ class Member : public std::enable_shared_from_this<Member> {
         return name;
     }
 
-    Consumer waiting_;
-    Consumer settling_;
+    Consumer waiting_;                 // waits for records; stop() closes it, which ends the waits
+    Consumer ending_;                  // settles in destructors, so it waits only briefly for a cluster
+    std::optional<Consumer> settling_; // does everything else after join()
+    Topic topic_;
     std::int64_t max_attempts_;
     std::chrono::milliseconds backoff_;
 };

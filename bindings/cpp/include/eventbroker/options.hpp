@@ -25,7 +25,7 @@ struct BrokerOptions {
 
 /// Options of EventBroker::connect and MessageBroker::connect. All clients must give the same BrokerOptions.
 struct ConnectOptions : BrokerOptions {
-    /// How long a call waits for the cluster.
+    /// How long a call waits for the cluster, from 1 ms through 24 h.
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
 
     /// How long the members of this connection stay in their groups after the process has died, from 2 s through 1 h.

@@ -44,10 +44,7 @@ class Records {
   public:
     Records(const Records &) = delete;
     Records &operator=(const Records &) = delete;
-    ~Records() {
-        stop();
-        member_->leave();
-    }
+    ~Records() { member_->leave(); }
 
     /// Ends all loops: a loop that waits at once, the others when their bodies have finished. The records of these
     /// bodies are acknowledged. Any thread may call it.
@@ -97,8 +94,8 @@ class Records {
     friend EventBroker;
 
     Records(Topic &&topic, Text group, const ConsumeOptions &options)
-        : member_(
-              std::make_shared<detail::Member>(topic, group, options.member, options.max_attempts, options.backoff)),
+        : member_(std::make_shared<detail::Member>(std::move(topic), group, options.member, options.max_attempts,
+                                                   options.backoff)),
           timeout_(options.timeout ? detail::check_time("timeout", *options.timeout).count() : -1) {
         member_->join();
     }

@@ -19,13 +19,11 @@
 #include <cstdint>
 #include <exception>
 #include <functional>
-#include <iostream>
 #include <list>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <set>
-#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <thread>
@@ -68,30 +66,6 @@ struct ServeOptions {
 
 namespace detail {
 
-/// Returns the message of an exception.
-inline std::string describe(const std::exception_ptr &error) {
-    try {
-        std::rethrow_exception(error);
-    } catch (const std::exception &known) {
-        return known.what();
-    } catch (...) {
-        return "unknown exception";
-    }
-}
-
-/// Prints the parts and the message of the error as one line to std::cerr, if there is memory for it.
-template <typename... Parts>
-void print_error(const std::exception_ptr &error, const Parts &...parts) {
-    try {
-        std::ostringstream line;
-        line.exceptions(std::ios::badbit); // rather no line than half of one
-        line << "eventbroker: ";
-        (line << ... << parts) << ": " << describe(error) << '\n';
-        std::cerr << line.str();
-    } catch (const std::exception &) { // nobody is left to tell
-    }
-}
-
 /// Calls the function and returns what it throws, or null. If it ends the thread, for example with pthread_exit, glibc
 /// does this with an exception, which must go on; see settle_with().
 template <typename Function>
@@ -111,8 +85,8 @@ std::exception_ptr error_of_call(Function function) {
 class Crew : public std::enable_shared_from_this<Crew> {
   public:
     Crew(std::uint64_t broker, Topic &&topic, Text group, RecordHandler &&handler, ServeOptions &&options)
-        : broker_(broker),
-          member_(std::make_shared<Member>(topic, group, options.member, options.max_attempts, options.backoff)),
+        : broker_(broker), member_(std::make_shared<Member>(std::move(topic), group, options.member,
+                                                            options.max_attempts, options.backoff)),
           handler_(std::move(handler)), options_(std::move(options)) {
         check_range("workers", options_.workers, 1, 1024);
         if (!handler_) {
@@ -176,7 +150,8 @@ class Crew : public std::enable_shared_from_this<Crew> {
     void wait_idle(std::chrono::milliseconds timeout) {
         using std::chrono::milliseconds;
         const auto limit = std::chrono::steady_clock::now() + check_time("timeout", timeout);
-        constexpr milliseconds slice(10); // to notice handlers that fail
+        // In slices, to notice handlers that fail. On a cluster, each slice costs entries in the log.
+        const milliseconds slice((broker_ & EB_CONNECTED) == 0 ? 10 : 250);
         for (;;) {
             const auto left = std::chrono::ceil<milliseconds>(limit - std::chrono::steady_clock::now());
             const std::int64_t status = wait_in_library(std::clamp(left, milliseconds(0), slice).count());
@@ -249,10 +224,8 @@ class Crew : public std::enable_shared_from_this<Crew> {
         return late;
     }
 
-    /// Leaves the group once, because a new member may have the same name.
     void leave() noexcept {
         if (!std::exchange(left_, true)) {
-            member_->stop();
             member_->leave();
         }
         changed_.notify_all();
@@ -445,7 +418,8 @@ class Service {
 
     /// Waits until the group has settled every record of the topic, and then does the same as stop(). Use it at the end
     /// of a program, because the records that still wait would be lost with the process. Stop publishing first. If the
-    /// time is over before, it prints to std::cerr how many records are left.
+    /// time is over before, it prints to std::cerr how many records are left. On a cluster, use stop(): the records
+    /// remain, and other processes may go on publishing.
     std::vector<HeldRecord> drain(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         if (timeout) {
             detail::check_time("timeout", *timeout);

@@ -7,7 +7,15 @@ from typing import TYPE_CHECKING, Any, NoReturn, TypedDict
 from weakref import WeakValueDictionary
 
 from . import _ffi
-from ._argument import UINT64_MAX, check_bool, check_int, encode, encode_path, to_milliseconds
+from ._argument import (
+    UINT64_MAX,
+    check_bool,
+    check_int,
+    encode,
+    encode_path,
+    to_milliseconds,
+    value_error,
+)
 from ._errand import run
 from ._error import ClosedError
 from ._owner import Owner
@@ -129,9 +137,11 @@ def _encode_options(binary: bool, left: dict[str, Any]) -> _ffi.ConnectOptions:
         max_payload=check_int("max_payload", left.pop("max_payload", 0)),
         binary=check_bool("binary", binary),
         kafka_limits=check_bool("kafka_limits", left.pop("kafka_limits", False)),
-        timeout=to_milliseconds("timeout", left.pop("timeout", 0)),
-        lease=to_milliseconds("lease", left.pop("lease", 0)),
+        timeout=to_milliseconds("timeout", left.pop("timeout", 30)),
+        lease=to_milliseconds("lease", left.pop("lease", 10)),
     )
+    if 0 in (options.timeout, options.lease):  # the library would take the default
+        raise value_error("lease" if options.timeout else "timeout", "must be more than 0")
     for name, path in left.items():
         if name not in ConnectOptions.__annotations__:
             raise TypeError(f"connect() got an unexpected keyword argument {name!r}")

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 _T = TypeVar("_T")
 
 _GRACE = 1.0  # s: how long cleaning up waits for a cluster
-MAX_IDLE = 64  # helpers
+_MAX_IDLE = 64  # helpers
 
 _idle: list[SimpleQueue[Errand[Any]]] = []  # their inboxes; pop and append are atomic
 os.register_at_fork(after_in_child=_idle.clear)
@@ -40,7 +40,7 @@ class Errand(Generic[_T]):
     """
 
     def __init__(self, work: Callable[[], _T], on_done: Callable[[], None] | None = None) -> None:
-        """Start nothing yet."""
+        """Store the work; start runs it."""
         self._work, self._on_done = work, on_done
         self._errors: list[BaseException] = []
         self._wake: SimpleQueue[None] = SimpleQueue()
@@ -66,23 +66,16 @@ class Errand(Generic[_T]):
         if self._on_done:
             self._on_done()
 
-    def wait(self) -> None:
-        """Wait until the work is done."""
-        while not self.done:
-            with suppress(Empty):  # in slices, because another thread may receive the signal
-                self._wake.get(timeout=SLICE / 1000)
-        self._wake.put(None)  # for another thread that waits
-
-    def wait_briefly(self) -> bool:
-        """Return whether the work is done after a short wait. An event loop does not wait."""
-        if asyncio._get_running_loop() is None:
-            with suppress(Empty):
-                self._wake.get(timeout=_GRACE)
-        return self.done
+    def wait_briefly(self) -> None:
+        """Wait until the work is done, but not for the end of an outage."""
+        with suppress(Empty):
+            self._wake.get(timeout=_GRACE)
 
     def result(self) -> _T:
         """Wait for the result, or raise the exception of the work. Call it only once."""
-        self.wait()
+        while not self.done:
+            with suppress(Empty):  # in slices, because another thread may receive the signal
+                self._wake.get(timeout=SLICE / 1000)
         if self._errors:
             raise self._errors.pop()  # if it stayed, its traceback would form a cycle
         return self._result
@@ -116,7 +109,7 @@ def _find_helper() -> SimpleQueue[Errand[Any]] | None:
 
 def _help(inbox: SimpleQueue[Errand[Any]]) -> None:
     inbox.get()._run()
-    while len(_idle) < MAX_IDLE:
+    while len(_idle) < _MAX_IDLE:
         _idle.append(inbox)
         inbox.get()._run()
 

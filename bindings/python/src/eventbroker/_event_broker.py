@@ -174,7 +174,8 @@ class EventBroker(Broker[Payload]):
             capacity: how many records a partition can hold; see EventBroker().
             binary: see EventBroker().
             **options: max_payload and kafka_limits of EventBroker(), and these:
-                timeout: how many seconds a call waits for the cluster. The default is 30.
+                timeout: how many seconds a call waits for the cluster, from 0.001 through
+                    86,400. The default is 30.
                 lease: how many seconds members stay in their groups after this process has
                     died, from 2 through 3,600. The default is 10.
                 credentials: path of a NATS credentials file.

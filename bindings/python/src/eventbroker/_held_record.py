@@ -19,7 +19,8 @@ class HeldRecord(Generic[Payload]):
     your code has finished. Each method settles it at once. What your code does with the
     record afterwards has no effect. The methods return whether the record was still yours;
     False means that it was already settled, or that another member has it now. They also return
-    False if a cluster does not answer in time; the record is then settled when the cluster is back.
+    False if a cluster does not answer in time; the record is then settled if the cluster comes
+    back before the broker is closed.
 
     >>> from eventbroker import EventBroker
     >>> with EventBroker(10) as broker:

@@ -4,24 +4,19 @@ from __future__ import annotations
 
 import logging
 import os
-from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from . import _abi
-from ._argument import INT32_MAX, check_int, encode, to_milliseconds, value_error
-from ._errand import Errand, run
+from ._argument import INT32_MAX, check_int, encode, to_milliseconds
+from ._errand import arun
 from ._error import OUTAGE, ClosedError
 from ._ffi import CONNECTED
 from ._held_record import HeldRecord
 from ._topic import Consumer
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from ._consumer_record import Rebalance, Settlement
     from ._event_broker import EventBroker
-
-_T = TypeVar("_T")
 
 DEFAULT_ATTEMPTS = 3
 DEFAULT_BACKOFF = 0.1  # s
@@ -36,22 +31,17 @@ class _Membership(Consumer[Any]):
 
     @staticmethod
     def _free(handle: int) -> int:
-        def leave() -> None:
-            _abi.event_consumer_leave(handle)
-            _abi.event_consumer_close(handle)
-
-        if handle < CONNECTED:
-            leave()
-        else:
-            Errand(leave).start().wait_briefly()
-        return 0
+        _abi.event_consumer_hurry(handle)
+        _abi.event_consumer_leave(handle)
+        return int(_abi.event_consumer_close(handle))
 
 
 class Member:
     """A new member of a group, with the rules for failed attempts.
 
-    Closing a handle ends the calls that wait with it. So the member waits for records with
-    one handle, which stop closes, and settles them with another.
+    It has three handles. stop closes _waiting, which ends the waits for records. _ending settles
+    the last record of a loop, so it waits only briefly for a cluster; it also reports rebalances,
+    because it stays open when the member leaves. _settling does everything else.
     """
 
     def __init__(
@@ -64,14 +54,12 @@ class Member:
         backoff: float,
     ) -> None:
         """Check the arguments of consume and serve, without joining the group."""
-        self._is_random = name is None
         if name is None:
             name = os.urandom(8).hex()  # unique across processes
         self._max_attempts = check_int("max_attempts", max_attempts, 0, INT32_MAX)
         self._backoff = to_milliseconds("backoff", backoff) / 1000
         self._broker = broker
         self._settling: Consumer[Any] | None = None
-        self._errands: set[Errand[Any]] = set()  # of clean_up; they may still be running
         self._stopped = False
         self.topic, self.group, self.name = topic, group, name
         self.connected = broker._handle >= CONNECTED
@@ -81,34 +69,18 @@ class Member:
     def _look_up(self) -> None:
         self._topic = self._broker.topic(self.topic)
         self._waiting = self._topic.consumer(self.group, self.name)
-        self._watching = self._topic.consumer(self.group, self.name)  # stays open when it leaves
-        if self._stopped:
-            self.stop()
+        self._ending = self._topic.consumer(self.group, self.name)
+        _abi.event_consumer_hurry(self._ending._handle)
 
     def join(self) -> None:
-        """Join the group. Raise ValueError if it has a member with this name.
-
-        When one of the two left, the other one would get no more records.
-        """
+        """Join the group. Raise ValueError if it has a member with this name."""
         if self.connected:
-            run(self._look_up)
-            run(self._join, lambda _: self.leave())
-        else:
-            self._join()
-
-    def _join(self) -> None:
-        if not self._is_random:
-            for group in self._broker.describe(self.topic).groups:
-                if group.name == self.group and self.name in group.members:
-                    raise value_error("member", f"{self.name!r} is already in the group")
+            self._look_up()
         g, m = encode("group", self.group), encode("member", self.name)
-        names = (self._topic._handle, g, len(g), m, len(m))
-        self._settling = _Membership._of(self._broker, self.topic, _abi.event_consumer, *names)
-        try:
-            self._settling.join()
-        except OUTAGE:  # the member may still join, and would then block its partitions
-            self.leave()
-            raise
+        join = (_abi.event_topic_join_new, self._topic._handle, g, len(g), m, len(m))
+        self._settling = _Membership._of(self._broker, self.topic, *join)
+        if self._stopped:
+            self.stop()
 
     def take(
         self, done: HeldRecord[Any] | None, timeout: float | None = None
@@ -127,7 +99,7 @@ class Member:
                 self._waiting.next((), 0)  # raises the error that has ended the wait, if any
             except ClosedError:
                 if done is not None:
-                    self.clean_up(done.ack)
+                    done.ack()
             except OUTAGE as error:
                 self._note_outage(error, timeout)
                 done = None  # the library keeps the settlement until the cluster is back
@@ -146,8 +118,10 @@ class Member:
                 done = None
                 await self._waiting.anext((), 0)
             except ClosedError:
-                if done is not None:
-                    self.clean_up(done.ack)
+                if done is not None and self.connected:
+                    await arun(done.ack)
+                elif done is not None:
+                    done.ack()
             except OUTAGE as error:
                 self._note_outage(error, timeout)
                 done = None
@@ -162,23 +136,15 @@ class Member:
             raise error
         logger.warning("group %s of %s waits for the cluster: %s", self.group, self.topic, error)
 
-    def settle(self, settlement: Settlement) -> int | None:
+    def settle(self, settlement: Settlement, *, last: bool = False) -> int | None:
         """Settle a record at once. Return what Consumer.next returns, or None in an outage."""
+        consumer = self._ending if last else self._settling
         try:
-            return self._settling.next([settlement], 0).settled[0] if self._settling else 0
+            return consumer.next([settlement], 0).settled[0] if consumer else 0
         except (ClosedError, ValueError):  # the member has left, or its topic is deleted
             return 0
         except OUTAGE:
             return None
-
-    def clean_up(self, work: Callable[[], _T]) -> _T | None:
-        """Return work(), or None if it goes on in the background because it waits for a cluster."""
-        if not self.connected:
-            return work()
-        errand: Errand[_T] = Errand(work).start()
-        self._errands -= {old for old in tuple(self._errands) if old.done}
-        self._errands.add(errand)
-        return errand.result() if errand.wait_briefly() else None
 
     def fail(self, held: HeldRecord[Any], rest: float | None = None) -> Settlement:
         """Return the settlement of a failed attempt."""
@@ -197,7 +163,7 @@ class Member:
     def next_rebalance(self) -> Rebalance | None:
         """Wait until the partitions of the member change. Return None when it has left."""
         try:
-            return self._watching.next_rebalance()
+            return self._ending.next_rebalance()
         except (ClosedError, ValueError):
             return None
 
@@ -206,14 +172,11 @@ class Member:
         self._stopped = True
         if hasattr(self, "_waiting"):
             self._waiting.close()
+        if self._settling is not None:
+            _abi.event_consumer_hurry(self._settling._handle)
 
     def leave(self) -> None:
         """Leave the group, which gives back all records that are in flight."""
         self.stop()
-        self.clean_up(partial(self._leave_after, tuple(self._errands)))
-
-    def _leave_after(self, settlements: tuple[Errand[Any], ...]) -> None:
-        for errand in settlements:
-            errand.wait()
         if self._settling is not None:
             self._settling.close()

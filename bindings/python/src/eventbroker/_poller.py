@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from . import _abi
-from ._errand import MAX_IDLE
 from ._ffi import check
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+_MAX_SENDS = 64  # to clusters at the same time, because each needs a thread
 _MANY = 256
 
 
@@ -64,7 +64,7 @@ class Poller:
             _close_both(self._pipe)
             raise
         self._handle = handle.value
-        self.sends = asyncio.Semaphore(MAX_IDLE)  # limits the threads that send to clusters
+        self.sends = asyncio.Semaphore(_MAX_SENDS)
         self._ready = (c_uint64 * _MANY)()
         self._waiting: dict[int, set[asyncio.Future[None]]] = {}
         finalize(self, _close, self._handle, self._pipe).atexit = False  # exit functions use it

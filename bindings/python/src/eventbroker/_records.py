@@ -143,9 +143,12 @@ class _Hand:
         record, self.held = self.held, None
         if record is None:
             return
+        if record is self.done:
+            settlement = record._record.ack()
+        else:
+            settlement = record._member.fail(record) if failed else record._record.release()
         with suppress(ForkedError):  # in a forked child, it remains the parent's record
-            unfinished = record.retry if failed else record.release
-            record._member.clean_up(record.ack if record is self.done else unfinished)
+            record._member.settle(settlement, last=True)
 
 
 class _Loop:

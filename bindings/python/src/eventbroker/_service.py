@@ -30,6 +30,7 @@ OnPartitions: TypeAlias = "Callable[[list[int]], object]"
 
 MAX_WORKERS = 1024
 _SLICE = 0.02  # s: how soon wait_idle notices an error
+_CLUSTER_SLICE = 0.25  # s: longer, because each slice costs entries in the log
 _PAUSE = 0.002  # s
 
 _stopping: set[threading.Thread] = set()  # the threads that are waiting in Service.stop
@@ -126,7 +127,8 @@ class Service(Generic[Payload]):
 
         Use it at the end of a program, because the records that still wait would be lost with
         the process. Stop publishing first. If the time is over before, it logs how many records
-        are left. In a handler it only stops.
+        are left. In a handler it only stops. On a cluster, use stop: the records remain, and other
+        processes may go on publishing.
 
         The argument, the result and the errors are those of stop.
         """
@@ -155,11 +157,11 @@ class Service(Generic[Payload]):
             ClosedError: the broker is closed.
         """
         end = find_end(timeout)
-        idle = False
+        idle, longest = False, _CLUSTER_SLICE if self._member.connected else _SLICE
         while not idle:
             left = max(0.0, end - time.monotonic())
             try:
-                self._member.wait_idle(min(left, _SLICE))
+                self._member.wait_idle(min(left, longest))
                 idle = True
             except TimedOutError:
                 if left == 0 and self._error is None:
@@ -205,8 +207,7 @@ class Service(Generic[Payload]):
         finally:
             _stopping.discard(me)
         late = [record for thread in running if (record := self._held.pop(thread, None))]
-        released = self._member.clean_up(lambda: [record for record in late if record.release()])
-        return late if released is None else released
+        return [record for record in late if self._member.settle(record._record.release()) != 0]
 
     def _find_running(self, me: threading.Thread) -> list[threading.Thread]:
         """Return the threads for which me has to wait in stop."""
