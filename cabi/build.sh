@@ -17,7 +17,7 @@ main() {
     local strip=-s
     [[ ${1-} != -g ]] || { strip='' && shift; }
     [[ $# -ge 1 && $1 != -* ]] || usage
-    need go 'install Go 1.25 or later (https://go.dev/doc/install)'
+    need go 'install Go 1.26 or later (https://go.dev/doc/install)'
     [[ ${CC-} ]] || need gcc 'install it with: apt-get install gcc libc6-dev'
     local here out name=libeventbroker.so.1 link=libeventbroker.so
     here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

@@ -193,6 +193,12 @@ int64_t eb_event_topic_join_new(uint64_t topic, const char *group, int64_t group
     return shim_go_event_topic_join_new(topic, SHIM_STRING(group), SHIM_STRING(member), (uint64_t *)handle);
 }
 
+int64_t eb_event_consumer_clone(uint64_t consumer, uint64_t *handle) {
+    SHIM_NOT_FORKED();
+    SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "handle", shim_check_pointer(handle, 8));
+    return shim_go_event_consumer_clone(consumer, (uint64_t *)handle);
+}
+
 int64_t eb_event_consumer_hurry(uint64_t consumer) {
     SHIM_NOT_FORKED();
     return shim_go_event_consumer_hurry(consumer);

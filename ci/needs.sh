@@ -82,7 +82,7 @@ needs() {
     forget_another_place
     local uses=(go "$@") modules=(.) packages lacks_go='' lacks_venv=''
     [[ " $* " != *' bare '* || $(id -u) -eq 0 ]] || die 'only root can make a bare system'
-    [[ " $* " != *' bench '* && " $* " != *' cluster '* ]] || modules+=(conformance/bench) # this module needs a newer Go
+    [[ " $* " != *' bench '* && " $* " != *' cluster '* ]] || modules+=(conformance/bench) # it may need a newer Go
     if ! go_builds "${modules[@]}" 2>/dev/null; then
         unset GOROOT # otherwise the new Go would use the old one's files
         export GOTOOLCHAIN=local

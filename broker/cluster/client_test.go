@@ -152,6 +152,29 @@ func TestLease_StandsStillWhileReplicasStart(t *testing.T) {
 	})
 }
 
+func TestLease_TheShortestOutlastsFailures(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{Options: broker.Options{MaxPayload: maxPart}, Lease: 2 * time.Second})
+		must(b.Publish("t", 0, ""))
+		must(join(b, "m").Poll(1))
+		before := group(b)
+
+		c.deaf.Store(true)
+		time.AfterFunc(retryPause, func() { c.deaf.Store(false) })
+		must(b.Publish("t", 1, strings.Repeat("x", maxPart)))
+		assert.Equal(t, before.Partitions[0], group(b).Partitions[0], "after a lost attempt of a long call")
+
+		c.cut.Store(true)
+		w.down.Store(true)
+		time.Sleep(time.Minute)
+		w.down.Store(false)
+		w.connect(Options{Options: broker.Options{MaxPayload: maxPart}})
+		time.Sleep(1600 * time.Millisecond)
+		c.cut.Store(false)
+		assert.True(t, must(b.Ack("t", "g", "m", 0, 0)), "after an outage")
+	})
+}
+
 func TestConnect_Refuses(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		_, c := w.connect(Options{})
@@ -286,7 +309,7 @@ func TestLease_ASuccessorKeepsTheName(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		paused, c := w.connect(Options{})
 		b, _ := w.connect(Options{})
-		old := join(paused, "m")
+		old := must(must(paused.Topic("t")).JoinNew("g", "m")).Clone()
 		wait := later(func() error { return old.Wait(t.Context()) })
 		c.cut.Store(true)
 		assert.ErrorIs(t, errorOf(old.Leave()), broker.ErrUnknownOutcome)
@@ -297,7 +320,7 @@ func TestLease_ASuccessorKeepsTheName(t *testing.T) {
 		assert.Len(t, wait, 1)
 		assert.ErrorIs(t, errorOf(old.Next(t.Context(), nil, 0)), broker.ErrInvalidArgument)
 		assert.Equal(t, []string{"m"}, group(b).Members)
-		assert.True(t, must(join(paused, "m").Leave()))
+		assert.ErrorIs(t, errorOf(old.Join()), broker.ErrInvalidArgument)
 	})
 }
 

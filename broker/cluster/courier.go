@@ -113,8 +113,9 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 	if r.Skip > 0 {
 		size = maxPart
 	}
-	limit := attemptTime + attemptTime*time.Duration(size)/smallPart
-	for data := encode(r); ctx.Err() == nil; mayWithdraw = false {
+	enough := attemptTime + attemptTime*time.Duration(size)/smallPart
+	limit := min(enough, c.hello.Lease/2) // so that the lease outlasts one lost attempt
+	for data := encode(r); ctx.Err() == nil; mayWithdraw, limit = false, enough {
 		a, err := c.attempt(ctx, data, limit)
 		c.note(ctx, a, err)
 		switch {

@@ -113,7 +113,7 @@ func TestFormat(t *testing.T) {
 		sum.Write(encode(s.apply(e, must(decodeBatch(e.Data)).Requests)))
 		require.NoError(t, s.snapshot().write(sum))
 	}
-	assert.Equal(t, "1 c7a5c0d034afe526", fmt.Sprintf("%d %.8x", format, sum.Sum(nil)))
+	assert.Equal(t, "1 b6801f50b1c8c0b5", fmt.Sprintf("%d %.8x", format, sum.Sum(nil)))
 }
 
 // A request that made a replica panic would do so again after every restart. The fuzzer replaces
@@ -138,7 +138,7 @@ func FuzzEntry(f *testing.F) {
 			}
 		}
 		for _, m := range s.machines {
-			m.Watch(1, patch)()
+			m.Watch(patch)()
 		}
 		var first, second bytes.Buffer
 		require.NoError(t, s.snapshot().write(&first))

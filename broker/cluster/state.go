@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// maxStep is the most that the clock of the leases advances from one entry to the next. So
-	// neither an outage nor a jump of the log's time ends the lease of a living client.
+	// maxStep is the most that the clock of the leases advances from one entry to the next. A longer
+	// step is an outage or a jump of the log's time, and does not count.
 	maxStep = time.Second
 	// leaseCheck is how often the leases are checked.
 	leaseCheck = 100 * time.Millisecond
@@ -61,7 +61,9 @@ func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
 	s.Position, s.Time = e.Position, e.Time.Round(0)
 	if e.Data[0] != probe { // a probe does not show that clients can renew their leases
-		s.Clock += min(max(s.Time.Sub(s.Counted), 0), maxStep)
+		if step := s.Time.Sub(s.Counted); 0 < step && step <= maxStep {
+			s.Clock += step
+		}
 		s.Counted = s.Time
 	}
 	answers := make([]*answer, len(requests))

@@ -49,7 +49,7 @@ func (r *Replica) checkWatch(w *watch) {
 		return
 	}
 	if w.state != r.state {
-		w.state, w.due = r.state, r.state.machines[c.System].Watch(c.ID, w.condition.Data)
+		w.state, w.due = r.state, r.state.machines[c.System].Watch(w.condition.Data)
 	}
 	if left := w.due() - max(r.state.Time.UnixMilli(), 0); left <= 0 {
 		r.endWatch(w, answer{})

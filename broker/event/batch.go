@@ -83,10 +83,6 @@ func (b *Broker) AppendAckMany(dst []bool, topic, group, member string, position
 		acked, err := ask[[]bool](b.remote, call{Op: "ack_many", Topic: topic, Group: group, Member: member, Positions: onHeap(positions)})
 		return append(dst, acked...), err
 	}
-	return c.appendAckMany(dst, positions)
-}
-
-func (c *Consumer) appendAckMany(dst []bool, positions []Position) ([]bool, error) {
 	t := c.topic.state
 	for i, p := range positions {
 		if err := t.checkPosition(p.Partition, p.Offset); err != nil {
@@ -95,7 +91,7 @@ func (c *Consumer) appendAckMany(dst []bool, positions []Position) ([]bool, erro
 	}
 	acked := slices.Grow(dst, len(positions))
 	t.mu.Lock()
-	m := t.find(c)
+	m := t.find(&c)
 	for _, p := range positions {
 		acked = append(acked, m != nil && t.settle(m, p.Partition, p.Offset, true))
 	}

@@ -106,7 +106,7 @@ func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
 
 // JoinNew is [Topic.Join] for a name that is not in the group yet; otherwise it fails with
 // [broker.ErrInvalidArgument]. The consumer stands only for this member, and never for a later
-// member with the same name. If JoinNew fails on a cluster, no member remains.
+// member with the same name, so it cannot join again. If JoinNew fails on a cluster, no member remains.
 func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	state, err := t.current()
 	if err != nil {
@@ -115,9 +115,23 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	return t.broker.joinNew(context.Background(), state.name, group, member)
 }
 
+var errFixed = &broker.ArgumentError{Argument: "consumer", Reason: "was made for one new member, and cannot join again"}
+
+// Clone returns another handle for the same member. [Consumer.Hurry] affects only one of them.
+func (c *Consumer) Clone() *Consumer {
+	clone := &Consumer{topic: c.topic, group: c.group, member: c.member, fixed: c.fixed}
+	if c.link != nil {
+		clone.link = clone.remote()
+		clone.link.names = c.link.names
+	} else if c.fixed {
+		clone.cached = c.cached // never changes, so it needs no lock
+	}
+	return clone
+}
+
 func (b *Broker) joinNew(ctx context.Context, topic, group, member string) (*Consumer, error) {
 	if b.remote != nil {
-		c := &Consumer{topic: Topic{b, standIn(topic)}, group: strings.Clone(group), member: strings.Clone(member)}
+		c := &Consumer{topic: Topic{b, standIn(topic)}, group: strings.Clone(group), member: strings.Clone(member), fixed: true}
 		c.link = c.remote()
 		if err := c.link.joinNew(ctx); err != nil {
 			return nil, err

@@ -30,6 +30,9 @@ func (c *Consumer) Join() ([]int, error) {
 
 // JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
 func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
+	if c.fixed {
+		return nil, 0, errFixed
+	}
 	if r := c.remote(); r != nil {
 		return r.join(room)
 	}

@@ -132,7 +132,7 @@ func (t *topicState) restore(saved topicImage) {
 func (g *group) image() groupImage {
 	w := g.work
 	copied := groupImage{Members: map[string]int{}, Dead: slices.Clone(w.dead),
-		Claims:   claims{maps.Clone(g.claims.Members), slices.Clone(g.claims.Partitions), g.claims.Changed, slices.Clone(g.claims.Lost)},
+		Claims:   claims{maps.Clone(g.claims.Members), slices.Clone(g.claims.Partitions), g.claims.Changed},
 		InFlight: g.inFlight, Numbered: w.numbered, Redelivered: w.redelivered, Offered: w.offered, Resting: w.resting}
 	for _, m := range g.members {
 		copied.Members[m.name] = m.next

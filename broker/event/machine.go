@@ -35,15 +35,7 @@ type ownedSender struct {
 type claims struct {
 	Members    map[string]memberClaim // by name; includes the members of absent clients
 	Partitions []partitionClaim
-	Changed    int64      // stamp of the last rebalance or seek
-	Lost       []lostName // until the session joins with the name again, or ends
-}
-
-// A lostName is the name of a member that another client took while the session was absent. If
-// the session comes back, its loop must neither work for the new member nor make it leave.
-type lostName struct {
-	Session remote.Session
-	Member  string
+	Changed    int64 // stamp of the last rebalance or seek
 }
 
 type memberClaim struct {
@@ -99,6 +91,8 @@ func (m *machine) apply(c *call) (any, error) {
 		return b.Publish(c.Topic, c.Partition, c.Payload)
 	case "publish_many":
 		return b.PublishMany(c.Topic, c.Messages)
+	case "ack_many":
+		return b.AckMany(c.Topic, c.Group, c.Member, c.Positions)
 	case "dead_letters":
 		return b.DeadLetters(c.Topic, c.Group)
 	case "redeliver":
@@ -131,12 +125,10 @@ func (m *machine) applyAsMember(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	consumer.fixed = !c.matchesMember(m.group(c), m.session) // so that it finds no member
+	consumer.fixed = !c.matchesMember(m.group(c)) // so that it finds no member
 	switch c.Op {
 	case "ack":
 		return consumer.Ack(c.Partition, c.Offset)
-	case "ack_many":
-		return consumer.appendAckMany(nil, c.Positions)
 	case "retry":
 		return consumer.Retry(c.Partition, c.Offset)
 	case "leave":
@@ -161,9 +153,8 @@ func (m *machine) group(c *call) *group {
 }
 
 // matchesMember reports whether the call is for the member that has the name now, not for an earlier one.
-func (c *call) matchesMember(g *group, from remote.Session) bool {
-	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined) &&
-		!slices.Contains(g.claims.Lost, lostName{from, c.Member})
+func (c *call) matchesMember(g *group) bool {
+	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined)
 }
 
 func (m *machine) seek(c *call) (bool, error) {
@@ -185,12 +176,19 @@ func (m *machine) join(c *call) (sized[int], error) {
 }
 
 func (m *machine) joinNew(c *call) (joined int64, err error) {
+	if g := m.group(c); g != nil && g.byName[c.Member] != nil {
+		return 0, memberError("%q is already in the group %q; if its process has died, wait until its lease ends", c)
+	}
 	if _, err := m.broker.joinNew(context.Background(), c.Topic, c.Group, c.Member); err != nil {
 		return 0, err
 	}
 	m.claimMember(c, true)
 	m.undo = &call{Op: "leave", Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: m.stamp}
 	return m.stamp, nil
+}
+
+func memberError(format string, c *call) error {
+	return &broker.ArgumentError{Argument: "member", Reason: fmt.Sprintf(format, c.Member, c.Group)}
 }
 
 func (m *machine) claimMember(c *call, isNew bool) {
@@ -200,19 +198,16 @@ func (m *machine) claimMember(c *call, isNew bool) {
 		g.worker() // so every group of a machine has its work
 	}
 	claim := memberClaim{m.session, m.stamp}
-	if earlier, claimed := g.claims.Members[c.Member]; !isNew {
-		claim.Joined = earlier.Joined
-	} else if claimed {
-		g.claims.Lost = append(g.claims.Lost, lostName{earlier.Session, c.Member})
+	if !isNew {
+		claim.Joined = g.claims.Members[c.Member].Joined
 	}
-	g.claims.Lost = slices.DeleteFunc(g.claims.Lost, func(l lostName) bool { return l == lostName{m.session, c.Member} })
 	g.claims.Members[c.Member] = claim
 	m.noteChange(g)
 }
 
 func (m *machine) leave(consumer *Consumer, c *call) (bool, error) {
 	left, err := consumer.Leave()
-	if g := m.group(c); c.matchesMember(g, m.session) {
+	if g := m.group(c); c.matchesMember(g) {
 		delete(g.claims.Members, c.Member)
 		m.noteChange(g)
 	}
@@ -242,6 +237,9 @@ func (m *machine) poll(consumer *Consumer, c *call) (sized[Record], error) {
 }
 
 func (m *machine) next(consumer *Consumer, c *call) (Taken, error) {
+	if g := m.group(c); consumer.fixed && g != nil && g.byName[c.Member] != nil {
+		return Taken{}, memberError("%q was removed from the group %q or lost its lease, and a new member has the name", c)
+	}
 	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, &NextOptions{Room: c.Room, Now: m.orNow(c.Now)})
 	for _, r := range taken.Records {
 		m.claimRecord(c, r.Partition)
@@ -336,19 +334,19 @@ func (m *machine) stopSend(stamp int64) (Position, error) {
 	return s.Stop()
 }
 
-func (m *machine) Watch(from remote.Session, condition []byte) func() int64 {
+func (m *machine) Watch(condition []byte) func() int64 {
 	var c call
 	_ = codec.Decode(condition, &c) // any condition is harmless
-	return func() int64 { return m.due(from, &c) }
+	return func() int64 { return m.due(&c) }
 }
 
 // due returns the time at which a client that waits should repeat its call.
-func (m *machine) due(from remote.Session, c *call) int64 {
+func (m *machine) due(c *call) int64 {
 	waits := false
 	if c.Op == "stop_send" {
 		s, found := m.senders[c.Stamp]
 		waits = found && s.place != nil
-	} else if g := m.group(c); c.matchesMember(g, from) {
+	} else if g := m.group(c); c.matchesMember(g) {
 		switch found := g.byName[c.Member]; {
 		case c.Op == "backlog":
 			waits = !g.isIdle()
@@ -385,7 +383,6 @@ func (m *machine) SetPresence(session remote.Session, presence remote.Presence) 
 
 func (m *machine) setPresence(g *group, session remote.Session, presence remote.Presence) {
 	g.giveBack(func(p partitionClaim) bool { return p.Session == session })
-	g.claims.Lost = slices.DeleteFunc(g.claims.Lost, func(l lostName) bool { return l.Session == session && presence == remote.Gone })
 	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
 		if g.claims.Members[name].Session != session {
 			continue

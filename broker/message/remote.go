@@ -52,9 +52,7 @@ func NewMachine(maxAttempts int, options Options) (remote.Machine, error) {
 	return machine{b}, err
 }
 
-func (machine) Watch(remote.Session, []byte) func() int64 {
-	return func() int64 { return remote.Never }
-}
+func (machine) Watch([]byte) func() int64 { return func() int64 { return remote.Never } }
 
 func (machine) SetPresence(remote.Session, remote.Presence) {}
 

@@ -73,7 +73,7 @@ bindings/TOUR.md:
 bindings/TROUBLESHOOTING.md:
   - starts: 'eventbroker''s library could not be built: …'
     source: bindings/python/build_library.py
-  - starts: 'cabi/build.sh: go is missing; install Go 1.25 or later (https://go.dev/d'
+  - starts: 'cabi/build.sh: go is missing; install Go 1.26 or later (https://go.dev/d'
     fails: |
       without go
       PATH=$PWD/bin "$ROOT/cabi/build.sh" out

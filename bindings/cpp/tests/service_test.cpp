@@ -210,6 +210,16 @@ TEST(Service, ReportsRebalances) {
     }
 }
 
+TEST(Service, LeavesALaterMemberOfItsNameAlone) {
+    EventBroker broker = with_records(1);
+    const auto replace = [&](const HeldRecord &) {
+        broker.leave("t", "g", "m");
+        broker.join("t", "g", "m");
+    };
+    EXPECT_TRUE(refuses("member", [&] { broker.serve("t", "g", replace, {1, 3, 0ms, "m"}).wait_idle(hang_limit); }));
+    EXPECT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
+}
+
 TEST(Service, RefusesWrongOptions) {
     EventBroker broker = with_records(1);
     const auto handler = [](const HeldRecord &) {};

@@ -213,8 +213,10 @@ def test_tasks_run_during_an_outage(cluster: Cluster, broker: EventBroker) -> No
                 await asyncio.sleep(0)
                 assert task.cancel()
                 await asyncio.wait([task])
+            consumer.close()
 
     asyncio.run(cancel_calls())
+    consumer = broker.topic("t").consumer("g", "m")
     eventually(lambda: broker.groups("t") == ["g", "h"] and members(broker) == ["m"])
     assert [(r.payload, r.attempt) for r in consumer.next(timeout=HANG).records] == [("a", 1)]
 
@@ -237,6 +239,20 @@ def test_sends_wait_for_room(broker: EventBroker) -> None:
     assert consumer.poll(1)[0].payload == "c"
 
 
+def test_every_waiting_task_gets_its_turn(broker: EventBroker) -> None:
+    broker.create("u", 3)
+    consumer = broker.topic("u").join("g", "m")
+
+    async def take() -> None:
+        tasks = asyncio.gather(*(consumer.anext() for _ in range(3)))
+        waiting = Poller.of_running_loop()._waiting
+        await asyncio.to_thread(eventually, lambda: len(waiting.get(consumer._handle, ())) == 3)
+        broker.publish_many("u", enumerate("abc"))
+        await asyncio.wait_for(tasks, HANG)
+
+    asyncio.run(take())
+
+
 def test_close_comes_after_the_last_settlement(cluster: Cluster, broker: EventBroker) -> None:
     async def fail() -> None:
         with cluster.connect() as other, other.consume("t", "g", max_attempts=1) as records:
@@ -256,11 +272,16 @@ def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker)
         both.wait()
         raise LookupError
 
-    service = broker.serve("t", "g", fail, max_attempts=1)
+    moved: Queue[list[int]] = Queue()
+    service = broker.serve(
+        "t", "g", fail, max_attempts=1, on_assigned=moved.put, on_revoked=moved.put
+    )
+    assert moved.get(timeout=HANG) == [0]
     both.wait()
     with cluster.silent():
         both.wait()
         service.stop()
+    assert moved.get_nowait() == [0]
     assert (len(broker.dead_letters("t", "g")), members(broker)) == (1, [])
 
 

@@ -185,6 +185,15 @@ def test_members_with_the_same_name(broker: EventBroker) -> None:
         assert broker.describe("t").groups[0].members == ["m"]
 
 
+def test_a_loop_leaves_a_later_member_of_its_name_alone(broker: EventBroker) -> None:
+    with broker.consume("t", "g", member="m", timeout=0) as records:
+        broker.leave("t", "g", "m")
+        broker.join("t", "g", "m")
+        with pytest.raises(ValueError, match="member"):
+            list(records)
+    assert broker.describe("t").groups[0].members == ["m"]
+
+
 def test_an_async_with_needs_an_async_for(broker: EventBroker) -> None:
     async def main() -> None:
         async with broker.consume("t", "g") as records:

@@ -128,7 +128,8 @@ func (d *dialer) noServer(reason error) error {
 }
 
 func (d *dialer) noReplica() error {
-	return fmt.Errorf("%w: no replica is ready; start `eventbroker-replica --name %s`, or read its output if it runs",
+	return fmt.Errorf("%w: no replica is ready; check the name, and start `eventbroker-replica --name %s`; "+
+		"if it runs, read its output and check that most servers run",
 		broker.ErrUnreachable, d.name)
 }
 

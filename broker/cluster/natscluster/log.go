@@ -114,7 +114,8 @@ func checkReceipt(m *nats.Msg, from uint64) error {
 	var receipt jetstream.PubAck
 	_ = json.Unmarshal(m.Data, &receipt) // a refusal has no position
 	if 0 < receipt.Sequence && receipt.Sequence < from {
-		return fmt.Errorf("%w: stream %s was replaced or has lost its end: it ends at entry %d, but had reached %d",
+		return fmt.Errorf("%w: stream %s was replaced or has lost its end: it ends at entry %d, but had reached %d; "+
+			"to start from nothing, which loses all records, delete it and the stream EBS_ with the same name",
 			broker.ErrDamaged, receipt.Stream, receipt.Sequence, from)
 	}
 	return nil

@@ -205,7 +205,8 @@ func (r *Replica) handleCall(m *nats.Msg) {
 // replica, for example to write to the log. It blocks only while the connection does, and then the
 // replica is cut off from the log as well.
 func (r *Replica) reply(m *nats.Msg, answer []byte) {
-	if strings.HasPrefix(m.Reply, clientInbox.of(r.log.name)+".") {
+	wellFormed := !strings.Contains(m.Reply+".", "..") // otherwise the server would refuse the replica
+	if wellFormed && strings.HasPrefix(m.Reply, clientInbox.of(r.log.name)+".") {
 		_ = r.log.conn.Publish(m.Reply, answer) // the client asks again
 	}
 }

@@ -111,7 +111,9 @@ func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
 
 	r := startReplica(t, as("replica:secret"), ReplicaOptions{SnapshotBytes: 1})
 	attacker := plainConnection(t, as("client:secret"))
-	require.NoError(t, errors.Join(attacker.PublishRequest(callSubject.of("orders"), logSubject.of("orders"), nil), attacker.Flush()))
+	for _, reply := range []string{logSubject.of("orders"), clientInbox.of("orders") + "."} {
+		require.NoError(t, errors.Join(attacker.PublishRequest(callSubject.of("orders"), reply, nil), attacker.Flush()))
+	}
 	b := connect(t, as("client:secret"), Security{})
 	entries, err := r.log.js.Stream(patient(t), "EB_orders")
 	require.NoError(t, err)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -25,8 +26,9 @@ const (
 type ReplicaStatus struct {
 	ID      string // begins with the time of its start
 	Host    string
-	Healthy bool // it can write to the log and read from it
-	Serving bool // it answers the clients
+	Version string // of its program, as the Go toolchain has recorded it
+	Healthy bool   // it can write to the log and read from it
+	Serving bool   // it answers the clients
 	cluster.Status
 }
 
@@ -88,7 +90,11 @@ func collect(ctx context.Context, answers *nats.Subscription) (all []ReplicaStat
 func (r *Replica) handleStatus(m *nats.Msg) {
 	r.reply(m, nil)
 	host, _ := os.Hostname() // empty if unknown
-	status := ReplicaStatus{r.id, host, r.core.Healthy(), r.calls.Load() != nil, r.core.Status()}
+	version := ""
+	if build, found := debug.ReadBuildInfo(); found {
+		version = build.Main.Version
+	}
+	status := ReplicaStatus{r.id, host, version, r.core.Healthy(), r.calls.Load() != nil, r.core.Status()}
 	data, _ := json.Marshal(status) // numbers and strings never fail
 	r.reply(m, data)
 }

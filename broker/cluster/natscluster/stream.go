@@ -72,7 +72,7 @@ func openStream(ctx context.Context, js jetstream.JetStream, name, subject strin
 		return nil, unsuitable("account: JetStream is off for it")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("stream %s (copies: %d): %w", name, copies, err)
+		return nil, fmt.Errorf("stream %s (servers needed to create it: %d): %w", name, copies, err)
 	}
 	if fault := streamFault(s.CachedInfo().Config, subject, copies); fault != "" {
 		return nil, unsuitable("stream %s: %s", name, fault)

@@ -52,7 +52,7 @@ type Machine interface {
 	Apply(from Session, now time.Time, call []byte) Result
 	// Watch returns a function that tells from when a condition holds if no more calls come, in
 	// milliseconds since 1970: 0, the end of a rest, or [Never]. It changes nothing.
-	Watch(from Session, condition []byte) (due func() int64)
+	Watch(condition []byte) (due func() int64)
 	// SetPresence tells that the presence of a client has changed.
 	SetPresence(Session, Presence)
 	// Image returns a pointer to a copy of the whole state, for package codec.

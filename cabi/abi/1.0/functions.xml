@@ -12,6 +12,7 @@
     <elf-symbol name='eb_event_connect' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_ack' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
+    <elf-symbol name='eb_event_consumer_clone' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_close' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_hurry' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
     <elf-symbol name='eb_event_consumer_join' version='EB_1' is-default-version='yes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes'/>
@@ -365,6 +366,11 @@
       <parameter type-id='type-id-4' name='group_len'/>
       <parameter type-id='type-id-7' name='member'/>
       <parameter type-id='type-id-4' name='member_len'/>
+      <parameter type-id='type-id-25' name='handle'/>
+      <return type-id='type-id-4'/>
+    </function-decl>
+    <function-decl name='eb_event_consumer_clone' mangled-name='eb_event_consumer_clone' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='eb_event_consumer_clone@@EB_1'>
+      <parameter type-id='type-id-17' name='consumer'/>
       <parameter type-id='type-id-25' name='handle'/>
       <return type-id='type-id-4'/>
     </function-decl>

@@ -35,6 +35,10 @@ namespace eventbroker {
 class Topic;
 
 namespace detail {
+class Member;
+}
+
+namespace detail {
 
 /// An atomic number that can be moved.
 struct MovableNumber : std::atomic<std::int64_t> {
@@ -125,6 +129,7 @@ class Consumer : public detail::Handle<eb_event_consumer_close> {
 
   private:
     friend Topic;
+    friend detail::Member;
 
     Consumer(std::uint64_t handle, std::string topic) noexcept : Handle(handle, true), topic_(std::move(topic)) {}
 

@@ -117,7 +117,7 @@ namespace detail {
 class Hand {
   public:
     explicit Hand(std::shared_ptr<Member> member)
-        : size_(member->longest()),
+        : size_(member->longest),
           frame_(new eb_event_consumer_record[static_cast<std::size_t>(size_) / sizeof(eb_event_consumer_record) + 1]) {
         record_.topic = member->topic;
         record_.payload.reserve(static_cast<std::size_t>(size_)); // so that next() needs no memory

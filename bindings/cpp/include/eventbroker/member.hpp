@@ -52,38 +52,39 @@ class Member {
     Member(Topic &&of, Text in, const std::optional<std::string> &given_name, std::int64_t max_attempts,
            std::chrono::milliseconds backoff)
         : topic(of.name()), group(in.data() == nullptr ? "" : in.string()),
-          name(given_name ? *given_name : random_name()), waiting_(of.consumer(in, name)),
-          ending_(of.consumer(in, name)), topic_(std::move(of)),
+          name(given_name ? *given_name : random_name()), longest(find_longest(of.consumer(in, name))),
+          topic_(std::move(of)),
           max_attempts_(check_range("max_attempts", max_attempts, 0, std::numeric_limits<std::int32_t>::max())),
-          backoff_(check_time("backoff", backoff)) {
-        eb_event_consumer_hurry(ending_.handle());
-    }
+          backoff_(check_time("backoff", backoff)) {}
 
     /// Throws std::invalid_argument if the group has a member with this name.
-    void join() { settling_ = topic_.open(eb_event_topic_join_new, group, name); }
+    void join() {
+        const Text g = group, m = name;
+        std::uint64_t handle = 0;
+        check(eb_event_topic_join_new(topic_.handle(), g.data(), g.size(), m.data(), m.size(), &handle));
+        settling_ = Consumer(handle, {});
+        for (Consumer *clone : {&waiting_, &ending_}) {
+            check(eb_event_consumer_clone(settling_.handle(), &handle));
+            *clone = Consumer(handle, {});
+        }
+        eb_event_consumer_hurry(ending_.handle());
+    }
 
     /// Leaves the group, which gives back all records in flight.
     void leave() noexcept {
         stop();
-        eb_event_consumer_leave(settling());
+        eb_event_consumer_leave(settling_.handle());
     }
 
     /// Ends the calls that wait for records or rebalances, and shortens the waits for a cluster.
     void stop() noexcept {
         waiting_.close();
-        eb_event_consumer_hurry(settling());
+        eb_event_consumer_hurry(settling_.handle());
     }
 
     [[nodiscard]] bool is_stopped() const noexcept { return waiting_.handle() == 0; }
 
     [[nodiscard]] Rebalance next_rebalance() { return waiting_.next_rebalance(); }
-
-    /// Returns the size of a buffer for any record.
-    [[nodiscard]] std::int64_t longest() const {
-        std::int64_t none = 0;
-        const std::int64_t status = eb_event_consumer_next(ending_.handle(), nullptr, 0, 1, 0, &none, 0);
-        return status == EB_BUFFER_TOO_SMALL ? eb_needed() : check(status);
-    }
 
     /// Settles count deliveries, 0 or 1, and waits for a record. Returns 1 if there is one, 0 if the time is over,
     /// after stop(), or if the broker is closed, and otherwise a status. Without a timeout, it waits for the end of an
@@ -108,7 +109,7 @@ class Member {
 
     /// Settles a delivery, and returns 0 or a status.
     std::int64_t settle(eb_event_settlement &done) noexcept {
-        return eb_event_consumer_next(settling(), &done, 1, 0, 0, nullptr, 0);
+        return eb_event_consumer_next(settling_.handle(), &done, 1, 0, 0, nullptr, 0);
     }
 
     /// Settles the last delivery of a loop or a worker.
@@ -129,9 +130,14 @@ class Member {
     const std::string topic;
     const std::string group;
     const std::string name;
+    const std::int64_t longest; ///< size of a buffer for any record
 
   private:
-    [[nodiscard]] std::uint64_t settling() const noexcept { return settling_ ? settling_->handle() : 0; }
+    static std::int64_t find_longest(const Consumer &consumer) {
+        std::int64_t none = 0;
+        const std::int64_t status = eb_event_consumer_next(consumer.handle(), nullptr, 0, 1, 0, &none, 0);
+        return status == EB_BUFFER_TOO_SMALL ? eb_needed() : check(status);
+    }
 
     /// Returns a name that no other process uses.
     static std::string random_name() {
@@ -143,9 +149,9 @@ class Member {
         return name;
     }
 
-    Consumer waiting_;                 // waits for records; stop() closes it, which ends the waits
-    Consumer ending_;                  // settles in destructors, so it waits only briefly for a cluster
-    std::optional<Consumer> settling_; // does everything else after join()
+    Consumer waiting_{0, {}};  // waits for records; stop() closes it, which ends the waits
+    Consumer ending_{0, {}};   // settles in destructors, so it waits only briefly for a cluster
+    Consumer settling_{0, {}}; // does everything else
     Topic topic_;
     std::int64_t max_attempts_;
     std::chrono::milliseconds backoff_;

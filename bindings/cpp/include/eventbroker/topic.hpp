@@ -21,10 +21,6 @@ namespace eventbroker {
 
 class EventBroker;
 
-namespace detail {
-class Member;
-}
-
 /// A handle for a topic, returned by EventBroker::topic. Its methods do the same as those of EventBroker, but do
 /// not look up the topic again.
 ///
@@ -50,7 +46,12 @@ class Topic : public detail::Handle<eb_event_topic_close> {
     }
 
     /// Returns a handle for a member of a group. The member does not join.
-    [[nodiscard]] Consumer consumer(Text group, Text member) { return open(eb_event_consumer, group, member); }
+    [[nodiscard]] Consumer consumer(Text group, Text member) {
+        std::string topic = name_;
+        std::uint64_t consumer = 0;
+        detail::check(eb_event_consumer(handle(), group.data(), group.size(), member.data(), member.size(), &consumer));
+        return Consumer(consumer, std::move(topic));
+    }
 
     /// Adds the member to the group, like EventBroker::join, and returns a handle for it.
     Consumer join(Text group, Text member) {
@@ -61,16 +62,8 @@ class Topic : public detail::Handle<eb_event_topic_close> {
 
   private:
     friend EventBroker;
-    friend detail::Member;
 
     Topic(std::uint64_t handle, std::string name) noexcept : Handle(handle, true), name_(std::move(name)) {}
-
-    Consumer open(decltype(eb_event_consumer) *function, Text group, Text member) {
-        std::string topic = name_;
-        std::uint64_t consumer = 0;
-        detail::check(function(handle(), group.data(), group.size(), member.data(), member.size(), &consumer));
-        return Consumer(consumer, std::move(topic));
-    }
 
     std::string name_;
 };

@@ -38,6 +38,7 @@ event_topic_publish = function("eb_event_topic_publish", handle, int64, string, 
 event_topic_send = function("eb_event_topic_send", handle, int64, string, int64, string, int64, int64, pointer)
 event_consumer = function("eb_event_consumer", handle, string, int64, string, int64, pointer)
 event_topic_join_new = function("eb_event_topic_join_new", handle, string, int64, string, int64, pointer)
+event_consumer_clone = function("eb_event_consumer_clone", handle, pointer)
 event_consumer_hurry = function("eb_event_consumer_hurry", handle)
 event_consumer_close = function("eb_event_consumer_close", handle)
 event_consumer_join = function("eb_event_consumer_join", handle, pointer, int64)

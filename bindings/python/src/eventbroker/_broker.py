@@ -138,7 +138,7 @@ def _encode_options(binary: bool, left: dict[str, Any]) -> _ffi.ConnectOptions:
         binary=check_bool("binary", binary),
         kafka_limits=check_bool("kafka_limits", left.pop("kafka_limits", False)),
         timeout=to_milliseconds("timeout", left.pop("timeout", 30)),
-        lease=to_milliseconds("lease", left.pop("lease", 10)),
+        lease=to_milliseconds("lease", left.pop("lease", 10), 2, 3600),
     )
     if 0 in (options.timeout, options.lease):  # the library would take the default
         raise value_error("lease" if options.timeout else "timeout", "must be more than 0")

@@ -40,8 +40,7 @@ class Member:
     """A new member of a group, with the rules for failed attempts.
 
     It has three handles. stop closes _waiting, which ends the waits for records. _ending settles
-    the last record of a loop, so it waits only briefly for a cluster; it also reports rebalances,
-    because it stays open when the member leaves. _settling does everything else.
+    the last record of a loop, so it waits only briefly for a cluster. _settling does the rest.
     """
 
     def __init__(
@@ -63,22 +62,22 @@ class Member:
         self._stopped = False
         self.topic, self.group, self.name = topic, group, name
         self.connected = broker._handle >= CONNECTED
-        if not self.connected:  # otherwise in join, which an event loop can await
-            self._look_up()
-
-    def _look_up(self) -> None:
-        self._topic = self._broker.topic(self.topic)
-        self._waiting = self._topic.consumer(self.group, self.name)
-        self._ending = self._topic.consumer(self.group, self.name)
-        _abi.event_consumer_hurry(self._ending._handle)
+        if not self.connected:  # otherwise join checks the names, which an event loop can await
+            broker.topic(topic).consumer(group, name).close()
 
     def join(self) -> None:
         """Join the group. Raise ValueError if it has a member with this name."""
-        if self.connected:
-            self._look_up()
         g, m = encode("group", self.group), encode("member", self.name)
-        join = (_abi.event_topic_join_new, self._topic._handle, g, len(g), m, len(m))
-        self._settling = _Membership._of(self._broker, self.topic, *join)
+        with self._broker.topic(self.topic) as topic:
+            join = (_abi.event_topic_join_new, topic._handle, g, len(g), m, len(m))
+            joined = _Membership._of(self._broker, self.topic, *join)
+        try:
+            self._waiting, self._ending = joined._clone(), joined._clone()
+            _abi.event_consumer_hurry(self._ending._handle)
+        except BaseException:
+            joined.close()
+            raise
+        self._settling = joined
         if self._stopped:
             self.stop()
 
@@ -163,16 +162,15 @@ class Member:
     def next_rebalance(self) -> Rebalance | None:
         """Wait until the partitions of the member change. Return None when it has left."""
         try:
-            return self._ending.next_rebalance()
+            return self._settling.next_rebalance() if self._settling else None
         except (ClosedError, ValueError):
             return None
 
     def stop(self) -> None:
         """End the calls that wait for records. It takes no lock, so signal handlers may call it."""
         self._stopped = True
-        if hasattr(self, "_waiting"):
-            self._waiting.close()
         if self._settling is not None:
+            self._waiting.close()
             _abi.event_consumer_hurry(self._settling._handle)
 
     def leave(self) -> None:

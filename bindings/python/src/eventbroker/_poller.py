@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from . import _abi
-from ._ffi import check
+from ._ffi import CONNECTED, check
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -95,6 +95,12 @@ class Poller:
         while count == _MANY:
             count = check(_abi.event_poller_take(self._handle, self._ready, _MANY))
             for handle in self._ready[:count]:
+                # On a cluster one task after the other, because each look is an entry in the log.
+                waiting = self._waiting.get(handle, set())
+                if handle >= CONNECTED and len(waiting) > 1:
+                    _wake(waiting.pop())
+                    if _abi.event_poller_watch(self._handle, handle) == 0:
+                        continue
                 for future in self._waiting.pop(handle, ()):
                     _wake(future)
 

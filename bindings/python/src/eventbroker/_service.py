@@ -254,15 +254,19 @@ class Service(Generic[Payload]):
 
     def _watch(self, on_assigned: OnPartitions | None, on_revoked: OnPartitions | None) -> None:
         """Report changes of the partitions until the member has left."""
+        owned: set[int] = set()
         try:
             while (change := self._member.next_rebalance()) is not None:
-                for function, partitions in zip((on_revoked, on_assigned), change, strict=True):
-                    if function is not None and partitions:
-                        self._report(function, partitions)
+                owned = owned.difference(change.revoked).union(change.assigned)
+                self._report(on_revoked, change.revoked)
+                self._report(on_assigned, change.assigned)
+            self._report(on_revoked, sorted(owned))
         finally:
             self._watcher = None
 
-    def _report(self, function: OnPartitions, partitions: list[int]) -> None:
+    def _report(self, function: OnPartitions | None, partitions: list[int]) -> None:
+        if function is None or not partitions:
+            return
         try:
             _call(function, partitions)
         except BaseException as error:

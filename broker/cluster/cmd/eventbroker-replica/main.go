@@ -73,7 +73,7 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	server := flags.String("server", "", "`URL` of a NATS server, or several with commas (default $NATS_URL, or nats://127.0.0.1:4222)")
 	status := flags.Bool("status", false, "list the replicas and exit")
 	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
-	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0, "save a snapshot after `N` bytes of log (default 16 MiB)")
+	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0, "save a snapshot after `N` bytes of log (default 16777216)")
 	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
 	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
@@ -88,7 +88,7 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 		option, _, _ := strings.Cut(err.Error(), "=") // the value may be a password
 		return fmt.Errorf("%s; %w", option, errUsage)
 	case flags.NArg() > 0:
-		return fmt.Errorf("every argument must belong to an option; %w", errUsage)
+		return fmt.Errorf("every argument must belong to an option, such as --name; %w", errUsage)
 	case *name == "":
 		return fmt.Errorf("--name is required; %w", errUsage)
 	case *status:
@@ -122,8 +122,8 @@ func printStatus(ctx context.Context, url, name string, s natscluster.Security, 
 		return err
 	}
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tHOST\tSTATE\tCLIENTS\tPOSITION\tDIGEST")
-	err = errors.New("no replica is healthy")
+	fmt.Fprintln(table, "ID\tHOST\tVERSION\tSTATE\tCLIENTS\tPOSITION\tDIGEST")
+	err = errors.New("no replica is healthy; read their output, and check that most servers run")
 	for _, r := range replicas {
 		state := "unhealthy"
 		if r.Healthy {
@@ -131,7 +131,7 @@ func printStatus(ctx context.Context, url, name string, s natscluster.Security, 
 				state = "serving"
 			}
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%d\t%.12s\n", r.ID, r.Host, state, r.Clients, r.Position, r.Digest)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d\t%d\t%.12s\n", r.ID, r.Host, r.Version, state, r.Clients, r.Position, r.Digest)
 	}
 	return cmp.Or(table.Flush(), err)
 }
