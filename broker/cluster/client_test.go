@@ -338,6 +338,19 @@ func TestConsume_WithATimeoutEndsInAnOutage(t *testing.T) {
 	})
 }
 
+func TestStop_WaitsForTheClusterOnlyWithALimit(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		for ctx, waits := range map[context.Context]bool{t.Context(): true, context.Background(): false} {
+			b, c := w.connect(Options{})
+			s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{}))
+			c.cut.Store(true)
+			time.AfterFunc(8*time.Second, func() { c.cut.Store(false) })
+			s.Stop(ctx)
+			assert.Equal(t, waits, !c.cut.Load())
+		}
+	})
+}
+
 func TestHurry_WaitsOnlyOnce(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})

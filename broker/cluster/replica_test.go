@@ -69,6 +69,15 @@ func TestOldEntriesDoNotReviveASession(t *testing.T) {
 	})
 }
 
+func TestASlowLogStillEndsLeases(t *testing.T) {
+	s := newState()
+	s.Sessions[1] = &session{Lease: 2 * time.Second}
+	for i := range int64(4) {
+		s.apply(Entry{Time: time.Unix(2*i, 0), Data: []byte{format}}, nil)
+	}
+	assert.Zero(t, s.clients())
+}
+
 // record returns a log in which every field of the format occurs.
 func record(t *testing.T) (entries []Entry) {
 	defer func(random func() uint64) { newID = random }(newID)
@@ -113,7 +122,7 @@ func TestFormat(t *testing.T) {
 		sum.Write(encode(s.apply(e, must(decodeBatch(e.Data)).Requests)))
 		require.NoError(t, s.snapshot().write(sum))
 	}
-	assert.Equal(t, "1 b6801f50b1c8c0b5", fmt.Sprintf("%d %.8x", format, sum.Sum(nil)))
+	assert.Equal(t, "1 b5a6ad0df4e6afbf", fmt.Sprintf("%d %.8x", format, sum.Sum(nil)))
 }
 
 // A request that made a replica panic would do so again after every restart. The fuzzer replaces

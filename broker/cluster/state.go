@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// maxStep is the most that the clock of the leases advances from one entry to the next. A longer
-	// step is an outage or a jump of the log's time, and does not count.
+	// maxStep is the most that the clock of the leases advances from one entry to the next. A single
+	// longer step is an outage or a jump of the log's time, and does not count. Several in a row are
+	// a slow log.
 	maxStep = time.Second
 	// leaseCheck is how often the leases are checked.
 	leaseCheck = 100 * time.Millisecond
@@ -35,6 +36,7 @@ type ledger struct {
 	Time     time.Time           // of the last entry
 	Clock    time.Duration       // for leases; see maxStep
 	Counted  time.Time           // of the last entry that has advanced the clock
+	Slow     bool                // that entry came after more than maxStep
 	Settings map[string]settings // by system
 	Sessions map[uint64]*session // by client
 	Opened   remote.Session      // the last session that was opened
@@ -61,10 +63,11 @@ func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
 	s.Position, s.Time = e.Position, e.Time.Round(0)
 	if e.Data[0] != probe { // a probe does not show that clients can renew their leases
-		if step := s.Time.Sub(s.Counted); 0 < step && step <= maxStep {
-			s.Clock += step
+		step := max(s.Time.Sub(s.Counted), 0)
+		if step <= maxStep || s.Slow {
+			s.Clock += min(step, maxStep)
 		}
-		s.Counted = s.Time
+		s.Counted, s.Slow = s.Time, step > maxStep
 	}
 	answers := make([]*answer, len(requests))
 	for i := range requests {

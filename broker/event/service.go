@@ -131,11 +131,16 @@ func (s *Service) start(o *ServeOptions) {
 // their records. Other members get those that are not settled yet, and no attempt counts. To not
 // wait, pass a context that has ended.
 //
+// If a cluster does not answer, Stop waits for it until ctx ends or the calls time out. With a
+// context that never ends, it waits only a few seconds.
+//
 // Stop may be called several times. If a handler, OnAssigned or OnRevoked calls it, it does not
 // wait, and returns nil: the service leaves the group when its handlers have finished.
 func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 	s.stop()
-	s.consumer.Hurry()
+	if ctx.Done() == nil {
+		s.consumer.Hurry()
+	}
 	if insideService() {
 		return nil
 	}
@@ -144,6 +149,7 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 		return nil
 	case <-ctx.Done():
 	}
+	s.consumer.Hurry()
 	s.settling.Lock()
 	defer s.settling.Unlock()
 	_, _ = s.consumer.Leave() // fails if the topic does not exist any more

@@ -145,7 +145,13 @@ TEST_F(Cluster, AServiceOutlastsAnOutage) {
 TEST_F(Cluster, AServiceStopsDuringAnOutage) {
     Service service = broker.serve("t", "g", [](const HeldRecord &) {});
     service.wait_idle(hang_limit);
-    while_silent([&] { const Service destroyed = std::move(service); });
+    while_silent([&] {
+        service.stop();
+        const auto began = std::chrono::steady_clock::now();
+        service.stop(300ms);
+        EXPECT_GE(std::chrono::steady_clock::now() - began, 300ms) << "with a timeout, it waits for the cluster";
+        const Service destroyed = std::move(service);
+    });
     EXPECT_TRUE(members_leave());
 }
 

@@ -281,6 +281,9 @@ def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker)
     with cluster.silent():
         both.wait()
         service.stop()
+        began = time.monotonic()
+        service.stop(SOON)
+        assert time.monotonic() - began >= SOON, "with a timeout, it waits for the cluster"
     assert moved.get_nowait() == [0]
     assert (len(broker.dead_letters("t", "g")), members(broker)) == (1, [])
 

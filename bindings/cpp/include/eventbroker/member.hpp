@@ -117,6 +117,13 @@ class Member {
         eb_event_consumer_next(ending_.handle(), &done, 1, 0, 0, nullptr, 0);
     }
 
+    /// Waits until a cluster has carried out all earlier calls, or the time has come.
+    void flush(std::chrono::steady_clock::time_point end) noexcept {
+        while (std::chrono::steady_clock::now() < end &&
+               is_outage(eb_event_consumer_next(ending_.handle(), nullptr, 0, 0, 0, nullptr, 0))) {
+        }
+    }
+
     /// Returns what follows the attempt if it fails: a rest, or nothing if it is the last one.
     [[nodiscard]] std::optional<std::chrono::milliseconds> rest_after(std::int32_t attempt) const noexcept {
         if (max_attempts_ != 0 && attempt >= max_attempts_) {

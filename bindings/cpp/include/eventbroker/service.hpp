@@ -126,9 +126,14 @@ class Crew : public std::enable_shared_from_this<Crew> {
         }
         if (!timeout) {
             changed_.wait(guard, have_ended);
-        } else if (!changed_.wait_for(guard, *timeout, have_ended)) {
+            return {};
+        }
+        const auto end = std::chrono::steady_clock::now() + *timeout;
+        if (!changed_.wait_until(guard, end, have_ended)) {
             return give_up(guard);
         }
+        guard.unlock();
+        member_->flush(end);
         return {};
     }
 
@@ -406,6 +411,8 @@ class Service {
     /// remain in the group; see drain(). If they need longer
     /// than the timeout, up to 24 h, it leaves nevertheless and returns their records, which other members then get; no
     /// attempt counts. The destructor still waits for these handlers. By default, there is no limit of time.
+    ///
+    /// If a cluster does not answer, it waits for it until the timeout, or without a timeout for a few seconds.
     ///
     /// You can call it several times. In a handler of the service it does not wait and returns nothing: the service
     /// then leaves the group when its handlers have finished.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from . import _abi
@@ -68,10 +69,11 @@ class Member:
     def join(self) -> None:
         """Join the group. Raise ValueError if it has a member with this name."""
         g, m = encode("group", self.group), encode("member", self.name)
-        with self._broker.topic(self.topic) as topic:
-            join = (_abi.event_topic_join_new, topic._handle, g, len(g), m, len(m))
-            joined = _Membership._of(self._broker, self.topic, *join)
+        topic = self._broker.topic(self.topic)
+        join = (_abi.event_topic_join_new, topic._handle, g, len(g), m, len(m))
+        joined = _Membership._of(self._broker, self.topic, *join)
         try:
+            topic.close()
             self._waiting, self._ending = joined._clone(), joined._clone()
             _abi.event_consumer_hurry(self._ending._handle)
         except BaseException:
@@ -154,6 +156,15 @@ class Member:
             doubled = self._backoff * 2 ** min(record.attempt - 1, _MAX_DOUBLINGS)
             rest = min(doubled, max(self._backoff, _LONGEST_BACKOFF))
         return record.retry(rest)
+
+    def flush(self) -> bool:
+        """Wait briefly for a cluster. Return False if earlier calls may still be on their way."""
+        try:
+            with suppress(ClosedError, ValueError):
+                self._ending.next((), 0)
+        except OUTAGE:
+            return False
+        return True
 
     def wait_idle(self, timeout: float | None) -> None:
         """Wait until the group has settled every record. See EventBroker.wait_idle."""

@@ -96,8 +96,9 @@ class Service(Generic[Payload]):
         child it does nothing.
 
         Args:
-            timeout: how many seconds to wait for the handlers, up to 86,400. None means
-                without limit.
+            timeout: how many seconds to wait for the handlers, and for a cluster that does not
+                answer, up to 86,400. None means without limit for the handlers, and a few
+                seconds for the cluster.
 
         Returns:
             The records whose handlers did not finish in time. Other members of the group get
@@ -120,6 +121,8 @@ class Service(Generic[Payload]):
                 self._watcher not in (None, threading.current_thread()) and time.monotonic() < end
             ):
                 time.sleep(_PAUSE)
+        while timeout is not None and time.monotonic() < end and not self._member.flush():
+            pass
         return late
 
     def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
