@@ -115,8 +115,6 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	return t.broker.joinNew(context.Background(), state.name, group, member)
 }
 
-var errFixed = &broker.ArgumentError{Argument: "consumer", Reason: "was made for one new member, and cannot join again"}
-
 // Clone returns another handle for the same member. [Consumer.Hurry] affects only one of them.
 func (c *Consumer) Clone() *Consumer {
 	clone := &Consumer{topic: c.topic, group: c.group, member: c.member, fixed: c.fixed}

@@ -31,7 +31,7 @@ func (c *Consumer) Join() ([]int, error) {
 // JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
 func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
 	if c.fixed {
-		return nil, 0, errFixed
+		return nil, 0, &broker.ArgumentError{Argument: "consumer", Reason: "was made for one new member, and cannot join again"}
 	}
 	if r := c.remote(); r != nil {
 		return r.join(room)
