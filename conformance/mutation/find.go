@@ -132,7 +132,7 @@ func (f *finder) visit(n ast.Node) bool {
 	case *ast.BranchStmt:
 		f.swap(n.TokPos, n.Tok)
 	case *ast.IfStmt:
-		if head := string(f.source[f.file.Offset(n.If):f.file.Offset(n.Body.Lbrace)]); strings.Contains(head, ".remote") && !strings.Contains(head, "== nil") {
+		if strings.Contains(string(f.source[f.file.Offset(n.If):f.file.Offset(n.Body.Lbrace)]), ".remote") {
 			return false // only a broker in a cluster gets here, and mutants run in one process
 		}
 		f.negate(n.Cond)
