@@ -35,7 +35,7 @@ type ledger struct {
 	Position uint64              // of the last entry
 	Time     time.Time           // of the last entry
 	Clock    time.Duration       // for leases; see maxStep
-	Counted  time.Time           // of the last entry that has advanced the clock
+	Counted  time.Time           // of the last entry that was not a probe
 	Slow     bool                // that entry came after more than maxStep
 	Settings map[string]settings // by system
 	Sessions map[uint64]*session // by client

@@ -115,7 +115,7 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	return t.broker.joinNew(context.Background(), state.name, group, member)
 }
 
-// Clone returns another handle for the same member. [Consumer.Hurry] affects only one of them.
+// Clone returns another handle for the same member. Each handle has its own [Consumer.Hurry].
 func (c *Consumer) Clone() *Consumer {
 	clone := &Consumer{topic: c.topic, group: c.group, member: c.member, fixed: c.fixed}
 	if c.link != nil {

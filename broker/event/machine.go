@@ -152,6 +152,12 @@ func (m *machine) group(c *call) *group {
 	return t.groups[c.Group]
 }
 
+// isNameTaken reports whether the group of the call has a member with the call's member name.
+func (m *machine) isNameTaken(c *call) bool {
+	g := m.group(c)
+	return g != nil && g.byName[c.Member] != nil
+}
+
 // matchesMember reports whether the call is for the member that has the name now, not for an earlier one.
 func (c *call) matchesMember(g *group) bool {
 	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined)
@@ -166,8 +172,7 @@ func (m *machine) seek(c *call) (bool, error) {
 }
 
 func (m *machine) join(c *call) (sized[int], error) {
-	g := m.group(c)
-	isNew := g == nil || g.byName[c.Member] == nil
+	isNew := !m.isNameTaken(c)
 	partitions, need, err := m.broker.JoinWithin(c.Topic, c.Group, c.Member, c.Room)
 	if err == nil && need <= c.Room {
 		m.claimMember(c, isNew)
@@ -176,7 +181,7 @@ func (m *machine) join(c *call) (sized[int], error) {
 }
 
 func (m *machine) joinNew(c *call) (joined int64, err error) {
-	if g := m.group(c); g != nil && g.byName[c.Member] != nil {
+	if m.isNameTaken(c) {
 		return 0, memberError("%q is already in the group %q; if its process has died, wait until its lease ends", c)
 	}
 	if _, err := m.broker.joinNew(context.Background(), c.Topic, c.Group, c.Member); err != nil {
@@ -237,7 +242,7 @@ func (m *machine) poll(consumer *Consumer, c *call) (sized[Record], error) {
 }
 
 func (m *machine) next(consumer *Consumer, c *call) (Taken, error) {
-	if g := m.group(c); consumer.fixed && g != nil && g.byName[c.Member] != nil {
+	if consumer.fixed && m.isNameTaken(c) {
 		return Taken{}, memberError("%q was removed from the group %q or lost its lease, and a new member has the name", c)
 	}
 	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, &NextOptions{Room: c.Room, Now: m.orNow(c.Now)})

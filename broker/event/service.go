@@ -128,7 +128,7 @@ func (s *Service) start(o *ServeOptions) {
 // Stop makes the service take no more records, waits until the running handlers have finished,
 // and leaves the group. The records that wait remain in the group; see [Service.Drain]. It returns
 // nil if all handlers finished before ctx ended. Otherwise it cancels their contexts and returns
-// their records. Other members get those that are not settled yet, and no attempt counts. To not
+// their records. Other members get the unsettled records, and no attempt counts. To skip the
 // wait, pass a context that has ended.
 //
 // If a cluster does not answer, Stop waits for it until ctx ends or the calls time out. With a

@@ -35,10 +35,8 @@ namespace eventbroker {
 class Topic;
 
 namespace detail {
-class Member;
-}
 
-namespace detail {
+class Member;
 
 /// An atomic number that can be moved.
 struct MovableNumber : std::atomic<std::int64_t> {

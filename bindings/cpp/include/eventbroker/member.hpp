@@ -41,7 +41,7 @@ void print_error(const std::exception_ptr &error, const Parts &...parts) {
         line << "eventbroker: ";
         (line << ... << parts) << ": " << describe(error) << '\n';
         std::cerr << line.str();
-    } catch (const std::exception &) { // nobody is left to tell
+    } catch (const std::exception &) { // there is no other place to report the error
     }
 }
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
-from contextlib import suppress
+import time
 from typing import TYPE_CHECKING, Any
 
 from . import _abi
@@ -157,14 +157,16 @@ class Member:
             rest = min(doubled, max(self._backoff, _LONGEST_BACKOFF))
         return record.retry(rest)
 
-    def flush(self) -> bool:
-        """Wait briefly for a cluster. Return False if earlier calls may still be on their way."""
-        try:
-            with suppress(ClosedError, ValueError):
+    def flush(self, end: float) -> None:
+        """Wait until a cluster has carried out all earlier calls, or time.monotonic reaches end."""
+        while time.monotonic() < end:
+            try:
                 self._ending.next((), 0)
-        except OUTAGE:
-            return False
-        return True
+            except OUTAGE:
+                continue
+            except (ClosedError, ValueError):  # the broker is closed, or the member has left
+                pass
+            return
 
     def wait_idle(self, timeout: float | None) -> None:
         """Wait until the group has settled every record. See EventBroker.wait_idle."""

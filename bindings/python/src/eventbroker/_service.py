@@ -121,8 +121,8 @@ class Service(Generic[Payload]):
                 self._watcher not in (None, threading.current_thread()) and time.monotonic() < end
             ):
                 time.sleep(_PAUSE)
-        while timeout is not None and time.monotonic() < end and not self._member.flush():
-            pass
+        if timeout is not None:
+            self._member.flush(end)
         return late
 
     def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
