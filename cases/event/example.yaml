@@ -30,3 +30,37 @@ cases:
       - {call: [poll, orders, billing, b, 3], returns: [{topic: orders, partition: 1, offset: 0, payload: x}]}
       - {call: [ack, orders, billing, a, 1, 0], returns: false}
       - {call: [ack, orders, billing, b, 1, 0], returns: true}
+
+  - id: example-two-groups-read-one-record
+    spec: [EB-05, EB-12, EB-14]
+    why: every group gets the record, which takes room until the last group has acknowledged it
+    new: [1]
+    steps:
+      - {call: [create, orders, 1], returns: true}
+      - {call: [join, orders, billing, a], returns: [0]}
+      - {call: [join, orders, shipping, b], returns: [0]}
+      - {call: [publish, orders, 0, x], returns: 0}
+      - {call: [poll, orders, billing, a, 1], returns: [{topic: orders, partition: 0, offset: 0, payload: x}]}
+      - {call: [poll, orders, shipping, b, 1], returns: [{topic: orders, partition: 0, offset: 0, payload: x}]}
+      - {call: [ack, orders, billing, a, 0, 0], returns: true}
+      - {call: [publish, orders, 0, z], returns: -1}
+      - {call: [ack, orders, shipping, b, 0, 0], returns: true}
+      - {call: [publish, orders, 0, z], returns: 1}
+
+  - id: example-retry-then-dead-letter
+    spec: [EX-04, EX-05, EX-07]
+    why: a failing record holds up its partition until it becomes a dead letter
+    needs: [next]
+    new: [9]
+    steps:
+      - {call: [create, orders, 1], returns: true}
+      - {call: [publish, orders, 0, bad], returns: 0}
+      - {call: [publish, orders, 0, good], returns: 1}
+      - {call: [join, orders, billing, a], returns: [0]}
+      - call: [next_at, orders, billing, a, [], 1, 0]
+        returns: {settled: [], records: [{topic: orders, partition: 0, offset: 0, payload: bad, attempt: 1, delivery: 1}]}
+      - call: [next_at, orders, billing, a, [[0, 1, retry, 0]], 1, 0]
+        returns: {settled: [1], records: [{topic: orders, partition: 0, offset: 0, payload: bad, attempt: 2, delivery: 2}]}
+      - call: [next_at, orders, billing, a, [[0, 2, reject, 0]], 1, 0]
+        returns: {settled: [1], records: [{topic: orders, partition: 0, offset: 1, payload: good, attempt: 1, delivery: 3}]}
+      - {call: [next_at, orders, billing, a, [[0, 3, ack, 0]], 1, 0], returns: {settled: [1], records: []}}

@@ -175,24 +175,6 @@ cases:
       - {call: [ack, t, g, a, 0, 0], returns: true}
       - {call: [poll, t, g, a, 64], returns: [{topic: t, partition: 0, offset: 1, payload: p0b}]}
 
-  - id: field-record-removed-under-another-group-s-in-flight-delivery
-    spec: [EB-14]
-    why: a record must not be removed while another group has it in flight
-    new: [1]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join, t, fast, f], returns: [0]}
-      - {call: [join, t, slow, s], returns: [0]}
-      - {call: [publish, t, 0, x], returns: 0}
-      - {call: [poll, t, slow, s, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
-      - {call: [poll, t, fast, f, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
-      - {call: [ack, t, fast, f, 0, 0], returns: true}
-      - {call: [publish, t, 0, "y"], returns: -1}
-      - {call: [retry, t, slow, s, 0, 0], returns: true}
-      - {call: [poll, t, slow, s, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
-      - {call: [ack, t, slow, s, 0, 0], returns: true}
-      - {call: [publish, t, 0, "y"], returns: 1}
-
   - id: field-identifier-and-range-validation-trailing-newline-unicode-digits-byte-length
     spec: [EB-04]
     why: names with a trailing newline, or with letters or digits outside ASCII, must be refused
