@@ -19,6 +19,12 @@ type Request struct {
 	Before []corpus.Call
 }
 
+// Input returns the lines that make a new adapter answer this request.
+func (r Request) Input() (string, error) {
+	line, err := r.encode()
+	return helloLine + "\n" + string(line) + "\n", err
+}
+
 func (r Request) encode() ([]byte, error) {
 	threads := make([]any, len(r.Threads))
 	for i, calls := range r.Threads {

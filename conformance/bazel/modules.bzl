@@ -5,6 +5,7 @@ load(":go_repository.bzl", "go_repository")
 def go_modules():
     go_repository(name = "com_github_anishathalye_porcupine", importpath = "github.com/anishathalye/porcupine")
     go_repository(name = "com_github_google_go_cmp", importpath = "github.com/google/go-cmp")
+    go_repository(name = "com_github_google_jsonschema_go", importpath = "github.com/google/jsonschema-go")
     go_repository(name = "com_github_klauspost_compress", importpath = "github.com/klauspost/compress")
     go_repository(name = "com_github_mitchellh_colorstring", importpath = "github.com/mitchellh/colorstring")
     go_repository(name = "com_github_nats_io_nats_go", importpath = "github.com/nats-io/nats.go")

@@ -43,6 +43,15 @@ func Constructor(args []any, options map[string]any) Call {
 	return Call{"new", args}
 }
 
+// Calls returns the number of calls in the case, without the constructor.
+func (c *Case) Calls() int {
+	n := len(c.Before) + len(c.Steps)
+	for _, calls := range c.Threads {
+		n += len(calls)
+	}
+	return n
+}
+
 // A Step is a call with its result or error.
 type Step struct {
 	Call    Call

@@ -20,10 +20,12 @@ const ContractFile = "CONTRACT.md"
 // A clause with a dagger needs tests outside the corpus. The line "Proved by:" has their
 // files and names.
 type Clause struct {
-	ID     string
-	Dagger bool
-	Tests  []Test
-	Line   int
+	ID      string
+	Section string // the heading above the clause
+	Text    string // in Markdown, up to the next clause, definition, heading or list of tests
+	Dagger  bool
+	Tests   []Test
+	Line    int
 }
 
 // A Test proves a clause with a dagger.
@@ -49,6 +51,9 @@ func ReadContract(fsys fs.FS) ([]Clause, error) {
 	for i, text := range strings.Split(string(data), "\n") {
 		r.read(i+1, text)
 	}
+	for i, c := range r.clauses {
+		r.clauses[i].Text = strings.TrimSpace(c.Text)
+	}
 	if len(r.clauses) == 0 {
 		r.fail(0, "there is no clause: a line that begins with a number like EB-07")
 	}
@@ -59,6 +64,8 @@ type contractReader struct {
 	clauses  []Clause
 	seen     map[string]int // id => line
 	problems []error
+	section  string // the last heading
+	inClause bool   // the last line belongs to the text of a clause
 }
 
 func (r *contractReader) fail(line int, format string, args ...any) {
@@ -66,11 +73,20 @@ func (r *contractReader) fail(line int, format string, args ...any) {
 }
 
 func (r *contractReader) read(line int, text string) {
-	if m := clauseLine.FindStringSubmatch(text); m != nil {
-		r.clause(Clause{ID: m[1], Dagger: m[2] != "", Line: line})
-	}
-	if names, ok := strings.CutPrefix(strings.TrimLeft(text, "*_ \t"), provedBy); ok {
+	names, proves := strings.CutPrefix(strings.TrimLeft(text, "*_ \t"), provedBy)
+	continues := r.inClause
+	r.inClause = false
+	switch m := clauseLine.FindStringSubmatch(text); {
+	case m != nil:
+		r.clause(Clause{ID: m[1], Section: r.section, Text: strings.TrimLeft(text[len(m[0]):], "*:. "), Dagger: m[2] != "", Line: line})
+		r.inClause = true
+	case proves:
 		r.tests(line, names)
+	case strings.HasPrefix(text, "#"):
+		r.section = strings.Trim(text, "# \r")
+	case continues && !strings.HasPrefix(text, "**"):
+		r.clauses[len(r.clauses)-1].Text += "\n" + text
+		r.inClause = true
 	}
 }
 

@@ -29,8 +29,8 @@ func TestReadContract(t *testing.T) {
 	clauses, err := corpus.ReadContract(files("CONTRACT.md", contract))
 	require.NoError(t, err)
 	assert.Empty(t, cmp.Diff([]corpus.Clause{
-		{ID: "EB-01", Line: 3},
-		{ID: "EB-02", Line: 6, Dagger: true, Tests: []corpus.Test{
+		{ID: "EB-01", Section: "The contract", Text: "The capacity. As in EB-02,\nit is positive.", Line: 3},
+		{ID: "EB-02", Section: "The contract", Text: "Every call is linearizable.", Line: 6, Dagger: true, Tests: []corpus.Test{
 			{File: "broker/a_test.go", Name: "TestA", Line: 8},
 			{File: "py/test_b.py", Name: "test_b", Line: 8},
 		}},

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/anishathalye/porcupine"
-	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/model"
 	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/eventbroker/eventbroker/conformance/wire"
@@ -18,6 +16,12 @@ type Anomaly struct {
 	Name  string
 	Words string // the call that shows it, and the expected result
 	State string // of the model before that call; may be ""
+	Cause string // a mistake that would explain the history; may be ""
+
+	Order    []Op // the calls, in an order that explains the other results if Expected is set
+	Wrong    int  // the number in Order, from 1, of the call that shows the anomaly
+	Conflict int  // the number of the call that contradicts it; may be 0
+	Expected *Op  // the result of the model for the wrong call; nil if it is unknown
 }
 
 func (a Anomaly) String() string { return a.Name + ": " + a.Words }
@@ -42,27 +46,23 @@ const (
 	NoOrder           = "no order of the calls"
 )
 
-func anomaly(name, format string, args ...any) Anomaly {
-	return Anomaly{Name: name, Words: fmt.Sprintf(format, args...)}
-}
-
 // explain compares the last call of an illegal prefix with what it should have
 // returned.
 func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
-	if torn := h.torn(prefix, pending, limit); torn.Name != "" {
-		return torn
-	}
 	last := prefix[len(prefix)-1]
-	m, want, err := h.expected(prefix, pending, limit)
-	if m == nil {
-		return anomaly(NoOrder, "%s is the last call", last)
+	a := Anomaly{Name: NoOrder, Words: fmt.Sprintf("%s is the last call", last), Order: prefix, Wrong: len(prefix)}
+	if order, wrong := h.linearize(prefix, pending, limit); order != nil {
+		answers, state := h.answers(order, wrong)
+		a = Anomaly{Name: nameOf(prefix, last, answers[wrong]), State: state, Order: order, Wrong: wrong + 1, Expected: &answers[wrong]}
+		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
+		if a.Name != UnexpectedError {
+			a.Conflict = conflict(order, wrong, answers)
+		}
 	}
-	expected := Op{Value: want}
-	if err != nil {
-		expected.Error = corpus.KindOf(err)
+	if name, cause := h.torn(prefix, pending, limit); name != "" {
+		a.Name, a.Cause, a.State = name, cause, ""
+		a.Words = fmt.Sprintf("%s, and there is an order of the calls only if %s", last, cause)
 	}
-	a := anomaly(nameOf(prefix, last, expected), "%s, but after the calls before it, the model returns %s", last, expected.outcome())
-	a.State = m.String()
 	return a
 }
 
@@ -75,28 +75,6 @@ func (o Op) gaveUpEarly() bool {
 	}
 	timeout, _ := o.Call.Args[5].(int64)
 	return time.Duration(o.To-o.From) < time.Duration(timeout)*time.Millisecond/2
-}
-
-// expected returns what the last call should have returned, and the state before
-// it, in one of the orders that explain the calls before. The state is nil if the
-// search finds no such order in time.
-func (h History) expected(prefix, pending []Op, limit time.Duration) (state model.Branching, value any, err error) {
-	n := len(prefix) - 1
-	list := operations(prefix[:n], append([]Op{prefix[n]}, pending...))
-	result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit)
-	if result != porcupine.Ok {
-		return nil, nil, nil
-	}
-	m, _ := h.begin()
-	for _, o := range info.PartialLinearizationsOperations()[0][0] {
-		before := m.Copy()
-		op := o.Input.(input).op
-		value, err = m.Call(op.Call.Op, op.Call.Args)
-		if op.same(prefix[n]) {
-			return before, value, err
-		}
-	}
-	return nil, nil, nil
 }
 
 // same reports whether both are the same call: a thread makes one at a time.

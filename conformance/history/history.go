@@ -29,6 +29,9 @@ const (
 // assign share no state, and handlers of pubsub run between the recorded calls.
 var Systems = []string{"event", "message"}
 
+// Clauses maps each of the Systems to the clause that demands linearizable calls.
+var Clauses = map[string]string{"event": "EB-15", "message": "MB-11"}
+
 // A Script says which calls to make on one broker.
 type Script struct {
 	System  string

@@ -42,7 +42,10 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 	}
 	if i := slices.IndexFunc(h.Ops, Op.gaveUpEarly); i >= 0 {
 		op := h.Ops[i]
-		return Judgement{Illegal, anomaly(GaveUpEarly, "%s waited for %s", op, time.Duration(op.To-op.From)), op.topic(), h.Ops[i : i+1], nil}, nil
+		a := Anomaly{Name: GaveUpEarly, Words: fmt.Sprintf("%s waited for %s", op, time.Duration(op.To-op.From))}
+		a.Order = append(slices.DeleteFunc(slices.Clone(h.Ops), func(other Op) bool { return other.Thread > 0 }), op)
+		a.Wrong = len(a.Order)
+		return Judgement{Illegal, a, op.topic(), h.Ops[i : i+1], nil}, nil
 	}
 	verdict := Linearizable
 	for _, topic := range h.byTopic() {
@@ -152,17 +155,8 @@ func (h History) porcupine() porcupine.Model {
 			value, err := m.Call(call.op.Call.Op, call.op.Call.Args)
 			return call.pending || returned(call.op, value, err), m
 		},
-		Equal:             func(a, b any) bool { return a.(model.Branching).Same(b.(model.Branching)) },
-		DescribeOperation: func(in, _ any) string { return in.(input).describe() },
-		DescribeState:     func(state any) string { return state.(fmt.Stringer).String() },
+		Equal: func(a, b any) bool { return a.(model.Branching).Same(b.(model.Branching)) },
 	}
-}
-
-func (i input) describe() string {
-	if i.pending {
-		i.op.Value, i.op.Error = nil, "?"
-	}
-	return i.op.String()
 }
 
 // returned reports whether the call returned what the model returns.

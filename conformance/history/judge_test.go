@@ -1,7 +1,6 @@
 package history_test
 
 import (
-	"bytes"
 	"strings"
 	"testing"
 	"time"
@@ -216,10 +215,28 @@ func TestJudge_ShortestPrefix(t *testing.T) {
 	assert.Equal(t, "t", j.Topic)
 	assert.Len(t, j.Prefix, 6, "through the second ack, without the other topic")
 	assert.Equal(t, h.Ops[6].To, j.Prefix[5].To)
+}
 
-	var picture bytes.Buffer
-	require.NoError(t, j.Picture(&picture, h, ample))
-	assert.Contains(t, picture.String(), "ack t g a 0 0 → true")
+func TestJudge_FindsTheCallsThatContradict(t *testing.T) {
+	joinB, batch := made(owned(1), "join", "t", "g", "b"), publishMany([]any{0, 0}, pair(0, "x"), pair(1, "z"))
+	for why, tc := range map[string]struct {
+		conflict history.Op
+		calls    []history.Op
+	}{
+		"the same offset":     {first, []history.Op{create, first, second, other, made(0, "publish", "t", 0, "w")}},
+		"the same record":     {pollX, []history.Op{create, joinA, first, pollX, ackX, second, pollX}},
+		"an earlier owner":    {joinB, []history.Op{create, joinA, first, other, pollXZ, joinB, second, made(true, "ack", "t", "g", "a", 1, 0)}},
+		"an offset too large": {first, []history.Op{create, first, other, made(7, "publish", "t", 0, "w")}},
+		"half a batch":        {batch, []history.Op{create, joinA, batch, meanwhile(pollX)}},
+	} {
+		j, err := history.Judge(in("event", 4, tc.calls...), ample)
+		require.NoError(t, err)
+		a := j.Anomaly
+		require.Positive(t, a.Conflict, why)
+		assert.Equal(t, tc.calls[len(tc.calls)-1].Call, a.Order[a.Wrong-1].Call, why)
+		assert.Equal(t, tc.conflict.Call, a.Order[a.Conflict-1].Call, why)
+		assert.NotEqual(t, a.Wrong, a.Conflict, why)
+	}
 }
 
 // A search that takes too long has no result. Here, 2^40 sets of publishes may have

@@ -3,15 +3,12 @@ package history
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/anishathalye/porcupine"
 )
 
-// mostCalls is how many calls Text shows. The picture shows all of them.
+// mostCalls is how many calls Text shows.
 const mostCalls = 30
 
 // Text shows the calls that led to an illegal judgement in the order of their
@@ -47,18 +44,10 @@ func (j Judgement) line(op Op, zero int64) string {
 		thread = "before"
 	}
 	what := op.String()
-	if slices.ContainsFunc(j.Pending, op.same) {
-		what = input{op: op, pending: true}.describe()
+	if j.IsPending(op) {
+		what = op.Call.String() + " → ?"
 	}
 	return fmt.Sprintf("  %s %-8s %8.1f to %8.1f  %s", marker, thread, micros(op.From-zero), micros(op.To-zero), what)
 }
 
 func micros(ns int64) float64 { return float64(ns) / float64(time.Microsecond) }
-
-// Picture writes an HTML page by Porcupine that shows the calls of an illegal
-// judgement.
-func (j Judgement) Picture(w io.Writer, h History, limit time.Duration) error {
-	m := h.porcupine()
-	_, info := porcupine.CheckOperationsVerbose(m, operations(j.Prefix, j.Pending), limit)
-	return porcupine.Visualize(m, info, w)
-}

@@ -9,12 +9,12 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// torn reports whether the calls can be explained if some of them take effect in
+// torn names the anomaly if the calls can be explained when some of them take effect in
 // parts, at different times: batches item by item, polls or changes of members
 // partition by partition. That is a common cause, and worth a name of its own.
-func (h History) torn(prefix, pending []Op, limit time.Duration) Anomaly {
+func (h History) torn(prefix, pending []Op, limit time.Duration) (name, cause string) {
 	if h.System != "event" {
-		return Anomaly{}
+		return "", ""
 	}
 	limit = min(limit, 5*time.Second) // parts have many more orders than calls
 	for _, way := range []struct {
@@ -27,10 +27,10 @@ func (h History) torn(prefix, pending []Op, limit time.Duration) Anomaly {
 	} {
 		list := h.takeApart(prefix, pending, way.apart)
 		if list != nil && porcupine.CheckOperationsTimeout(h.porcupine(), list, limit) == porcupine.Ok {
-			return anomaly(way.name, "%s, and there is an order of the calls only if %s", prefix[len(prefix)-1], way.words)
+			return way.name, way.words
 		}
 	}
-	return Anomaly{}
+	return "", ""
 }
 
 // takeApart replaces each call of these operations with one call for each of its

@@ -461,6 +461,7 @@ broker/README.md:
 conformance/README.md:
   - starts: $ ci/conform
     run:
+    - build/bin/conform explain 'example-*'
     - build/bin/conform list 'poll-*'
     - build/bin/conform lint
   - starts: import json

@@ -8,15 +8,21 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/timeline"
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// Case describes a case with all its calls.
-func Case(c *corpus.Case) string {
+// Calls describes a case with all its calls.
+func Calls(c *corpus.Case) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s/%s\n  %s\n", c.System, c.ID, about(c))
 	writeCalls(&b, c, nil, math.MaxInt)
 	return b.String()
+}
+
+// Explanation describes a case with its calls, and with what each call changes.
+func Explanation(c *corpus.Case) string {
+	return fmt.Sprintf("%s/%s\n  %s\n%s", c.System, c.ID, about(c), timeline.OfCase(c, timeline.All))
 }
 
 // about returns why there is this case, its clauses and features, and its file and line

@@ -110,12 +110,21 @@ func Stderr(text string) string {
 	}
 	var b strings.Builder
 	b.WriteString("  end of standard error:\n")
-	text = strings.ReplaceAll(text, "\r\n", "\n") // from programs on Windows
-	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
+	lines := stderrLines(text)
 	for _, line := range lines[max(0, len(lines)-mostStderr):] {
-		fmt.Fprintf(&b, "    | %s\n", Printable(line))
+		fmt.Fprintf(&b, "    | %s\n", line)
 	}
 	return b.String()
+}
+
+// stderrLines splits standard error into printable lines.
+func stderrLines(text string) []string {
+	text = strings.ReplaceAll(text, "\r\n", "\n") // from programs on Windows
+	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
+	for i, line := range lines {
+		lines[i] = Printable(line)
+	}
+	return lines
 }
 
 func writeLines(b *strings.Builder, indent, text string, most int) {

@@ -1,8 +1,8 @@
-// Package report writes the results of a run: as text, as JUnit XML and as JSON.
+// Package report writes the results of a run: as text, as JUnit XML, and as a [Document],
+// from which it makes JSON, a page, a summary in Markdown and a badge.
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -19,10 +19,20 @@ type Run struct {
 	Exit    int
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
 
-	// Next returns commands to continue with after a failure.
-	Next func(surface string, c *corpus.Case) Next
+	// These functions help after a case has failed on a surface.
+	Again     func(surface string, c *corpus.Case) string // the command that runs the case again
+	Program   func(surface string, c *corpus.Case) string // the command that prints it as a program; may be nil
+	Reproduce func(surface string, c *corpus.Case) string // a program itself; for documents with sequential cases
 
 	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
+}
+
+func (run Run) next(surface string, c *corpus.Case) Next {
+	next := Next{Again: run.Again(surface, c)}
+	if run.Program != nil {
+		next.Program = run.Program(surface, c)
+	}
+	return next
 }
 
 // inFull is how many failures of a surface are shown with all details, each of another
@@ -61,7 +71,7 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 	for i, group := range groupFailures(r.Outcomes) {
 		full := 0
 		if verbose {
-			full = len(group)
+			full = len(group.failures)
 		} else if i < inFull {
 			full = 1
 		}
@@ -78,50 +88,19 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 
 // writeGroup writes failures of one clause: the first ones in full, and a line for each of
 // the others.
-func writeGroup(b *strings.Builder, run Run, surface string, group []runner.Outcome, full int) {
-	if len(group) > 1 && full > 0 {
-		fmt.Fprintf(b, "%s: %d failures\n\n", group[0].Case.Spec[0], len(group))
+func writeGroup(b *strings.Builder, run Run, surface string, g group, full int) {
+	if len(g.failures) > 1 && full > 0 {
+		fmt.Fprintf(b, "%s: %d failures\n\n", g.clause, len(g.failures))
 	}
-	for _, o := range group[:full] {
-		b.WriteString(Failure(surface, o, run.Next(surface, o.Case)))
+	for _, o := range g.failures[:full] {
+		b.WriteString(Failure(surface, o, run.next(surface, o.Case)))
 	}
-	for _, o := range group[full:] {
+	for _, o := range g.failures[full:] {
 		fmt.Fprintf(b, "%s\n", headline(surface, o))
 	}
-	if full > 0 && full < len(group) {
+	if full > 0 && full < len(g.failures) {
 		b.WriteByte('\n')
 	}
-}
-
-// groupFailures groups the failures by their first clause. Short failures come first in a
-// group, and so do groups with a short failure.
-func groupFailures(outcomes []runner.Outcome) [][]runner.Outcome {
-	failures := slices.DeleteFunc(slices.Clone(outcomes), func(o runner.Outcome) bool { return !o.Red() })
-	slices.SortStableFunc(failures, func(a, b runner.Outcome) int { return cmp.Compare(length(a), length(b)) })
-	var groups [][]runner.Outcome
-	place := map[string]int{} // clause => index of its group
-	for _, o := range failures {
-		clause := o.Case.Spec[0]
-		if _, ok := place[clause]; !ok {
-			place[clause] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[place[clause]] = append(groups[place[clause]], o)
-	}
-	return groups
-}
-
-// length returns the number of calls up to the failure. If the step that failed is unknown,
-// it counts all calls of the case.
-func length(o runner.Outcome) int {
-	if o.Divergence != nil {
-		return o.Divergence.Step + 1
-	}
-	n := len(o.Case.Before) + len(o.Case.Steps)
-	for _, calls := range o.Case.Threads {
-		n += len(calls)
-	}
-	return n
 }
 
 func headline(surface string, o runner.Outcome) string {

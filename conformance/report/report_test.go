@@ -2,10 +2,10 @@ package report_test
 
 import (
 	"bytes"
-	"encoding/json"
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -37,13 +37,14 @@ func example() *corpus.Case {
 }
 
 func runOf(exit int, reports ...runner.Report) report.Run {
-	return report.Run{Reports: reports, Exit: exit, Next: func(surface string, c *corpus.Case) report.Next {
-		next := report.Next{Again: "conform run --surface " + surface + " " + c.ID}
-		if surface == "python" {
-			next.Program = "conform program --language python " + c.ID
-		}
-		return next
-	}}
+	return report.Run{
+		Reports: reports, Exit: exit,
+		Again: func(surface string, c *corpus.Case) string { return "conform run --surface " + surface + " " + c.ID },
+		Program: func(surface string, c *corpus.Case) string {
+			return "conform program --language " + surface + " " + c.ID
+		},
+		Reproduce: func(_ string, c *corpus.Case) string { return fmt.Sprint(len(c.Steps), " calls") },
+	}
 }
 
 func failing(got adapter.Result) runner.Report {
@@ -197,7 +198,7 @@ ok: 3 of 3 cases passed on 2 surfaces, 1 not applicable
 		"NOT APPLICABLE  event/retry-keeps-the-offset on go (needs null_strings)\n")
 }
 
-// The shortest failure of each clause is shown in full.
+// As many failures test EB-01 as EB-13, but other cases of EB-01 pass. In EB-13, most failures are in create.
 func TestText_FailuresAreGroupedByClause(t *testing.T) {
 	r := failing(adapter.Result{Value: true})
 	add := func(id, clause string, step int) {
@@ -207,18 +208,27 @@ func TestText_FailuresAreGroupedByClause(t *testing.T) {
 		o.Case, o.Divergence = &c, &d
 		r.Outcomes = append(r.Outcomes, o)
 	}
-	add("short", "EB-13", 1)
-	add("shortest", "EB-07", 0)
+	add("alone", "EB-07", 0)
+	add("longer", "EB-13", 1)
+	add("typical", "EB-13", 0)
+	add("shortest", "EB-13", runner.Constructor)
+	good := example()
+	good.Spec = []string{"EB-01"}
+	r.Outcomes = append(r.Outcomes, slices.Repeat([]runner.Outcome{{Case: good, Verdict: runner.Pass}}, 9)...)
 	run := runOf(runner.ExitFailed, r)
 	run.Show = "conform show"
 	got := text(t, run, false)
-	assert.Regexp(t, `(?s)^FAIL  event/shortest on python\n.*
-EB-13: 2 failures
+	assert.Regexp(t, `(?s)^EB-13: 4 failures
 
-FAIL  event/short on python
-  retry .*python short
+FAIL  event/typical on python
+  retry .*python typical
 
+FAIL  event/longer on python
+FAIL  event/shortest on python
 FAIL  event/retry-keeps-the-offset on python
+
+FAIL  event/alone on python
+  retry .*python alone
 
 to see a whole case: conform show CASE
 
@@ -290,39 +300,6 @@ func TestText_NothingJudged(t *testing.T) {
 	assert.Contains(t, got, "\nINCOMPLETE: 0 of 0 cases passed on 1 surface, no case ran on go, 1 not applicable\n")
 }
 
-func TestJSON(t *testing.T) {
-	var b bytes.Buffer
-	run := broken()
-	run.Seed = new(uint64)
-	require.NoError(t, report.JSON(&b, run))
-
-	var got struct {
-		Exit     int
-		Seed     *uint64
-		Stale    []string
-		Surfaces []struct {
-			Name, Broken, Stderr string
-			Cases                []struct {
-				ID, Verdict, Known, Expected, Actual, Detail string
-				Step                                         *int
-			}
-		}
-	}
-	require.NoError(t, json.Unmarshal(b.Bytes(), &got))
-	assert.Equal(t, runner.ExitBroken, got.Exit)
-	assert.NotNil(t, got.Seed)
-	assert.Len(t, got.Stale, 1)
-	require.Len(t, got.Surfaces, 4)
-	first := got.Surfaces[0].Cases[0]
-	assert.Equal(t, "fail", first.Verdict)
-	assert.Equal(t, 3, *first.Step)
-	assert.Equal(t, "[0]", first.Expected)
-	assert.Equal(t, `"\u0000\u2028"`, first.Actual)
-	assert.Equal(t, "being mended", got.Surfaces[1].Cases[0].Known)
-	assert.Equal(t, "no hello within 10s", got.Surfaces[2].Broken)
-	assert.Equal(t, "incomplete", got.Surfaces[2].Cases[0].Verdict)
-}
-
 func TestJUnit(t *testing.T) {
 	var b bytes.Buffer
 	require.NoError(t, report.JUnit(&b, broken()))
@@ -382,7 +359,7 @@ func TestText_ConcurrentCases(t *testing.T) {
 }
 
 // A case with threads has no steps, but calls before them.
-func TestCase_Threads(t *testing.T) {
+func TestCalls_Threads(t *testing.T) {
 	c := example()
 	c.Before, c.Steps = c.Steps[:1], nil
 	c.Threads, c.Rounds = [][]corpus.Call{{c.Before[0].Call}, {c.Before[0].Call}}, 100
@@ -396,7 +373,7 @@ func TestCase_Threads(t *testing.T) {
       1 create orders 1
   thread 2
       1 create orders 1
-`, report.Case(c))
+`, report.Calls(c))
 }
 
 func TestPrintable(t *testing.T) {

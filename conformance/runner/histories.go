@@ -92,14 +92,14 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 		o.Detail = err.Error()
 		return false
 	}
-	s.judgeHistory(o, round, h, response.Overlap)
+	judgeHistory(o, round, h, response.Overlap)
 	return o.Verdict != Fail
 }
 
 // judgeHistory checks one history and counts it.
-func (s *Session) judgeHistory(o *Outcome, round int, h history.History, overlap *int64) {
+func judgeHistory(o *Outcome, round int, h history.History, overlap *int64) {
 	if o.Detail = preparation(o.Case, h); o.Detail != "" {
-		o.Verdict, o.Stderr = Fail, s.adapter.Stderr()
+		o.Verdict = Fail
 		return
 	}
 	judgement, err := history.Judge(h, searchLimit)
@@ -109,7 +109,7 @@ func (s *Session) judgeHistory(o *Outcome, round int, h history.History, overlap
 	}
 	o.Histories.add(h, judgement, overlap)
 	if judgement.Verdict == history.Illegal {
-		o.Verdict, o.Stderr = Fail, s.adapter.Stderr()
+		o.Verdict = Fail
 		o.Detail = fmt.Sprintf("%s: %s, in history %d", judgement.Anomaly.Name, judgement.Anomaly.Words, round+1)
 		o.Illegal = &Illegal{round, h, judgement}
 	}

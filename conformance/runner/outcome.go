@@ -20,6 +20,9 @@ const (
 	Incomplete    Verdict = "incomplete"     // there is no result
 )
 
+// Verdicts lists the verdicts in the order of reports.
+var Verdicts = []Verdict{Pass, Fail, Crash, Timeout, Incomplete, NotApplicable}
+
 // Failed reports whether the surface has a fault.
 func (v Verdict) Failed() bool { return v == Fail || v == Crash || v == Timeout }
 
@@ -32,7 +35,7 @@ type Outcome struct {
 	Verdict    Verdict
 	Divergence *Divergence // nil unless the case failed
 	Detail     string      // the reason of other verdicts
-	Stderr     string      // the end of the adapter's standard error, if the case failed
+	Stderr     string      // the end of the adapter's standard error, if the case ran and did not pass
 	Took       time.Duration
 	Known      *Known // the entry in the list of known failures, even if it is wrong
 

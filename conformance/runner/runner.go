@@ -116,7 +116,8 @@ func (o Options) knows(id, surface string) bool {
 	return slices.ContainsFunc(o.Known, func(k Known) bool { return k.Case == id && k.Surface == surface })
 }
 
-func request(id int64, c *corpus.Case) adapter.Request {
+// Request returns the request for a sequential case.
+func Request(id int64, c *corpus.Case) adapter.Request {
 	r := adapter.Request{ID: id, System: c.System, New: c.Constructor().Args}
 	if c.NewRaises == "" {
 		calls := make([]corpus.Call, len(c.Steps))

@@ -20,7 +20,7 @@ func TestFigures(t *testing.T) {
 	_, err = cppFigure([]byte(`{"benchmarks": []}`))
 	assert.ErrorContains(t, err, "0 benchmarks instead of one")
 
-	count, err := passed([]byte(`{"surfaces": [{"cases": [{"verdict": "pass"}, {"verdict": "skip"}, {"verdict": "pass"}]}]}`))
+	count, err := passed([]byte(`<testsuites><testsuite tests="7" errors="1" skipped="4"/></testsuites>`))
 	require.NoError(t, err)
 	assert.Equal(t, 2, count)
 }

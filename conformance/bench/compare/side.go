@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"encoding/xml"
 	"errors"
 	"fmt"
 	"os"
@@ -145,10 +146,10 @@ func (s stage) pythonSide(ctx context.Context, name, pure string) (float64, erro
 
 // corpus returns the time of a case, including the work of the kit.
 func (s stage) corpus(ctx context.Context, surface string) (float64, error) {
-	const report = "build/bench/corpus.json"
+	const report = "build/bench/corpus.xml" // a report in JSON would replay every case
 	began := time.Now()
 	_, err := output(exec.CommandContext(ctx, "build/bin/conform",
-		append([]string{"run", "--surface", surface, "--json", report}, s.cases...)...))
+		append([]string{"run", "--surface", surface, "--junit", report}, s.cases...)...))
 	took := time.Since(began)
 	var failed *exec.ExitError
 	if err != nil && (!errors.As(err, &failed) || failed.ExitCode() != incomplete) {
@@ -165,26 +166,17 @@ func (s stage) corpus(ctx context.Context, surface string) (float64, error) {
 // incomplete is the kit's exit code if too few calls overlapped.
 const incomplete = 3
 
-func passed(out []byte) (int, error) {
+// passed counts the cases that passed in a JUnit report of one surface without failures.
+func passed(junit []byte) (int, error) {
 	var report struct {
-		Surfaces []struct {
-			Cases []struct {
-				Verdict string `json:"verdict"`
-			} `json:"cases"`
-		} `json:"surfaces"`
+		Suite struct {
+			Tests   int `xml:"tests,attr"`
+			Errors  int `xml:"errors,attr"`
+			Skipped int `xml:"skipped,attr"`
+		} `xml:"testsuite"`
 	}
-	if err := json.Unmarshal(out, &report); err != nil {
-		return 0, err
-	}
-	count := 0
-	for _, s := range report.Surfaces {
-		for _, c := range s.Cases {
-			if c.Verdict == "pass" {
-				count++
-			}
-		}
-	}
-	return count, nil
+	err := xml.Unmarshal(junit, &report)
+	return report.Suite.Tests - report.Suite.Errors - report.Suite.Skipped, err
 }
 
 // output returns the output of a command. The error contains its standard error.

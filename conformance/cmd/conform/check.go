@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"strings"
 
@@ -31,7 +32,8 @@ up.
 
 For a history that is not linearizable, conform shows what is wrong and the
 calls on the topic until then. It saves the history as JSON, which --history
-checks again, and a picture of it as HTML.
+checks again, and as a page with a timeline. --html writes one page with all
+results.
 
 Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 
@@ -44,11 +46,13 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 const checkExample = `  conform check
   conform check --surface python --system event --histories 1000
   conform check --adapter mine=./my_adapter 'concurrent-*'
+  conform check --adapter mine=./my_adapter --html threads.html
   conform check --seed 42                              the same histories again
   conform check --history failed-histories/event-go.json`
 
 type checkFlags struct {
 	targets   targets
+	files     reportFiles
 	systems   []string
 	cases     string
 	file      string
@@ -71,8 +75,11 @@ func checkCommand() *cobra.Command {
 			if err := f.together(cmd.Flags().Changed, patterns); err != nil {
 				return err
 			}
+			if err := f.files.check(f.file); err != nil {
+				return err
+			}
 			if f.file != "" {
-				return f.again(cmd, patterns)
+				return f.checkSaved(cmd, patterns)
 			}
 			if !cmd.Flags().Changed("seed") {
 				f.seed = uint64(rand.Uint32()) // short enough to type
@@ -91,6 +98,7 @@ func checkCommand() *cobra.Command {
 	addCases(flags, &f.cases)
 	flags.StringVar(&f.save, "save", "failed-histories", "`FOLDER` for histories that failed")
 	flags.StringVar(&f.file, "history", "", "check only the saved history in this `FILE`")
+	f.files.addForRun(flags)
 	return cmd
 }
 
@@ -117,10 +125,14 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 	}
 	said, err := f.report(reports)
 	_, failed := io.WriteString(stdout, said)
+	run := runOf(f.again, reports...)
+	if ctx.Err() == nil {
+		err = errors.Join(err, f.files.writeRun(run, f.cases))
+	}
 	if err := errors.Join(err, failed); err != nil {
 		return err
 	}
-	return exitWith(runner.Exit(reports, nil))
+	return exitWith(run.Exit)
 }
 
 // generated is the id for random histories.
@@ -138,10 +150,18 @@ func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
 	var cases []corpus.Case
 	for _, system := range history.Systems {
 		if f.wants(system) {
-			cases = append(cases, corpus.Case{ID: generated, System: system, Rounds: f.histories, Check: corpus.Linearizable})
+			cases = append(cases, historyCase(generated, system, f.histories))
 		}
 	}
 	return cases, nil
+}
+
+// historyCase returns a concurrent case whose calls are not in the corpus.
+func historyCase(id, system string, rounds int) corpus.Case {
+	return corpus.Case{
+		ID: id, System: system, Spec: []string{history.Clauses[system]}, Rounds: rounds, Check: corpus.Linearizable,
+		Why: "one order of the calls must explain the results of all threads",
+	}
 }
 
 func (f *checkFlags) validate() error {
@@ -195,14 +215,14 @@ func (f *checkFlags) script(c *corpus.Case, round int) history.Script {
 	return s
 }
 
-// command returns the arguments that repeat the check on one surface.
-func (f *checkFlags) command(surface string, o runner.Outcome) string {
-	words := []string{"check", f.targets.flag(surface)}
+// again returns the command that repeats the check on one surface.
+func (f *checkFlags) again(surface string, c *corpus.Case) string {
+	words := []string{quote(os.Args[0]), "check", f.targets.flag(surface)}
 	if f.targets.timeout != defaultTimeout {
 		words = append(words, fmt.Sprint("--timeout ", f.targets.timeout))
 	}
-	if o.Case.ID == generated {
-		return strings.Join(append(words, f.generation(o.Case.System)...), " ")
+	if c.ID == generated {
+		return strings.Join(append(words, f.generation(c.System)...), " ")
 	}
 	if f.cases != "" {
 		words = append(words, "--cases "+quote(f.cases))
@@ -210,7 +230,7 @@ func (f *checkFlags) command(surface string, o runner.Outcome) string {
 	if f.rounds {
 		words = append(words, fmt.Sprint("--histories ", f.histories))
 	}
-	return strings.Join(append(words, o.Case.System+"/"+o.Case.ID), " ")
+	return strings.Join(append(words, c.System+"/"+c.ID), " ")
 }
 
 // generation returns the flags that draw the same histories.

@@ -11,6 +11,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/history"
 	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/eventbroker/eventbroker/conformance/runner"
@@ -56,36 +57,38 @@ func (f *checkFlags) writeOutcome(b *strings.Builder, r runner.Report, o runner.
 	if o.Illegal != nil {
 		b.WriteString(o.Illegal.Judgement.Text())
 		var files []string
-		files, err = f.saveHistory(fmt.Sprintf("%s-%s-%s", o.Case.System, o.Case.ID, r.Surface), *o.Illegal)
+		files, err = f.saveHistory(r, o)
 		if err == nil {
 			fmt.Fprintf(b, "  saved in: %s\n", strings.Join(files, ", "))
 		}
 	}
 	if o.Verdict != runner.NotApplicable {
-		fmt.Fprintf(b, "  run again: %s %s\n\n", quote(os.Args[0]), f.command(r.Surface, o))
+		fmt.Fprintf(b, "  run again: %s\n\n", f.again(r.Surface, o.Case))
 	}
 	return err
 }
 
-// saveHistory writes a history and its picture.
-func (f *checkFlags) saveHistory(name string, i runner.Illegal) ([]string, error) {
+// saveHistory writes an illegal history as JSON and as a page.
+func (f *checkFlags) saveHistory(r runner.Report, o runner.Outcome) ([]string, error) {
 	if err := os.MkdirAll(f.save, 0o755); err != nil {
 		return nil, err
 	}
-	data, err := history.Encode(i.History)
+	data, err := history.Encode(o.Illegal.History)
 	if err != nil {
 		return nil, err
 	}
-	name = filepath.Join(f.save, name)
+	name := filepath.Join(f.save, fmt.Sprintf("%s-%s-%s", o.Case.System, o.Case.ID, r.Surface))
 	if err := os.WriteFile(name+".json", data, 0o644); err != nil {
 		return nil, err
 	}
-	picture, err := os.Create(name + ".html")
-	if err != nil {
-		return nil, err
-	}
-	err = i.Judgement.Picture(picture, i.History, searchLimit)
-	return []string{name + ".json", name + ".html"}, errors.Join(err, picture.Close())
+	r.Outcomes = []runner.Outcome{o}
+	page := reportFiles{html: name + ".html", commit: f.files.commit}
+	return []string{name + ".json", page.html}, page.writeRun(runOf(f.again, r), f.cases)
+}
+
+// runOf returns a run of concurrent cases.
+func runOf(again func(string, *corpus.Case) string, reports ...runner.Report) report.Run {
+	return report.Run{Reports: reports, Exit: runner.Exit(reports, nil), Again: again}
 }
 
 // writeTallies writes a table with a line for each surface and system or case.
@@ -118,8 +121,8 @@ func verdict(o runner.Outcome) string {
 	return string(o.Verdict)
 }
 
-// again checks a saved history.
-func (f *checkFlags) again(cmd *cobra.Command, patterns []string) error {
+// checkSaved checks a saved history.
+func (f *checkFlags) checkSaved(cmd *cobra.Command, patterns []string) error {
 	if len(patterns) > 0 {
 		return errors.New("--history: a PATTERN has no effect on a saved history")
 	}
@@ -135,15 +138,24 @@ func (f *checkFlags) again(cmd *cobra.Command, patterns []string) error {
 	if err != nil {
 		return err
 	}
-	out := cmd.OutOrStdout()
+	out, o := cmd.OutOrStdout(), runner.Outcome{Case: new(historyCase("saved", h.System, 1))}
 	switch j.Verdict {
 	case history.Linearizable:
+		o.Verdict = runner.Pass
 		fmt.Fprintln(out, "linearizable")
-		return nil
 	case history.Unknown:
-		fmt.Fprintf(out, "INCOMPLETE  the search took longer than %v\n", searchLimit)
-		return exit(runner.ExitIncomplete)
+		o.Verdict, o.Detail = runner.Incomplete, fmt.Sprint("the search took longer than ", searchLimit)
+		fmt.Fprintf(out, "INCOMPLETE  %s\n", o.Detail)
+	case history.Illegal:
+		o.Verdict, o.Detail, o.Illegal = runner.Fail, j.Anomaly.String(), &runner.Illegal{History: h, Judgement: j}
+		fmt.Fprintf(out, "FAIL  %s\n%s", o.Detail, j.Text())
 	}
-	fmt.Fprintf(out, "FAIL  %s\n%s", j.Anomaly, j.Text())
-	return exit(runner.ExitFailed)
+	again := func(string, *corpus.Case) string {
+		return commandLine([]string{os.Args[0], "check", "--history", f.file})
+	}
+	run := runOf(again, runner.Report{Surface: "history", Outcomes: []runner.Outcome{o}})
+	if err := f.files.writeRun(run, ""); err != nil {
+		return err
+	}
+	return exitWith(run.Exit)
 }

@@ -5,8 +5,15 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
 
+	"github.com/eventbroker/eventbroker/cases"
+	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/spf13/pflag"
 )
 
 const mostInput = 256 << 20 // bytes
@@ -25,31 +32,119 @@ func readInput(name string) ([]byte, error) {
 	return data, err
 }
 
-// reportFiles are created before the run, so that a wrong path fails at once.
-type reportFiles map[*os.File]func(io.Writer, report.Run) error
-
-func (f *runFlags) open() (reportFiles, error) {
-	if f.junit != "" && f.junit == f.json {
-		return nil, errors.New("--junit and --json: the files must be different")
-	}
-	files := reportFiles{}
-	for name, write := range map[string]func(io.Writer, report.Run) error{f.junit: report.JUnit, f.json: report.JSON} {
-		if name == "" {
-			continue
-		}
-		file, err := os.Create(name)
-		if err != nil {
-			return nil, err
-		}
-		files[file] = write
-	}
-	return files, nil
+// reportFiles are the flags that ask for reports.
+type reportFiles struct {
+	html, json, markdown, badge, junit string
+	commit                             string
 }
 
-func (files reportFiles) write(run report.Run) error {
-	var errs []error
-	for file, write := range files {
-		errs = append(errs, write(file, run), file.Close())
+// addPage adds the flags that need no results.
+func (f *reportFiles) addPage(flags *pflag.FlagSet) {
+	flags.StringVar(&f.html, "html", "", "write a page that opens without a server to this `FILE`")
+	flags.StringVar(&f.json, "json", "", "write the data of the page as JSON to this `FILE`")
+}
+
+// add adds the flags of all reports that are made from a document.
+func (f *reportFiles) add(flags *pflag.FlagSet) {
+	f.addPage(flags)
+	flags.StringVar(&f.markdown, "markdown", "", "write a summary for a pull request to this `FILE`")
+	flags.StringVar(&f.badge, "badge", "", "write a badge as SVG to this `FILE`")
+}
+
+// addForRun adds the flags of a command that runs cases.
+func (f *reportFiles) addForRun(flags *pflag.FlagSet) {
+	f.add(flags)
+	flags.StringVar(&f.junit, "junit", "", "write a report as JUnit XML to this `FILE`")
+	flags.StringVar(&f.commit, "commit", "", "`NAME` of the tested commit in reports; by default from Git in the current folder")
+}
+
+// wanted reports whether a file needs a document.
+func (f *reportFiles) wanted() bool { return f.html+f.json+f.markdown+f.badge != "" }
+
+// check returns an error if a file cannot be written, or would overwrite another report or one
+// of the inputs. So a wrong path fails before the run. It leaves all files as they are.
+func (f *reportFiles) check(inputs ...string) error {
+	var taken []os.FileInfo
+	for _, name := range inputs {
+		if info, err := os.Stat(name); err == nil {
+			taken = append(taken, info)
+		}
 	}
-	return errors.Join(errs...)
+	for _, file := range []struct{ flag, name string }{{"html", f.html}, {"json", f.json}, {"markdown", f.markdown}, {"badge", f.badge}, {"junit", f.junit}} {
+		if file.name == "" {
+			continue
+		}
+		if _, err := os.Lstat(file.name); errors.Is(err, os.ErrNotExist) {
+			defer func() { _ = os.Remove(file.name) }() // at the end, so that the next flags find it
+		}
+		info, err := touch(file.name)
+		if err != nil {
+			return fmt.Errorf("--%s: %w", file.flag, err)
+		}
+		if slices.ContainsFunc(taken, func(other os.FileInfo) bool { return os.SameFile(info, other) }) {
+			return fmt.Errorf("--%s: another argument names the file %s, too", file.flag, file.name)
+		}
+		taken = append(taken, info)
+	}
+	return nil
+}
+
+// touch opens a file for writing, and creates it if necessary. It does not open a pipe, because
+// closing the pipe would end its reader.
+func touch(name string) (os.FileInfo, error) {
+	if info, err := os.Stat(name); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
+		return info, nil
+	}
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	info, err := file.Stat()
+	return info, errors.Join(err, file.Close())
+}
+
+func (f *reportFiles) write(d *report.Document) error {
+	return errors.Join(writeFile(f.html, d.HTML), writeFile(f.json, d.JSON), writeFile(f.markdown, d.Markdown), writeFile(f.badge, d.Badge))
+}
+
+// writeRun writes the reports of a run of the cases in a folder.
+func (f *reportFiles) writeRun(run report.Run, folder string) error {
+	err := writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
+	if !f.wanted() {
+		return err
+	}
+	from := origin()
+	if from.Commit = f.commit; f.commit == "" {
+		out, _ := exec.Command("git", "describe", "--always", "--dirty", "--exclude=*").Output() // without Git, reports have no commit
+		from.Commit = strings.TrimSpace(string(out))
+	}
+	return errors.Join(err, f.write(report.NewDocument(run, from, contractOf(folder))))
+}
+
+// writeFile does nothing if the name is "".
+func writeFile(name string, write func(io.Writer) error) error {
+	if name == "" {
+		return nil
+	}
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
+	if err != nil {
+		return err
+	}
+	return errors.Join(write(file), file.Close())
+}
+
+func origin() report.Origin {
+	return report.Origin{Version: version, Command: commandLine(os.Args), Date: time.Now().UTC().Truncate(time.Second)}
+}
+
+// contractOf returns the clauses of the corpus in a folder, or the built-in clauses if it has none.
+// Mistakes in a contract are left to lint.
+func contractOf(folder string) (clauses []corpus.Clause) {
+	if fsys, err := caseFiles(folder); err == nil {
+		clauses, _ = corpus.ReadContract(fsys)
+	}
+	if clauses == nil {
+		clauses, _ = corpus.ReadContract(cases.FS)
+	}
+	return clauses
 }

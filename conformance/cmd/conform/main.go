@@ -80,7 +80,7 @@ makes the calls, and writes the results to standard output.`,
 		},
 	}
 	root.CompletionOptions.DisableDefaultCmd = true
-	root.AddCommand(runCommand(), listCommand(), showCommand(), lintCommand(), adaptersCommand(), doctorCommand(),
-		fuzzCommand(), checkCommand(), mutateCommand(), programCommand())
+	root.AddCommand(runCommand(), diffCommand(), listCommand(), showCommand(), explainCommand(), lintCommand(),
+		adaptersCommand(), doctorCommand(), fuzzCommand(), checkCommand(), mutateCommand(), programCommand())
 	return root
 }

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/program"
+	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/spf13/cobra"
 )
 
@@ -66,13 +68,36 @@ func caseNamed(folder, pattern string) (*corpus.Case, error) {
 // asProgram returns the command that prints the case as a program in the language of the
 // surface, or "" if there is none.
 func asProgram(surface, folder string, c *corpus.Case) string {
-	if surface == "python-c" {
-		surface = "python" // programs in Python use the accelerator by default
-	}
-	if _, err := program.Write(c, surface); err != nil {
+	if _, err := program.Write(c, languageOf(surface)); err != nil {
 		return ""
 	}
-	return quote(os.Args[0]) + " program --language " + surface + casesFlag(folder) + " " + c.ID
+	return quote(os.Args[0]) + " program --language " + languageOf(surface) + casesFlag(folder) + " " + c.ID
+}
+
+func languageOf(surface string) string {
+	if surface == "python-c" {
+		return "python" // programs in Python use the accelerator by default
+	}
+	return surface
+}
+
+// reproduce returns a program that makes the calls of a sequential case on a surface. If the
+// case cannot be written in the language of the surface, a shell script sends it to the adapter.
+func (t *targets) reproduce(name string, c *corpus.Case) string {
+	_, command, _ := strings.Cut(t.given(name), "=")
+	if command != "" {
+		command = "sh -c " + quote(command)
+	} else if text, err := program.Write(c, languageOf(name)); err == nil {
+		return text
+	} else {
+		own := ownSurfaces[slices.Index(namesOf(ownSurfaces), name)]
+		command = "# Run it in the root of the checkout.\nenv " + commandLine(slices.Concat(ownVariables(".", "lib", func(string) string { return "" }), own.Command))
+	}
+	input, err := runner.Request(1, c).Input()
+	if err != nil {
+		return ""
+	}
+	return "# Sends the calls to the adapter, which prints its hello and then the results.\n" + command + " <<'END'\n" + input + "END\n"
 }
 
 // casesFlag returns the flag for the cases in a folder, or "" for the built-in ones.

@@ -3,7 +3,6 @@ package main
 import (
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -35,11 +34,10 @@ func TestRun_FailureNamesTheProgram(t *testing.T) {
 	c, err := caseNamed("../../testdata/fail", "fail-another-offset")
 	require.NoError(t, err)
 	f := runFlags{cases: "../../testdata/fail", targets: targets{timeout: defaultTimeout, adapters: []string{"mine=true", "c=true"}}}
-	program := func(surface string) string { return f.next(surface, c).Program }
+	program := func(surface string) string { return f.program(surface, c) }
 	assert.Contains(t, program("python"), " program --language python --cases ../../testdata/fail fail-another-offset")
 	assert.Contains(t, program("python-c"), " program --language python --cases ")
 	assert.Empty(t, program("go-handles"), "a program makes its calls by names")
 	assert.Empty(t, program("mine"))
 	assert.Empty(t, program("c"), "this adapter only has the same name")
-	assert.Contains(t, report.Failure("go", runner.Outcome{Case: c}, f.next("go", c)), "  as a program: ")
 }

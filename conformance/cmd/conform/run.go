@@ -25,8 +25,8 @@ By default, the cases run on all surfaces of this project except the clusters;
 with --adapter alone, only on that one. A PATTERN is the id of a case, or
 SYSTEM/ID, with * and ? as in a shell. Without a pattern, all cases run.
 
-Failures are grouped by the first clause that the case tests. For the shortest
-failure of each clause, conform shows:
+Failures are grouped by the clause of the contract that explains them best. For
+a short and typical failure of each clause, conform shows:
 
   - the steps up to the first wrong result, and what was expected; after a crash
     or a timeout, the last steps of the case
@@ -36,6 +36,7 @@ failure of each clause, conform shows:
 
 The others get one line each, and so do all failures after ten clauses; with
 --verbose, all are shown like this. 'conform show CASE' prints a whole case.
+With --html, conform also writes a page with a timeline of every case.
 
 At the end, a table shows the cases that passed and ran, for each surface and
 system. Cases that a surface cannot run are counted as n/a, so an adapter that
@@ -72,6 +73,7 @@ const runExample = `  conform run
   conform run --surface go --surface python 'retry-*'
   conform run --adapter mine='python3 my_adapter.py' --known-failing known.txt
   conform run --cases ./my-cases --adapter mine=./adapter --junit report.xml
+  conform run --adapter mine=./adapter --html report.html --json report.json
   conform run --surface go --fail-fast
   conform run --shuffle            in a random order, with the seed printed
   conform run --shuffle=42         in the order of this seed`
@@ -83,8 +85,7 @@ type runFlags struct {
 	shuffle  string
 	known    string
 	failFast bool
-	junit    string
-	json     string
+	files    reportFiles
 	verbose  bool
 }
 
@@ -107,8 +108,7 @@ func runCommand() *cobra.Command {
 	flags.Lookup("shuffle").NoOptDefVal = "chance"
 	flags.StringVar(&f.known, "known-failing", "", "`FILE` with a list of known failures")
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop each surface at its first failure that is not known")
-	flags.StringVar(&f.junit, "junit", "", "write a report as JUnit XML to this `FILE`")
-	flags.StringVar(&f.json, "json", "", "write a report as JSON to this `FILE`")
+	f.files.addForRun(flags)
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "show a line for every case, and all failures in detail")
 	return cmd
 }
@@ -126,11 +126,10 @@ func (f *runFlags) run(ctx context.Context, stdout io.Writer, patterns []string)
 	if err != nil {
 		return err
 	}
-	files, err := f.open()
-	if err != nil {
+	if err := f.files.check(f.known); err != nil {
 		return err
 	}
-	run := report.Run{Next: f.next, Show: quote(os.Args[0]) + " show" + casesFlag(f.cases)}
+	run := report.Run{Again: f.again, Program: f.program, Reproduce: f.targets.reproduce, Show: quote(os.Args[0]) + " show" + casesFlag(f.cases)}
 	if p.options.Shuffle {
 		run.Seed = &p.options.Seed
 		if _, err := fmt.Fprintf(stdout, "random order; --shuffle=%d repeats it\n\n", p.options.Seed); err != nil {
@@ -143,7 +142,7 @@ func (f *runFlags) run(ctx context.Context, stdout io.Writer, patterns []string)
 	}
 	run.Stale = runner.Compare(p.options.Known, run.Reports, p.ids, f.targets.names())
 	run.Exit = runner.Exit(run.Reports, run.Stale)
-	if err := errors.Join(report.Text(stdout, run, f.verbose), files.write(run)); err != nil {
+	if err := errors.Join(report.Text(stdout, run, f.verbose), f.files.writeRun(run, f.cases)); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)
@@ -213,21 +212,21 @@ func (f *runFlags) order() (runner.Options, error) {
 	return runner.Options{Shuffle: true, Seed: seed}, nil
 }
 
-func (f *runFlags) next(surface string, c *corpus.Case) report.Next {
-	next := report.Next{Again: f.again(surface, c.ID)}
-	if f.targets.given(surface) == "" {
-		next.Program = asProgram(surface, f.cases, c)
+// program returns the command that prints the case as a program, or "".
+func (f *runFlags) program(surface string, c *corpus.Case) string {
+	if f.targets.given(surface) != "" {
+		return ""
 	}
-	return next
+	return asProgram(surface, f.cases, c)
 }
 
 // again returns the command that runs only this case on this surface.
-func (f *runFlags) again(surface, id string) string {
+func (f *runFlags) again(surface string, c *corpus.Case) string {
 	command := quote(os.Args[0]) + " run " + f.targets.flag(surface) + casesFlag(f.cases)
 	if f.targets.timeout != defaultTimeout {
 		command += " --timeout " + f.targets.timeout.String()
 	}
-	return command + " " + id
+	return command + " " + c.ID
 }
 
 // defaultTimeout allows for a busy machine, where an interpreter may need seconds to

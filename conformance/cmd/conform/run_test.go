@@ -194,18 +194,6 @@ func TestRun_KnownFailing(t *testing.T) {
 	assert.Contains(t, out, "known.txt: line 1:")
 }
 
-func TestRun_ReportFiles(t *testing.T) {
-	dir := t.TempDir()
-	junit, json := filepath.Join(dir, "j.xml"), filepath.Join(dir, "j.json")
-	code, _, _ := conform(t, "run", pass, stub("faithful"), "--junit="+junit, "--json="+json)
-	assert.Equal(t, runner.ExitOK, code)
-	for file, part := range map[string]string{junit: `<testsuite name="faithful" tests="5" failures="0" errors="0" skipped="0">`, json: `"exit": 0`} {
-		data, err := os.ReadFile(file)
-		require.NoError(t, err)
-		assert.Contains(t, string(data), part)
-	}
-}
-
 func TestRun_Interrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(300*time.Millisecond, cancel)

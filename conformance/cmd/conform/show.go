@@ -29,7 +29,7 @@ works for the cases that conform makes from a good call, like wrong-ack-offset.`
 			}
 			var texts []string
 			for i := range selected {
-				texts = append(texts, report.Case(&selected[i]))
+				texts = append(texts, report.Calls(&selected[i]))
 			}
 			_, err = io.WriteString(cmd.OutOrStdout(), strings.Join(texts, "\n"))
 			return err

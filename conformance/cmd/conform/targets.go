@@ -144,12 +144,18 @@ func isCheckout(root string) bool {
 // ownEnvironment makes own surfaces use the library, the server and the Python package of the
 // checkout, and not ones that are installed or that the environment names.
 func ownEnvironment(root, folder string) []string {
+	return append(os.Environ(), ownVariables(root, folder, os.Getenv)...)
+}
+
+// ownVariables returns the variables that ownEnvironment sets.
+func ownVariables(root, folder string, getenv func(string) string) []string {
 	library := filepath.Join(root, "build", folder)
-	return append(os.Environ(),
-		"EVENTBROKER_LIBRARY="+filepath.Join(library, "libeventbroker.so.1"),
-		"NATS_SERVER="+filepath.Join(root, "build", "bin", "nats-server"),
-		"LD_LIBRARY_PATH="+inFront(library, os.Getenv("LD_LIBRARY_PATH")),
-		"PYTHONPATH="+inFront(filepath.Join(root, "bindings", "python", "src"), os.Getenv("PYTHONPATH")))
+	return []string{
+		"EVENTBROKER_LIBRARY=" + filepath.Join(library, "libeventbroker.so.1"),
+		"NATS_SERVER=" + filepath.Join(root, "build", "bin", "nats-server"),
+		"LD_LIBRARY_PATH=" + inFront(library, getenv("LD_LIBRARY_PATH")),
+		"PYTHONPATH=" + inFront(filepath.Join(root, "bindings", "python", "src"), getenv("PYTHONPATH")),
+	}
 }
 
 // inFront puts a folder in front of a list of folders. An empty list is left out, because
@@ -231,4 +237,13 @@ func quote(word string) string {
 		return `"` + strings.ReplaceAll(word, `"`, `\"`) + `"`
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// commandLine quotes and joins words for a shell.
+func commandLine(words []string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i] = quote(word)
+	}
+	return strings.Join(quoted, " ")
 }

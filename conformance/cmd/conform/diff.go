@@ -1,0 +1,67 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/spf13/cobra"
+)
+
+const diffLong = `Compare two reports that run or check wrote with --json. Results belong together
+if they have the same case and the same name of the surface.
+
+  newly failing   fails now, and did not fail before or is new
+  mended          failed before, and passes now
+  gone            was judged before, but now it is missing, does not apply or
+                  has no result
+
+Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
+
+  0  nothing is worse than before, although cases may still fail
+  1  a case is newly failing, and not in the new run's list of known failures
+  2  wrong usage, a file that is no report, or no surface in common
+  3  a result is gone
+  4  an adapter of the new run is broken`
+
+func diffCommand() *cobra.Command {
+	var files reportFiles
+	cmd := &cobra.Command{
+		Use:   "diff OLD.json NEW.json",
+		Short: "show what changed between two runs",
+		Long:  diffLong,
+		Example: `  conform diff main.json branch.json
+  conform diff main.json branch.json --html diff.html --markdown summary.md`,
+		RunE: func(cmd *cobra.Command, names []string) error {
+			if len(names) != 2 {
+				return errors.New("diff needs two files: the old report and the new report")
+			}
+			old, errOld := readReport(names[0])
+			d, errNew := readReport(names[1])
+			if err := errors.Join(errOld, errNew, files.check(names...)); err != nil {
+				return err
+			}
+			if err := d.Compare(old); err != nil {
+				return err
+			}
+			if err := errors.Join(d.Changes(cmd.OutOrStdout()), files.write(d)); err != nil {
+				return err
+			}
+			return exitWith(d.Exit)
+		},
+	}
+	files.add(cmd.Flags())
+	return cmd
+}
+
+func readReport(name string) (*report.Document, error) {
+	data, err := readInput(name)
+	if err != nil {
+		return nil, err
+	}
+	d, err := report.Read(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return d, nil
+}

@@ -1,0 +1,65 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func contents(t *testing.T, name string) string {
+	t.Helper()
+	data, err := os.ReadFile(name)
+	require.NoError(t, err)
+	return string(data)
+}
+
+func TestReportFiles(t *testing.T) {
+	for flag, part := range map[string]string{
+		"--junit":    `<testsuite name="threads" tests="2" failures="0"`,
+		"--json":     `"commit": "abc"`,
+		"--html":     "<h1>2 of 2 judged cases passed",
+		"--markdown": "### ✅ 2 of 2",
+		"--badge":    "2/2 passed",
+	} {
+		for _, command := range [][]string{{"run", pass, "event/*"}, {"check", "--histories=1", "--seed=1"}} {
+			file := filepath.Join(t.TempDir(), "report")
+			code, out, _ := conform(t, append(command, stub("threads"), "--commit=abc", flag, file)...)
+			assert.Equal(t, runner.ExitOK, code, out)
+			assert.Contains(t, contents(t, file), part, command)
+		}
+	}
+}
+
+func TestDiff(t *testing.T) {
+	dir := t.TempDir()
+	good, bad, other := filepath.Join(dir, "good"), filepath.Join(dir, "bad"), filepath.Join(dir, "other")
+	conform(t, "run", pass, "--adapter=mine="+adaptertest.Line("faithful"), "--json", good)
+	conform(t, "run", pass, "--adapter=mine="+adaptertest.Line("dies"), "--json", bad)
+	conform(t, "run", pass, stub("faithful"), "--json", other)
+
+	code, out, _ := conform(t, "diff", good, bad)
+	assert.Equal(t, runner.ExitFailed, code)
+	assert.Regexp(t, `^NEWLY FAILING  \S+ on mine\n  The adapter crashed: `, out)
+	code, out, _ = conform(t, "diff", bad, good)
+	assert.Equal(t, runner.ExitOK, code)
+	assert.Contains(t, out, "\nok: 0 newly failing, 5 mended, 0 gone. Now: 5 of 5 judged cases passed\n")
+
+	before, fresh := contents(t, good), filepath.Join(dir, "fresh")
+	for reason, args := range map[string][]string{
+		"two files":                {good},
+		"no surface in common":     {bad, other, "--json", good},
+		"--json: another argument": {good, bad, "--html", fresh, "--json", dir + "/./good"},
+		"--badge: open":            {bad, bad, "--json", good, "--badge", dir},
+	} {
+		code, _, stderr := conform(t, append([]string{"diff"}, args...)...)
+		assert.Equal(t, runner.ExitUsage, code, reason)
+		assert.Contains(t, stderr, reason)
+		assert.Equal(t, before, contents(t, good), reason)
+		assert.NoFileExists(t, fresh, reason)
+	}
+}

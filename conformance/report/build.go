@@ -1,0 +1,207 @@
+package report
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/timeline"
+)
+
+// mostProgram limits the bytes of a program. A case may publish payloads of 1 MiB.
+const mostProgram = 64 << 10
+
+// NewDocument returns the report of a run. The contract may be nil.
+func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
+	d := &Document{Format: format, Exit: run.Exit, Summary: Sum(run), Origin: origin, Seed: run.Seed}
+	var outcomes []runner.Outcome
+	for _, r := range run.Reports {
+		d.Surfaces = append(d.Surfaces, surfaceOf(run, r))
+		outcomes = append(outcomes, r.Outcomes...)
+	}
+	for _, s := range run.Stale {
+		d.Stale = append(d.Stale, s.String())
+	}
+	for _, g := range groupFailures(outcomes) {
+		group := Group{Clause: g.clause}
+		for _, o := range g.failures {
+			if !slices.Contains(group.Cases, nameOf(o.Case)) {
+				group.Cases = append(group.Cases, nameOf(o.Case))
+			}
+		}
+		d.Groups = append(d.Groups, group)
+	}
+	d.Cases = casesOf(outcomes)
+	d.Clauses = clausesOf(d.Cases, contract)
+	d.Title, d.Tone = d.title()
+	return d
+}
+
+// Explain returns a document with the whole timelines of the cases, and without results.
+func Explain(cases []corpus.Case, origin Origin, contract []corpus.Clause) *Document {
+	d := &Document{Format: format, Origin: origin, Title: "What a correct broker does in " + plural(len(cases), "case", "cases")}
+	for i := range cases {
+		d.Cases = append(d.Cases, caseOf(&cases[i], timeline.All))
+	}
+	d.Clauses = clausesOf(d.Cases, contract)
+	return d
+}
+
+func nameOf(c *corpus.Case) Name { return Name{c.System, c.ID} }
+
+// casesOf returns each case once. Its timeline has the last steps that each surface reached.
+func casesOf(outcomes []runner.Outcome) []Case {
+	ends := map[Name][]int{}
+	for _, o := range outcomes {
+		ends[nameOf(o.Case)] = append(ends[nameOf(o.Case)], length(o))
+	}
+	cases := []Case{}
+	for _, o := range outcomes {
+		if marks := ends[nameOf(o.Case)]; marks != nil {
+			cases = append(cases, caseOf(o.Case, timeline.UpTo(marks...)))
+			delete(ends, nameOf(o.Case))
+		}
+	}
+	return cases
+}
+
+func caseOf(c *corpus.Case, keep timeline.Keep) Case {
+	out := Case{Name: nameOf(c), Spec: c.Spec, Why: c.Why}
+	if c.File != "" {
+		out.Source = fmt.Sprintf("%s:%d", c.File, c.Line)
+	}
+	if random := c.Check != "" && len(c.Threads) == 0; !random {
+		out.Timeline = new(timeline.OfCase(c, keep))
+	}
+	return out
+}
+
+// clausesOf returns the clauses that the cases test. Clauses outside the contract come last.
+func clausesOf(cases []Case, contract []corpus.Clause) (clauses []Clause) {
+	tested := map[string]bool{}
+	for _, c := range cases {
+		for _, id := range c.Spec {
+			tested[id] = true
+		}
+	}
+	for _, c := range contract {
+		if tested[c.ID] {
+			clauses = append(clauses, Clause{c.ID, c.Section, c.Text})
+			delete(tested, c.ID)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(tested)) {
+		clauses = append(clauses, Clause{ID: id})
+	}
+	return clauses
+}
+
+func surfaceOf(run Run, r runner.Report) Surface {
+	s := Surface{
+		Name: r.Surface, Implementation: Printable(r.Hello.Implementation), Runtime: Printable(r.Hello.Runtime),
+		Stderr: strings.Join(stderrLines(r.Stderr), "\n"), Cases: []Result{},
+	}
+	if r.Broken != nil {
+		s.Broken = Printable(r.Broken.Error())
+	}
+	for _, o := range r.Outcomes {
+		result := resultOf(o)
+		if o.Verdict.Failed() || incomplete(o) {
+			result.Again = run.Again(r.Surface, o.Case)
+		}
+		if o.Verdict.Failed() && o.Case.Check == "" {
+			upToFailure := *o.Case
+			upToFailure.Steps = o.Case.Steps[:length(o)]
+			if program := run.Reproduce(r.Surface, &upToFailure); len(program) <= mostProgram {
+				result.Program = program
+			}
+		}
+		s.Cases = append(s.Cases, result)
+	}
+	return s
+}
+
+func resultOf(o runner.Outcome) Result {
+	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(sentence(o)), Micros: o.Took.Microseconds()}
+	r.Stderr = strings.Join(stderrLines(o.Stderr), "\n")
+	if known(o) {
+		r.Known = o.Known.Reason
+	}
+	if t := o.Histories; t != nil && t.Histories > 0 {
+		r.Tally = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
+	}
+	d := o.Divergence
+	if o.Illegal != nil {
+		a := o.Illegal.Judgement.Anomaly
+		r.History = new(timeline.OfHistory(o.Illegal.History, o.Illegal.Judgement))
+		r.Anomaly, r.Step, r.Conflict, r.Cause = a.Name, &a.Wrong, a.Conflict, a.Cause
+		d = divergenceOf(a)
+	}
+	if d != nil {
+		r.Step, r.Message = new(d.Step+1), Printable(d.Got.Message)
+		r.Expected, r.Actual = timeline.Clip(describe(*d, d.Want)), timeline.Clip(describe(*d, d.Got))
+	}
+	return r
+}
+
+// A tally counts results. Known failures are also counted by their verdict.
+type tally struct {
+	verdicts              map[runner.Verdict]int
+	judged, failed, known int
+}
+
+func tallyOf(surfaces ...Surface) tally {
+	t := tally{verdicts: map[runner.Verdict]int{}}
+	for _, s := range surfaces {
+		for _, r := range s.Cases {
+			t.verdicts[r.Verdict]++
+			if r.Known != "" {
+				t.known++
+			}
+		}
+	}
+	t.failed = t.verdicts[runner.Fail] + t.verdicts[runner.Crash] + t.verdicts[runner.Timeout]
+	t.judged = t.failed + t.verdicts[runner.Pass]
+	return t
+}
+
+// title describes the results in one line.
+func (d *Document) title() (string, Tone) {
+	t := tallyOf(d.Surfaces...)
+	cases := plural(t.judged, "judged case", "judged cases")
+	title, tone := fmt.Sprintf("%d of %s passed", t.judged, cases), Good
+	switch {
+	case t.judged == 0:
+		title, tone = "No case was judged", Warning
+	case t.failed > 0:
+		title = fmt.Sprintf("%d of %s failed", t.failed, cases)
+	}
+	if len(d.Surfaces) > 1 {
+		title += fmt.Sprintf(" on %d surfaces", len(d.Surfaces))
+	}
+	idle := only(d.Surfaces, func(s Surface) bool { return t.judged > 0 && !s.isBroken() && tallyOf(s).judged == 0 })
+	broken := only(d.Surfaces, Surface.isBroken)
+	for _, remark := range []struct {
+		n         int
+		one, many string
+	}{
+		{t.known, "failure is known", "failures are known"},
+		{t.verdicts[runner.Incomplete], "case has no result", "cases have no result"},
+		{len(idle), "surface ran no case", "surfaces ran no case"},
+		{len(broken), "adapter is broken", "adapters are broken"},
+		{len(d.Stale), "known failure is stale", "known failures are stale"},
+	} {
+		if remark.n > 0 {
+			title, tone = title+"; "+plural(remark.n, remark.one, remark.many), Warning
+		}
+	}
+	if t.failed > t.known || len(broken) > 0 {
+		tone = Bad
+	}
+	return title, tone
+}
+
+func (s Surface) isBroken() bool { return s.Broken != "" }

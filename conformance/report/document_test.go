@@ -1,0 +1,217 @@
+package report_test
+
+import (
+	"bytes"
+	"compress/gzip"
+	"crypto/rand"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/adapter"
+	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/wire"
+	"github.com/google/jsonschema-go/jsonschema"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+var update = flag.Bool("update", false, "write report.schema.json")
+
+func document(reports ...runner.Report) *report.Document {
+	return report.NewDocument(runOf(runner.Exit(reports, nil), reports...), report.Origin{Version: "1.2"}, nil)
+}
+
+// verdicts returns a surface with a case for each letter. k is a known failure, and a blank is no case.
+func verdicts(letters string) runner.Report {
+	r := runner.Report{Surface: "mine"}
+	for i, letter := range letters {
+		o := runner.Outcome{Case: example(), Detail: "detail", Verdict: map[rune]runner.Verdict{
+			'p': runner.Pass, 'f': runner.Fail, 'k': runner.Fail, 'c': runner.Crash, 't': runner.Timeout, 'i': runner.Incomplete, 'n': runner.NotApplicable,
+		}[letter]}
+		o.Case.ID = fmt.Sprint("case-", i)
+		if letter == 'k' {
+			o.Known = &runner.Known{Verdict: runner.Fail, Reason: "being mended"}
+		}
+		if letter != ' ' {
+			r.Outcomes = append(r.Outcomes, o)
+		}
+	}
+	return r
+}
+
+func written(t *testing.T, write func(io.Writer) error) string {
+	t.Helper()
+	var b strings.Builder
+	require.NoError(t, write(&b))
+	return b.String()
+}
+
+func enum[T ~string](values ...T) *jsonschema.Schema {
+	s := &jsonschema.Schema{}
+	for _, v := range values {
+		s.Enum = append(s.Enum, string(v))
+	}
+	return s
+}
+
+func TestSchema(t *testing.T) {
+	schema, err := jsonschema.For[report.Document](&jsonschema.ForOptions{TypeSchemas: map[reflect.Type]*jsonschema.Schema{
+		reflect.TypeFor[runner.Verdict](): enum(runner.Verdicts...),
+		reflect.TypeFor[report.Kind]():    enum(report.Kinds...),
+		reflect.TypeFor[report.Tone]():    enum(report.Good, report.Warning, report.Bad),
+	}})
+	require.NoError(t, err)
+	schema.Schema, schema.Title = "https://json-schema.org/draft/2020-12/schema", "Report of conform"
+	schema.Description = "Calls and answers are texts in the notation of the cases. Very long texts are cut off."
+	loosen(schema)
+	expected, err := json.MarshalIndent(schema, "", "  ")
+	require.NoError(t, err)
+	if *update {
+		require.NoError(t, os.WriteFile("report.schema.json", append(expected, '\n'), 0o644))
+	}
+	actual, err := os.ReadFile("report.schema.json")
+	require.NoError(t, err)
+	assert.JSONEq(t, string(expected), string(actual), "go test ./conformance/report -update writes it anew")
+
+	resolved, err := schema.Resolve(nil)
+	require.NoError(t, err)
+	d := report.NewDocument(broken(), report.Origin{}, nil)
+	require.NoError(t, d.Compare(document(failing(adapter.Result{}))))
+	var instance any
+	require.NoError(t, json.Unmarshal([]byte(written(t, d.JSON)), &instance))
+	assert.NoError(t, resolved.Validate(instance))
+}
+
+// loosen allows new fields. It also removes null from the types, because a report omits such fields.
+func loosen(s *jsonschema.Schema) {
+	if s == nil {
+		return
+	}
+	if s.AdditionalProperties = nil; len(s.Types) == 2 {
+		s.Type, s.Types = s.Types[1], nil
+	}
+	loosen(s.Items)
+	for _, property := range s.Properties {
+		loosen(property)
+	}
+}
+
+func TestDocument_Sentences(t *testing.T) {
+	long := strings.Repeat("long", 12)
+	record := func(attempt int64) any { return map[string]any{"payload": long, "attempt": attempt} }
+	taken := func(records ...any) any { return map[string]any{"records": records} }
+	for sentence, tc := range map[string][2]adapter.Result{
+		"return false, but returned true":                           {{Value: false}, {Value: true}},
+		"return 0, but failed with KeyError":                        {{Value: int64(0)}, {Error: "KeyError"}},
+		"fail with ValueError, but returned null":                   {{Error: "ValueError"}, {}},
+		"return 2 in result.records[1].attempt, but returned 1":     {{Value: taken(record(1), record(2))}, {Value: taken(record(1), record(1))}},
+		"return 1 item in result.records, but returned 0":           {{Value: taken(record(1))}, {Value: taken()}},
+		"return 1 in result.attempt, but returned nothing":          {{Value: record(1)}, {Value: map[string]any{"payload": long}}},
+		"return 48 bytes, but returned 4":                           {{Value: long}, {Value: "long"}},
+		"return the byte 0xff in result[48], but returned 0x00":     {{Value: wire.Bytes(long + "\xff")}, {Value: wire.Bytes(long + "\x00")}},
+		"return 1, but returned 1.0 (no call returns such a value)": {{Value: int64(1)}, {Value: adapter.Unreadable("1.0")}},
+	} {
+		r := failing(tc[1])
+		r.Outcomes[0].Divergence.Want = tc[0]
+		result := document(r).Surfaces[0].Cases[0]
+		assert.Equal(t, "Step 3 should "+sentence+".", result.Sentence)
+		assert.Equal(t, "3 calls", result.Program, "the program ends with the wrong step")
+	}
+}
+
+func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
+	lateBreak := verdicts("p")
+	lateBreak.Broken = errors.New("exited with status 3")
+	for _, tc := range []struct {
+		d            *report.Document
+		tone         report.Tone
+		title, badge string
+	}{
+		{document(verdicts("ppn")), report.Good, "2 of 2 judged cases passed", "2/2 passed, 1 n/a"},
+		{document(verdicts("pfct")), report.Bad, "3 of 4 judged cases failed", "1/4 passed"},
+		{document(verdicts("pk")), report.Warning, "1 of 2 judged cases failed; 1 failure is known", "1/2 passed"},
+		{document(verdicts("pi")), report.Warning, "1 of 1 judged case passed; 1 case has no result", "1/2 passed"},
+		{document(verdicts("n")), report.Warning, "No case was judged", "0/0 passed, 1 n/a"},
+		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 judged case passed on 2 surfaces; 1 surface ran no case", "1/1 passed, 1 n/a"},
+		{document(lateBreak), report.Bad, "1 of 1 judged case passed; 1 adapter is broken", "broken adapter"},
+	} {
+		assert.Equal(t, tc.title, tc.d.Title)
+		assert.Equal(t, tc.tone, tc.d.Tone, tc.title)
+		assert.Contains(t, written(t, tc.d.Badge), ">"+tc.badge+"<")
+	}
+}
+
+func TestCompare(t *testing.T) {
+	for _, tc := range []struct {
+		old, now, title string
+		exit            int
+		tone            report.Tone
+	}{
+		{"pn ", "ppp", "0 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Good},
+		{"fkf", "ppc", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
+		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone", runner.ExitFailed, report.Bad},
+		{"p", "k", "1 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Warning},
+		{"ppfn", "pn  ", "0 newly failing, 0 mended, 2 gone", runner.ExitIncomplete, report.Warning},
+	} {
+		d := document(verdicts(tc.now))
+		require.NoError(t, d.Compare(document(verdicts(tc.old))))
+		assert.Equal(t, []any{tc.title, tc.exit, tc.tone}, []any{d.Title, d.Exit, d.Tone}, "%q to %q", tc.old, tc.now)
+	}
+}
+
+func TestRead_RefusesOtherFiles(t *testing.T) {
+	good := written(t, document(verdicts("pf")).JSON)
+	for reason, text := range map[string]string{
+		"not a report":       good[:100],
+		`"surfaces"`:         "{}",
+		"a newer conform":    strings.Replace(good, `"format": 1`, `"format": 2`, 1),
+		"unknown verdict":    strings.Replace(good, `"fail"`, `"failed"`, 1),
+		`missing in "cases"`: strings.Replace(good, "case-0", "other", 1),
+		"two results":        strings.ReplaceAll(good, "case-0", "case-1"),
+	} {
+		_, err := report.Read([]byte(text))
+		assert.ErrorContains(t, err, reason)
+	}
+}
+
+func TestMarkdown(t *testing.T) {
+	r := verdicts("pptnnn" + strings.Repeat("f", 11))
+	r.Hello.Implementation = "a|b `@all`\n#"
+	got := written(t, document(r).Markdown)
+	assert.Contains(t, got, "\n| `mine: a\\|b '@all'\\u{a}#` | 2 | 11 | 0 | 1 | 0 | 3 |\n")
+	assert.Contains(t, got, "\n- `event/case-2` on `mine`: `The adapter hung: detail.`\n")
+	assert.Contains(t, got, "\n- and 2 more\n")
+}
+
+// Random text cannot be compressed.
+func TestHTML_LeavesOutTheLastDetailsToStaySmall(t *testing.T) {
+	r := verdicts(strings.Repeat("c", 400))
+	for i := range r.Outcomes {
+		noise := make([]byte, 6000)
+		_, _ = rand.Read(noise)
+		r.Outcomes[i].Stderr = base64.StdEncoding.EncodeToString(noise)
+	}
+	d := document(r)
+	page := written(t, d.HTML)
+	assert.Less(t, len(page), 2_000_000)
+	assert.NotEmpty(t, d.Surfaces[0].Cases[399].Stderr, "the document keeps everything")
+
+	_, data, _ := strings.Cut(page, `type="application/gzip">`)
+	packed, err := base64.StdEncoding.DecodeString(data[:strings.IndexByte(data, '<')])
+	require.NoError(t, err)
+	z, err := gzip.NewReader(bytes.NewReader(packed))
+	require.NoError(t, err)
+	var shown report.Document
+	require.NoError(t, json.NewDecoder(z).Decode(&shown))
+	assert.Equal(t, r.Outcomes[0].Stderr, shown.Surfaces[0].Cases[0].Stderr)
+	assert.Equal(t, report.Evidence{Abridged: true}, shown.Surfaces[0].Cases[399].Evidence)
+}

@@ -1,0 +1,165 @@
+package report
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/adapter"
+	"github.com/eventbroker/eventbroker/conformance/history"
+	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/wire"
+)
+
+// sentence says why a case did not pass.
+func sentence(o runner.Outcome) string {
+	switch {
+	case o.Divergence != nil:
+		return capital(contrast(*o.Divergence)) + "."
+	case o.Illegal != nil:
+		return anomalySentence(o.Illegal.Judgement.Anomaly)
+	case o.Verdict == runner.Crash:
+		return "The adapter crashed: " + o.Detail + "."
+	case o.Verdict == runner.Timeout:
+		return "The adapter hung: " + o.Detail + "."
+	case o.Verdict == runner.Pass:
+		return ""
+	}
+	return capital(Printable(o.Detail)) + "."
+}
+
+func anomalySentence(a history.Anomaly) string {
+	text := capital(a.Name) + ": "
+	if d := divergenceOf(a); d == nil {
+		text += Printable(a.Words)
+	} else {
+		text += contrast(*d)
+	}
+	if a.Conflict > 0 {
+		text += fmt.Sprintf(". This contradicts step %d (%s)", a.Conflict, a.Order[a.Conflict-1].Call.Op)
+	}
+	return text + "."
+}
+
+// divergenceOf returns the wrong call of a history as a step, or nil if the right result is unknown.
+func divergenceOf(a history.Anomaly) *runner.Divergence {
+	if a.Expected == nil {
+		return nil
+	}
+	result := func(op history.Op) adapter.Result { return adapter.Result{Value: op.Value, Error: op.Error} }
+	return &runner.Divergence{Step: a.Wrong - 1, Want: result(*a.Expected), Got: result(a.Order[a.Wrong-1])}
+}
+
+// contrast returns a text like "step 6 should return false, but returned true".
+func contrast(d runner.Divergence) string {
+	subject := fmt.Sprint("step ", d.Step+1)
+	if d.Step == runner.Constructor {
+		subject = "the constructor"
+	}
+	should, did := "return "+short(describe(d, d.Want)), "returned "+short(describe(d, d.Got))
+	if d.Want.Error != "" {
+		should = "fail with " + short(Printable(d.Want.Error))
+	}
+	if d.Got.Error != "" {
+		did = "failed with " + short(Printable(d.Got.Error))
+	}
+	if _, odd := d.Got.Value.(adapter.Unreadable); d.Want.Error+d.Got.Error == "" && !odd {
+		path, want, got := difference(d.Want.Value, d.Got.Value)
+		if should, did = "return "+want, "returned "+got; path != "" {
+			should += " in result" + short(path)
+		}
+	}
+	return fmt.Sprintf("%s should %s, but %s", subject, should, did)
+}
+
+// brief is the number of characters of a value that fits into a sentence.
+const brief = 40
+
+// difference describes two different values. If they are long, it describes the first part
+// that differs, and returns its path.
+func difference(want, got any) (path, wanted, gotten string) {
+	wanted, gotten = wire.Format(want), wire.Format(got)
+	if max(len(wanted), len(gotten)) <= brief {
+		return "", wanted, gotten
+	}
+	switch want := want.(type) {
+	case []any:
+		if got, is := got.([]any); is {
+			return differenceOfLists(want, got)
+		}
+	case map[string]any:
+		if got, is := got.(map[string]any); is {
+			return differenceOfMaps(want, got)
+		}
+	case wire.Bytes:
+		if got, is := got.(wire.Bytes); is {
+			return differenceOfBytes(string(want), string(got))
+		}
+	case string:
+		if got, is := got.(string); is {
+			return differenceOfBytes(want, got)
+		}
+	}
+	return "", short(wanted), short(gotten)
+}
+
+func differenceOfLists(want, got []any) (path, wanted, gotten string) {
+	if len(want) == len(got) {
+		for i := range want {
+			if !wire.Equal(want[i], got[i]) {
+				path, wanted, gotten = difference(want[i], got[i])
+				return fmt.Sprintf("[%d]%s", i, path), wanted, gotten
+			}
+		}
+	}
+	return "", plural(len(want), "item", "items"), fmt.Sprint(len(got))
+}
+
+func differenceOfMaps(want, got map[string]any) (path, wanted, gotten string) {
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(want)), maps.Keys(got))
+	slices.SortFunc(keys, wire.CompareKeys)
+	for _, key := range keys {
+		left, inWant := want[key]
+		right, inGot := got[key]
+		switch {
+		case !inWant:
+			wanted, gotten = "nothing", short(wire.Format(right))
+		case !inGot:
+			wanted, gotten = short(wire.Format(left)), "nothing"
+		case !wire.Equal(left, right):
+			path, wanted, gotten = difference(left, right)
+		default:
+			continue
+		}
+		return "." + wire.Format(key) + path, wanted, gotten
+	}
+	return "", "", ""
+}
+
+func differenceOfBytes(want, got string) (path, wanted, gotten string) {
+	if len(want) == len(got) {
+		for i := range len(want) {
+			if want[i] != got[i] {
+				return fmt.Sprintf("[%d]", i), fmt.Sprintf("the byte %#02x", want[i]), fmt.Sprintf("%#02x", got[i])
+			}
+		}
+	}
+	return "", plural(len(want), "byte", "bytes"), fmt.Sprint(len(got))
+}
+
+// short cuts off a value that does not fit into a sentence.
+func short(text string) string { return shorten(text, 2*brief) }
+
+func shorten(text string, most int) string {
+	if runes := []rune(text); len(runes) > most {
+		return string(runes[:most]) + "…"
+	}
+	return text
+}
+
+// capital begins an English text with a capital letter.
+func capital(text string) string {
+	n := min(1, len(text))
+	return strings.ToUpper(text[:n]) + text[n:]
+}

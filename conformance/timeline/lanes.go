@@ -1,0 +1,176 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/model"
+	"github.com/eventbroker/eventbroker/conformance/wire"
+)
+
+// A place identifies a lane.
+type place struct {
+	topic  string
+	reader string // a group, subscription or member; "" for the log of the topic
+	part   int    // a partition, whole or deadLetters
+}
+
+const (
+	whole       = -1
+	deadLetters = math.MaxInt
+)
+
+func comparePlaces(a, b place) int {
+	return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.reader, b.reader), cmp.Compare(a.part, b.part))
+}
+
+func (p place) String() string {
+	name := cmp.Or(p.reader, "log") + when(p.topic != "", " · %s", p.topic)
+	if p.part == deadLetters {
+		return name + " dead"
+	}
+	return name + when(p.part != whole, "/%d", p.part)
+}
+
+// event sets a lane for each partition of each group, coloured by its owner.
+func (r *recorder) event(m *model.Event) {
+	offset := func(l model.EventLetter) string {
+		return fmt.Sprint("#", l.Offset) + when(l.Partition > 0, " of /%d", l.Partition)
+	}
+	for name, topic := range m.Topics {
+		for p, partition := range topic.Partitions {
+			retained := int64(len(partition.Retained))
+			r.log(place{name, "", p}, partition.Next-retained, partition.Next, retained == m.Capacity)
+		}
+		for group, g := range topic.Groups {
+			for p, c := range g.Cursors {
+				text := position(c.Committed, c.Attempts)
+				if c.InFlight == model.LetterInFlight {
+					text = "▶ dead letter"
+				} else if c.InFlight != model.NoDelivery {
+					text = delivery(c.InFlight, c.Attempts+1)
+				}
+				text = when(c.Owner != "", "%s: ", c.Owner) + text + when(c.Rest > 0 && c.InFlight == model.NoDelivery, ", rests until %d", c.Rest)
+				r.set(place{name, group, p}, Cell{c.Owner, text, c.InFlight != model.NoDelivery})
+			}
+			r.letters(name, group, list(g.DeadLetters, offset), list(g.Again, offset))
+		}
+	}
+}
+
+// message sets a lane for each group.
+func (r *recorder) message(m *model.Message) {
+	offset := func(l model.MessageDeadLetter) string { return fmt.Sprint("#", l.Offset) }
+	for name, topic := range m.Topics {
+		r.log(place{name, "", whole}, 0, int64(len(topic.Log)), false)
+		for group, g := range topic.Groups {
+			text := position(g.Offset, g.Attempts)
+			if g.InFlight {
+				text = delivery(g.Offset, g.Attempts)
+			}
+			r.set(place{name, group, whole}, Cell{group, text, g.InFlight})
+			r.letters(name, group, list(g.DeadLetters, offset), "")
+		}
+	}
+}
+
+// pubsub sets a lane for each subscription. Handlers run within a step, so a lane shows
+// the messages that its handler got since handled was counted.
+func (r *recorder) pubsub(m *model.PubSub, handled map[place]int) {
+	offset := func(l *model.PubSubLetter) string { return fmt.Sprint("#", l.Offset) }
+	received := func(call any) string { return delivery(call.([]any)[0].(int64), call.([]any)[2].(int64)) }
+	for _, topic := range m.Topics {
+		r.log(place{topic.Name, "", whole}, m.Rules.Earliest(topic), topic.End(), false)
+		cells := map[string]Cell{} // by subscription
+		for name := range topic.Disconnected {
+			cells[name] = Cell{Text: "disconnected"}
+		}
+		for _, s := range topic.Subscriptions {
+			c := s.Cursor
+			cells[s.Name] = Cell{Owner: s.Name, Text: position(c.Next, c.Attempts) + when(c.Lost > 0, ", lost %d", c.Lost)}
+			r.letters(topic.Name, s.Name, list(c.Parked, offset), list(c.Again, offset))
+		}
+		for name, calls := range topic.Calls {
+			if calls = calls[handled[place{topic.Name, name, whole}]:]; len(calls) > 0 {
+				cells[name] = Cell{name, list(calls, received), true}
+			}
+		}
+		for name, cell := range cells {
+			r.set(place{topic.Name, name, whole}, cell)
+		}
+	}
+}
+
+// countHandled returns how often the handler of each subscription has been called.
+func countHandled(m model.System) map[place]int {
+	counts := map[place]int{}
+	if pubsub, is := m.(*model.PubSub); is {
+		for _, topic := range pubsub.Topics {
+			for name, calls := range topic.Calls {
+				counts[place{topic.Name, name, whole}] = len(calls)
+			}
+		}
+	}
+	return counts
+}
+
+// assignment sets a lane for each topic of each member in the result of range_assign.
+func (r *recorder) assignment(members map[string]any) {
+	for id, value := range members {
+		member, topics := wire.Format(id), value.(map[string]any)
+		if len(topics) == 0 {
+			r.set(place{"", member, whole}, Cell{Text: "no partitions"})
+		}
+		for topic, partitions := range topics {
+			r.set(place{wire.Format(topic), member, whole}, Cell{Owner: member, Text: "partitions " + list(partitions.([]any), wire.Format)})
+		}
+	}
+}
+
+// log sets the lane of a log that retains the offsets from first to before next. The lane
+// begins with the first record.
+func (r *recorder) log(lane place, first, next int64, full bool) {
+	switch {
+	case first < next:
+		r.set(lane, Cell{Text: fmt.Sprint("holds #", first) + when(first < next-1, "–%d", next-1) + when(full, ", full")})
+	case next > 0:
+		r.set(lane, Cell{Text: "empty"})
+	}
+}
+
+// letters sets the lane of dead letters, if there are any.
+func (r *recorder) letters(topic, reader, dead, again string) {
+	if text := when(dead != "", "; dead %s", dead) + when(again != "", "; again %s", again); text != "" {
+		r.set(place{topic, reader, deadLetters}, Cell{Text: strings.TrimPrefix(text, "; ")})
+	}
+}
+
+func position(offset, failed int64) string {
+	return fmt.Sprint("at #", offset) + when(failed > 0, ", failed %d×", failed)
+}
+
+func delivery(offset, attempt int64) string {
+	return fmt.Sprint("▶#", offset) + when(attempt > 1, " attempt %d", attempt)
+}
+
+// list joins the items with commas, and leaves out the middle of a long list.
+func list[T any](items []T, format func(T) string) string {
+	if n := len(items); n > 4 {
+		return list(items[:2], format) + " … " + format(items[n-1])
+	}
+	texts := make([]string, len(items))
+	for i, item := range items {
+		texts[i] = format(item)
+	}
+	return strings.Join(texts, ", ")
+}
+
+// when returns the formatted text if the condition holds, and otherwise "".
+func when(condition bool, format string, args ...any) string {
+	if !condition {
+		return ""
+	}
+	return fmt.Sprintf(format, args...)
+}

@@ -1,0 +1,267 @@
+// Package timeline replays calls on the reference model, and records how its state changes.
+// A report draws the result: a column for each step, and a lane for each part of the state.
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/eventbroker/eventbroker/conformance/history"
+	"github.com/eventbroker/eventbroker/conformance/model"
+	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/wire"
+)
+
+// A Timeline shows what a correct broker does. The tags become the schema of the JSON report.
+type Timeline struct {
+	Steps []Step `json:"steps" jsonschema:"In ascending order. A long timeline leaves out steps."`
+	Lanes []Lane `json:"lanes,omitempty" jsonschema:"Parts of the state of the reference model, from top to bottom."`
+}
+
+// A Step is a call with its answer.
+type Step struct {
+	Number    int     `json:"number" jsonschema:"From 1. The constructor is step 0."`
+	Operation string  `json:"operation"`
+	Actor     string  `json:"actor,omitempty" jsonschema:"The member, subscription or group of the call."`
+	Settles   string  `json:"settles,omitempty" jsonschema:"The outcomes of the settlements in the call."`
+	Call      string  `json:"call" jsonschema:"The operation with its named arguments."`
+	Answer    string  `json:"answer" jsonschema:"What the case expects. In a history, what the reference model returns."`
+	Model     string  `json:"model,omitempty" jsonschema:"The error message of the reference model, or its result if the case expects another."`
+	State     string  `json:"state" jsonschema:"The state of the reference model after the step."`
+	Thread    int     `json:"thread,omitempty" jsonschema:"From 1. Missing outside of threads."`
+	At        []int64 `json:"at,omitempty" jsonschema:"When a recorded call began and returned, in nanoseconds since the first call."`
+	Pending   bool    `json:"pending,omitempty" jsonschema:"The call was still running when the wrong call returned, so its result was not compared."`
+}
+
+// A Lane is a part of the state, for example the position of a group in a partition.
+type Lane struct {
+	Name  string `json:"name"`
+	Spans []Span `json:"spans"`
+}
+
+// A Span is a run of steps after which a lane has the same cell.
+type Span struct {
+	From int `json:"from" jsonschema:"The number of the first step."`
+	To   int `json:"to" jsonschema:"The number of the last step."`
+	Cell
+}
+
+// A Cell is the state of a lane after a step.
+type Cell struct {
+	Owner    string `json:"owner,omitempty" jsonschema:"The member, subscription or group that decides the colour."`
+	Text     string `json:"text"`
+	InFlight bool   `json:"in_flight,omitempty"`
+}
+
+// A Keep reports whether a timeline includes the step with this number.
+type Keep func(step int) bool
+
+// All keeps every step.
+func All(int) bool { return true }
+
+// window is how many steps [UpTo] keeps for each mark. A case may have thousands.
+const window = 40
+
+// UpTo keeps the constructor, and the last steps up to each of the marks.
+func UpTo(marks ...int) Keep {
+	return func(step int) bool {
+		return step == 0 || slices.ContainsFunc(marks, func(mark int) bool { return mark-window < step && step <= mark })
+	}
+}
+
+// OfCase returns the timeline of a case. Its threads take turns, which is one of their
+// possible orders.
+func OfCase(c *corpus.Case, keep Keep) Timeline {
+	r := newRecorder(c, keep)
+	for _, s := range slices.Concat(c.Before, c.Steps) {
+		r.call(s.Call, Step{Answer: answer(s.Returns, s.Raises)})
+	}
+	for turn := range c.Calls() {
+		for i, calls := range c.Threads {
+			if turn < len(calls) {
+				r.call(calls[turn], Step{Thread: i + 1})
+			}
+		}
+	}
+	return r.timeline()
+}
+
+// OfHistory returns the timeline of an illegal history, in the order of its anomaly.
+func OfHistory(h history.History, j history.Judgement) Timeline {
+	a := j.Anomaly
+	last := UpTo(a.Wrong, len(a.Order))
+	keep := func(step int) bool { return last(step) || step == a.Conflict }
+	r := newRecorder(&corpus.Case{System: h.System, New: h.New, Options: h.Options}, keep)
+	zero := slices.MinFunc(a.Order, func(a, b history.Op) int { return cmp.Compare(a.From, b.From) }).From
+	for _, op := range a.Order {
+		r.call(op.Call, Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}, Pending: j.IsPending(op)})
+	}
+	return r.timeline()
+}
+
+// A recorder makes calls on the model and collects steps and lanes.
+type recorder struct {
+	system surface.System
+	model  model.System // nil if the model refused the constructor
+	keep   Keep
+	number int // of the last step
+	steps  []Step
+	spans  map[place][]Span
+}
+
+// newRecorder records the constructor of the case.
+func newRecorder(c *corpus.Case, keep Keep) *recorder {
+	r := &recorder{keep: keep, spans: map[place][]Span{}}
+	r.system, _ = surface.FindSystem(c.System)
+	step := Step{Operation: "new", Call: named(c.Constructor(), r.system.New), Answer: "a broker"}
+	if c.NewRaises != "" {
+		step.Answer = answer(nil, c.NewRaises)
+	}
+	var err error
+	if r.model, err = model.New(c.System, c.New, c.Options); err != nil {
+		step.Model = Clip(err.Error())
+	} else {
+		step.State = r.model.String()
+	}
+	r.steps = []Step{step}
+	return r
+}
+
+// call makes a call and completes its step. A step without an answer gets the model's.
+func (r *recorder) call(call corpus.Call, step Step) {
+	if r.model == nil {
+		return
+	}
+	handled := countHandled(r.model)
+	value, err := r.model.Call(call.Op, call.Args)
+	if r.number++; !r.keep(r.number) {
+		return
+	}
+	operation, _ := r.system.Find(call.Op)
+	step.Number, step.Operation = r.number, call.Op
+	step.Actor, step.Settles = highlights(call, operation.Params)
+	step.Call, step.State = named(call, operation.Params), Clip(r.model.String())
+	result := answer(value, corpus.KindOf(err))
+	step.Answer = cmp.Or(step.Answer, result)
+	if err != nil {
+		step.Model = Clip(err.Error())
+	} else if result != step.Answer {
+		step.Model = result
+	}
+	r.steps = append(r.steps, step)
+
+	switch m := r.model.(type) {
+	case *model.Event:
+		r.event(m)
+	case *model.Message:
+		r.message(m)
+	case *model.PubSub:
+		r.pubsub(m, handled)
+	case *model.Assign:
+		if call.Op == "range_assign" && err == nil {
+			r.assignment(value.(map[string]any))
+		}
+	}
+}
+
+// set gives a lane its cell after the last step.
+func (r *recorder) set(lane place, cell Cell) {
+	spans := r.spans[lane]
+	if n := len(spans) - 1; n >= 0 && spans[n].Cell == cell && spans[n].To == r.number-1 {
+		spans[n].To = r.number
+		return
+	}
+	r.spans[lane] = append(spans, Span{r.number, r.number, cell})
+}
+
+func (r *recorder) timeline() Timeline {
+	t := Timeline{Steps: r.steps}
+	for _, lane := range slices.SortedFunc(maps.Keys(r.spans), comparePlaces) {
+		t.Lanes = append(t.Lanes, Lane{lane.String(), r.spans[lane]})
+	}
+	return t
+}
+
+// named returns a call like create(topic: t, partition_count: 2).
+func named(call corpus.Call, params []surface.Param) string {
+	args := make([]string, len(call.Args))
+	for i, arg := range call.Args {
+		if args[i] = Clip(wire.Format(arg)); i < len(params) { // options follow the parameters
+			args[i] = params[i].Name + ": " + args[i]
+		}
+	}
+	return call.Op + "(" + strings.Join(args, ", ") + ")"
+}
+
+// highlights returns the arguments that a column shows.
+func highlights(call corpus.Call, params []surface.Param) (actor, settles string) {
+	for i, p := range params {
+		switch p.Name {
+		case "group", "member", "name": // a member follows its group, and replaces it
+			actor = wire.Format(call.Args[i])
+		case "settlements":
+			settlements, _ := call.Args[i].([]any)
+			settles = list(settlements, outcome)
+		}
+	}
+	return actor, settles
+}
+
+func outcome(settlement any) string {
+	if fields, _ := settlement.([]any); len(fields) > 2 {
+		return wire.Format(fields[2])
+	}
+	return "?"
+}
+
+func answer(value any, kind string) string {
+	if kind != "" {
+		return "error " + kind
+	}
+	return Clip(wire.Format(value))
+}
+
+// Clip cuts off a text that is too long to read, and adds its length.
+func Clip(text string) string {
+	const most = 2000 // bytes
+	if len(text) <= most {
+		return text
+	}
+	return fmt.Sprintf("%s… (%d bytes)", strings.ToValidUTF8(text[:most], ""), len(text))
+}
+
+// String shows each step, and below it the lanes that it changes.
+func (t Timeline) String() string {
+	var b strings.Builder
+	width := 0
+	for _, lane := range t.Lanes {
+		width = max(width, len([]rune(lane.Name)))
+	}
+	for _, step := range t.Steps {
+		fmt.Fprintf(&b, "%4d %s%s → %s\n", step.Number, when(step.Thread > 0, "thread %d: ", step.Thread), step.Call, step.Answer)
+		b.WriteString(when(step.Model != "", "       model: %s\n", step.Model))
+		for _, lane := range t.Lanes {
+			if text := lane.change(step.Number); text != "" {
+				fmt.Fprintf(&b, "       %-*s  %s\n", width, lane.Name, text)
+			}
+		}
+	}
+	return b.String()
+}
+
+// change returns the new text of the lane, or "" if the step does not change the lane.
+func (l Lane) change(step int) (text string) {
+	for _, span := range l.Spans {
+		switch step {
+		case span.From:
+			return span.Text
+		case span.To + 1:
+			text = "gone"
+		}
+	}
+	return text
+}

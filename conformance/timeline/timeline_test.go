@@ -1,0 +1,67 @@
+package timeline_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/cases"
+	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/eventbroker/eventbroker/conformance/timeline"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// lanes returns a line for each lane, with the first step and the text of each span.
+func lanes(t timeline.Timeline) string {
+	var b strings.Builder
+	for _, lane := range t.Lanes {
+		b.WriteString("\n" + lane.Name)
+		for _, span := range lane.Spans {
+			fmt.Fprintf(&b, " [%d] %s", span.From, span.Text)
+		}
+	}
+	return b.String()
+}
+
+func TestOfCase_LanesOfEverySystem(t *testing.T) {
+	all, err := corpus.Load(cases.FS)
+	require.NoError(t, err)
+	for id, expected := range map[string]string{
+		"example-retry-then-dead-letter": `
+log · orders/0 [2] holds #0 [3] holds #0–1 [7] holds #1 [8] empty
+billing · orders/0 [4] a: at #0 [5] a: ▶#0 [6] a: ▶#0 attempt 2 [7] a: ▶#1 [8] a: at #2
+billing · orders dead [7] dead #0`,
+		"message-example-nack-then-redelivery": `
+log · t [2] holds #0
+g · t [3] ▶#0 [5] at #0, failed 1× [7] ▶#0 attempt 2 [8] at #1`,
+		"pubsub-disconnect-ends-the-dead-letters": `
+log · t [3] holds #0 [6] holds #1 [7] holds #2
+A · t [2] at #0 [4] ▶#0 [5] at #1 [8] disconnected
+A · t dead [4] dead #0`,
+		"range-example-of-7-by-3": `
+a · t [1] partitions 0, 1, 2
+b · t [1] partitions 3, 4
+c · t [1] partitions 5, 6`,
+	} {
+		selected, err := corpus.Select(all, []string{id})
+		require.NoError(t, err)
+		assert.Equal(t, expected, lanes(timeline.OfCase(&selected[0], timeline.All)), id)
+	}
+}
+
+func TestOfCase_LongCaseKeepsTheStepsUpToEachMark(t *testing.T) {
+	create := corpus.Step{Call: corpus.Call{Op: "create_topic", Args: []any{"t"}}, Returns: true}
+	publish := corpus.Step{Call: corpus.Call{Op: "publish", Args: []any{"t", "x"}}, Returns: int64(0)}
+	c := corpus.Case{System: "message", New: []any{int64(1)}, Steps: append([]corpus.Step{create}, slices.Repeat([]corpus.Step{publish}, 999)...)}
+	got := timeline.OfCase(&c, timeline.UpTo(2, 500))
+	assert.Contains(t, got.String(), `
+   2 publish(topic: t, payload: x) → 0
+       log · t  holds #0
+ 461 publish(topic: t, payload: x) → 0
+       model: 459
+       log · t  holds #0–459
+`)
+	assert.Equal(t, 500, got.Steps[len(got.Steps)-1].Number)
+}
