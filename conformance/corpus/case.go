@@ -2,6 +2,7 @@
 package corpus
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/wire"
@@ -42,6 +43,9 @@ func Constructor(args []any, options map[string]any) Call {
 	}
 	return Call{"new", args}
 }
+
+// Sequence returns the steps of a sequential case, or the steps before the threads.
+func (c *Case) Sequence() []Step { return slices.Concat(c.Before, c.Steps) }
 
 // Calls returns the number of calls in the case, without the constructor.
 func (c *Case) Calls() int {

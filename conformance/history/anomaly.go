@@ -34,11 +34,11 @@ const (
 	CapacityFreedLate = "capacity freed late"
 	CapacityExceeded  = "capacity exceeded"
 	DeliveredTwice    = "delivered twice"
-	NotAvailable      = "delivered and not available"
+	NotAvailable      = "delivered although not available"
 	Lost              = "lost"
 	TwoOwners         = "two owners"
 	NoOwner           = "no owner"
-	NotInFlight       = "settled and not in flight"
+	NotInFlight       = "settled although not in flight"
 	DifferentInstants = "partitions read at different instants"
 	HalfRebalanced    = "rebalance seen halfway"
 	HalfDone          = "batch seen half done"
@@ -57,6 +57,9 @@ func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
 		if a.Name != UnexpectedError {
 			a.Conflict = conflict(order, wrong, answers)
+		}
+		if a.Conflict > 0 && a.Name == CapacityExceeded && last.Call.Op == "publish" && order[a.Conflict-1].sameResult(last) {
+			a.Name = OffsetReused // the partition is full, but two calls got the same place
 		}
 	}
 	if name, cause := h.torn(prefix, pending, limit); name != "" {

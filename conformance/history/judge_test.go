@@ -125,6 +125,7 @@ func TestJudge_NamesTheAnomaly(t *testing.T) {
 	}{
 		{history.UnexpectedError, in("event", 2, create, failed)},
 		{history.OffsetReused, in("event", 2, create, first, made(0, "publish", "t", 0, "y"))},
+		{history.OffsetReused, in("event", 1, create, first, meanwhile(first))},
 		{history.OffsetSkipped, in("event", 3, create, first, made(2, "publish", "t", 0, "w"))},
 		{history.CapacityFreedLate, in("event", 1, create, joinA, first, pollX, ackX, made(-1, "publish", "t", 0, "y"))},
 		{history.CapacityExceeded, in("event", 1, create, joinA, first, pollX, second)},
@@ -237,6 +238,18 @@ func TestJudge_FindsTheCallsThatContradict(t *testing.T) {
 		assert.Equal(t, tc.conflict.Call, a.Order[a.Conflict-1].Call, why)
 		assert.NotEqual(t, a.Wrong, a.Conflict, why)
 	}
+}
+
+func TestJudge_BlamesNoInnocentCall(t *testing.T) {
+	j, err := history.Judge(in("event", 4, create, joinA, first, ackX), ample)
+	require.NoError(t, err)
+	assert.Zero(t, j.Anomaly.Conflict, "the record was never in flight")
+
+	h := in("event", 4, create, made(2, "publish", "t", 0, "slow"), first, first)
+	h.Ops[1].Thread, h.Ops[1].To = 2, 1000
+	j, err = history.Judge(h, ample)
+	require.NoError(t, err)
+	assert.Equal(t, int64(1), j.Anomaly.Expected.Value, "the slow call has offset 2")
 }
 
 // A search that takes too long has no result. Here, 2^40 sets of publishes may have

@@ -11,19 +11,23 @@ import (
 )
 
 // linearize returns an order of the calls that explains all results of the prefix except the
-// last, and the index of that last call. It returns nil if the search takes too long.
+// last, and the index of that last call. If possible, the order also explains the results of the
+// pending calls. It returns nil if the search takes too long.
 func (h History) linearize(prefix, pending []Op, limit time.Duration) (order []Op, wrong int) {
 	n := len(prefix) - 1
-	list := operations(prefix[:n], append([]Op{prefix[n]}, pending...))
-	result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit)
-	if result != porcupine.Ok {
-		return nil, 0
+	for _, list := range [][]porcupine.Operation{
+		operations(slices.Concat(prefix[:n], pending), prefix[n:]),
+		operations(prefix[:n], slices.Concat(pending, prefix[n:])),
+	} {
+		if result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit); result == porcupine.Ok {
+			indexes := info.PartialLinearizations()[0][0]
+			for _, i := range indexes {
+				order = append(order, list[i].Input.(input).op)
+			}
+			return order, slices.Index(indexes, len(list)-1)
+		}
 	}
-	indexes := info.PartialLinearizations()[0][0]
-	for _, i := range indexes {
-		order = append(order, list[i].Input.(input).op)
-	}
-	return order, slices.Index(indexes, n)
+	return nil, 0
 }
 
 // answers returns what the model would return for order[wrong] before each of the calls, and
@@ -52,6 +56,7 @@ func conflict(order []Op, wrong int, answers []Op) int {
 		case answers[i].sameResult(answers[i+1]):
 		case i < wrong && answers[i].sameResult(order[wrong]):
 			ended = i + 1
+		case answers[i].Error != "": // for example, the call created the topic
 		case op.overlaps(order[wrong]) && (i < wrong || overlapping == 0):
 			overlapping = i + 1
 		case i < wrong:
@@ -64,6 +69,3 @@ func conflict(order []Op, wrong int, answers []Op) int {
 func (o Op) sameResult(other Op) bool {
 	return o.Error == other.Error && (o.Error != "" || wire.Equal(o.Value, other.Value))
 }
-
-// IsPending reports whether the call was still running when the history became illegal.
-func (j Judgement) IsPending(op Op) bool { return slices.ContainsFunc(j.Pending, op.same) }

@@ -44,7 +44,7 @@ func (j Judgement) line(op Op, zero int64) string {
 		thread = "before"
 	}
 	what := op.String()
-	if j.IsPending(op) {
+	if slices.ContainsFunc(j.Pending, op.same) {
 		what = op.Call.String() + " → ?"
 	}
 	return fmt.Sprintf("  %s %-8s %8.1f to %8.1f  %s", marker, thread, micros(op.From-zero), micros(op.To-zero), what)

@@ -25,17 +25,10 @@ func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
 	for _, s := range run.Stale {
 		d.Stale = append(d.Stale, s.String())
 	}
-	for _, g := range groupFailures(outcomes) {
-		group := Group{Clause: g.clause}
-		for _, o := range g.failures {
-			if !slices.Contains(group.Cases, nameOf(o.Case)) {
-				group.Cases = append(group.Cases, nameOf(o.Case))
-			}
-		}
-		d.Groups = append(d.Groups, group)
-	}
+	d.Clue = clue(outcomes)
 	d.Cases = casesOf(outcomes)
 	d.Clauses = clausesOf(d.Cases, contract)
+	d.addGroups(anyResult)
 	d.Title, d.Tone = d.title()
 	return d
 }
@@ -68,8 +61,16 @@ func casesOf(outcomes []runner.Outcome) []Case {
 	return cases
 }
 
+// length returns the number of calls up to the wrong step, or of the whole case.
+func length(o runner.Outcome) int {
+	if o.Divergence != nil {
+		return o.Divergence.Step + 1
+	}
+	return o.Case.Calls()
+}
+
 func caseOf(c *corpus.Case, keep timeline.Keep) Case {
-	out := Case{Name: nameOf(c), Spec: c.Spec, Why: c.Why}
+	out := Case{Name: nameOf(c), Spec: c.Spec, Why: c.Why, Calls: c.Calls()}
 	if c.File != "" {
 		out.Source = fmt.Sprintf("%s:%d", c.File, c.Line)
 	}
@@ -113,9 +114,7 @@ func surfaceOf(run Run, r runner.Report) Surface {
 			result.Again = run.Again(r.Surface, o.Case)
 		}
 		if o.Verdict.Failed() && o.Case.Check == "" {
-			upToFailure := *o.Case
-			upToFailure.Steps = o.Case.Steps[:length(o)]
-			if program := run.Reproduce(r.Surface, &upToFailure); len(program) <= mostProgram {
+			if program := run.Program(r.Surface, o); len(program) <= mostProgram {
 				result.Program = program
 			}
 		}
@@ -125,7 +124,7 @@ func surfaceOf(run Run, r runner.Report) Surface {
 }
 
 func resultOf(o runner.Outcome) Result {
-	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(sentence(o)), Micros: o.Took.Microseconds()}
+	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(Sentence(o)), Micros: o.Took.Microseconds()}
 	r.Stderr = strings.Join(stderrLines(o.Stderr), "\n")
 	if known(o) {
 		r.Known = o.Known.Reason
@@ -136,12 +135,13 @@ func resultOf(o runner.Outcome) Result {
 	d := o.Divergence
 	if o.Illegal != nil {
 		a := o.Illegal.Judgement.Anomaly
-		r.History = new(timeline.OfHistory(o.Illegal.History, o.Illegal.Judgement))
+		r.History = new(timeline.OfHistory(o.Illegal.History, a))
 		r.Anomaly, r.Step, r.Conflict, r.Cause = a.Name, &a.Wrong, a.Conflict, a.Cause
 		d = divergenceOf(a)
 	}
 	if d != nil {
 		r.Step, r.Message = new(d.Step+1), Printable(d.Got.Message)
+		r.Gist = timeline.Gist(d.Got.Value, d.Got.Error)
 		r.Expected, r.Actual = timeline.Clip(describe(*d, d.Want)), timeline.Clip(describe(*d, d.Got))
 	}
 	return r

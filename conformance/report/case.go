@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
@@ -42,7 +41,7 @@ func about(c *corpus.Case) string {
 // step failed, it is the last one; otherwise d is nil.
 func writeCalls(b *strings.Builder, c *corpus.Case, d *runner.Divergence, most int) {
 	failed := func(step int) bool { return d != nil && d.Step == step }
-	steps := slices.Concat(c.Before, c.Steps) // one of them is empty
+	steps := c.Sequence()
 	if d != nil {
 		steps = steps[:d.Step+1]
 	}
@@ -53,6 +52,9 @@ func writeCalls(b *strings.Builder, c *corpus.Case, d *runner.Divergence, most i
 	}
 	for i, step := range steps[first:] {
 		writeCall(b, first+i+1, step.Call, expectation(step), failed(first+i))
+	}
+	if d != nil {
+		return
 	}
 	if len(c.Threads) > 0 {
 		fmt.Fprintf(b, "  then all threads at the same time, in %s:\n", plural(c.Rounds, "round", "rounds"))

@@ -31,7 +31,7 @@ type Kind string
 
 // Kinds of changes.
 const (
-	NewlyFailing Kind = "newly failing" // also a new case that fails
+	NewlyFailing Kind = "newly failing" // also a new case, and a failure that became a crash or a timeout
 	Gone         Kind = "gone"          // the case was judged, and is not any more
 	Mended       Kind = "mended"
 )
@@ -47,32 +47,38 @@ func (d *Document) Compare(old *Document) error {
 	d.Diff, d.Exit = &Diff{Old: old.Origin}, runner.ExitOK
 	d.Diff.Title, d.Tone = d.title()
 	before, after := old.resultsByKey(), d.resultsByKey()
-	for surface, was := range old.results() {
-		switch now := after[key{surface, was.Name}]; {
+	isWorse := func(k key) bool {
+		was, now := before[k], after[k]
+		return now.Verdict.Failed() && !was.Verdict.Failed() || now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
+	}
+	add := func(k key, kind Kind, sentence string) {
+		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})
+	}
+	for k, was := range old.results() {
+		switch now := after[k]; {
 		case was.Verdict.Judged() && !now.Verdict.Judged():
-			d.Diff.Changes = append(d.Diff.Changes, Change{was.Name, surface, Gone, cmp.Or(now.Sentence, "Not in the new report.")})
+			add(k, Gone, cmp.Or(now.Sentence, "Not in the new report."))
 			d.Exit = runner.ExitIncomplete
 		case was.Verdict.Failed() && now.Verdict == runner.Pass:
-			d.Diff.Changes = append(d.Diff.Changes, Change{was.Name, surface, Mended, "Before: " + was.Sentence})
+			add(k, Mended, "Before: "+was.Sentence)
 		}
 	}
-	for surface, now := range d.results() {
-		if !now.Verdict.Failed() || before[key{surface, now.Name}].Verdict.Failed() {
-			continue
-		}
-		change := Change{now.Name, surface, NewlyFailing, now.Sentence}
-		if now.red() {
+	for k, now := range d.results() {
+		switch {
+		case isWorse(k) && now.red():
+			add(k, NewlyFailing, now.Sentence)
 			d.Exit = runner.ExitFailed
-		} else {
-			change.Sentence += " Known: " + now.Known
+		case isWorse(k):
+			add(k, NewlyFailing, now.Sentence+" Known: "+now.Known)
 		}
-		d.Diff.Changes = append(d.Diff.Changes, change)
 	}
 	if slices.ContainsFunc(d.Surfaces, Surface.isBroken) {
 		d.Exit = runner.ExitBroken
 	}
-	ranks := d.ranks()
-	slices.SortStableFunc(d.Diff.Changes, func(a, b Change) int { return cmp.Compare(ranks[a.Name], ranks[b.Name]) })
+	d.Groups, d.Clue = nil, ""
+	d.addGroups(isWorse)
+	d.addGroups(anyResult)
+	d.sortByRank(d.Diff.Changes)
 	d.Title = fmt.Sprintf("%d newly failing, %d mended, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Mended)), len(d.Diff.of(Gone)))
 	d.Summary = outcome(d.Exit) + ": " + d.Title + ". Now: " + d.Diff.Title
 	if d.Exit == runner.ExitIncomplete || d.Exit == runner.ExitOK && d.Tone == Bad {
@@ -87,8 +93,8 @@ func (d *Document) hasSurface(name string) bool {
 
 func (d *Document) resultsByKey() map[key]Result {
 	results := map[key]Result{}
-	for surface, r := range d.results() {
-		results[key{surface, r.Name}] = *r
+	for k, r := range d.results() {
+		results[k] = *r
 	}
 	return results
 }
@@ -97,8 +103,8 @@ func (d *Diff) of(kind Kind) []Change {
 	return only(d.Changes, func(c Change) bool { return c.Kind == kind })
 }
 
-// Changes writes the result of [Document.Compare] as text.
-func (d *Document) Changes(w io.Writer) error {
+// WriteChanges writes the result of [Document.Compare] as text.
+func (d *Document) WriteChanges(w io.Writer) error {
 	var b strings.Builder
 	for _, kind := range Kinds {
 		for _, c := range d.Diff.of(kind) {

@@ -28,6 +28,7 @@ type Document struct {
 	Seed     *uint64   `json:"seed,omitempty" jsonschema:"The seed of a random order of the cases."`
 	Stale    []string  `json:"stale,omitempty" jsonschema:"Wrong entries in the list of known failures."`
 	Diff     *Diff     `json:"diff,omitempty" jsonschema:"What changed since an older report. Only from conform diff."`
+	Clue     string    `json:"clue,omitempty" jsonschema:"What the failing cases have in common."`
 	Groups   []Group   `json:"groups,omitempty" jsonschema:"The cases that failed, except known failures. The group that explains the most comes first."`
 	Surfaces []Surface `json:"surfaces,omitempty"`
 	Clauses  []Clause  `json:"clauses,omitempty" jsonschema:"The clauses that the cases test, in the order of the contract."`
@@ -48,7 +49,7 @@ const (
 type Origin struct {
 	Version string    `json:"version" jsonschema:"The version of conform."`
 	Command string    `json:"command"`
-	Commit  string    `json:"commit,omitempty" jsonschema:"The commit of the implementation."`
+	Commit  string    `json:"commit,omitempty" jsonschema:"From --commit, or from Git in the folder in which conform ran."`
 	Date    time.Time `json:"date" jsonschema:"When the report was made, as in RFC 3339."`
 }
 
@@ -63,7 +64,7 @@ func (n Name) String() string { return n.System + "/" + n.ID }
 // A Group has failed cases that test one clause.
 type Group struct {
 	Clause string `json:"clause"`
-	Cases  []Name `json:"cases" jsonschema:"The most typical failure comes first."`
+	Cases  []Name `json:"cases" jsonschema:"The failure that explains the most comes first."`
 }
 
 // A Clause is a numbered rule of the contract.
@@ -78,6 +79,7 @@ type Case struct {
 	Name
 	Spec     []string           `json:"spec" jsonschema:"The clauses that the case tests."`
 	Why      string             `json:"why"`
+	Calls    int                `json:"calls" jsonschema:"The number of calls, without the constructor."`
 	Source   string             `json:"source,omitempty" jsonschema:"The file and the line."`
 	Timeline *timeline.Timeline `json:"timeline,omitempty" jsonschema:"Missing if the calls are random."`
 }
@@ -110,6 +112,7 @@ type Result struct {
 type Evidence struct {
 	Expected string             `json:"expected,omitempty"`
 	Actual   string             `json:"actual,omitempty"`
+	Gist     string             `json:"gist,omitempty" jsonschema:"The actual answer in a few characters."`
 	Message  string             `json:"message,omitempty" jsonschema:"The message of the actual error."`
 	Stderr   string             `json:"stderr,omitempty" jsonschema:"The end of the standard error of the adapter."`
 	History  *timeline.Timeline `json:"history,omitempty" jsonschema:"The recorded calls of threads, in an order that explains all results but the wrong step."`
@@ -122,12 +125,12 @@ type Evidence struct {
 // red reports whether the case failed, and not as a known failure.
 func (r Result) red() bool { return r.Verdict.Failed() && r.Known == "" }
 
-// results returns all results with the names of their surfaces.
-func (d *Document) results() iter.Seq2[string, *Result] {
-	return func(yield func(string, *Result) bool) {
+// results returns all results with their keys.
+func (d *Document) results() iter.Seq2[key, *Result] {
+	return func(yield func(key, *Result) bool) {
 		for _, s := range d.Surfaces {
-			for i := range s.Cases {
-				if !yield(s.Name, &s.Cases[i]) {
+			for i, r := range s.Cases {
+				if !yield(key{s.Name, r.Name}, &s.Cases[i]) {
 					return
 				}
 			}
@@ -151,12 +154,13 @@ func Read(data []byte) (*Document, error) {
 		return nil, fmt.Errorf("the report has format %d, and needs a newer conform", d.Format)
 	case err != nil:
 		return nil, fmt.Errorf("not a report from --json: %w", err)
-	case d.Format != format || len(d.Surfaces) == 0:
-		return nil, errors.New(`not a report from --json: "format" or "surfaces" is missing`)
+	case d.Format != format || len(d.Surfaces) == 0 || slices.ContainsFunc(d.Surfaces, func(s Surface) bool { return s.Cases == nil }):
+		return nil, errors.New("the file has no results: use --json of run or check")
+	case len(d.Cases) == 0 || slices.ContainsFunc(d.Cases, func(c Case) bool { return len(c.Spec) == 0 }):
+		return nil, errors.New(`"cases" is missing, or a case has no "spec"`)
 	}
 	cases, seen := d.casesByName(), map[key]bool{}
-	for surface, r := range d.results() {
-		k := key{surface, r.Name}
+	for k, r := range d.results() {
 		switch {
 		case !slices.Contains(runner.Verdicts, r.Verdict):
 			return nil, fmt.Errorf("%s has the unknown verdict %q", k, r.Verdict)
@@ -184,20 +188,4 @@ func (d *Document) casesByName() map[Name]*Case {
 		cases[c.Name] = &d.Cases[i]
 	}
 	return cases
-}
-
-// ranks returns the place of each case: first the cases of the groups, then the others.
-func (d *Document) ranks() map[Name]int {
-	ranks := map[Name]int{}
-	for i, c := range d.Cases {
-		ranks[c.Name] = len(d.Cases) + i
-	}
-	next := 0
-	for _, g := range d.Groups {
-		for _, name := range g.Cases {
-			ranks[name] = next
-			next++
-		}
-	}
-	return ranks
 }

@@ -12,10 +12,14 @@ import (
 	"io"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
+	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/eventbroker/eventbroker/conformance/history"
 	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/eventbroker/eventbroker/conformance/wire"
@@ -31,6 +35,7 @@ func document(reports ...runner.Report) *report.Document {
 }
 
 // verdicts returns a surface with a case for each letter. k is a known failure, and a blank is no case.
+// After an exclamation mark, the adapter is broken.
 func verdicts(letters string) runner.Report {
 	r := runner.Report{Surface: "mine"}
 	for i, letter := range letters {
@@ -41,7 +46,9 @@ func verdicts(letters string) runner.Report {
 		if letter == 'k' {
 			o.Known = &runner.Known{Verdict: runner.Fail, Reason: "being mended"}
 		}
-		if letter != ' ' {
+		if letter == '!' {
+			r.Broken = errors.New("exited with status 3")
+		} else if letter != ' ' {
 			r.Outcomes = append(r.Outcomes, o)
 		}
 	}
@@ -96,7 +103,8 @@ func loosen(s *jsonschema.Schema) {
 	if s == nil {
 		return
 	}
-	if s.AdditionalProperties = nil; len(s.Types) == 2 {
+	s.AdditionalProperties = nil
+	if len(s.Types) == 2 {
 		s.Type, s.Types = s.Types[1], nil
 	}
 	loosen(s.Items)
@@ -114,23 +122,23 @@ func TestDocument_Sentences(t *testing.T) {
 		"return 0, but failed with KeyError":                        {{Value: int64(0)}, {Error: "KeyError"}},
 		"fail with ValueError, but returned null":                   {{Error: "ValueError"}, {}},
 		"return 2 in result.records[1].attempt, but returned 1":     {{Value: taken(record(1), record(2))}, {Value: taken(record(1), record(1))}},
-		"return 1 item in result.records, but returned 0":           {{Value: taken(record(1))}, {Value: taken()}},
+		"return 1 item in result.records, but returned 0 items":     {{Value: taken(record(1))}, {Value: taken()}},
 		"return 1 in result.attempt, but returned nothing":          {{Value: record(1)}, {Value: map[string]any{"payload": long}}},
-		"return 48 bytes, but returned 4":                           {{Value: long}, {Value: "long"}},
+		"return 48 bytes, but returned 4 bytes":                     {{Value: long}, {Value: "long"}},
 		"return the byte 0xff in result[48], but returned 0x00":     {{Value: wire.Bytes(long + "\xff")}, {Value: wire.Bytes(long + "\x00")}},
 		"return 1, but returned 1.0 (no call returns such a value)": {{Value: int64(1)}, {Value: adapter.Unreadable("1.0")}},
 	} {
 		r := failing(tc[1])
 		r.Outcomes[0].Divergence.Want = tc[0]
 		result := document(r).Surfaces[0].Cases[0]
-		assert.Equal(t, "Step 3 should "+sentence+".", result.Sentence)
-		assert.Equal(t, "3 calls", result.Program, "the program ends with the wrong step")
+		assert.Equal(t, "Step 3 (join) should "+sentence+".", result.Sentence)
 	}
 }
 
 func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
-	lateBreak := verdicts("p")
-	lateBreak.Broken = errors.New("exited with status 3")
+	const green = "#1a7f37"
+	stale := runOf(runner.ExitStale, verdicts("p"))
+	stale.Stale = []runner.Stale{{}}
 	for _, tc := range []struct {
 		d            *report.Document
 		tone         report.Tone
@@ -142,11 +150,13 @@ func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
 		{document(verdicts("pi")), report.Warning, "1 of 1 judged case passed; 1 case has no result", "1/2 passed"},
 		{document(verdicts("n")), report.Warning, "No case was judged", "0/0 passed, 1 n/a"},
 		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 judged case passed on 2 surfaces; 1 surface ran no case", "1/1 passed, 1 n/a"},
-		{document(lateBreak), report.Bad, "1 of 1 judged case passed; 1 adapter is broken", "broken adapter"},
+		{report.NewDocument(stale, report.Origin{}, nil), report.Warning, "1 of 1 judged case passed; 1 known failure is stale", "1/1 passed"},
+		{document(verdicts("p!")), report.Bad, "1 of 1 judged case passed; 1 adapter is broken", "broken adapter"},
 	} {
 		assert.Equal(t, tc.title, tc.d.Title)
 		assert.Equal(t, tc.tone, tc.d.Tone, tc.title)
 		assert.Contains(t, written(t, tc.d.Badge), ">"+tc.badge+"<")
+		assert.Equal(t, tc.tone == report.Good, strings.Contains(written(t, tc.d.Badge), green), tc.title)
 	}
 }
 
@@ -157,7 +167,9 @@ func TestCompare(t *testing.T) {
 		tone            report.Tone
 	}{
 		{"pn ", "ppp", "0 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Good},
-		{"fkf", "ppc", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
+		{"p", "p!", "0 newly failing, 0 mended, 0 gone", runner.ExitBroken, report.Bad},
+		{"kf", "ct", "2 newly failing, 0 mended, 0 gone", runner.ExitFailed, report.Bad},
+		{"fkc", "ppf", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
 		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone", runner.ExitFailed, report.Bad},
 		{"p", "k", "1 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Warning},
 		{"ppfn", "pn  ", "0 newly failing, 0 mended, 2 gone", runner.ExitIncomplete, report.Warning},
@@ -168,11 +180,59 @@ func TestCompare(t *testing.T) {
 	}
 }
 
+func TestCompare_NewFailuresComeFirst(t *testing.T) {
+	d := document(verdicts("fff"))
+	require.NoError(t, d.Compare(document(verdicts("ffp"))))
+	assert.Equal(t, []report.Name{{System: "event", ID: "case-2"}}, d.Groups[0].Cases)
+	assert.Contains(t, written(t, d.Markdown), "**Newly failing**\n\n- `event/case-2` on `mine`: `Detail.`\n\n")
+}
+
+func TestDocument_Clue(t *testing.T) {
+	r := verdicts("ffpppppp")
+	assert.Empty(t, document(r).Clue, "all cases make the same calls")
+	for _, o := range r.Outcomes[3:] {
+		o.Case.Steps = o.Case.Steps[:3]
+	}
+	assert.Equal(t, "Every failing case calls leave, compared with 1 of 6 passing cases.", document(r).Clue)
+}
+
+func TestDocument_LongCase(t *testing.T) {
+	r := failing(adapter.Result{Error: strings.Repeat("E", 5000), Message: "no"})
+	o := r.Outcomes[0]
+	o.Case.Steps, o.Divergence.Step = slices.Repeat(o.Case.Steps, 100), 299
+	run := runOf(runner.ExitFailed, r)
+	run.Program = func(string, runner.Outcome) string { return strings.Repeat("x", 1<<20) }
+	d := report.NewDocument(run, report.Origin{}, []corpus.Clause{{ID: "EB-01"}, {ID: "EB-13", Section: "Delivery", Text: "A rule."}})
+	result, steps := d.Surfaces[0].Cases[0], d.Cases[0].Timeline.Steps
+	assert.Equal(t, []report.Clause{{ID: "EB-13", Section: "Delivery", Text: "A rule."}}, d.Clauses)
+	assert.Equal(t, []int{300, 300}, []int{*result.Step, steps[len(steps)-1].Number})
+	assert.Equal(t, "no", result.Message)
+	assert.Contains(t, result.Actual, "E… (5006 bytes)")
+	assert.Empty(t, result.Program)
+}
+
+// The last of many publishes returns the offset of the first.
+func TestDocument_History(t *testing.T) {
+	h := history.History{System: "message", New: []any{int64(1)}}
+	h.Ops = []history.Op{{Call: corpus.Call{Op: "create_topic", Args: []any{"t"}}, Value: true}}
+	for i := range int64(100) {
+		h.Ops = append(h.Ops, history.Op{Thread: 1, Call: corpus.Call{Op: "publish", Args: []any{"t", "x"}}, From: i + 1, To: i + 1, Value: i % 99})
+	}
+	j, err := history.Judge(h, time.Minute)
+	require.NoError(t, err)
+	r := verdicts("f")
+	r.Outcomes[0].Illegal = &runner.Illegal{History: h, Judgement: j}
+	result := document(r).Surfaces[0].Cases[0]
+	assert.Equal(t, "Offset reused: step 101 (publish) should return 99, but returned 0. This contradicts step 2 (publish).", result.Sentence)
+	assert.Equal(t, 2, result.History.Steps[1].Number, "a timeline keeps the contradicting step")
+}
+
 func TestRead_RefusesOtherFiles(t *testing.T) {
 	good := written(t, document(verdicts("pf")).JSON)
 	for reason, text := range map[string]string{
 		"not a report":       good[:100],
-		`"surfaces"`:         "{}",
+		`no "spec"`:          strings.Replace(good, `"spec"`, `"other"`, 1),
+		"no results":         "{}",
 		"a newer conform":    strings.Replace(good, `"format": 1`, `"format": 2`, 1),
 		"unknown verdict":    strings.Replace(good, `"fail"`, `"failed"`, 1),
 		`missing in "cases"`: strings.Replace(good, "case-0", "other", 1),

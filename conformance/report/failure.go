@@ -88,11 +88,11 @@ func writeModel(b *strings.Builder, c *corpus.Case, last int) {
 	if err != nil {
 		return // the case itself is wrong
 	}
-	for _, step := range c.Steps[:last] {
+	for _, step := range c.Sequence()[:last] {
 		_, _ = m.Call(step.Call.Op, step.Call.Args) // a refused call changes nothing
 	}
 	state := m.String()
-	fmt.Fprintf(b, "  model      %s, from this state:\n", answer(m.Call(c.Steps[last].Call.Op, c.Steps[last].Call.Args)))
+	fmt.Fprintf(b, "  model      %s, from this state:\n", answer(m.Call(c.Sequence()[last].Call.Op, c.Sequence()[last].Call.Args)))
 	writeLines(b, "             ", state, mostState)
 }
 

@@ -2,77 +2,93 @@ package report
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"slices"
-
-	"github.com/eventbroker/eventbroker/conformance/runner"
 )
 
-// A group has the failures of cases that test one clause.
-type group struct {
-	clause   string
-	failures []runner.Outcome
+// A failure has the facts about a failed case that decide its place in a report.
+type failure struct {
+	name   Name
+	spec   []string
+	weight float64
 }
 
-// groupFailures puts each new failure into one group. The first group belongs to the clause that
-// explains the failures best, the second to the best clause for the remaining failures, and so on.
-func groupFailures(outcomes []runner.Outcome) (groups []group) {
-	tested := countClauses(only(outcomes, judged))
-	for rest := only(outcomes, runner.Outcome.Red); len(rest) > 0; {
-		// Ochiai's measure, from fault localization: many cases of the clause fail, and few pass.
-		failed := countClauses(rest)
-		suspicion := func(clause string) float64 { return failed[clause] / math.Sqrt(tested[clause]) }
-		clause := slices.MaxFunc(slices.Sorted(maps.Keys(failed)), func(a, b string) int { return cmp.Compare(suspicion(a), suspicion(b)) })
-		tests := func(o runner.Outcome) bool { return slices.Contains(o.Case.Spec, clause) }
-		groups = append(groups, group{clause, typicalFirst(only(rest, tests))})
-		rest = slices.DeleteFunc(rest, tests)
+// weigh returns how much a failure says about its clauses. A short case that fails early
+// has few possible causes, while a long case often fails for a reason that it is not about. A
+// history is the hardest to read.
+func weigh(calls, wrongStep int, history bool) float64 {
+	if history {
+		return 0
+	}
+	return math.Pow(float64(1+calls+wrongStep), -2)
+}
+
+// groupFailures puts each failure into one group, the heaviest first. The first group belongs to
+// the clause whose failures weigh the most. The remaining failures are grouped in the same way.
+func groupFailures(failures []failure) (groups []Group) {
+	rest := slices.SortedStableFunc(slices.Values(failures), func(a, b failure) int { return cmp.Compare(b.weight, a.weight) })
+	for len(rest) > 0 {
+		var clauses []string // in a tie, the first wins
+		weights := map[string]float64{}
+		for _, f := range rest {
+			for _, clause := range f.spec {
+				clauses = append(clauses, clause)
+				weights[clause] += f.weight
+			}
+		}
+		g := Group{Clause: slices.MaxFunc(clauses, func(a, b string) int { return cmp.Compare(weights[a], weights[b]) })}
+		belongs := func(f failure) bool { return slices.Contains(f.spec, g.Clause) }
+		for _, f := range only(rest, belongs) {
+			g.Cases = append(g.Cases, f.name)
+		}
+		groups, rest = append(groups, g), slices.DeleteFunc(rest, belongs)
 	}
 	return groups
 }
 
-// countClauses returns how many of the outcomes test each clause.
-func countClauses(outcomes []runner.Outcome) map[string]float64 {
-	counts := map[string]float64{}
-	for _, o := range outcomes {
-		for _, clause := range o.Case.Spec {
-			counts[clause]++
+// addGroups adds the failures that pass the test to the groups, unless their case is in a group already.
+func (d *Document) addGroups(test func(key) bool) {
+	cases := d.casesByName()
+	for _, g := range d.Groups {
+		for _, name := range g.Cases {
+			delete(cases, name)
 		}
 	}
-	return counts
+	var failures []failure
+	for k, r := range d.results() {
+		if c := cases[r.Name]; c != nil && r.red() && test(k) {
+			step := cmp.Or(r.Step, &c.Calls)
+			failures = append(failures, failure{c.Name, c.Spec, weigh(c.Calls, *step, r.History != nil)})
+			delete(cases, r.Name)
+		}
+	}
+	d.Groups = append(d.Groups, groupFailures(failures)...)
 }
 
-// typicalFirst sorts failures by how many others fail in the same operation, and then by length.
-// Failures without a wrong step come last, because they are harder to read.
-func typicalFirst(failures []runner.Outcome) []runner.Outcome {
-	counts := map[string]int{} // by operation
-	for _, o := range failures {
-		counts[operation(o)]++
+func anyResult(key) bool { return true }
+
+// ranks numbers the cases from 0: the first case of each group, then the second of each, and so
+// on. Cases outside the groups come last.
+func (d *Document) ranks() map[Name]int {
+	ranks := map[Name]int{}
+	for i := range d.Cases {
+		for _, g := range d.Groups {
+			if i < len(g.Cases) {
+				ranks[g.Cases[i]] = len(ranks)
+			}
+		}
 	}
-	delete(counts, "")
-	slices.SortStableFunc(failures, func(a, b runner.Outcome) int {
-		return cmp.Or(cmp.Compare(counts[operation(b)], counts[operation(a)]), cmp.Compare(length(a), length(b)))
-	})
-	return failures
+	for _, c := range d.Cases {
+		if _, ranked := ranks[c.Name]; !ranked {
+			ranks[c.Name] = len(ranks)
+		}
+	}
+	return ranks
 }
 
-// operation returns the operation of the wrong step, or "" if no step is known to be wrong.
-func operation(o runner.Outcome) string {
-	switch {
-	case o.Divergence == nil:
-		return ""
-	case o.Divergence.Step == runner.Constructor:
-		return "new"
-	}
-	return o.Case.Steps[o.Divergence.Step].Call.Op
-}
-
-// length returns the number of calls up to the wrong step, or of the whole case.
-func length(o runner.Outcome) int {
-	if o.Divergence != nil {
-		return o.Divergence.Step + 1
-	}
-	return o.Case.Calls()
+func (d *Document) sortByRank(changes []Change) {
+	ranks := d.ranks()
+	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(ranks[a.Name], ranks[b.Name]) })
 }
 
 // only returns a copy of the list with the items that pass the test.

@@ -23,9 +23,9 @@ var page = template.Must(template.ParseFS(pageFiles, "page/*"))
 const mostPage = 2_000_000
 
 // HTML writes a page that needs no other file. If the page would be too large, it leaves out
-// the evidence of the last failures.
+// the details of more and more cases, but never of the first.
 func (d *Document) HTML(w io.Writer) error {
-	for detailed := 2 * len(d.Cases); ; detailed /= 4 {
+	for detailed := len(d.Cases); ; detailed = detailed * 2 / 3 {
 		data, err := pack(d.abridge(detailed))
 		if err != nil {
 			return err
@@ -34,7 +34,7 @@ func (d *Document) HTML(w io.Writer) error {
 		if err := page.ExecuteTemplate(&b, "page.html", map[string]string{"Title": d.Title, "Data": data}); err != nil {
 			return err
 		}
-		if b.Len() < mostPage || detailed < 4 {
+		if b.Len() < mostPage || detailed <= 1 {
 			_, err := b.WriteTo(w)
 			return err
 		}
@@ -55,7 +55,7 @@ func (d *Document) abridge(detailed int) *Document {
 			if r.History != nil {
 				r.Step = nil // it is a step of the history, not of the case
 			}
-			r.Evidence = Evidence{Abridged: true}
+			r.Sentence, r.Evidence = cutOff(r.Sentence, 60), Evidence{Abridged: true}
 		}
 	}
 	return &out

@@ -33,6 +33,12 @@ func (d *Document) Markdown(w io.Writer) error {
 	for _, s := range only(d.Surfaces, Surface.isBroken) {
 		fmt.Fprintf(&b, "\n**Broken adapter** of %s: %s\n", code(s.Name), code(s.Broken))
 	}
+	for _, entry := range d.Stale[:min(len(d.Stale), mostListed)] {
+		fmt.Fprintf(&b, "\n**Stale** in the list of known failures: %s\n", code(entry))
+	}
+	if d.Clue != "" {
+		fmt.Fprintf(&b, "\n%s\n", d.Clue)
+	}
 	if d.Diff == nil {
 		writeList(&b, "Failed", d.failures())
 	} else {
@@ -48,15 +54,14 @@ func (d *Document) Markdown(w io.Writer) error {
 	return err
 }
 
-// failures returns the failures that are not known, in the order of the groups.
+// failures returns the failures that are not known, in the order of their ranks.
 func (d *Document) failures() (list []Change) {
-	for surface, r := range d.results() {
+	for k, r := range d.results() {
 		if r.red() {
-			list = append(list, Change{r.Name, surface, NewlyFailing, r.Sentence})
+			list = append(list, Change{r.Name, k.surface, NewlyFailing, r.Sentence})
 		}
 	}
-	ranks := d.ranks()
-	slices.SortStableFunc(list, func(a, b Change) int { return cmp.Compare(ranks[a.Name], ranks[b.Name]) })
+	d.sortByRank(list)
 	return list
 }
 
@@ -82,5 +87,5 @@ func writeList(b *strings.Builder, heading string, rest []Change) {
 
 // code returns a code span, in which the text of an adapter cannot become a link or a mention.
 func code(text string) string {
-	return "`" + strings.ReplaceAll(shorten(Printable(cmp.Or(text, " ")), 300), "`", "'") + "`"
+	return "`" + strings.ReplaceAll(cutOff(Printable(cmp.Or(text, " ")), 300), "`", "'") + "`"
 }

@@ -20,17 +20,17 @@ type Run struct {
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
 
 	// These functions help after a case has failed on a surface.
-	Again     func(surface string, c *corpus.Case) string // the command that runs the case again
-	Program   func(surface string, c *corpus.Case) string // the command that prints it as a program; may be nil
-	Reproduce func(surface string, c *corpus.Case) string // a program itself; for documents with sequential cases
+	Again          func(surface string, c *corpus.Case) string   // the command that runs the case again
+	ProgramCommand func(surface string, c *corpus.Case) string   // the command that prints it as a program; may be nil
+	Program        func(surface string, o runner.Outcome) string // a program itself; for documents with sequential cases
 
 	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
 }
 
 func (run Run) next(surface string, c *corpus.Case) Next {
 	next := Next{Again: run.Again(surface, c)}
-	if run.Program != nil {
-		next.Program = run.Program(surface, c)
+	if run.ProgramCommand != nil {
+		next.Program = run.ProgramCommand(surface, c)
 	}
 	return next
 }
@@ -68,14 +68,20 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 			fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
 		}
 	}
-	for i, group := range groupFailures(r.Outcomes) {
+	var failures []failure
+	outcomes := map[Name]runner.Outcome{}
+	for _, o := range only(r.Outcomes, runner.Outcome.Red) {
+		failures = append(failures, failure{nameOf(o.Case), o.Case.Spec, weigh(o.Case.Calls(), length(o), o.Illegal != nil)})
+		outcomes[nameOf(o.Case)] = o
+	}
+	for i, group := range groupFailures(failures) {
 		full := 0
 		if verbose {
-			full = len(group.failures)
+			full = len(group.Cases)
 		} else if i < inFull {
 			full = 1
 		}
-		writeGroup(b, run, r.Surface, group, full)
+		writeGroup(b, run, r.Surface, group, outcomes, full)
 	}
 	if r.GaveUp {
 		fmt.Fprintf(b, "GAVE UP on %s after %d timeouts in a row: %s\n",
@@ -88,17 +94,17 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 
 // writeGroup writes failures of one clause: the first ones in full, and a line for each of
 // the others.
-func writeGroup(b *strings.Builder, run Run, surface string, g group, full int) {
-	if len(g.failures) > 1 && full > 0 {
-		fmt.Fprintf(b, "%s: %d failures\n\n", g.clause, len(g.failures))
+func writeGroup(b *strings.Builder, run Run, surface string, g Group, outcomes map[Name]runner.Outcome, full int) {
+	if len(g.Cases) > 1 && full > 0 {
+		fmt.Fprintf(b, "%s: %d failures\n\n", g.Clause, len(g.Cases))
 	}
-	for _, o := range g.failures[:full] {
-		b.WriteString(Failure(surface, o, run.next(surface, o.Case)))
+	for _, name := range g.Cases[:full] {
+		b.WriteString(Failure(surface, outcomes[name], run.next(surface, outcomes[name].Case)))
 	}
-	for _, o := range g.failures[full:] {
-		fmt.Fprintf(b, "%s\n", headline(surface, o))
+	for _, name := range g.Cases[full:] {
+		fmt.Fprintf(b, "%s\n", headline(surface, outcomes[name]))
 	}
-	if full > 0 && full < len(g.failures) {
+	if full > 0 && full < len(g.Cases) {
 		b.WriteByte('\n')
 	}
 }

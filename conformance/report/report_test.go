@@ -5,7 +5,6 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -40,10 +39,10 @@ func runOf(exit int, reports ...runner.Report) report.Run {
 	return report.Run{
 		Reports: reports, Exit: exit,
 		Again: func(surface string, c *corpus.Case) string { return "conform run --surface " + surface + " " + c.ID },
-		Program: func(surface string, c *corpus.Case) string {
+		ProgramCommand: func(surface string, c *corpus.Case) string {
 			return "conform program --language " + surface + " " + c.ID
 		},
-		Reproduce: func(_ string, c *corpus.Case) string { return fmt.Sprint(len(c.Steps), " calls") },
+		Program: func(_ string, o runner.Outcome) string { return "program of " + o.Case.ID },
 	}
 }
 
@@ -198,33 +197,26 @@ ok: 3 of 3 cases passed on 2 surfaces, 1 not applicable
 		"NOT APPLICABLE  event/retry-keeps-the-offset on go (needs null_strings)\n")
 }
 
-// As many failures test EB-01 as EB-13, but other cases of EB-01 pass. In EB-13, most failures are in create.
+// EB-07 has the shortest failure, but the failures of EB-13 together weigh more.
 func TestText_FailuresAreGroupedByClause(t *testing.T) {
 	r := failing(adapter.Result{Value: true})
 	add := func(id, clause string, step int) {
 		o := r.Outcomes[0]
 		c, d := *o.Case, *o.Divergence
-		c.ID, c.Spec, d.Step = id, []string{clause, "EB-01"}, step
+		c.ID, c.Spec, d.Step = id, []string{clause}, step
 		o.Case, o.Divergence = &c, &d
 		r.Outcomes = append(r.Outcomes, o)
 	}
+	add("short", "EB-13", 1)
 	add("alone", "EB-07", 0)
-	add("longer", "EB-13", 1)
-	add("typical", "EB-13", 0)
-	add("shortest", "EB-13", runner.Constructor)
-	good := example()
-	good.Spec = []string{"EB-01"}
-	r.Outcomes = append(r.Outcomes, slices.Repeat([]runner.Outcome{{Case: good, Verdict: runner.Pass}}, 9)...)
 	run := runOf(runner.ExitFailed, r)
 	run.Show = "conform show"
 	got := text(t, run, false)
-	assert.Regexp(t, `(?s)^EB-13: 4 failures
+	assert.Regexp(t, `(?s)^EB-13: 2 failures
 
-FAIL  event/typical on python
-  retry .*python typical
+FAIL  event/short on python
+  retry .*python short
 
-FAIL  event/longer on python
-FAIL  event/shortest on python
 FAIL  event/retry-keeps-the-offset on python
 
 FAIL  event/alone on python
@@ -241,7 +233,7 @@ func TestText_ManyFailuresGetALineEach(t *testing.T) {
 	for i := range 14 {
 		o := one.Outcomes[0]
 		c := *o.Case
-		c.Spec = []string{fmt.Sprintf("MB-%02d", i)}
+		c.ID, c.Spec = fmt.Sprint("case-", i), []string{fmt.Sprintf("MB-%02d", i)}
 		o.Case = &c
 		one.Outcomes = append(one.Outcomes, o)
 	}

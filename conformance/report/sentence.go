@@ -12,11 +12,13 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// sentence says why a case did not pass.
-func sentence(o runner.Outcome) string {
+// Sentence says why a case did not pass.
+func Sentence(o runner.Outcome) string {
 	switch {
+	case o.Divergence != nil && o.Divergence.Step == runner.Constructor:
+		return "The constructor " + contrast(*o.Divergence) + "."
 	case o.Divergence != nil:
-		return capital(contrast(*o.Divergence)) + "."
+		return fmt.Sprintf("Step %d (%s) %s.", o.Divergence.Step+1, o.Case.Sequence()[o.Divergence.Step].Call.Op, contrast(*o.Divergence))
 	case o.Illegal != nil:
 		return anomalySentence(o.Illegal.Judgement.Anomaly)
 	case o.Verdict == runner.Crash:
@@ -34,7 +36,7 @@ func anomalySentence(a history.Anomaly) string {
 	if d := divergenceOf(a); d == nil {
 		text += Printable(a.Words)
 	} else {
-		text += contrast(*d)
+		text += fmt.Sprintf("step %d (%s) %s", a.Wrong, a.Order[a.Wrong-1].Call.Op, contrast(*d))
 	}
 	if a.Conflict > 0 {
 		text += fmt.Sprintf(". This contradicts step %d (%s)", a.Conflict, a.Order[a.Conflict-1].Call.Op)
@@ -51,36 +53,33 @@ func divergenceOf(a history.Anomaly) *runner.Divergence {
 	return &runner.Divergence{Step: a.Wrong - 1, Want: result(*a.Expected), Got: result(a.Order[a.Wrong-1])}
 }
 
-// contrast returns a text like "step 6 should return false, but returned true".
+// contrast returns a text like "should return false, but returned true".
 func contrast(d runner.Divergence) string {
-	subject := fmt.Sprint("step ", d.Step+1)
-	if d.Step == runner.Constructor {
-		subject = "the constructor"
-	}
-	should, did := "return "+short(describe(d, d.Want)), "returned "+short(describe(d, d.Got))
+	should, did := "return "+inSentence(describe(d, d.Want)), "returned "+inSentence(describe(d, d.Got))
 	if d.Want.Error != "" {
-		should = "fail with " + short(Printable(d.Want.Error))
+		should = "fail with " + inSentence(Printable(d.Want.Error))
 	}
 	if d.Got.Error != "" {
-		did = "failed with " + short(Printable(d.Got.Error))
+		did = "failed with " + inSentence(Printable(d.Got.Error))
 	}
 	if _, odd := d.Got.Value.(adapter.Unreadable); d.Want.Error+d.Got.Error == "" && !odd {
 		path, want, got := difference(d.Want.Value, d.Got.Value)
-		if should, did = "return "+want, "returned "+got; path != "" {
-			should += " in result" + short(path)
+		should, did = "return "+want, "returned "+got
+		if path != "" {
+			should += " in result" + inSentence(path)
 		}
 	}
-	return fmt.Sprintf("%s should %s, but %s", subject, should, did)
+	return fmt.Sprintf("should %s, but %s", should, did)
 }
 
-// brief is the number of characters of a value that fits into a sentence.
-const brief = 40
+// mostValue is the length up to which a sentence has whole values instead of their difference.
+const mostValue = 40
 
 // difference describes two different values. If they are long, it describes the first part
 // that differs, and returns its path.
 func difference(want, got any) (path, wanted, gotten string) {
 	wanted, gotten = wire.Format(want), wire.Format(got)
-	if max(len(wanted), len(gotten)) <= brief {
+	if max(len(wanted), len(gotten)) <= mostValue {
 		return "", wanted, gotten
 	}
 	switch want := want.(type) {
@@ -101,7 +100,7 @@ func difference(want, got any) (path, wanted, gotten string) {
 			return differenceOfBytes(want, got)
 		}
 	}
-	return "", short(wanted), short(gotten)
+	return "", inSentence(wanted), inSentence(gotten)
 }
 
 func differenceOfLists(want, got []any) (path, wanted, gotten string) {
@@ -113,7 +112,7 @@ func differenceOfLists(want, got []any) (path, wanted, gotten string) {
 			}
 		}
 	}
-	return "", plural(len(want), "item", "items"), fmt.Sprint(len(got))
+	return "", plural(len(want), "item", "items"), plural(len(got), "item", "items")
 }
 
 func differenceOfMaps(want, got map[string]any) (path, wanted, gotten string) {
@@ -124,9 +123,9 @@ func differenceOfMaps(want, got map[string]any) (path, wanted, gotten string) {
 		right, inGot := got[key]
 		switch {
 		case !inWant:
-			wanted, gotten = "nothing", short(wire.Format(right))
+			wanted, gotten = "nothing", inSentence(wire.Format(right))
 		case !inGot:
-			wanted, gotten = short(wire.Format(left)), "nothing"
+			wanted, gotten = inSentence(wire.Format(left)), "nothing"
 		case !wire.Equal(left, right):
 			path, wanted, gotten = difference(left, right)
 		default:
@@ -145,13 +144,13 @@ func differenceOfBytes(want, got string) (path, wanted, gotten string) {
 			}
 		}
 	}
-	return "", plural(len(want), "byte", "bytes"), fmt.Sprint(len(got))
+	return "", plural(len(want), "byte", "bytes"), plural(len(got), "byte", "bytes")
 }
 
-// short cuts off a value that does not fit into a sentence.
-func short(text string) string { return shorten(text, 2*brief) }
+// inSentence cuts off a value that does not fit into a sentence.
+func inSentence(text string) string { return cutOff(text, 2*mostValue) }
 
-func shorten(text string, most int) string {
+func cutOff(text string, most int) string {
 	if runes := []rune(text); len(runes) > most {
 		return string(runes[:most]) + "…"
 	}

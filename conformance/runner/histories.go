@@ -92,16 +92,17 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 		o.Detail = err.Error()
 		return false
 	}
+	if d := Judge(&corpus.Case{Steps: o.Case.Before}, response, s.surface.errors(s.Report.Hello)); d != nil {
+		o.Verdict, o.Divergence = Fail, d
+		o.Detail = fmt.Sprintf("before the threads, step %d: %s instead of %s", d.Step+1, h.Ops[d.Step], expected(o.Case.Before[d.Step]))
+		return false
+	}
 	judgeHistory(o, round, h, response.Overlap)
 	return o.Verdict != Fail
 }
 
 // judgeHistory checks one history and counts it.
 func judgeHistory(o *Outcome, round int, h history.History, overlap *int64) {
-	if o.Detail = preparation(o.Case, h); o.Detail != "" {
-		o.Verdict = Fail
-		return
-	}
 	judgement, err := history.Judge(h, searchLimit)
 	if err != nil {
 		o.Verdict, o.Detail = Fail, "the reference model refuses the constructor: "+err.Error()
@@ -113,17 +114,6 @@ func judgeHistory(o *Outcome, round int, h history.History, overlap *int64) {
 		o.Detail = fmt.Sprintf("%s: %s, in history %d", judgement.Anomaly.Name, judgement.Anomaly.Words, round+1)
 		o.Illegal = &Illegal{round, h, judgement}
 	}
-}
-
-// preparation describes the first difference between the calls before the threads and
-// what the case expects.
-func preparation(c *corpus.Case, h history.History) string {
-	for i, step := range c.Before {
-		if op := h.Ops[i]; op.Error != step.Raises || op.Error == "" && !wire.Equal(step.Returns, op.Value) {
-			return fmt.Sprintf("before the threads, step %d: %s instead of %s", i+1, op, expected(step))
-		}
-	}
-	return ""
 }
 
 func expected(s corpus.Step) string {

@@ -71,6 +71,7 @@ func TestRun_ConcurrentCases(t *testing.T) {
 		assert.Equal(t, tc.verdict, report.Outcomes[0].Verdict, tc.why)
 		assert.Contains(t, report.Outcomes[0].Detail, tc.detail, tc.why)
 		assert.Equal(t, tc.exit, exit, tc.why)
+		assert.Equal(t, tc.verdict != runner.Pass, report.Outcomes[0].Stderr != "", tc.why)
 	}
 }
 
@@ -90,7 +91,7 @@ func TestRun_ConcurrentCasesNeedThreads(t *testing.T) {
 	f.hello.Serial = true
 	report, exit := run(t, surfaceOf(f), []corpus.Case{concurrent(), caseOf("a", true)})
 	assert.Equal(t, []runner.Verdict{runner.NotApplicable, runner.Pass}, verdicts(report))
-	assert.Equal(t, "needs threads", report.Outcomes[0].Detail)
+	assert.Equal(t, `needs threads, but the hello has "serial": true`, report.Outcomes[0].Detail)
 	assert.Equal(t, runner.ExitOK, exit)
 }
 

@@ -124,7 +124,7 @@ func (r *recorder) assignment(members map[string]any) {
 			r.set(place{"", member, whole}, Cell{Text: "no partitions"})
 		}
 		for topic, partitions := range topics {
-			r.set(place{wire.Format(topic), member, whole}, Cell{Owner: member, Text: "partitions " + list(partitions.([]any), wire.Format)})
+			r.set(place{wire.Format(topic), member, whole}, Cell{Owner: member, Text: "partitions [" + list(partitions.([]any), wire.Format) + "]"})
 		}
 	}
 }

@@ -26,15 +26,16 @@ type Timeline struct {
 type Step struct {
 	Number    int     `json:"number" jsonschema:"From 1. The constructor is step 0."`
 	Operation string  `json:"operation"`
-	Actor     string  `json:"actor,omitempty" jsonschema:"The member, subscription or group of the call."`
+	Group     string  `json:"group,omitempty"`
+	Member    string  `json:"member,omitempty" jsonschema:"The member or subscription of the call."`
 	Settles   string  `json:"settles,omitempty" jsonschema:"The outcomes of the settlements in the call."`
 	Call      string  `json:"call" jsonschema:"The operation with its named arguments."`
-	Answer    string  `json:"answer" jsonschema:"What the case expects. In a history, what the reference model returns."`
-	Model     string  `json:"model,omitempty" jsonschema:"The error message of the reference model, or its result if the case expects another."`
+	Answer    string  `json:"answer" jsonschema:"What the case expects. In a history, what the call returned; for the wrong step, what it should return."`
+	Gist      string  `json:"gist" jsonschema:"The answer in a few characters."`
+	Model     string  `json:"model,omitempty" jsonschema:"The error message of the reference model, or its result if that differs from the answer."`
 	State     string  `json:"state" jsonschema:"The state of the reference model after the step."`
 	Thread    int     `json:"thread,omitempty" jsonschema:"From 1. Missing outside of threads."`
 	At        []int64 `json:"at,omitempty" jsonschema:"When a recorded call began and returned, in nanoseconds since the first call."`
-	Pending   bool    `json:"pending,omitempty" jsonschema:"The call was still running when the wrong call returned, so its result was not compared."`
 }
 
 // A Lane is a part of the state, for example the position of a group in a partition.
@@ -77,8 +78,8 @@ func UpTo(marks ...int) Keep {
 // possible orders.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
 	r := newRecorder(c, keep)
-	for _, s := range slices.Concat(c.Before, c.Steps) {
-		r.call(s.Call, Step{Answer: answer(s.Returns, s.Raises)})
+	for _, s := range c.Sequence() {
+		r.call(s.Call, Step{Answer: answer(s.Returns, s.Raises), Gist: Gist(s.Returns, s.Raises)})
 	}
 	for turn := range c.Calls() {
 		for i, calls := range c.Threads {
@@ -90,15 +91,19 @@ func OfCase(c *corpus.Case, keep Keep) Timeline {
 	return r.timeline()
 }
 
-// OfHistory returns the timeline of an illegal history, in the order of its anomaly.
-func OfHistory(h history.History, j history.Judgement) Timeline {
-	a := j.Anomaly
-	last := UpTo(a.Wrong, len(a.Order))
-	keep := func(step int) bool { return last(step) || step == a.Conflict }
+// OfHistory returns the timeline of an illegal history, in the order of its anomaly. It ends with
+// the two calls that contradict each other.
+func OfHistory(h history.History, a history.Anomaly) Timeline {
+	last := UpTo(a.Wrong)
+	keep := func(step int) bool { return last(step) || step == a.Conflict || step > a.Wrong }
 	r := newRecorder(&corpus.Case{System: h.System, New: h.New, Options: h.Options}, keep)
 	zero := slices.MinFunc(a.Order, func(a, b history.Op) int { return cmp.Compare(a.From, b.From) }).From
-	for _, op := range a.Order {
-		r.call(op.Call, Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}, Pending: j.IsPending(op)})
+	for i, op := range a.Order[:max(a.Wrong, a.Conflict)] {
+		step := Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}}
+		if i+1 != a.Wrong {
+			step.Answer, step.Gist = answer(op.Value, op.Error), Gist(op.Value, op.Error)
+		}
+		r.call(op.Call, step)
 	}
 	return r.timeline()
 }
@@ -117,9 +122,9 @@ type recorder struct {
 func newRecorder(c *corpus.Case, keep Keep) *recorder {
 	r := &recorder{keep: keep, spans: map[place][]Span{}}
 	r.system, _ = surface.FindSystem(c.System)
-	step := Step{Operation: "new", Call: named(c.Constructor(), r.system.New), Answer: "a broker"}
+	step := Step{Operation: "new", Call: named(c.Constructor(), r.system.New), Answer: "a broker", Gist: "a broker"}
 	if c.NewRaises != "" {
-		step.Answer = answer(nil, c.NewRaises)
+		step.Answer, step.Gist = answer(nil, c.NewRaises), Gist(nil, c.NewRaises)
 	}
 	var err error
 	if r.model, err = model.New(c.System, c.New, c.Options); err != nil {
@@ -138,15 +143,20 @@ func (r *recorder) call(call corpus.Call, step Step) {
 	}
 	handled := countHandled(r.model)
 	value, err := r.model.Call(call.Op, call.Args)
-	if r.number++; !r.keep(r.number) {
+	r.number++
+	if !r.keep(r.number) {
 		return
 	}
 	operation, _ := r.system.Find(call.Op)
 	step.Number, step.Operation = r.number, call.Op
-	step.Actor, step.Settles = highlights(call, operation.Params)
+	step.Group = argument(call, operation.Params, "group")
+	step.Member = cmp.Or(argument(call, operation.Params, "member"), argument(call, operation.Params, "name"))
+	step.Settles = strings.Join(slices.Compact(Outcomes(call)), ", ")
 	step.Call, step.State = named(call, operation.Params), Clip(r.model.String())
 	result := answer(value, corpus.KindOf(err))
-	step.Answer = cmp.Or(step.Answer, result)
+	if step.Answer == "" {
+		step.Answer, step.Gist = result, Gist(value, corpus.KindOf(err))
+	}
 	if err != nil {
 		step.Model = Clip(err.Error())
 	} else if result != step.Answer {
@@ -190,32 +200,34 @@ func (r *recorder) timeline() Timeline {
 func named(call corpus.Call, params []surface.Param) string {
 	args := make([]string, len(call.Args))
 	for i, arg := range call.Args {
-		if args[i] = Clip(wire.Format(arg)); i < len(params) { // options follow the parameters
+		args[i] = Clip(wire.Format(arg))
+		if i < len(params) { // options follow the parameters
 			args[i] = params[i].Name + ": " + args[i]
 		}
 	}
 	return call.Op + "(" + strings.Join(args, ", ") + ")"
 }
 
-// highlights returns the arguments that a column shows.
-func highlights(call corpus.Call, params []surface.Param) (actor, settles string) {
-	for i, p := range params {
-		switch p.Name {
-		case "group", "member", "name": // a member follows its group, and replaces it
-			actor = wire.Format(call.Args[i])
-		case "settlements":
-			settlements, _ := call.Args[i].([]any)
-			settles = list(settlements, outcome)
-		}
+// argument returns the argument with this name, or "".
+func argument(call corpus.Call, params []surface.Param, name string) string {
+	if i := slices.IndexFunc(params, func(p surface.Param) bool { return p.Name == name }); i >= 0 {
+		return wire.Format(call.Args[i])
 	}
-	return actor, settles
+	return ""
 }
 
-func outcome(settlement any) string {
-	if fields, _ := settlement.([]any); len(fields) > 2 {
-		return wire.Format(fields[2])
+// Outcomes returns the outcomes of the settlements in a call, for example retry.
+func Outcomes(call corpus.Call) (outcomes []string) {
+	if call.Op != "next" && call.Op != "next_at" {
+		return nil
 	}
-	return "?"
+	settlements, _ := call.Args[3].([]any)
+	for _, settlement := range settlements {
+		if fields, _ := settlement.([]any); len(fields) > 2 {
+			outcomes = append(outcomes, wire.Format(fields[2]))
+		}
+	}
+	return outcomes
 }
 
 func answer(value any, kind string) string {
@@ -223,6 +235,37 @@ func answer(value any, kind string) string {
 		return "error " + kind
 	}
 	return Clip(wire.Format(value))
+}
+
+// Gist returns a result or an error in a few characters. Records become their number.
+func Gist(value any, errorType string) string {
+	if errorType != "" {
+		return "error"
+	}
+	items, isList := value.([]any)
+	fields, isMap := value.(map[string]any)
+	records, isTaken := fields["records"].([]any)
+	if isRecord(value) {
+		records = []any{value}
+	} else if slices.ContainsFunc(items, isRecord) {
+		records = items
+	}
+	switch text := wire.Format(value); {
+	case isTaken || records != nil:
+		return fmt.Sprint(len(records), " record", when(len(records) != 1, "s"))
+	case len(text) <= 12:
+		return text
+	case isList:
+		return "[…]"
+	case isMap:
+		return "{…}"
+	}
+	return "…"
+}
+
+func isRecord(value any) bool {
+	fields, _ := value.(map[string]any)
+	return fields["payload"] != nil
 }
 
 // Clip cuts off a text that is too long to read, and adds its length.

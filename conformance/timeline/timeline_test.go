@@ -41,9 +41,9 @@ log · t [3] holds #0 [6] holds #1 [7] holds #2
 A · t [2] at #0 [4] ▶#0 [5] at #1 [8] disconnected
 A · t dead [4] dead #0`,
 		"range-example-of-7-by-3": `
-a · t [1] partitions 0, 1, 2
-b · t [1] partitions 3, 4
-c · t [1] partitions 5, 6`,
+a · t [1] partitions [0, 1, 2]
+b · t [1] partitions [3, 4]
+c · t [1] partitions [5, 6]`,
 	} {
 		selected, err := corpus.Select(all, []string{id})
 		require.NoError(t, err)

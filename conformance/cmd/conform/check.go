@@ -98,7 +98,7 @@ func checkCommand() *cobra.Command {
 	addCases(flags, &f.cases)
 	flags.StringVar(&f.save, "save", "failed-histories", "`FOLDER` for histories that failed")
 	flags.StringVar(&f.file, "history", "", "check only the saved history in this `FILE`")
-	f.files.addForRun(flags)
+	f.files.addRunFlags(flags)
 	return cmd
 }
 
@@ -124,11 +124,11 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 		}
 	}
 	said, err := f.report(reports)
-	_, failed := io.WriteString(stdout, said)
 	run := runOf(f.again, reports...)
 	if ctx.Err() == nil {
 		err = errors.Join(err, f.files.writeRun(run, f.cases))
 	}
+	_, failed := io.WriteString(stdout, said)
 	if err := errors.Join(err, failed); err != nil {
 		return err
 	}

@@ -9,9 +9,10 @@ import (
 )
 
 const diffLong = `Compare two reports that run or check wrote with --json. Results belong together
-if they have the same case and the same name of the surface.
+if they have the same case and the same surface name.
 
-  newly failing   fails now, and did not fail before or is new
+  newly failing   fails now, and did not fail before or is new; or returned a
+                  wrong result before, and crashes or times out now
   mended          failed before, and passes now
   gone            was judged before, but now it is missing, does not apply or
                   has no result
@@ -20,7 +21,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 
   0  nothing is worse than before, although cases may still fail
   1  a case is newly failing, and not in the new run's list of known failures
-  2  wrong usage, a file that is no report, or no surface in common
+  2  wrong usage, a file that is not a report, or no surface in common
   3  a result is gone
   4  an adapter of the new run is broken`
 
@@ -44,13 +45,13 @@ func diffCommand() *cobra.Command {
 			if err := d.Compare(old); err != nil {
 				return err
 			}
-			if err := errors.Join(d.Changes(cmd.OutOrStdout()), files.write(d)); err != nil {
+			if err := errors.Join(files.write(d), d.WriteChanges(cmd.OutOrStdout())); err != nil {
 				return err
 			}
 			return exitWith(d.Exit)
 		},
 	}
-	files.add(cmd.Flags())
+	files.addDocumentFlags(cmd.Flags())
 	return cmd
 }
 

@@ -36,7 +36,7 @@ func explainCommand() *cobra.Command {
 			if err := errors.Join(err, files.check()); err != nil {
 				return err
 			}
-			if files.wanted() {
+			if files.needsDocument() {
 				return files.write(report.Explain(cases, origin(), contractOf(folder)))
 			}
 			var texts []string
@@ -48,6 +48,6 @@ func explainCommand() *cobra.Command {
 		},
 	}
 	addCases(cmd.Flags(), &folder)
-	files.addPage(cmd.Flags())
+	files.addPageFlags(cmd.Flags())
 	return cmd
 }

@@ -38,28 +38,28 @@ type reportFiles struct {
 	commit                             string
 }
 
-// addPage adds the flags that need no results.
-func (f *reportFiles) addPage(flags *pflag.FlagSet) {
+// addPageFlags adds the flags that need no results.
+func (f *reportFiles) addPageFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&f.html, "html", "", "write a page that opens without a server to this `FILE`")
 	flags.StringVar(&f.json, "json", "", "write the data of the page as JSON to this `FILE`")
 }
 
-// add adds the flags of all reports that are made from a document.
-func (f *reportFiles) add(flags *pflag.FlagSet) {
-	f.addPage(flags)
+// addDocumentFlags adds the flags of all reports that are made from a document.
+func (f *reportFiles) addDocumentFlags(flags *pflag.FlagSet) {
+	f.addPageFlags(flags)
 	flags.StringVar(&f.markdown, "markdown", "", "write a summary for a pull request to this `FILE`")
 	flags.StringVar(&f.badge, "badge", "", "write a badge as SVG to this `FILE`")
 }
 
-// addForRun adds the flags of a command that runs cases.
-func (f *reportFiles) addForRun(flags *pflag.FlagSet) {
-	f.add(flags)
+// addRunFlags adds the flags of a command that runs cases.
+func (f *reportFiles) addRunFlags(flags *pflag.FlagSet) {
+	f.addDocumentFlags(flags)
 	flags.StringVar(&f.junit, "junit", "", "write a report as JUnit XML to this `FILE`")
 	flags.StringVar(&f.commit, "commit", "", "`NAME` of the tested commit in reports; by default from Git in the current folder")
 }
 
-// wanted reports whether a file needs a document.
-func (f *reportFiles) wanted() bool { return f.html+f.json+f.markdown+f.badge != "" }
+// needsDocument reports whether a file needs a document.
+func (f *reportFiles) needsDocument() bool { return f.html+f.json+f.markdown+f.badge != "" }
 
 // check returns an error if a file cannot be written, or would overwrite another report or one
 // of the inputs. So a wrong path fails before the run. It leaves all files as they are.
@@ -73,6 +73,9 @@ func (f *reportFiles) check(inputs ...string) error {
 	for _, file := range []struct{ flag, name string }{{"html", f.html}, {"json", f.json}, {"markdown", f.markdown}, {"badge", f.badge}, {"junit", f.junit}} {
 		if file.name == "" {
 			continue
+		}
+		if strings.HasPrefix(file.name, "-") {
+			return fmt.Errorf("--%s: expected the name of a file, not %s", file.flag, file.name)
 		}
 		if _, err := os.Lstat(file.name); errors.Is(err, os.ErrNotExist) {
 			defer func() { _ = os.Remove(file.name) }() // at the end, so that the next flags find it
@@ -110,11 +113,12 @@ func (f *reportFiles) write(d *report.Document) error {
 // writeRun writes the reports of a run of the cases in a folder.
 func (f *reportFiles) writeRun(run report.Run, folder string) error {
 	err := writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
-	if !f.wanted() {
+	if !f.needsDocument() {
 		return err
 	}
 	from := origin()
-	if from.Commit = f.commit; f.commit == "" {
+	from.Commit = f.commit
+	if f.commit == "" {
 		out, _ := exec.Command("git", "describe", "--always", "--dirty", "--exclude=*").Output() // without Git, reports have no commit
 		from.Commit = strings.TrimSpace(string(out))
 	}
@@ -125,6 +129,9 @@ func (f *reportFiles) writeRun(run report.Run, folder string) error {
 func writeFile(name string, write func(io.Writer) error) error {
 	if name == "" {
 		return nil
+	}
+	if name == "/dev/stdout" { // opening it again would empty a file that it is redirected to
+		return write(os.Stdout)
 	}
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
 	if err != nil {

@@ -63,3 +63,10 @@ func TestDiff(t *testing.T) {
 		assert.NoFileExists(t, fresh, reason)
 	}
 }
+
+func TestExplain(t *testing.T) {
+	code, out, _ := conform(t, "explain", "example-second-*", "concurrent-create-is-true-once")
+	assert.Equal(t, runner.ExitOK, code)
+	assert.Contains(t, out, "member: b) → [1]\n       billing · orders/1  b: at #0\n")
+	assert.Contains(t, out, "   2 thread 2: create(")
+}

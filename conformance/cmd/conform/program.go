@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/program"
+	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/spf13/cobra"
 )
@@ -81,23 +82,33 @@ func languageOf(surface string) string {
 	return surface
 }
 
-// reproduce returns a program that makes the calls of a sequential case on a surface. If the
-// case cannot be written in the language of the surface, a shell script sends it to the adapter.
-func (t *targets) reproduce(name string, c *corpus.Case) string {
-	_, command, _ := strings.Cut(t.given(name), "=")
-	if command != "" {
-		command = "sh -c " + quote(command)
-	} else if text, err := program.Write(c, languageOf(name)); err == nil {
-		return text
-	} else {
-		own := ownSurfaces[slices.Index(namesOf(ownSurfaces), name)]
-		command = "# Run it in the root of the checkout.\nenv " + commandLine(slices.Concat(ownVariables(".", "lib", func(string) string { return "" }), own.Command))
+// program returns a program that repeats the failure of a sequential case. If the case cannot be
+// written in the language of the surface, a shell script sends the calls to the adapter.
+func (t *targets) program(name string, o runner.Outcome) string {
+	if t.given(name) == "" {
+		if text, err := program.Write(o.Case, languageOf(name)); err == nil {
+			return text
+		}
 	}
-	input, err := runner.Request(1, c).Input()
+	c, comment := *o.Case, "# Sends the calls to the adapter, which prints its hello and then the results.\n"
+	if d := o.Divergence; d != nil {
+		c.Steps = c.Steps[:d.Step+1]
+		comment += "# " + report.Sentence(o) + " It is the last call.\n"
+	}
+	input, err := runner.Request(1, &c).Input()
 	if err != nil {
 		return ""
 	}
-	return "# Sends the calls to the adapter, which prints its hello and then the results.\n" + command + " <<'END'\n" + input + "END\n"
+	return comment + t.shellCommand(name) + " <<'END'\n" + input + "END\n"
+}
+
+// shellCommand returns a command that starts the adapter of a surface.
+func (t *targets) shellCommand(name string) string {
+	if _, line, given := strings.Cut(t.given(name), "="); given {
+		return "sh -c " + quote(line)
+	}
+	own := ownSurfaces[slices.Index(namesOf(ownSurfaces), name)]
+	return "# Run it at the root of the repository.\n" + commandLine(slices.Concat([]string{"env"}, ownVariables(".", "lib"), own.Command))
 }
 
 // casesFlag returns the flag for the cases in a folder, or "" for the built-in ones.

@@ -34,10 +34,18 @@ func TestRun_FailureNamesTheProgram(t *testing.T) {
 	c, err := caseNamed("../../testdata/fail", "fail-another-offset")
 	require.NoError(t, err)
 	f := runFlags{cases: "../../testdata/fail", targets: targets{timeout: defaultTimeout, adapters: []string{"mine=true", "c=true"}}}
-	program := func(surface string) string { return f.program(surface, c) }
+	program := func(surface string) string { return f.programCommand(surface, c) }
 	assert.Contains(t, program("python"), " program --language python --cases ../../testdata/fail fail-another-offset")
 	assert.Contains(t, program("python-c"), " program --language python --cases ")
 	assert.Empty(t, program("go-handles"), "a program makes its calls by names")
 	assert.Empty(t, program("mine"))
 	assert.Empty(t, program("c"), "this adapter only has the same name")
+}
+
+func TestProgramOfAReport(t *testing.T) {
+	c, err := caseNamed("../../testdata/fail", "fail-another-offset")
+	require.NoError(t, err)
+	var own targets
+	assert.Contains(t, own.program("go", runner.Outcome{Case: c}), "package main")
+	assert.Regexp(t, `\nenv EVENTBROKER_LIBRARY=.* build/bin/adapter-go --handles <<'END'\n`, own.program("go-handles", runner.Outcome{Case: c}))
 }

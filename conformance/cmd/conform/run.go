@@ -25,8 +25,8 @@ By default, the cases run on all surfaces of this project except the clusters;
 with --adapter alone, only on that one. A PATTERN is the id of a case, or
 SYSTEM/ID, with * and ? as in a shell. Without a pattern, all cases run.
 
-Failures are grouped by the clause of the contract that explains them best. For
-a short and typical failure of each clause, conform shows:
+The failures of each surface are grouped by clause. Clauses with many short
+failures come first. For the shortest failure of each clause, conform shows:
 
   - the steps up to the first wrong result, and what was expected; after a crash
     or a timeout, the last steps of the case
@@ -108,7 +108,7 @@ func runCommand() *cobra.Command {
 	flags.Lookup("shuffle").NoOptDefVal = "chance"
 	flags.StringVar(&f.known, "known-failing", "", "`FILE` with a list of known failures")
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop each surface at its first failure that is not known")
-	f.files.addForRun(flags)
+	f.files.addRunFlags(flags)
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "show a line for every case, and all failures in detail")
 	return cmd
 }
@@ -129,7 +129,7 @@ func (f *runFlags) run(ctx context.Context, stdout io.Writer, patterns []string)
 	if err := f.files.check(f.known); err != nil {
 		return err
 	}
-	run := report.Run{Again: f.again, Program: f.program, Reproduce: f.targets.reproduce, Show: quote(os.Args[0]) + " show" + casesFlag(f.cases)}
+	run := report.Run{Again: f.again, ProgramCommand: f.programCommand, Program: f.targets.program, Show: quote(os.Args[0]) + " show" + casesFlag(f.cases)}
 	if p.options.Shuffle {
 		run.Seed = &p.options.Seed
 		if _, err := fmt.Fprintf(stdout, "random order; --shuffle=%d repeats it\n\n", p.options.Seed); err != nil {
@@ -142,7 +142,8 @@ func (f *runFlags) run(ctx context.Context, stdout io.Writer, patterns []string)
 	}
 	run.Stale = runner.Compare(p.options.Known, run.Reports, p.ids, f.targets.names())
 	run.Exit = runner.Exit(run.Reports, run.Stale)
-	if err := errors.Join(report.Text(stdout, run, f.verbose), f.files.writeRun(run, f.cases)); err != nil {
+	// The files come first, because a closed pipe on standard output ends the program.
+	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)
@@ -212,8 +213,8 @@ func (f *runFlags) order() (runner.Options, error) {
 	return runner.Options{Shuffle: true, Seed: seed}, nil
 }
 
-// program returns the command that prints the case as a program, or "".
-func (f *runFlags) program(surface string, c *corpus.Case) string {
+// programCommand returns the command that prints the case as a program, or "".
+func (f *runFlags) programCommand(surface string, c *corpus.Case) string {
 	if f.targets.given(surface) != "" {
 		return ""
 	}

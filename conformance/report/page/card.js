@@ -39,11 +39,10 @@ function comparison(steps, result) {
   if (!wrong) return null;
   const inThread = (step) => (step.thread ? `thread ${step.thread}: ${step.call}` : step.call);
   return facts({
-    [`Step ${result.conflict}`]:
-      conflict && `${inThread(conflict)} → ${conflict.pending ? "still running" : conflict.answer}`,
+    [`Step ${result.conflict}`]: conflict && `${inThread(conflict)} → ${conflict.answer}`,
     [`Step ${result.step}`]: inThread(wrong),
     Expected: result.expected && highlight(result.expected, result.actual),
-    Model: wrong.model,
+    [wrong.gist === "error" ? "Because" : "Reference"]: wrong.model,
     Actual: result.actual && highlight(result.actual, result.expected),
     Message: result.message,
     Cause: result.cause && `All results can be explained if ${result.cause}.`,
@@ -53,9 +52,7 @@ function comparison(steps, result) {
 function stepTable(steps, result) {
   const actual = (step) => {
     if (step.number === result.step) return `✗ ${result.actual ?? ""}`;
-    const compared = result.history
-      ? !step.pending
-      : !step.thread && (result.verdict === "pass" || step.number < result.step);
+    const compared = result.verdict === "pass" ? !step.thread : step.number < result.step && !result.history;
     return compared ? "✓" : "";
   };
   const row = (tag, ...cells) =>
@@ -81,11 +78,15 @@ function stderrFold(text, open) {
   });
 }
 
-// evidence shows one result. The timeline of a case ends with the wrong step.
+const FIND_THE_CALL =
+  "An adapter answers all steps at once. To find the step, let it write each call to standard error first.";
+
+// evidence shows one result. The steps end with the wrong step. Without lanes, they are only a table.
 function evidence(c, result) {
   const timeline = result.history ?? c.timeline;
   const steps = timeline?.steps.filter((step) => result.history || step.number <= (result.step ?? Infinity)) ?? [];
   const unanswered = ["crash", "timeout", "incomplete"].includes(result.verdict);
+  const drawn = steps.some((step) => step.thread || timeline.lanes?.some((lane) => lane.spans[0].from <= step.number));
   const rules = () =>
     c.clauses.map((clause) => html("p", { class: "rule" }, html("b", {}, clause.id), " ", prose(clause.text)));
   return [
@@ -93,9 +94,10 @@ function evidence(c, result) {
     result.abridged && html("p", {}, "Details are left out to keep this page small. Run this case alone to see them."),
     comparison(steps, result),
     unanswered && !result.abridged && stderrFold(result.stderr, true),
-    steps.length > 0 && timelineFigure(c, steps, timeline.lanes ?? [], result),
+    unanswered && result.verdict !== "incomplete" && html("p", { class: "faint" }, FIND_THE_CALL),
+    drawn && timelineFigure(c, steps, timeline.lanes ?? [], result),
     result.tally && html("p", { class: "faint" }, result.tally),
-    steps.length > 0 && fold({}, "Steps", () => stepTable(steps, result)),
+    steps.length > 0 && fold({ open: !drawn }, "Steps", () => stepTable(steps, result)),
     fold({}, `Contract: ${c.spec.join(", ")}`, rules),
     !unanswered && result.stderr && stderrFold(result.stderr, false),
     result.program && fold({}, "Program that reproduces it", () => copyable("program", result.program)),

@@ -18,8 +18,14 @@ TESTDATA = Path(__file__).parent / "testdata"
 SCREENSHOTS = ROOT / "build/screenshots"
 REBALANCE = "example-second-member-takes-partition-1"
 EXAMPLES = [REBALANCE, "example-publish-poll-retry-ack", "example-two-groups-read-one-record"]
-SENTENCE = "Step 8 should return false, but returned true."
+SENTENCE = "Step 8 (ack) should return false, but returned true."
 PATIENCE = 120_000  # milliseconds, for a busy machine
+WAIT_FOR_CLIPBOARD = f"""async () => {{
+    for (const end = Date.now() + {PATIENCE}; Date.now() < end; ) {{
+        const text = await navigator.clipboard.readText();
+        if (text) return text;
+    }}
+}}"""
 
 Show = Callable[..., None]
 
@@ -116,7 +122,7 @@ def test_copied_text_repeats_the_failure(page: Page, show: Show, what: str, outp
     page.get_by_text("Program that reproduces it").click()
     page.evaluate("navigator.clipboard.writeText('')")
     page.get_by_label(f"Copy the {what}").click()
-    text = page.evaluate("navigator.clipboard.readText()")
+    text = page.evaluate(WAIT_FOR_CLIPBOARD)
     assert (
         output
         in subprocess.run(["sh", "-c", text], capture_output=True, text=True, check=False).stdout
@@ -150,6 +156,8 @@ def test_diff(page: Page, show: Show, tmp_path: Path) -> None:
         ["Newly failing: 1 case", "Gone: 2 cases", "Mended: 1 case"]
     )
     expect(page.locator(".card strong")).to_have_text([SENTENCE, f"Before: {SENTENCE}"])
+    page.get_by_label("Search cases").fill("two-groups")
+    expect(page.locator(".part > summary")).to_have_text(["Gone: 1 case"])
 
 
 def test_every_case_can_be_drawn(page: Page, show: Show, tmp_path: Path) -> None:
@@ -157,11 +165,11 @@ def test_every_case_can_be_drawn(page: Page, show: Show, tmp_path: Path) -> None
     page.evaluate("document.body.hidden = true")  # the layout would take most of the time
     page.evaluate("document.querySelectorAll('.card').forEach(card => card.open = true)")
     cases = json.loads((tmp_path / "all.json").read_bytes())["cases"]
-    expect(page.locator(".view")).to_have_count(len(cases))
+    expect(page.locator(".view, .steps")).to_have_count(len(cases))
 
 
 def test_light_dark_phone_and_paper(page: Page, show: Show) -> None:
-    show("run", faulty("accepts"), "--surface=go", "event/ack-*", "rebalance-*")
+    show("run", faulty("accepts"), "--surface=go", "rebalance-*")
     for scheme, colour in [("light", "rgb(255, 255, 255)"), ("dark", "rgb(13, 17, 23)")]:
         page.emulate_media(color_scheme=scheme)
         expect(page.locator("body")).to_have_css("background-color", colour)
@@ -173,7 +181,7 @@ def test_light_dark_phone_and_paper(page: Page, show: Show) -> None:
     expect(page.locator(".sheets .wrong").first).to_be_visible()
 
     page.emulate_media(media="screen", color_scheme="light")
-    page.set_viewport_size({"width": 375, "height": 1500})
+    page.set_viewport_size({"width": 375, "height": 2200})
     page.reload()
     expect(page.locator(".wrong").first).to_be_in_viewport(ratio=0.9)
     assert page.evaluate("document.documentElement.scrollWidth") <= 375

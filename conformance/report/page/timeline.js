@@ -4,7 +4,7 @@ const CHAR = 7.25; // pixels of a character in the font of timeline.css
 const ROW = 24;
 const GAP = 8; // between columns
 const COLOURS = 6; // of owners, in timeline.css
-const MOST_LANES = 20; // until the reader asks for all
+const MOST_LANES = 14; // until the reader asks for all
 const PAPER = 960; // width of a printed picture
 
 // fit shortens a text in the middle, because names often differ at their end.
@@ -16,15 +16,6 @@ function fit(text, most) {
     : [...chars.slice(0, most - tail - 1), "…", ...chars.slice(chars.length - tail)].join("");
 }
 
-// gist shortens an answer for a column: records become their number.
-function gist(answer) {
-  const records = answer.match(/\{(topic: [^,]*, )?(partition: \d+, )?offset: \d+, payload/g)?.length;
-  if (answer.startsWith("error ")) return "error";
-  if (records && !answer.endsWith(" bytes)")) return plural(records, "record");
-  if (answer.endsWith("records: []}")) return "0 records";
-  return answer.length > 12 && /^[[{]/.test(answer) ? { "[": "[…]", "{": "{…}" }[answer[0]] : fit(answer, 12);
-}
-
 const textOf = (span) => fit(span.text, 40);
 const covers = (span, step) => span.from <= step.number && step.number <= span.to;
 const label = (x, row, text, style) => svg("text", { x, y: row * ROW + 16, class: style }, text);
@@ -34,6 +25,8 @@ const box = (left, right, row, style) =>
 // headings returns the rows above the lanes. Each has a name, a style, and a text for a step.
 function headings({ steps, result }) {
   const isWrong = (step) => step.number === result.step;
+  const actual = (step) => (result.gist === step.gist ? "differs" : (result.gist ?? ""));
+  const groups = unique(steps.map((step) => step.group).filter(Boolean));
   const afterGap = (step) => step.number > 1 && !steps.some((other) => other.number === step.number - 1);
   return [
     {
@@ -42,18 +35,13 @@ function headings({ steps, result }) {
       text: (step) => `${afterGap(step) ? "… " : ""}${step.number}${isWrong(step) ? " ✗" : ""}`,
     },
     { name: "call", style: "bold", text: (step) => step.operation },
-    { name: "by", style: "", text: (step) => fit(step.actor ?? "", 12) },
+    { name: "group", style: "", text: (step) => (groups.length > 1 ? fit(step.group ?? "", 12) : "") },
+    { name: "by", style: "", text: (step) => fit(step.member ?? "", 12) },
     { name: "settles", style: "", text: (step) => fit(step.settles ?? "", 16) },
-    {
-      name: result.verdict ? "expected" : "returns",
-      style: "faint",
-      text: (step) => (step.pending ? "?" : gist(step.answer)),
-    },
-    { name: "actual", style: "bold bad", text: (step) => (isWrong(step) ? actualGist(step, result.actual ?? "") : "") },
+    { name: result.verdict ? "expected" : "returns", style: "faint", text: (step) => step.gist },
+    { name: "actual", style: "bold bad", text: (step) => (isWrong(step) ? actual(step) : "") },
   ].filter((row) => steps.some(row.text));
 }
-
-const actualGist = (step, actual) => (gist(actual) === gist(step.answer) ? "differs" : gist(actual));
 
 // layOut returns a column for each of the steps, wide enough for the texts that begin in it.
 function layOut(scene, steps, left) {
@@ -106,7 +94,7 @@ function drawThreads(threads, columns, result) {
     const overhang = (time, j, neighbour) => Math.max(0, Math.min(GAP, share(time, j, neighbour)));
     return svg(
       "g",
-      { class: `call${marked ? " marked" : ""}${step.pending ? " pending" : ""}` },
+      { class: marked ? "call marked" : "call" },
       box(
         columns[first].left - overhang(from, first, first - 1),
         columns[last].right + overhang(to, last, last + 1),
@@ -210,13 +198,11 @@ function describeStep({ allSteps, result }, step) {
     .map((line) => [before && !old.has(line) ? html("mark", {}, line) : line, "\n"]);
   return facts({
     [`Step ${step.number}`]: step.call,
-    Thread:
-      step.thread &&
-      `${step.thread}${micros ? `, from ${micros} µs` : ""}${step.pending ? "; not compared, because it returned after the wrong call" : ""}`,
+    Thread: step.thread && `${step.thread}${micros ? `, from ${micros} µs` : ""}`,
     Expected: step.answer,
     Actual: wrong && result.actual,
-    Model: step.model,
-    "Model after": step.state && lines,
+    Reference: step.model,
+    "State after": step.state && lines,
   });
 }
 
@@ -302,21 +288,24 @@ function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = 
   const { view, panel } = walkable(scene);
   const showAll = () => figure.replaceWith(timelineFigure({ id, system }, allSteps, allLanes, result, Infinity));
   const sheets = html("div", { class: "sheets", print: () => replace(sheets, drawForPaper(scene)) });
+  const order = result.history
+    ? "Bars that overlap ran at the same time. The columns are the order that fits the other results best. "
+    : "This is one possible order of the threads. ";
+  const title = html(
+    "div",
+    { class: "title faint" },
+    "What a correct broker does after ",
+    html("code", {}, allSteps[0].call),
+  );
   const caption = html(
     "figcaption",
     {},
-    "What a correct broker does after ",
-    html("code", {}, allSteps[0].call),
-    ". ",
-    steps.some((step) => step.thread) &&
-      (result.history
-        ? "Bars that overlap ran at the same time. The steps are in an order that explains all other results. "
-        : "This is one possible order of the threads. "),
+    steps.some((step) => step.thread) && order,
     shown.size > 0 && LEGENDS[system],
-    html("span", { class: "on-screen" }, " Point at a step, or click and use ← →. "),
+    html("span", { class: "on-screen" }, " Choose a step to see its call; ← and → move on. "),
     shown.size < begun.length && html("button", { click: showAll }, `Show all ${begun.length} lanes`),
     html("button", { click: () => save(scene) }, "Save as SVG"),
   );
-  const figure = html("figure", {}, view, sheets, caption, panel);
+  const figure = html("figure", {}, title, view, sheets, panel, caption);
   return figure;
 }
