@@ -44,13 +44,13 @@ func (t *tail) clear() {
 	t.kept = t.kept[:0]
 }
 
-// text returns the kept text, beginning with a whole line.
+// text returns the kept text, beginning with a whole line unless the last line is too long.
 func (t *tail) text() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	kept := t.kept
 	if len(kept) == tailSize {
-		if i := bytes.IndexByte(kept, '\n'); i >= 0 {
+		if i := bytes.IndexByte(bytes.TrimRight(kept, "\r\n"), '\n'); i >= 0 {
 			kept = kept[i+1:]
 		}
 	}

@@ -18,7 +18,7 @@ type Anomaly struct {
 	State string // of the model before that call; may be ""
 	Cause string // a mistake that would explain the history; may be ""
 
-	Order    []Op // the calls, in an order that explains the other results if Expected is set
+	Order    []Op // the calls, in an order that explains the other results; nil if none was found
 	Wrong    int  // the number in Order, from 1, of the call that shows the anomaly
 	Conflict int  // the number of the call that contradicts it; may be 0
 	Expected *Op  // the result of the model for the wrong call; nil if it is unknown
@@ -50,19 +50,20 @@ const (
 // returned.
 func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 	last := prefix[len(prefix)-1]
-	a := Anomaly{Name: NoOrder, Words: fmt.Sprintf("%s is the last call", last), Order: prefix, Wrong: len(prefix)}
-	if order, wrong := h.linearize(prefix, pending, limit); order != nil {
+	a := Anomaly{Name: NoOrder, Words: fmt.Sprintf("%s is the last call", last)}
+	name, cause := h.torn(prefix, pending, limit)
+	if order, wrong := h.bestOrder(prefix, pending, limit); order != nil {
 		answers, state := h.answers(order, wrong)
 		a = Anomaly{Name: nameOf(prefix, last, answers[wrong]), State: state, Order: order, Wrong: wrong + 1, Expected: &answers[wrong]}
 		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
 		if a.Name != UnexpectedError {
-			a.Conflict = conflict(order, wrong, answers)
+			a.Conflict = conflict(order, wrong, answers, name != "")
 		}
 		if a.Conflict > 0 && a.Name == CapacityExceeded && last.Call.Op == "publish" && order[a.Conflict-1].sameResult(last) {
 			a.Name = OffsetReused // the partition is full, but two calls got the same place
 		}
 	}
-	if name, cause := h.torn(prefix, pending, limit); name != "" {
+	if name != "" {
 		a.Name, a.Cause, a.State = name, cause, ""
 		a.Words = fmt.Sprintf("%s, and there is an order of the calls only if %s", last, cause)
 	}

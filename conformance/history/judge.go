@@ -43,8 +43,9 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 	if i := slices.IndexFunc(h.Ops, Op.gaveUpEarly); i >= 0 {
 		op := h.Ops[i]
 		a := Anomaly{Name: GaveUpEarly, Words: fmt.Sprintf("%s waited for %s", op, time.Duration(op.To-op.From))}
-		a.Order = append(slices.DeleteFunc(slices.Clone(h.Ops), func(other Op) bool { return other.Thread > 0 }), op)
-		a.Wrong = len(a.Order)
+		if order, wrong := h.linearize(slices.Concat(h.Ops[:i], h.Ops[i+1:]), nil, op, detailLimit); order != nil {
+			a.Order, a.Wrong = order, wrong+1
+		}
 		return Judgement{Illegal, a, op.topic(), h.Ops[i : i+1], nil}, nil
 	}
 	verdict := Linearizable

@@ -160,6 +160,8 @@ func TestJudge_NamesTheAnomaly(t *testing.T) {
 		{history.DeliveredTwice, in("event", 2, create, joinA, first, pollX, meanwhile(nextX))},
 		{history.Lost, in("event", 2, create, joinA, first, next())},
 
+		{history.GaveUpEarly, in("event", 2, create, joinA, made(next().Value, "next", "t", "g", "a", []any{}, 1, 1000))},
+
 		{history.OffsetReused, in("message", 2, topic, message, made(0, "publish", "t", "b"))},
 		{history.DeliveredTwice, in("message", 2, topic, message, deliver, made(true, "ack", "t", "g", 0, 1), deliver)},
 		{history.NotInFlight, in("message", 2, topic, message, deliver, nack, meanwhile(nack))},
@@ -171,6 +173,7 @@ func TestJudge_NamesTheAnomaly(t *testing.T) {
 		assert.Equal(t, history.Illegal, j.Verdict, tc.name)
 		assert.Equal(t, tc.name, j.Anomaly.Name, j.Anomaly)
 		assert.Contains(t, j.Text(), "→", tc.name)
+		assert.Equal(t, j.Prefix[len(j.Prefix)-1], j.Anomaly.Order[j.Anomaly.Wrong-1], tc.name)
 	}
 }
 
@@ -245,11 +248,11 @@ func TestJudge_BlamesNoInnocentCall(t *testing.T) {
 	require.NoError(t, err)
 	assert.Zero(t, j.Anomaly.Conflict, "the record was never in flight")
 
-	h := in("event", 4, create, made(2, "publish", "t", 0, "slow"), first, first)
+	h := in("event", 4, create, made(3, "publish", "t", 0, "slow"), first, first, made(2, "publish", "t", 0, "late"))
 	h.Ops[1].Thread, h.Ops[1].To = 2, 1000
 	j, err = history.Judge(h, ample)
 	require.NoError(t, err)
-	assert.Equal(t, int64(1), j.Anomaly.Expected.Value, "the slow call has offset 2")
+	assert.Equal(t, int64(1), j.Anomaly.Expected.Value, "the other calls have the offsets 0, 2 and 3")
 }
 
 // A search that takes too long has no result. Here, 2^40 sets of publishes may have

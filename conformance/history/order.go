@@ -10,24 +10,37 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// linearize returns an order of the calls that explains all results of the prefix except the
-// last, and the index of that last call. If possible, the order also explains the results of the
-// pending calls. It returns nil if the search takes too long.
-func (h History) linearize(prefix, pending []Op, limit time.Duration) (order []Op, wrong int) {
+// detailLimit bounds the searches that only improve an explanation.
+const detailLimit = 5 * time.Second
+
+// bestOrder returns an order for an illegal prefix of h.Ops, and the index of the last call of the
+// prefix. The order explains as many other results as possible: those of the whole history, those of
+// all calls that had begun, or only those of the prefix. It is nil if the search takes too long.
+func (h History) bestOrder(prefix, pending []Op, limit time.Duration) (order []Op, wrong int) {
 	n := len(prefix) - 1
-	for _, list := range [][]porcupine.Operation{
-		operations(slices.Concat(prefix[:n], pending), prefix[n:]),
-		operations(prefix[:n], slices.Concat(pending, prefix[n:])),
-	} {
-		if result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit); result == porcupine.Ok {
-			indexes := info.PartialLinearizations()[0][0]
-			for _, i := range indexes {
-				order = append(order, list[i].Input.(input).op)
-			}
-			return order, slices.Index(indexes, len(list)-1)
+	for _, later := range [][]Op{h.Ops[n+1:], pending} {
+		if order, wrong = h.linearize(slices.Concat(prefix[:n], later), nil, prefix[n], min(limit, detailLimit)); order != nil {
+			return order, wrong
 		}
 	}
-	return nil, 0
+	return h.linearize(prefix[:n], pending, prefix[n], limit)
+}
+
+// linearize returns an order of all these calls that explains the results of ops, or nil. It also
+// returns the index of the suspect.
+func (h History) linearize(ops, pending []Op, suspect Op, limit time.Duration) (order []Op, index int) {
+	list := operations(ops, append(slices.Clone(pending), suspect))
+	last := len(list) - 1
+	list[last].Return = suspect.To // its result is ignored, but its times count
+	result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit)
+	if result != porcupine.Ok {
+		return nil, 0
+	}
+	indexes := info.PartialLinearizations()[0][0]
+	for _, i := range indexes {
+		order = append(order, list[i].Input.(input).op)
+	}
+	return order, slices.Index(indexes, last)
 }
 
 // answers returns what the model would return for order[wrong] before each of the calls, and
@@ -48,8 +61,8 @@ func (h History) answers(order []Op, wrong int) (answers []Op, state string) {
 
 // conflict returns the number of the call that contradicts order[wrong], or 0. That is the last
 // call that made its result impossible. If the result was never possible, it is a call that
-// changed the right result: preferably a call that ran at the same time.
-func conflict(order []Op, wrong int, answers []Op) int {
+// changed the right result. If calls were torn into parts, a call that ran at the same time is preferred.
+func conflict(order []Op, wrong int, answers []Op, torn bool) int {
 	var ended, overlapping, earlier int
 	for i, op := range order {
 		switch {
@@ -57,7 +70,7 @@ func conflict(order []Op, wrong int, answers []Op) int {
 		case i < wrong && answers[i].sameResult(order[wrong]):
 			ended = i + 1
 		case answers[i].Error != "": // for example, the call created the topic
-		case op.overlaps(order[wrong]) && (i < wrong || overlapping == 0):
+		case torn && op.overlaps(order[wrong]) && (i < wrong || overlapping == 0):
 			overlapping = i + 1
 		case i < wrong:
 			earlier = i + 1

@@ -16,7 +16,7 @@ func (h History) torn(prefix, pending []Op, limit time.Duration) (name, cause st
 	if h.System != "event" {
 		return "", ""
 	}
-	limit = min(limit, 5*time.Second) // parts have many more orders than calls
+	limit = min(limit, detailLimit) // parts have many more orders than calls
 	for _, way := range []struct {
 		name, words string
 		apart       []string

@@ -135,8 +135,10 @@ func resultOf(o runner.Outcome) Result {
 	d := o.Divergence
 	if o.Illegal != nil {
 		a := o.Illegal.Judgement.Anomaly
-		r.History = new(timeline.OfHistory(o.Illegal.History, a))
-		r.Anomaly, r.Step, r.Conflict, r.Cause = a.Name, &a.Wrong, a.Conflict, a.Cause
+		r.Anomaly, r.Cause = a.Name, a.Cause
+		if a.Order != nil {
+			r.History, r.Step, r.Conflict = new(timeline.OfHistory(o.Illegal.History, a)), &a.Wrong, a.Conflict
+		}
 		d = divergenceOf(a)
 	}
 	if d != nil {

@@ -26,7 +26,7 @@ func clue(outcomes []runner.Outcome) string {
 		return ""
 	}
 	rarest := slices.MinFunc(shared, func(a, b string) int { return inPasses[a] - inPasses[b] })
-	return fmt.Sprintf("Every failing case %s, compared with %d of %d passing cases.", rarest, inPasses[rarest], len(passes))
+	return fmt.Sprintf("Every failing case %s, compared with %d of %d others that pass.", rarest, inPasses[rarest], len(passes))
 }
 
 func countTraits(outcomes []runner.Outcome) map[string]int {

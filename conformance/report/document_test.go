@@ -193,7 +193,7 @@ func TestDocument_Clue(t *testing.T) {
 	for _, o := range r.Outcomes[3:] {
 		o.Case.Steps = o.Case.Steps[:3]
 	}
-	assert.Equal(t, "Every failing case calls leave, compared with 1 of 6 passing cases.", document(r).Clue)
+	assert.Equal(t, "Every failing case calls leave, compared with 1 of 6 others that pass.", document(r).Clue)
 }
 
 func TestDocument_LongCase(t *testing.T) {
@@ -206,6 +206,7 @@ func TestDocument_LongCase(t *testing.T) {
 	result, steps := d.Surfaces[0].Cases[0], d.Cases[0].Timeline.Steps
 	assert.Equal(t, []report.Clause{{ID: "EB-13", Section: "Delivery", Text: "A rule."}}, d.Clauses)
 	assert.Equal(t, []int{300, 300}, []int{*result.Step, steps[len(steps)-1].Number})
+	assert.Greater(t, steps[1].Number, 1, "early steps are left out")
 	assert.Equal(t, "no", result.Message)
 	assert.Contains(t, result.Actual, "E… (5006 bytes)")
 	assert.Empty(t, result.Program)

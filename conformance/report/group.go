@@ -58,7 +58,7 @@ func (d *Document) addGroups(test func(key) bool) {
 	for k, r := range d.results() {
 		if c := cases[r.Name]; c != nil && r.red() && test(k) {
 			step := cmp.Or(r.Step, &c.Calls)
-			failures = append(failures, failure{c.Name, c.Spec, weigh(c.Calls, *step, r.History != nil)})
+			failures = append(failures, failure{c.Name, c.Spec, weigh(c.Calls, *step, r.Anomaly != "")})
 			delete(cases, r.Name)
 		}
 	}

@@ -30,7 +30,8 @@ type Step struct {
 	Member    string  `json:"member,omitempty" jsonschema:"The member or subscription of the call."`
 	Settles   string  `json:"settles,omitempty" jsonschema:"The outcomes of the settlements in the call."`
 	Call      string  `json:"call" jsonschema:"The operation with its named arguments."`
-	Answer    string  `json:"answer" jsonschema:"What the case expects. In a history, what the call returned; for the wrong step, what it should return."`
+	Answer    string  `json:"answer" jsonschema:"What the case expects. In a history, what the reference model returns."`
+	Recorded  string  `json:"recorded,omitempty" jsonschema:"In a history, what the call returned."`
 	Gist      string  `json:"gist" jsonschema:"The answer in a few characters."`
 	Model     string  `json:"model,omitempty" jsonschema:"The error message of the reference model, or its result if that differs from the answer."`
 	State     string  `json:"state" jsonschema:"The state of the reference model after the step."`
@@ -98,12 +99,8 @@ func OfHistory(h history.History, a history.Anomaly) Timeline {
 	keep := func(step int) bool { return last(step) || step == a.Conflict || step > a.Wrong }
 	r := newRecorder(&corpus.Case{System: h.System, New: h.New, Options: h.Options}, keep)
 	zero := slices.MinFunc(a.Order, func(a, b history.Op) int { return cmp.Compare(a.From, b.From) }).From
-	for i, op := range a.Order[:max(a.Wrong, a.Conflict)] {
-		step := Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}}
-		if i+1 != a.Wrong {
-			step.Answer, step.Gist = answer(op.Value, op.Error), Gist(op.Value, op.Error)
-		}
-		r.call(op.Call, step)
+	for _, op := range a.Order[:max(a.Wrong, a.Conflict)] {
+		r.call(op.Call, Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}, Recorded: answer(op.Value, op.Error)})
 	}
 	return r.timeline()
 }

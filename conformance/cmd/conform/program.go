@@ -108,7 +108,7 @@ func (t *targets) shellCommand(name string) string {
 		return "sh -c " + quote(line)
 	}
 	own := ownSurfaces[slices.Index(namesOf(ownSurfaces), name)]
-	return "# Run it at the root of the repository.\n" + commandLine(slices.Concat([]string{"env"}, ownVariables(".", "lib"), own.Command))
+	return "# Run it at the root of the repository.\n" + commandLine(slices.Concat([]string{"env"}, ownVariables(".", "lib", "", ""), own.Command))
 }
 
 // casesFlag returns the flag for the cases in a folder, or "" for the built-in ones.

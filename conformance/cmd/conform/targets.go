@@ -144,17 +144,17 @@ func isCheckout(root string) bool {
 // ownEnvironment makes own surfaces use the library, the server and the Python package of the
 // checkout, and not ones that are installed or that the environment names.
 func ownEnvironment(root, folder string) []string {
-	return append(os.Environ(), ownVariables(root, folder)...)
+	return append(os.Environ(), ownVariables(root, folder, os.Getenv("LD_LIBRARY_PATH"), os.Getenv("PYTHONPATH"))...)
 }
 
-// ownVariables returns the variables that ownEnvironment sets.
-func ownVariables(root, folder string) []string {
+// ownVariables returns the variables that ownEnvironment sets. The two paths may be "".
+func ownVariables(root, folder, libraryPath, pythonPath string) []string {
 	library := filepath.Join(root, "build", folder)
 	return []string{
 		"EVENTBROKER_LIBRARY=" + filepath.Join(library, "libeventbroker.so.1"),
 		"NATS_SERVER=" + filepath.Join(root, "build", "bin", "nats-server"),
-		"LD_LIBRARY_PATH=" + inFront(library, os.Getenv("LD_LIBRARY_PATH")),
-		"PYTHONPATH=" + inFront(filepath.Join(root, "bindings", "python", "src"), os.Getenv("PYTHONPATH")),
+		"LD_LIBRARY_PATH=" + inFront(library, libraryPath),
+		"PYTHONPATH=" + inFront(filepath.Join(root, "bindings", "python", "src"), pythonPath),
 	}
 }
 

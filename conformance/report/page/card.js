@@ -21,7 +21,7 @@ function byStatus(results) {
 
 // highlight marks the words of text between the beginning and the end that it shares with other.
 function highlight(text, other) {
-  const [words, others] = [text, other].map((value) => value.match(/[0-9a-f]{2}(?=[0-9a-f]*["…}])|\w+|./gsu) ?? []);
+  const [words, others] = [text, other].map((value) => value.match(/[0-9a-f]{2}(?=[0-9a-f]*["…}])|-?\w+|./gsu) ?? []);
   let [head, tail] = [0, 0];
   const shorter = Math.min(words.length, others.length);
   while (head < shorter && words[head] === others[head]) head++;
@@ -39,7 +39,7 @@ function comparison(steps, result) {
   if (!wrong) return null;
   const inThread = (step) => (step.thread ? `thread ${step.thread}: ${step.call}` : step.call);
   return facts({
-    [`Step ${result.conflict}`]: conflict && `${inThread(conflict)} → ${conflict.answer}`,
+    [`Step ${result.conflict}`]: conflict && `${inThread(conflict)} → ${conflict.recorded}`,
     [`Step ${result.step}`]: inThread(wrong),
     Expected: result.expected && highlight(result.expected, result.actual),
     [wrong.gist === "error" ? "Because" : "Reference"]: wrong.model,
@@ -52,8 +52,7 @@ function comparison(steps, result) {
 function stepTable(steps, result) {
   const actual = (step) => {
     if (step.number === result.step) return `✗ ${result.actual ?? ""}`;
-    const compared = result.verdict === "pass" ? !step.thread : step.number < result.step && !result.history;
-    return compared ? "✓" : "";
+    return wasRight(step, result) ? "✓" : step.recorded;
   };
   const row = (tag, ...cells) =>
     html(

@@ -57,7 +57,7 @@ function overview(groups, clue) {
   return html(
     "div",
     { class: "overview" },
-    html("b", {}, clue ?? "These cases fail:"),
+    html("b", {}, clue ?? "These expectations are not met:"),
     html("ul", {}, all.slice(0, FEW).map(line), more),
   );
 }

@@ -45,7 +45,12 @@ function matrix(report) {
   const table = html(
     "table",
     { class: surfaces.length > 2 && "wide" },
-    html("thead", {}, remark("✓passed ✗failed (not applicable)"), html("tr", {}, html("th", {}), heads)),
+    html(
+      "thead",
+      {},
+      remark("✓passed ✗failed (not\u00a0applicable). A case can test several clauses."),
+      html("tr", {}, html("th", {}), heads),
+    ),
     html("tbody", {}, rows, others > 0 && remark(`Not applicable: ${plural(others, "more clause")}`)),
   );
   return fold({ class: "matrix", open: innerWidth > 900 }, "Results by clause", () => table);

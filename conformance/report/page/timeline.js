@@ -22,10 +22,19 @@ const label = (x, row, text, style) => svg("text", { x, y: row * ROW + 16, class
 const box = (left, right, row, style) =>
   svg("rect", { x: left, y: row * ROW + 2, width: right - left, height: ROW - 4, rx: 3, class: style });
 
+// wasRight reports whether the step is known to have returned what is expected.
+function wasRight(step, result) {
+  if (step.recorded) return step.recorded === step.answer;
+  return result.verdict === "pass" ? !step.thread : step.number < result.step;
+}
+
 // headings returns the rows above the lanes. Each has a name, a style, and a text for a step.
 function headings({ steps, result }) {
   const isWrong = (step) => step.number === result.step;
-  const actual = (step) => (result.gist === step.gist ? "differs" : (result.gist ?? ""));
+  const actual = (step) => {
+    if (isWrong(step)) return result.gist === step.gist ? "differs" : (result.gist ?? "✗");
+    return wasRight(step, result) ? "✓" : step.recorded ? "differs" : "";
+  };
   const groups = unique(steps.map((step) => step.group).filter(Boolean));
   const afterGap = (step) => step.number > 1 && !steps.some((other) => other.number === step.number - 1);
   return [
@@ -39,7 +48,7 @@ function headings({ steps, result }) {
     { name: "by", style: "", text: (step) => fit(step.member ?? "", 12) },
     { name: "settles", style: "", text: (step) => fit(step.settles ?? "", 16) },
     { name: result.verdict ? "expected" : "returns", style: "faint", text: (step) => step.gist },
-    { name: "actual", style: "bold bad", text: (step) => (isWrong(step) ? actual(step) : "") },
+    { name: "actual", style: "actual", text: actual },
   ].filter((row) => steps.some(row.text));
 }
 
@@ -153,7 +162,14 @@ function draw(scene, steps, mostName = 32) {
     svg("rect", { class: "paper", y, width, height }),
     drawThreads(threads, columns, result),
     rows.map((row, i) =>
-      columns.map(({ step, middle }) => label(middle, threads.length + i, row.text(step), `centred ${row.style}`)),
+      columns.map(({ step, middle }) =>
+        label(
+          middle,
+          threads.length + i,
+          row.text(step),
+          `centred ${row.style}${step.number === result.step ? " at-fault" : ""}`,
+        ),
+      ),
     ),
     lanes.map((lane, i) => drawLane(lane, threads.length + rows.length + i, columns, owners)),
     drawConflict(threads, columns, result),
@@ -200,7 +216,7 @@ function describeStep({ allSteps, result }, step) {
     [`Step ${step.number}`]: step.call,
     Thread: step.thread && `${step.thread}${micros ? `, from ${micros} µs` : ""}`,
     Expected: step.answer,
-    Actual: wrong && result.actual,
+    Actual: step.recorded ?? (wrong && result.actual),
     Reference: step.model,
     "State after": step.state && lines,
   });
@@ -294,7 +310,7 @@ function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = 
   const title = html(
     "div",
     { class: "title faint" },
-    "What a correct broker does after ",
+    "The calls, and the state of a correct broker, after ",
     html("code", {}, allSteps[0].call),
   );
   const caption = html(
