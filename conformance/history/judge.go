@@ -162,10 +162,11 @@ func (h History) porcupine() porcupine.Model {
 
 // returned reports whether the call returned what the model returns.
 func returned(op Op, value any, err error) bool {
-	if err != nil {
-		return op.Error == corpus.KindOf(err)
-	}
-	return op.Error == "" && wire.Equal(value, op.Value)
+	return op.sameResult(Op{Value: value, Error: corpus.KindOf(err)})
+}
+
+func (o Op) sameResult(other Op) bool {
+	return o.Error == other.Error && (o.Error != "" || wire.Equal(o.Value, other.Value))
 }
 
 // isKind reports whether a case can expect the error. Any other error is a mistake in the

@@ -7,15 +7,14 @@ import (
 
 	"github.com/anishathalye/porcupine"
 	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
 // detailLimit bounds the searches that only improve an explanation.
 const detailLimit = 5 * time.Second
 
 // bestOrder returns an order for an illegal prefix of h.Ops, and the index of the last call of the
-// prefix. The order explains as many other results as possible: those of the whole history, those of
-// all calls that had begun, or only those of the prefix. It is nil if the search takes too long.
+// prefix. It first tries to explain the other results of the whole history, then of the calls that
+// had begun, and then only of the prefix. It returns nil if the search takes too long.
 func (h History) bestOrder(prefix, pending []Op, limit time.Duration) (order []Op, wrong int) {
 	n := len(prefix) - 1
 	for _, later := range [][]Op{h.Ops[n+1:], pending} {
@@ -77,8 +76,4 @@ func conflict(order []Op, wrong int, answers []Op, torn bool) int {
 		}
 	}
 	return cmp.Or(ended, overlapping, earlier)
-}
-
-func (o Op) sameResult(other Op) bool {
-	return o.Error == other.Error && (o.Error != "" || wire.Equal(o.Value, other.Value))
 }

@@ -9,9 +9,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// torn names the anomaly if the calls can be explained when some of them take effect in
-// parts, at different times: batches item by item, polls or changes of members
-// partition by partition. That is a common cause, and worth a name of its own.
+// torn names the anomaly if calls that take effect in parts explain the results: batches item
+// by item, polls or changes of members partition by partition. This is a common cause.
 func (h History) torn(prefix, pending []Op, limit time.Duration) (name, cause string) {
 	if h.System != "event" {
 		return "", ""

@@ -46,11 +46,16 @@ func rowsOfLists(want, got []any) []row {
 	return rows
 }
 
+// keysOf returns the keys of both maps, in the order of the cases.
+func keysOf(want, got map[string]any) []string {
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(want)), maps.Keys(got))
+	slices.SortFunc(keys, wire.CompareKeys)
+	return slices.Compact(keys)
+}
+
 func rowsOfMaps(want, got map[string]any) []row {
-	all := maps.Clone(want)
-	maps.Copy(all, got)
 	var rows []row
-	for _, key := range slices.SortedFunc(maps.Keys(all), wire.CompareKeys) {
+	for _, key := range keysOf(want, got) {
 		left, ok1 := want[key]
 		right, ok2 := got[key]
 		r := row{missing, missing, ok1 != ok2 || !wire.Equal(left, right)}

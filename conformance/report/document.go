@@ -74,7 +74,7 @@ type Clause struct {
 	Text    string `json:"text,omitempty" jsonschema:"In Markdown. Missing if the corpus has no contract."`
 }
 
-// A Case has what is the same on all surfaces.
+// A Case describes a case of the corpus, without its results.
 type Case struct {
 	Name
 	Spec     []string           `json:"spec" jsonschema:"The clauses that the case tests."`

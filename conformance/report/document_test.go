@@ -113,6 +113,25 @@ func loosen(s *jsonschema.Schema) {
 	}
 }
 
+func TestJSON(t *testing.T) {
+	run := broken()
+	run.Seed = new(uint64)
+	var got report.Document
+	require.NoError(t, json.Unmarshal([]byte(written(t, report.NewDocument(run, report.Origin{}, nil).JSON)), &got))
+	assert.Equal(t, runner.ExitBroken, got.Exit)
+	assert.NotNil(t, got.Seed)
+	assert.Len(t, got.Stale, 1)
+	require.Len(t, got.Surfaces, 4)
+	first := got.Surfaces[0].Cases[0]
+	assert.Equal(t, runner.Fail, first.Verdict)
+	assert.Equal(t, 3, *first.Step)
+	assert.Equal(t, "[0]", first.Expected)
+	assert.Equal(t, `"\u0000\u2028"`, first.Actual)
+	assert.Equal(t, "being mended", got.Surfaces[1].Cases[0].Known)
+	assert.Equal(t, "no hello within 10s", got.Surfaces[2].Broken)
+	assert.Equal(t, runner.Incomplete, got.Surfaces[2].Cases[0].Verdict)
+}
+
 func TestDocument_Sentences(t *testing.T) {
 	long := strings.Repeat("long", 12)
 	record := func(attempt int64) any { return map[string]any{"payload": long, "attempt": attempt} }

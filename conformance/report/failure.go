@@ -88,11 +88,12 @@ func writeModel(b *strings.Builder, c *corpus.Case, last int) {
 	if err != nil {
 		return // the case itself is wrong
 	}
-	for _, step := range c.Sequence()[:last] {
+	steps := c.Sequence()
+	for _, step := range steps[:last] {
 		_, _ = m.Call(step.Call.Op, step.Call.Args) // a refused call changes nothing
 	}
 	state := m.String()
-	fmt.Fprintf(b, "  model      %s, from this state:\n", answer(m.Call(c.Sequence()[last].Call.Op, c.Sequence()[last].Call.Args)))
+	fmt.Fprintf(b, "  model      %s, from this state:\n", answer(m.Call(steps[last].Call.Op, steps[last].Call.Args)))
 	writeLines(b, "             ", state, mostState)
 }
 

@@ -2,8 +2,6 @@ package report
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
@@ -116,9 +114,7 @@ func differenceOfLists(want, got []any) (path, wanted, gotten string) {
 }
 
 func differenceOfMaps(want, got map[string]any) (path, wanted, gotten string) {
-	keys := slices.AppendSeq(slices.Collect(maps.Keys(want)), maps.Keys(got))
-	slices.SortFunc(keys, wire.CompareKeys)
-	for _, key := range keys {
+	for _, key := range keysOf(want, got) {
 		left, inWant := want[key]
 		right, inGot := got[key]
 		switch {

@@ -59,7 +59,8 @@ type Cell struct {
 	InFlight bool   `json:"in_flight,omitempty"`
 }
 
-// A Keep reports whether a timeline includes the step with this number.
+// A Keep reports whether a timeline includes the step with this number. A timeline always
+// includes the constructor.
 type Keep func(step int) bool
 
 // All keeps every step.
@@ -68,15 +69,14 @@ func All(int) bool { return true }
 // window is how many steps [UpTo] keeps for each mark. A case may have thousands.
 const window = 40
 
-// UpTo keeps the constructor, and the last steps up to each of the marks.
+// UpTo keeps the last steps up to each of the marks.
 func UpTo(marks ...int) Keep {
 	return func(step int) bool {
-		return step == 0 || slices.ContainsFunc(marks, func(mark int) bool { return mark-window < step && step <= mark })
+		return slices.ContainsFunc(marks, func(mark int) bool { return mark-window < step && step <= mark })
 	}
 }
 
-// OfCase returns the timeline of a case. Its threads take turns, which is one of their
-// possible orders.
+// OfCase returns the timeline of a case. The threads of a concurrent case take turns.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
 	r := newRecorder(c, keep)
 	for _, s := range c.Sequence() {

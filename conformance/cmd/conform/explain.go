@@ -2,8 +2,6 @@ package main
 
 import (
 	"errors"
-	"io"
-	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/spf13/cobra"
@@ -39,12 +37,7 @@ func explainCommand() *cobra.Command {
 			if files.needsDocument() {
 				return files.write(report.Explain(cases, origin(), contractOf(folder)))
 			}
-			var texts []string
-			for i := range cases {
-				texts = append(texts, report.Explanation(&cases[i]))
-			}
-			_, err = io.WriteString(cmd.OutOrStdout(), strings.Join(texts, "\n"))
-			return err
+			return printCases(cmd.OutOrStdout(), cases, report.Explanation)
 		},
 	}
 	addCases(cmd.Flags(), &folder)

@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/spf13/cobra"
 )
@@ -27,14 +28,19 @@ works for the cases that conform makes from a good call, like wrong-ack-offset.`
 			if err != nil {
 				return err
 			}
-			var texts []string
-			for i := range selected {
-				texts = append(texts, report.Calls(&selected[i]))
-			}
-			_, err = io.WriteString(cmd.OutOrStdout(), strings.Join(texts, "\n"))
-			return err
+			return printCases(cmd.OutOrStdout(), selected, report.Calls)
 		},
 	}
 	addCases(cmd.Flags(), &folder)
 	return cmd
+}
+
+// printCases writes a description of each case, with empty lines between them.
+func printCases(w io.Writer, cases []corpus.Case, describe func(*corpus.Case) string) error {
+	var texts []string
+	for i := range cases {
+		texts = append(texts, describe(&cases[i]))
+	}
+	_, err := io.WriteString(w, strings.Join(texts, "\n"))
+	return err
 }

@@ -17,7 +17,7 @@ function matchesCase(filter, { spec = [], why = "", ...name }) {
   );
 }
 
-// select returns the entries that match the filter. An entry is a case with some of its results.
+// select returns the entries that match the filter. An entry is a case and its selected results.
 function select(report, filter) {
   const entries = report.cases.filter((c) => matchesCase(filter, c)).map((c) => ({ c, results: c.results }));
   return report.surfaces.length === 0 ? entries : narrow(entries, (result) => matchesResult(filter, result));

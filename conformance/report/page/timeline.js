@@ -19,10 +19,10 @@ function fit(text, most) {
 const textOf = (span) => fit(span.text, 40);
 const covers = (span, step) => span.from <= step.number && step.number <= span.to;
 const label = (x, row, text, style) => svg("text", { x, y: row * ROW + 16, class: style }, text);
-const box = (left, right, row, style) =>
-  svg("rect", { x: left, y: row * ROW + 2, width: right - left, height: ROW - 4, rx: 3, class: style });
+const box = (left, right, row) =>
+  svg("rect", { x: left, y: row * ROW + 2, width: right - left, height: ROW - 4, rx: 3 });
 
-// wasRight reports whether the step is known to have returned what is expected.
+// wasRight reports whether the step was compared and had the expected result.
 function wasRight(step, result) {
   if (step.recorded) return step.recorded === step.answer;
   return result.verdict === "pass" ? !step.thread : step.number < result.step;
@@ -294,9 +294,9 @@ const LEGENDS = {
   assign: "A lane is member · topic.",
 };
 
-// timelineFigure shows the steps of a case. Of many lanes, it shows those that changed last.
+// timelineFigure shows the steps of a case. If there are too many lanes, it prefers lanes with late changes.
 function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = MOST_LANES) {
-  const steps = allSteps.length > 1 ? allSteps.slice(1) : allSteps;
+  const steps = allSteps.slice(1); // the title shows the constructor
   const changed = (lane) => lane.spans.findLast((span) => span.from <= steps.at(-1).number)?.from;
   const begun = allLanes.filter(changed);
   const shown = new Set(begun.toSorted((a, b) => changed(b) - changed(a)).slice(0, mostLanes));
