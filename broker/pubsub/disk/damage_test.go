@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"testing"
 
@@ -113,10 +114,14 @@ func TestDamage_BitFlips(t *testing.T) {
 			flip(v, rng.IntN(len(v.content)))
 		}
 	}
-	for small, at := newSample(t, 2, 12), 0; at < len(small.content); at++ {
+	small := newSample(t, 2, 12)
+	for at := range small.content {
 		if at%4096 < 48 { // the headers of the page and of its first records
 			flip(small, at)
 		}
+	}
+	for _, name := range regexp.MustCompile("format|topics|messages|cursors|letters").FindAllIndex(small.content, -1) {
+		flip(small, name[1]-1) // the names of buckets have no checksum
 	}
 }
 

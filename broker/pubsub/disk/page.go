@@ -207,7 +207,7 @@ func (c *checker) tree(id uint64, low, high []byte) error {
 			}
 			err = c.tree(e.child, e.key, below)
 		case e.flags == bucketFlag:
-			err = c.bucket(e.value)
+			err = c.bucket(e.key, e.value)
 		default:
 			err = c.record(e.key, e.value)
 		}
@@ -220,8 +220,9 @@ func (c *checker) tree(id uint64, low, high []byte) error {
 
 // bucket checks a bucket. The value has the number of its root page, or the
 // whole bucket if it is small.
-func (c *checker) bucket(value []byte) error {
-	if len(value) < headerSize {
+func (c *checker) bucket(name, value []byte) error {
+	known := slices.ContainsFunc(buckets, func(b []byte) bool { return bytes.Equal(b, name) }) // a name has no checksum
+	if !known || len(value) < headerSize {
 		return errBucket
 	}
 	if root := order.Uint64(value); root != 0 {
@@ -268,7 +269,7 @@ type element struct {
 }
 
 var (
-	errBucket = errors.New("one of its buckets is damaged")
+	errBucket = errors.New("one of its buckets is damaged or belongs to another program")
 	errKind   = errors.New("it is no page of a tree")
 	errPacked = errors.New("its records do not follow each other")
 	errOrder  = errors.New("its keys are out of order")
