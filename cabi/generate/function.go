@@ -29,13 +29,8 @@ var (
 	definition  = regexp.MustCompile(`(?m)^\w[\w *]*\b(eb_\w+)\([^)]*\) \{`)
 )
 
-// readHeader returns the functions in the order of the header.
-func readHeader(path string) ([]function, error) {
-	header, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
-	code := comment.ReplaceAllString(string(header), "")
+// parseFunctions returns the functions of a header without comments, in their order.
+func parseFunctions(code string) ([]function, error) {
 	var functions []function
 	for _, match := range declaration.FindAllStringSubmatch(code, -1) {
 		f := function{result: strings.TrimSpace(match[1]), name: match[2]}
@@ -50,12 +45,12 @@ func readHeader(path string) ([]function, error) {
 	for _, f := range functions {
 		for _, p := range append(f.params, param{f.result, "the result"}) {
 			if !p.isPointer() && p.ctype != "int64_t" && p.ctype != "uint64_t" {
-				return nil, fmt.Errorf("%s: %s: %s has the type %s, but only int64_t, uint64_t and pointers are allowed", path, f.name, p.name, p.ctype)
+				return nil, fmt.Errorf("%s: %s has the type %s, but only int64_t, uint64_t and pointers are allowed", f.name, p.name, p.ctype)
 			}
 		}
 	}
 	if all := strings.Count(code, ");"); all != len(functions) {
-		return nil, fmt.Errorf("%s: %d of %d declarations have a form that this command knows", path, len(functions), all)
+		return nil, fmt.Errorf("%d of %d declarations have a form that this command knows", len(functions), all)
 	}
 	return functions, nil
 }

@@ -1,6 +1,6 @@
 // Command generate reads cabi/eventbroker.h and writes files for its functions: the C
 // functions that check their arguments and call Go, the list of exported symbols,
-// and the signatures for Python. Run it with `go generate ./cabi`.
+// and the signatures for Python and Java. Run it with `go generate ./cabi`.
 //
 // It writes no C function that a handwritten shim*.c already defines.
 package main
@@ -28,9 +28,14 @@ func main() {
 // generate returns the content of each generated file. Names are relative to dir,
 // the folder cabi.
 func generate(dir string) (map[string]string, error) {
-	functions, err := readHeader(filepath.Join(dir, "eventbroker.h"))
+	header, err := os.ReadFile(filepath.Join(dir, "eventbroker.h"))
 	if err != nil {
 		return nil, err
+	}
+	code := comment.ReplaceAllString(string(header), "")
+	functions, err := parseFunctions(code)
+	if err != nil {
+		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
 	handwritten, err := definedFunctions(dir)
 	if err != nil {
@@ -39,6 +44,7 @@ func generate(dir string) (map[string]string, error) {
 	return map[string]string{
 		"shim_gen.c":  shims(functions, handwritten),
 		"symbols.txt": symbols(functions),
-		"../bindings/python/src/eventbroker/_abi.py": pythonSignatures(functions),
+		"../bindings/python/src/eventbroker/_abi.py":                    pythonSignatures(functions),
+		"../bindings/java/src/main/java/io/github/eventbroker/Abi.java": javaClass(code, functions),
 	}, nil
 }

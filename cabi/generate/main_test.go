@@ -25,9 +25,7 @@ func TestUnknownDeclarationsAreRefused(t *testing.T) {
 		"int32_t eb_short(void);":       "eb_short: the result has the type int32_t",
 		"int64_t eb_real(double real);": "eb_real: real has the type double",
 	} {
-		header := filepath.Join(t.TempDir(), "header.h")
-		require.NoError(t, os.WriteFile(header, []byte("int64_t eb_known(void);\n"+declaration+"\n"), 0o600))
-		_, err := readHeader(header)
+		_, err := parseFunctions("int64_t eb_known(void);\n" + declaration + "\n")
 		assert.ErrorContains(t, err, problem)
 	}
 }

@@ -1,0 +1,42 @@
+package io.github.eventbroker;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The data that {@link EventBroker#send} adds to a record.
+ *
+ * @param time null if the record was added with {@code publish}
+ * @param key null if the record has no key
+ * @param headers in the order in which they were added
+ */
+public record Attributes(Instant time, String key, List<Header> headers) {
+    static final Attributes NONE = new Attributes(null, null, List.of());
+
+    /** Data beside the payload, for example the ID of a trace. */
+    public record Header(String name, String value) {
+        /** Refuses null. */
+        public Header {
+            if (name == null || value == null) {
+                throw Check.invalid("headers", (name == null ? "a name" : "a value") + " is null");
+            }
+        }
+    }
+
+    /** Copies the list. */
+    public Attributes {
+        headers = Check.list("headers", headers);
+    }
+
+    /** Returns the value of the last header with this name, or null. */
+    public String header(String name) {
+        Check.notNull("name", name);
+        return headers.reversed().stream().filter(header -> header.name.equals(name)).map(Header::value).findFirst().orElse(null);
+    }
+
+    static Attributes read(FrameReader in) {
+        Instant time = Instant.ofEpochMilli(in.int64());
+        String key = in.string();
+        return new Attributes(time, key.isEmpty() ? null : key, in.list(() -> new Header(in.string(), in.string())));
+    }
+}

@@ -1,0 +1,37 @@
+package io.github.eventbroker;
+
+/** The limits of a broker, for example {@code new BrokerOptions().maxPayload(100_000).binary(true)}. */
+public final class BrokerOptions {
+    long maxPayload;
+    long binary;
+    long kafkaLimits;
+
+    /** Creates the default options. */
+    public BrokerOptions() {}
+
+    /** Sets the most bytes of a payload with its key and headers, up to 1,048,576. The default, 0, means 1,024. */
+    public BrokerOptions maxPayload(int maxPayload) {
+        this.maxPayload = maxPayload;
+        return this;
+    }
+
+    /** Allows payloads of any bytes, and not only text; see {@link Bytes}. */
+    public BrokerOptions binary(boolean binary) {
+        this.binary = binary ? 1 : 0;
+        return this;
+    }
+
+    /**
+     * Allows the names that Kafka allows: up to 249 characters, also with dots, except for "." and "..". It also allows
+     * partitions with more than 1,000 records.
+     */
+    public BrokerOptions kafkaLimits(boolean kafkaLimits) {
+        this.kafkaLimits = kafkaLimits ? 1 : 0;
+        return this;
+    }
+
+    /** Writes eb_event_options or eb_message_options. */
+    long write(Call c) throws Throwable {
+        return c.options(maxPayload, binary, kafkaLimits);
+    }
+}

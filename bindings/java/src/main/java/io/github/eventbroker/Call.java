@@ -1,0 +1,187 @@
+package io.github.eventbroker;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+/**
+ * A call of libeventbroker, with native memory for its arguments and its output. {@code eb_event_topics(broker, buf,
+ * cap)} becomes:
+ *
+ * <pre>Call.run(broker, c -> { c.eventTopics(); return c.read().strings(); })</pre>
+ *
+ * The generated methods pass the handle, copy strings, repeat the call if the output needs more room, and throw for a
+ * status. Other pointers are addresses, which are valid until the body returns.
+ */
+final class Call extends Abi {
+    interface Body<T> {
+        T apply(Call c) throws Throwable;
+    }
+
+    private static final MethodHandle LAST_ERROR = Library.function("eb_last_error", 2);
+    private static final MethodHandle NEEDED = Library.function("eb_needed", 0);
+
+    private static final long CONNECTED = 1L << 62; // EB_CONNECTED
+    private static final int OUTPUT_SIZE = 72 * 1024; // enough for errors, batches, and polls with the default limits
+    private static final int BLOCK_SIZE = OUTPUT_SIZE + 16 * 1024;
+
+    // Unused calls. They do not belong to threads, because there may be a million virtual threads.
+    private static final int SLOTS = 64;
+    private static final int SPACING = 16; // gives each slot a cache line
+    private static final AtomicReferenceArray<Call> POOL = new AtomicReferenceArray<>(SLOTS * SPACING);
+
+    private final long block; // the output, and then the arguments
+    private final List<Long> extraBlocks = new ArrayList<>(); // for larger data; freed after the call
+    private long used; // bytes of block
+    private long handle;
+    private long output;
+    private long outputSize;
+    private int items; // that the output has room for
+    private long copiedLength;
+
+    private Call() throws Throwable {
+        block = Libc.malloc(BLOCK_SIZE);
+    }
+
+    static boolean isConnected(long handle) {
+        return (handle & CONNECTED) != 0;
+    }
+
+    /** Runs the body. The handle is 0 for functions that take none. */
+    static <T> T run(long handle, Body<T> body) {
+        return isConnected(handle) ? Wait.offCarrier(() -> runHere(handle, body)) : runHere(handle, body);
+    }
+
+    private static <T> T runHere(long handle, Body<T> body) {
+        int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SPACING;
+        try {
+            Call call = POOL.getAndSet(slot, null);
+            if (call == null) {
+                call = new Call();
+            }
+            try {
+                call.handle = handle;
+                call.used = OUTPUT_SIZE;
+                call.reserve(1, OUTPUT_SIZE);
+                return body.apply(call);
+            } finally {
+                call.release(slot);
+            }
+        } catch (Throwable e) {
+            throw BrokerException.unchecked(e);
+        }
+    }
+
+    private void release(int slot) throws Throwable {
+        while (!extraBlocks.isEmpty()) {
+            Libc.free(extraBlocks.removeLast());
+        }
+        if (!POOL.compareAndSet(slot, null, this)) {
+            Libc.free(block);
+        }
+    }
+
+    /** Returns the address of memory that is aligned to 8. */
+    private long allocate(long size) throws Throwable {
+        if (size > BLOCK_SIZE - used) {
+            extraBlocks.add(Libc.malloc(size));
+            return extraBlocks.getLast();
+        }
+        long address = block + used;
+        used += (size + 7) & -8;
+        return address;
+    }
+
+    /** Copies an array or a struct of 64-bit fields, and returns its address. */
+    long words(long... words) throws Throwable {
+        long address = allocate(8L * words.length);
+        MemorySegment.copy(words, 0, Libc.MEMORY, JAVA_LONG, address, words.length);
+        return address;
+    }
+
+    /** Copies a struct of options, with its size in front of the fields, and returns its address. */
+    long options(long... fields) throws Throwable {
+        long[] struct = new long[1 + fields.length];
+        struct[0] = 8L * struct.length;
+        System.arraycopy(fields, 0, struct, 1, fields.length);
+        return words(struct);
+    }
+
+    /** Returns the address of a copy, or NULL for null, which the library refuses unless the text is optional. */
+    @Override
+    long copy(String argument, String text) throws Throwable {
+        return copy(text == null ? null : Bytes.encode(argument, text));
+    }
+
+    @Override
+    long copy(byte[] bytes) throws Throwable {
+        copiedLength = bytes == null ? 0 : bytes.length;
+        if (bytes == null) {
+            return 0;
+        }
+        long address = allocate(bytes.length);
+        MemorySegment.copy(bytes, 0, Libc.MEMORY, JAVA_BYTE, address, bytes.length);
+        return address;
+    }
+
+    /** Returns the length of the last copy. */
+    @Override
+    long copiedLength() {
+        return copiedLength;
+    }
+
+    @Override
+    long handle() {
+        return handle;
+    }
+
+    /** Returns the address for any result that the library writes. */
+    @Override
+    long output() {
+        return output;
+    }
+
+    @Override
+    long outputSize() {
+        return outputSize;
+    }
+
+    /**
+     * Makes the output exactly large enough for this many items. If the library asks for more room, it means the room
+     * for one item. By default, the whole output is one item.
+     */
+    void reserve(int items, long itemSize) throws Throwable {
+        this.items = items;
+        outputSize = items * itemSize;
+        output = outputSize <= OUTPUT_SIZE ? block : allocate(outputSize);
+    }
+
+    /** Returns a reader at the beginning of the output. */
+    FrameReader read() {
+        return new FrameReader(output);
+    }
+
+    /**
+     * Returns false for a result, true after it has enlarged the output, and throws for any other status. The size and
+     * the message belong to the system's thread. Nothing may block before they are read, because a virtual thread could
+     * continue on another carrier.
+     */
+    @Override
+    boolean needsLargerOutput(long result) throws Throwable {
+        if (result >= -1) {
+            return false;
+        }
+        if (result == BUFFER_TOO_SMALL) {
+            reserve(items, (long) NEEDED.invokeExact());
+            return true;
+        }
+        long length = (long) LAST_ERROR.invokeExact(block, (long) OUTPUT_SIZE);
+        throw BrokerException.of((int) result, new String(new FrameReader(block).bytes(length), UTF_8));
+    }
+}

@@ -1,0 +1,85 @@
+package io.github.eventbroker;
+
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Checks the arguments that the library never sees as they are. Errors have the library's form and names. */
+final class Check {
+    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Instant YEAR_10000 = Instant.ofEpochSecond(253_402_300_800L);
+
+    private Check() {}
+
+    static IllegalArgumentException invalid(String argument, String reason) {
+        return new IllegalArgumentException("invalid argument: " + argument + ": " + reason);
+    }
+
+    static <T> T notNull(String argument, T value) {
+        if (value == null) {
+            throw invalid(argument, "is null");
+        }
+        return value;
+    }
+
+    static int range(String argument, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw invalid(argument, value + " is outside " + min + " through " + max);
+        }
+        return value;
+    }
+
+    /** Returns an unmodifiable copy. */
+    static <T> List<T> list(String argument, List<T> list) {
+        notNull(argument, list);
+        try {
+            return List.copyOf(list);
+        } catch (NullPointerException _) {
+            throw invalid(argument, "an element is null");
+        }
+    }
+
+    /** Returns an unmodifiable copy of a batch. */
+    static <T> List<T> batch(String argument, List<T> list) {
+        if (notNull(argument, list).size() > Abi.EVENT_MAX_BATCH) {
+            throw invalid(argument, "has " + list.size() + " elements, more than " + Abi.EVENT_MAX_BATCH);
+        }
+        return list(argument, list);
+    }
+
+    /** Returns the duration in milliseconds, rounded up. */
+    static long millis(String argument, Duration duration) {
+        if (notNull(argument, duration).isNegative() || duration.compareTo(LONGEST) > 0) {
+            throw invalid(argument, duration + " is outside 0 through 24 hours");
+        }
+        return Math.ceilDiv(duration.toNanos(), 1_000_000);
+    }
+
+    /** Returns the duration in milliseconds, and refuses 0, which the library would take for its default. */
+    static long positiveMillis(String argument, Duration duration) {
+        if (notNull(argument, duration).isZero()) {
+            throw invalid(argument, "is 0");
+        }
+        return millis(argument, duration);
+    }
+
+    /** Returns the milliseconds since 1970. */
+    static long millis(String argument, Instant time) {
+        if (notNull(argument, time).isBefore(Instant.EPOCH) || !time.isBefore(YEAR_10000)) {
+            throw invalid(argument, time + " is outside the years 1970 through 9999");
+        }
+        return time.toEpochMilli();
+    }
+
+    static String path(String argument, Path path) {
+        if (notNull(argument, path).getFileSystem() != FileSystems.getDefault()) {
+            throw invalid(argument, "is not in the default file system");
+        }
+        if (path.toString().isEmpty()) {
+            throw invalid(argument, "is empty");
+        }
+        return path.toString();
+    }
+}

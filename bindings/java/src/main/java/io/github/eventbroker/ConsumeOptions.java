@@ -1,0 +1,38 @@
+package io.github.eventbroker;
+
+import java.time.Duration;
+
+/** Options of {@link EventBroker#consume}, for example {@code new ConsumeOptions().timeout(Duration.ofSeconds(1))}. */
+public final class ConsumeOptions {
+    int maxAttempts = Member.DEFAULT_ATTEMPTS;
+    long backoff = Member.DEFAULT_BACKOFF;
+    long timeout = Deadline.NO_LIMIT;
+    String member;
+
+    /** Creates the default options. */
+    public ConsumeOptions() {}
+
+    /** Ends the loop if no record comes for this long. By default, the loop waits without limit. */
+    public ConsumeOptions timeout(Duration timeout) {
+        this.timeout = Check.millis("timeout", timeout);
+        return this;
+    }
+
+    /** Sets the number of attempts, like {@link ServeOptions#maxAttempts(int)}. */
+    public ConsumeOptions maxAttempts(int maxAttempts) {
+        this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
+        return this;
+    }
+
+    /** Sets the rest after a failed attempt, like {@link ServeOptions#backoff(Duration)}. */
+    public ConsumeOptions backoff(Duration backoff) {
+        this.backoff = Check.millis("backoff", backoff);
+        return this;
+    }
+
+    /** Sets the name of the member, which must be new in the group. By default it is random. */
+    public ConsumeOptions member(String member) {
+        this.member = Check.notNull("member", member);
+        return this;
+    }
+}

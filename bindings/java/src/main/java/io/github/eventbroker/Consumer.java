@@ -1,0 +1,215 @@
+package io.github.eventbroker;
+
+import io.github.eventbroker.EventBroker.BrokerRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * A member of a group, from {@link Topic#join}. Loops and services are made of its method {@link #next}. Several
+ * threads may use the same consumer; they share the partitions of the member.
+ */
+public final class Consumer implements AutoCloseable {
+    /** How a delivery ends. */
+    public enum Outcome { // in the order of eb_event_outcome
+        /** The record is done: the group continues with the next record. */
+        ACK,
+        /** The attempt has failed: the record is delivered again. */
+        RETRY,
+        /** The attempt has failed: the record becomes a dead letter, and the group continues. */
+        REJECT,
+        /** There was no attempt: the record is delivered again, with the same attempt. */
+        RELEASE,
+        /** Nothing changes: the result says whether the delivery is still in flight. */
+        KEEP
+    }
+
+    /**
+     * Ends a delivery.
+     *
+     * @param rest how long the partition then delivers nothing to the group; zero with {@link Outcome#KEEP}
+     */
+    public record Settlement(int partition, long delivery, Outcome outcome, Duration rest) {
+        /** Settles the delivery of a record, without a rest. */
+        public Settlement(ConsumerRecord record, Outcome outcome) {
+            this(record, outcome, Duration.ZERO);
+        }
+
+        /** Settles the delivery of a record. */
+        public Settlement(ConsumerRecord record, Outcome outcome, Duration rest) {
+            this(Check.notNull("record", record).partition(), record.delivery(), outcome, rest);
+        }
+    }
+
+    /**
+     * The result of {@link #next}.
+     *
+     * @param settled for each settlement 1; or 0 if its delivery had ended before; or -1 if there was no room for
+     *     another dead letter, so that the record will be delivered again after at least a second
+     */
+    public record Taken(List<Integer> settled, List<ConsumerRecord> records) {
+        /** Copies the lists. */
+        public Taken {
+            settled = Check.list("settled", settled);
+            records = Check.list("records", records);
+        }
+    }
+
+    /** The partitions that a member has lost and got. A partition that was lost and came back is in both lists. */
+    public record Rebalance(List<Integer> revoked, List<Integer> assigned) {
+        /** Copies the lists. */
+        public Rebalance {
+            revoked = Check.list("revoked", revoked);
+            assigned = Check.list("assigned", assigned);
+        }
+    }
+
+    /** Calls eb_event_consumer_next or eb_event_consumer_next_at. */
+    private interface Next {
+        long call(Call c, long settlements, long count, long maxRecords, long time) throws Throwable;
+    }
+
+    final Handle handle;
+    private final String topic;
+    private volatile long longest; // bytes of the longest record that the broker accepts; 0 until the library has said it
+
+    Consumer(String topic, Handle parent, Call.Body<?> open) {
+        this.topic = topic;
+        handle = parent.derive(open, Call::eventConsumerClose);
+    }
+
+    /** Adds the member to its group, like {@link EventBroker#join}. */
+    public int[] join() {
+        return handle.call(c -> {
+            long count = c.eventConsumerJoin(c.output(), Abi.EVENT_MAX_PARTITIONS);
+            return c.read().int32s(count);
+        });
+    }
+
+    /** Removes the member from its group, like {@link EventBroker#leave}. */
+    public boolean leave() {
+        return handle.call(c -> c.eventConsumerLeave() == 1);
+    }
+
+    /** Returns the next records without waiting, like {@link EventBroker#poll}. */
+    public List<BrokerRecord> poll(int maxRecords) {
+        return handle.call(c -> BrokerRecord.read(topic, c.eventConsumerPoll(maxRecords), c));
+    }
+
+    /** Acknowledges a record, like {@link EventBroker#ack}. */
+    public boolean ack(int partition, long offset) {
+        return handle.call(c -> c.eventConsumerAck(partition, offset) == 1);
+    }
+
+    /** Gives back a record, like {@link EventBroker#retry}. */
+    public boolean retry(int partition, long offset) {
+        return handle.call(c -> c.eventConsumerRetry(partition, offset) == 1);
+    }
+
+    /**
+     * Settles up to 1,024 deliveries, and then takes at most one record from each partition of the member, and at most
+     * {@code maxRecords}, from 0 through 64. If there are none, it waits. It returns no records after the timeout, or
+     * if meanwhile the member leaves, the topic is deleted, or the consumer or the broker is closed.
+     *
+     * @throws IllegalArgumentException also if the member is not in the group
+     * @throws InterruptedException if the thread is interrupted; the deliveries are settled, and no record is taken
+     */
+    public Taken next(List<Settlement> settlements, int maxRecords, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        Check.range("max_records", maxRecords, 0, Abi.EVENT_MAX_RECORDS);
+        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
+        Taken first = take(settlements, Thread.currentThread().isInterrupted() ? 0 : maxRecords, 0);
+        if (!first.records.isEmpty()) {
+            return first;
+        }
+        Wait.checkInterrupt();
+        while (maxRecords > 0 && Poller.await(handle.number, deadline)) {
+            try {
+                List<ConsumerRecord> records = take(List.of(), maxRecords, 0).records;
+                if (!records.isEmpty()) {
+                    return new Taken(first.settled, records);
+                }
+            } catch (IllegalArgumentException | IllegalStateException | UnreachableException | TimedOutException | UnknownOutcomeException _) {
+                break; // the caller needs the results of its settlements, and gets the error from its next call
+            }
+        }
+        return first;
+    }
+
+    /** Does the same as {@link #next}, but does not wait and reads no clock. Use it in tests, or to replay calls. */
+    public Taken nextAt(List<Settlement> settlements, int maxRecords, Instant now) {
+        handle.checkOpen();
+        return take(Call::eventConsumerNextAt, settlements, maxRecords, Check.millis("now", now));
+    }
+
+    /**
+     * Waits until the partitions of the member change, and returns all changes since the last call, or null after the
+     * timeout. The first call returns the partitions that the member owns. If the member leaves or the topic is
+     * deleted, its remaining partitions are revoked. Only one thread should call this method for a member.
+     */
+    public Rebalance nextRebalance(Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        return Wait.inSlices(handle, Deadline.after(Check.millis("timeout", timeout)), this::takeRebalance);
+    }
+
+    /** Closes this object, and ends the calls that wait. The member stays in its group; see {@link #leave}. */
+    @Override
+    public void close() {
+        handle.close();
+    }
+
+    /** Returns another consumer for the same member, which is closed and hurried separately. */
+    Consumer copy() {
+        return new Consumer(topic, handle, c -> c.eventConsumerClone(c.output()));
+    }
+
+    /** Does the same as next, but waits in the library, where no interrupt arrives. */
+    Taken take(List<Settlement> settlements, int maxRecords, long timeout) {
+        return take(Call::eventConsumerNext, settlements, maxRecords, timeout);
+    }
+
+    private Taken take(Next next, List<Settlement> settlements, int maxRecords, long time) {
+        List<Settlement> batch = Check.batch("settlements", settlements);
+        long[] words = toWords(batch);
+        return handle.call(c -> {
+            long address = c.words(words);
+            int room = Math.clamp(maxRecords, 0, Abi.EVENT_MAX_RECORDS);
+            c.reserve(room, longest);
+            long count = next.call(c, address, batch.size(), maxRecords, time);
+            if (longest == 0 && room > 0) {
+                longest = c.outputSize() / room;
+            }
+            var results = new FrameReader(address);
+            return new Taken(FrameReader.repeat(batch.size(), () -> (int) results.skip(32).int64()), ConsumerRecord.read(topic, count, c));
+        });
+    }
+
+    /** Returns an array of eb_event_settlement. */
+    private static long[] toWords(List<Settlement> settlements) {
+        long[] words = new long[5 * settlements.size()];
+        for (int i = 0; i < settlements.size(); i++) {
+            Settlement settlement = settlements.get(i);
+            words[5 * i] = settlement.partition;
+            words[5 * i + 1] = settlement.delivery;
+            words[5 * i + 2] = Check.notNull("settlements: outcome", settlement.outcome).ordinal();
+            words[5 * i + 3] = Check.millis("settlements: rest", settlement.rest);
+        }
+        return words;
+    }
+
+    /** Does the same as nextRebalance, but waits in the library. */
+    Rebalance takeRebalance(long timeout) {
+        return handle.call(c -> {
+            if (c.eventConsumerNextRebalance(timeout, c.output(), c.output() + 8) == 0) {
+                return null;
+            }
+            FrameReader in = c.read();
+            return new Rebalance(partitions(in.int64()), partitions(in.int64()));
+        });
+    }
+
+    private static List<Integer> partitions(long bits) {
+        return BitSet.valueOf(new long[] {bits}).stream().boxed().toList();
+    }
+}

@@ -1,0 +1,27 @@
+package io.github.eventbroker;
+
+import java.util.List;
+
+/**
+ * A record from {@link Consumer#next}, or a dead letter.
+ *
+ * @param attempt 1 plus the number of failed attempts
+ * @param delivery the number of this delivery; the broker never uses it again
+ * @param attributes the key, the headers and the time
+ */
+public record ConsumerRecord(String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes) {
+    /** Reads eb_event_consumer_record. */
+    static List<ConsumerRecord> read(String topic, long count, Call c) {
+        FrameReader headers = c.read();
+        FrameReader texts = headers.after(32 * count);
+        return FrameReader.repeat(count, () -> {
+            long offset = headers.int64();
+            long delivery = headers.int64();
+            int partition = headers.int32();
+            int attempt = headers.int32();
+            String payload = texts.text(headers.int32());
+            Attributes attributes = headers.int32() == 0 ? Attributes.NONE : Attributes.read(texts);
+            return new ConsumerRecord(topic, partition, offset, payload, attempt, delivery, attributes);
+        });
+    }
+}

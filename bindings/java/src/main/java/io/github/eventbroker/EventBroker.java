@@ -1,0 +1,362 @@
+package io.github.eventbroker;
+
+import java.lang.ref.Reference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A broker whose topics have bounded partitions. Each consumer group gets every record, and its members divide the
+ * partitions among them. A record is deleted when every group has acknowledged it.
+ *
+ * {@snippet :
+ * try (var broker = new EventBroker(1000)) {
+ *     broker.create("orders", 6);
+ *     Service billing = broker.serve("orders", "billing", order -> bill(order.payload()));
+ *     broker.send("orders", "a book");
+ *     billing.drain(Duration.ofSeconds(10));
+ * }
+ * }
+ *
+ * A topic that does not exist is an invalid argument, except in {@link #create} and {@link #deleteTopic}. The
+ * {@linkplain io.github.eventbroker package} describes errors, limits and threads.
+ */
+public final class EventBroker implements AutoCloseable {
+    /** A record from {@link #poll}. Partitions, and the offsets in each partition, are counted from 0. */
+    public record BrokerRecord(String topic, int partition, long offset, String payload) {
+        /** Reads eb_event_record. */
+        static List<BrokerRecord> read(String topic, long count, Call c) {
+            FrameReader headers = c.read();
+            FrameReader payloads = headers.after(16 * count);
+            return FrameReader.repeat(count, () -> {
+                long offset = headers.int64();
+                return new BrokerRecord(topic, headers.int32(), offset, payloads.text(headers.int32()));
+            });
+        }
+    }
+
+    /** An item for {@link #publishMany}. */
+    public record Message(int partition, String payload) {}
+
+    /** The position of a record in its topic. */
+    public record Position(int partition, long offset) {
+        /** Reads the result of a function like eb_event_send. */
+        static Position read(long partition, Call c) {
+            return new Position((int) partition, c.read().int64());
+        }
+    }
+
+    final Handle handle;
+
+    /** Creates a broker without topics. Each partition will hold at most this many records, from 1 through 1,000. */
+    public EventBroker(int capacityPerPartition) {
+        this(capacityPerPartition, new BrokerOptions());
+    }
+
+    /** Creates a broker with other limits. */
+    public EventBroker(int capacityPerPartition, BrokerOptions options) {
+        Check.notNull("options", options);
+        handle = Handle.open(c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), Call::eventClose);
+    }
+
+    private EventBroker(Handle handle) {
+        this.handle = handle;
+    }
+
+    /**
+     * Connects to the broker with this name in a cluster. The first client creates the broker, and later clients must
+     * give the same capacity.
+     *
+     * <p>Each call then waits for the cluster's answer, by default at most 30 seconds, also after an interrupt. Without
+     * an answer it throws {@link UnreachableException} or {@link TimedOutException} if nothing has changed, and {@link
+     * UnknownOutcomeException} if it may still take effect.
+     *
+     * @param url a NATS server, for example {@code nats://localhost:4222}, or several with commas
+     */
+    public static EventBroker connect(String url, String name, int capacityPerPartition) {
+        return connect(url, name, capacityPerPartition, new ConnectOptions());
+    }
+
+    /** Connects to a broker in a cluster, with options. */
+    public static EventBroker connect(String url, String name, int capacityPerPartition, ConnectOptions options) {
+        Check.notNull("options", options);
+        Call.Body<?> connect = c -> c.eventConnect(url, name, capacityPerPartition, options.write(c), c.output());
+        return new EventBroker(Wait.offCarrier(() -> Handle.open(connect, Call::eventClose)));
+    }
+
+    /**
+     * Returns an object for a broker that another language or class loader has created in this process. Closing the
+     * object leaves the broker open. If the handle is wrong, calls throw {@link IllegalStateException}.
+     */
+    public static EventBroker fromHandle(long handle) {
+        return new EventBroker(Handle.borrow(handle));
+    }
+
+    /** Returns the number with which other code in this process can use the broker. Keep this object until then. */
+    public long handle() {
+        handle.checkOpen();
+        return handle.number;
+    }
+
+    /** Adds a topic with 1 to 64 empty partitions. Returns false, and changes nothing, if the topic exists. */
+    public boolean create(String topic, int partitionCount) {
+        return handle.call(c -> c.eventCreate(topic, partitionCount) == 1);
+    }
+
+    /**
+     * Adds the member to the group, and returns its partitions in ascending order. A new group starts at the earliest
+     * records. With n members sorted by name, partition p belongs to member p mod n. If a partition changes its owner,
+     * its record in flight is delivered again. Joining again changes nothing.
+     */
+    public int[] join(String topic, String group, String member) {
+        return handle.call(c -> {
+            long count = c.eventJoin(topic, group, member, c.output(), Abi.EVENT_MAX_PARTITIONS);
+            return c.read().int32s(count);
+        });
+    }
+
+    /** Removes the member, or returns false if it is not in the group. A group keeps its progress without members. */
+    public boolean leave(String topic, String group, String member) {
+        return handle.call(c -> c.eventLeave(topic, group, member) == 1);
+    }
+
+    /** Appends the payload to the partition and returns its offset, or -1 if the partition is full. */
+    public long publish(String topic, int partition, String payload) {
+        return handle.call(c -> c.eventPublish(topic, partition, payload));
+    }
+
+    /**
+     * Returns the next records for the member, without waiting: at most one from each of its partitions, and at most
+     * {@code maxRecords}, from 1 through 64. Each record is then in flight: its partition delivers nothing more to the
+     * group until {@link #ack} or {@link #retry}. The list is empty if the member is not in the group.
+     */
+    public List<BrokerRecord> poll(String topic, String group, String member, int maxRecords) {
+        return handle.call(c -> BrokerRecord.read(topic, c.eventPoll(topic, group, member, maxRecords), c));
+    }
+
+    /** Acknowledges a record from {@link #poll}. Returns false if the record is not in flight for this member. */
+    public boolean ack(String topic, String group, String member, int partition, long offset) {
+        return handle.call(c -> c.eventAck(topic, group, member, partition, offset) == 1);
+    }
+
+    /** Gives back a record for the next {@link #poll}. Returns false if the record is not in flight for this member. */
+    public boolean retry(String topic, String group, String member, int partition, long offset) {
+        return handle.call(c -> c.eventRetry(topic, group, member, partition, offset) == 1);
+    }
+
+    /**
+     * Publishes up to 1,024 messages. The batch is validated as a whole, and then published atomically. Returns the
+     * offset of each message, or -1 if its partition was full.
+     */
+    public long[] publishMany(String topic, List<Message> messages) {
+        handle.checkOpen();
+        List<Message> batch = Check.batch("messages", messages);
+        var frame = new FrameWriter();
+        List<byte[]> payloads = new ArrayList<>(batch.size());
+        for (Message message : batch) {
+            payloads.add(message.payload == null ? new byte[0] : Bytes.encode("messages", message.payload));
+            frame.number(message.partition).number(message.payload == null ? -1 : payloads.getLast().length);
+        }
+        payloads.forEach(frame::raw);
+        return handle.call(c -> {
+            c.eventPublishMany(topic, frame.toBytes(), batch.size(), c.output());
+            FrameReader in = c.read();
+            long[] offsets = new long[batch.size()];
+            Arrays.setAll(offsets, _ -> in.int64());
+            return offsets;
+        });
+    }
+
+    /** Acknowledges up to 1,024 records atomically, and returns the result of {@link #ack} for each record. */
+    public boolean[] ackMany(String topic, String group, String member, List<Position> positions) {
+        handle.checkOpen();
+        List<Position> batch = Check.batch("positions", positions);
+        var frame = new FrameWriter();
+        batch.forEach(position -> frame.number(position.partition).number(position.offset));
+        byte[] results = handle.call(c -> {
+            c.eventAckMany(topic, group, member, c.copy(frame.toBytes()), batch.size(), c.output());
+            return c.read().bytes(batch.size());
+        });
+        boolean[] acked = new boolean[results.length];
+        for (int i = 0; i < acked.length; i++) {
+            acked[i] = results[i] == 1;
+        }
+        return acked;
+    }
+
+    /**
+     * Publishes a record. The partitions take turns.
+     *
+     * @throws FullException if there is no room
+     */
+    public Position send(String topic, String payload) {
+        return send(topic, payload, new SendOptions());
+    }
+
+    /**
+     * Publishes a record with a key, headers or a time.
+     *
+     * @throws FullException if there is no room
+     */
+    public Position send(String topic, String payload, SendOptions options) {
+        return handle.call(c -> {
+            byte[] attributes = Check.notNull("options", options).attributes();
+            return Position.read(c.eventSend(topic, options.partition, payload, attributes, 0, c.output()), c);
+        });
+    }
+
+    /**
+     * Publishes a record, and waits for room if there is none. Calls get room in the order in which they came.
+     *
+     * @throws FullException if there is no room after the timeout
+     * @throws InterruptedException if the thread is interrupted; then the record is not published
+     */
+    public Position send(String topic, String payload, SendOptions options, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
+        Wait.checkInterrupt();
+        try {
+            return send(topic, payload, options);
+        } catch (FullException e) {
+            if (deadline.isOver()) {
+                throw e;
+            }
+        }
+        long sender = handle.call(Handle.numberFrom(c -> c.eventSender(topic, options.partition, payload, options.attributes(), c.output())));
+        try {
+            return awaitRoom(sender, deadline);
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /** Stops the sender however the wait ends, because only that tells whether the record was published. */
+    private static Position awaitRoom(long sender, Deadline deadline) throws InterruptedException {
+        Throwable failure = null;
+        try {
+            Poller.await(sender, deadline);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            failure = e;
+        }
+        try {
+            return Call.run(sender, c -> Position.read(c.eventSenderStop(c.output()), c));
+        } catch (FullException e) {
+            Wait.checkInterrupt();
+            throw failure == null ? e : BrokerException.unchecked(failure);
+        }
+    }
+
+    /** Adds a new member to the group, and returns its records for a {@code for} loop; see {@link Records}. */
+    public Records consume(String topic, String group) {
+        return consume(topic, group, new ConsumeOptions());
+    }
+
+    /** Returns the records for a {@code for} loop, with options. */
+    public Records consume(String topic, String group, ConsumeOptions options) {
+        handle.checkOpen();
+        Check.notNull("options", options);
+        return new Records(new Member(this, topic, group, options.member, options.maxAttempts, options.backoff), options.timeout);
+    }
+
+    /** Adds a new member to the group, and starts a thread that calls the handler with its records. */
+    public Service serve(String topic, String group, Service.Handler handler) {
+        return serve(topic, group, new ServeOptions(), handler);
+    }
+
+    /** Starts a service with options, for example with several workers. */
+    public Service serve(String topic, String group, ServeOptions options, Service.Handler handler) {
+        handle.checkOpen();
+        Check.notNull("options", options);
+        Check.notNull("handler", handler);
+        return new Service(new Member(this, topic, group, options.member, options.maxAttempts, options.backoff), options, handler).start();
+    }
+
+    /**
+     * Waits until the group has settled every record of the topic: each is acknowledged or a dead letter.
+     *
+     * @throws TimedOutException after the timeout; the message says how many records are left
+     */
+    public void waitIdle(String topic, String group, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        Wait.inSlices(handle, Deadline.after(Check.millis("timeout", timeout)), slice -> handle.call(c -> c.eventWaitIdle(topic, group, slice)));
+    }
+
+    /** Returns the records that the group has given up, in the order in which they were rejected. */
+    public List<ConsumerRecord> deadLetters(String topic, String group) {
+        return handle.call(c -> ConsumerRecord.read(topic, c.eventDeadLetters(topic, group), c));
+    }
+
+    /**
+     * Delivers dead letters again, before other records and from attempt 1. {@link #poll} does not return them.
+     *
+     * @param deliveries the {@link ConsumerRecord#delivery} of each dead letter; unknown numbers are ignored
+     * @return the number of dead letters found
+     */
+    public int redeliver(String topic, String group, long[] deliveries) {
+        return handle.call(c -> (int) c.eventRedeliver(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
+    }
+
+    /** Deletes dead letters. The arguments and the result are the same as for {@link #redeliver}. */
+    public int discard(String topic, String group, long[] deliveries) {
+        return handle.call(c -> (int) c.eventDiscard(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
+    }
+
+    /**
+     * Makes the group continue at a retained record, or at the end of the partition. A delivery in flight ends. Returns
+     * false if the group does not exist.
+     */
+    public boolean seek(String topic, String group, int partition, long offset) {
+        return handle.call(c -> c.eventSeek(topic, group, partition, offset) == 1);
+    }
+
+    /** Deletes the group with its members and its progress. Returns false if the group does not exist. */
+    public boolean deleteGroup(String topic, String group) {
+        return handle.call(c -> c.eventDeleteGroup(topic, group) == 1);
+    }
+
+    /** Deletes the topic with its records and groups. Returns false if the topic does not exist. */
+    public boolean deleteTopic(String topic) {
+        return handle.call(c -> c.eventDeleteTopic(topic) == 1);
+    }
+
+    /** Returns the sorted names of all topics. */
+    public List<String> topics() {
+        return handle.call(c -> {
+            c.eventTopics();
+            return c.read().strings();
+        });
+    }
+
+    /** Returns the sorted names of the topic's groups. */
+    public List<String> groups(String topic) {
+        return handle.call(c -> {
+            c.eventGroups(topic);
+            return c.read().strings();
+        });
+    }
+
+    /** Returns the offsets of the topic, and the members and the lag of each group. */
+    public TopicDescription describe(String topic) {
+        return handle.call(c -> {
+            c.eventDescribe(topic);
+            return TopicDescription.read(c.read());
+        });
+    }
+
+    /** Looks up a topic once, for faster calls. */
+    public Topic topic(String topic) {
+        return new Topic(this, topic, handle.derive(c -> c.eventTopic(topic, c.output()), Call::eventTopicClose));
+    }
+
+    /**
+     * Closes the broker, frees its memory, and ends its loops and services. A broker in a cluster remains, but the
+     * members of this connection leave. Closing twice is allowed.
+     */
+    @Override
+    public void close() {
+        handle.close();
+    }
+}

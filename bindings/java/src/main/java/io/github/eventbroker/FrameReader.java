@@ -1,0 +1,96 @@
+package io.github.eventbroker;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
+import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
+
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Reads the output of the library in order. eventbroker.h describes the structs and frames. */
+final class FrameReader {
+    private long address;
+
+    FrameReader(long address) {
+        this.address = address;
+    }
+
+    /** Returns another reader that begins this many bytes later, for example at the payloads behind the headers. */
+    FrameReader after(long bytes) {
+        return new FrameReader(address + bytes);
+    }
+
+    FrameReader skip(long bytes) {
+        address += bytes;
+        return this;
+    }
+
+    long int64() {
+        return Libc.MEMORY.get(JAVA_LONG_UNALIGNED, advance(8));
+    }
+
+    int int32() {
+        return Libc.MEMORY.get(JAVA_INT_UNALIGNED, advance(4));
+    }
+
+    int[] int32s(long count) {
+        return Libc.MEMORY.asSlice(advance(4 * count), 4 * count).toArray(JAVA_INT_UNALIGNED);
+    }
+
+    byte[] bytes(long length) {
+        byte[] bytes = new byte[Math.toIntExact(length)];
+        MemorySegment.copy(Libc.MEMORY, JAVA_BYTE, advance(length), bytes, 0, bytes.length);
+        return bytes;
+    }
+
+    String text(long length) {
+        return Bytes.asString(bytes(length));
+    }
+
+    /** Reads a string of a frame as bytes, or null. */
+    byte[] data() {
+        long length = int64();
+        return length < 0 ? null : new FrameReader(advance((length + 7) & -8)).bytes(length);
+    }
+
+    /** Reads a string of a frame, or null. */
+    String string() {
+        byte[] data = data();
+        return data == null ? null : Bytes.asString(data);
+    }
+
+    List<String> strings() {
+        return list(this::string);
+    }
+
+    /** Reads the "int32s" of a frame. */
+    List<Integer> integers() {
+        List<Integer> list = list(this::int32);
+        skip(list.size() % 2 * 4);
+        return list;
+    }
+
+    /** Reads a list of a frame. */
+    <T> List<T> list(Supplier<T> element) {
+        return repeat(int64(), element);
+    }
+
+    /** Returns an unmodifiable list with this number of elements. */
+    static <T> List<T> repeat(long count, Supplier<T> element) {
+        if (count <= 1) {
+            return count == 0 ? List.of() : List.of(element.get());
+        }
+        List<T> list = new ArrayList<>((int) count);
+        while (list.size() < count) {
+            list.add(element.get());
+        }
+        return List.copyOf(list);
+    }
+
+    private long advance(long bytes) {
+        address += bytes;
+        return address - bytes;
+    }
+}

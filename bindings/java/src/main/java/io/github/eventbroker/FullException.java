@@ -1,0 +1,11 @@
+package io.github.eventbroker;
+
+/** The partition is full, and nothing was published. The message says which group is behind. */
+public final class FullException extends BrokerException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates an exception with this message. */
+    public FullException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,72 @@
+package io.github.eventbroker;
+
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+
+/** A handle of the library. The garbage collector closes it if its owner has forgotten to. */
+final class Handle {
+    static final Cleaner CLEANER = Cleaner.create();
+
+    final long number;
+    private final Handle broker; // null for a broker; keeps the broker open while its topics and consumers are in use
+    private final Cleaner.Cleanable cleanable;
+    private volatile boolean closed;
+
+    private Handle(long number, Handle broker, Call.Body<?> close) {
+        this.number = number;
+        this.broker = broker;
+        cleanable = CLEANER.register(this, () -> Call.run(number, close));
+    }
+
+    /** Opens a broker with a call that writes its handle to the output. */
+    static Handle open(Call.Body<?> open, Call.Body<?> close) {
+        return new Handle(Call.run(0, numberFrom(open)), null, close);
+    }
+
+    /** Returns a handle for a broker that other code closes. */
+    static Handle borrow(long number) {
+        return new Handle(number, null, _ -> null);
+    }
+
+    /** Opens a topic or a consumer with a call on this handle. */
+    Handle derive(Call.Body<?> open, Call.Body<?> close) {
+        return new Handle(call(numberFrom(open)), broker == null ? this : broker, close);
+    }
+
+    /** Returns a body that makes the call, and returns the handle that the call has written to the output. */
+    static Call.Body<Long> numberFrom(Call.Body<?> open) {
+        return c -> {
+            open.apply(c);
+            return c.read().int64();
+        };
+    }
+
+    <T> T call(Call.Body<T> body) {
+        checkOpen();
+        try {
+            return Call.run(number, body);
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /** Throws after close. Call it before you check arguments, because that error comes first. */
+    void checkOpen() {
+        if (isClosed()) {
+            throw new IllegalStateException(broker == null || broker.closed ? "the broker is closed" : "the topic or consumer is closed");
+        }
+    }
+
+    boolean isClosed() {
+        return closed || broker != null && broker.closed;
+    }
+
+    boolean isConnected() {
+        return Call.isConnected(number);
+    }
+
+    void close() {
+        closed = true;
+        cleanable.clean();
+    }
+}

@@ -1,0 +1,108 @@
+package io.github.eventbroker;
+
+import io.github.eventbroker.Consumer.Outcome;
+import io.github.eventbroker.Consumer.Settlement;
+import java.time.Duration;
+
+/**
+ * A record that your code is handling, in a loop over {@link Records} or in the handler of a {@link Service}.
+ *
+ * <p>The loop or the service settles the record when your code has finished. To decide yourself, call {@link #ack},
+ * {@link #retry}, {@link #reject} or {@link #release}. They return false if the record was already settled, or if
+ * another member has it now. They also return false if a cluster does not answer in time; the record is then settled
+ * if the cluster comes back before the broker is closed.
+ */
+public final class HeldRecord {
+    private final Member member;
+    private final ConsumerRecord record;
+
+    HeldRecord(Member member, ConsumerRecord record) {
+        this.member = member;
+        this.record = record;
+    }
+
+    /** Returns the name of the topic. */
+    public String topic() {
+        return record.topic();
+    }
+
+    /** Returns the partition, from 0. */
+    public int partition() {
+        return record.partition();
+    }
+
+    /** Returns the offset in the partition, from 0. */
+    public long offset() {
+        return record.offset();
+    }
+
+    /** Returns the payload. For binary data, see {@link Bytes}. */
+    public String payload() {
+        return record.payload();
+    }
+
+    /** Returns 1 plus the number of failed attempts. */
+    public int attempt() {
+        return record.attempt();
+    }
+
+    /** Returns the key, the headers and the time. */
+    public Attributes attributes() {
+        return record.attributes();
+    }
+
+    /** Returns whether the record is no longer yours, for example because its partition has moved. */
+    public boolean revoked() {
+        return !member.settle(new Settlement(record, Outcome.KEEP));
+    }
+
+    /** Acknowledges the record: it is done. */
+    public boolean ack() {
+        return member.settle(success());
+    }
+
+    /** Counts a failed attempt. The record comes again after the back-off, or becomes a dead letter if it has no attempt left. */
+    public boolean retry() {
+        return member.settle(failure());
+    }
+
+    /** Counts a failed attempt, with this rest instead of the back-off. */
+    public boolean retry(Duration rest) {
+        Check.millis("rest", rest);
+        return member.settle(failure(rest));
+    }
+
+    /** Makes the record a dead letter now; see {@link EventBroker#deadLetters}. */
+    public boolean reject() {
+        return member.settle(new Settlement(record, Outcome.REJECT));
+    }
+
+    /** Gives the record back without counting an attempt. */
+    public boolean release() {
+        return release(Duration.ZERO);
+    }
+
+    /** Gives the record back without counting an attempt. It comes again after the rest. */
+    public boolean release(Duration rest) {
+        Check.millis("rest", rest);
+        return member.settle(new Settlement(record, Outcome.RELEASE, rest));
+    }
+
+    /** Describes the record without its payload, which may be long or secret. */
+    @Override
+    public String toString() {
+        return "HeldRecord[topic=" + topic() + ", partition=" + partition() + ", offset=" + offset() + ", attempt=" + attempt() + "]";
+    }
+
+    Settlement success() {
+        return new Settlement(record, Outcome.ACK);
+    }
+
+    Settlement failure() {
+        return failure(member.restAfter(attempt()));
+    }
+
+    private Settlement failure(Duration rest) {
+        return member.isLast(attempt()) ? new Settlement(record, Outcome.REJECT) : new Settlement(record, Outcome.RETRY, rest);
+    }
+}

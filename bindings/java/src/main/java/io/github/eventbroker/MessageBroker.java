@@ -1,0 +1,116 @@
+package io.github.eventbroker;
+
+import java.util.List;
+
+/**
+ * A broker in which each group reads every message of a topic, one at a time. It delivers a message again until the
+ * group acknowledges it. After the last attempt, the message becomes a dead letter of the group.
+ *
+ * <p>A topic that does not exist is an invalid argument, except in {@link #createTopic}. The {@linkplain
+ * io.github.eventbroker package} describes errors, limits and threads.
+ */
+public final class MessageBroker implements AutoCloseable {
+    /** A message from {@link #poll}. Offsets are counted from 0, and attempts from 1. */
+    public record Delivery(String topic, long offset, String payload, int attempt) {}
+
+    /** A message that a group has rejected in every attempt. */
+    public record DeadLetter(String topic, long offset, String payload, int attempts) {}
+
+    private interface Maker<T> {
+        T make(String topic, long offset, String payload, int attempts);
+    }
+
+    private final Handle handle;
+
+    /** Creates a broker without topics, which delivers a message to a group at most this often, and at least once. */
+    public MessageBroker(int maxAttempts) {
+        this(maxAttempts, new BrokerOptions());
+    }
+
+    /** Creates a broker with other limits. */
+    public MessageBroker(int maxAttempts, BrokerOptions options) {
+        Check.notNull("options", options);
+        handle = Handle.open(c -> c.messageNew(maxAttempts, options.write(c), c.output()), Call::messageClose);
+    }
+
+    private MessageBroker(Handle handle) {
+        this.handle = handle;
+    }
+
+    /** Connects to the broker with this name in a cluster, like {@link EventBroker#connect(String, String, int)}. */
+    public static MessageBroker connect(String url, String name, int maxAttempts) {
+        return connect(url, name, maxAttempts, new ConnectOptions());
+    }
+
+    /** Connects to a broker in a cluster, with options. */
+    public static MessageBroker connect(String url, String name, int maxAttempts, ConnectOptions options) {
+        Check.notNull("options", options);
+        Call.Body<?> connect = c -> c.messageConnect(url, name, maxAttempts, options.write(c), c.output());
+        return new MessageBroker(Wait.offCarrier(() -> Handle.open(connect, Call::messageClose)));
+    }
+
+    /** Returns an object for a broker that exists in this process, like {@link EventBroker#fromHandle}. */
+    public static MessageBroker fromHandle(long handle) {
+        return new MessageBroker(Handle.borrow(handle));
+    }
+
+    /** Returns the number of the broker in this process, like {@link EventBroker#handle()}. */
+    public long handle() {
+        handle.checkOpen();
+        return handle.number;
+    }
+
+    /** Adds an empty topic. Returns false, and changes nothing, if the topic exists. */
+    public boolean createTopic(String topic) {
+        return handle.call(c -> c.messageCreateTopic(topic) == 1);
+    }
+
+    /** Appends the payload and returns its offset. The topic keeps every message and is never full. */
+    public long publish(String topic, String payload) {
+        return handle.call(c -> c.messagePublish(topic, payload));
+    }
+
+    /**
+     * Returns the group's next message, or null if the group has read all messages. It returns the same delivery again
+     * until {@link #ack} or {@link #nack}. The first poll creates the group, at offset 0.
+     */
+    public Delivery poll(String topic, String group) {
+        List<Delivery> found = handle.call(c -> read(topic, c.messagePoll(topic, group), c, Delivery::new));
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /** Acknowledges a delivery, so that the group continues. Returns false if the delivery is not in flight. */
+    public boolean ack(String topic, String group, long offset, int attempt) {
+        return handle.call(c -> c.messageAck(topic, group, offset, attempt) == 1);
+    }
+
+    /**
+     * Rejects a delivery. The message comes again, or becomes a dead letter after the last attempt. Returns false if
+     * the delivery is not in flight.
+     */
+    public boolean nack(String topic, String group, long offset, int attempt) {
+        return handle.call(c -> c.messageNack(topic, group, offset, attempt) == 1);
+    }
+
+    /** Returns the dead letters of the group, in the order of their offsets. */
+    public List<DeadLetter> deadLetters(String topic, String group) {
+        return handle.call(c -> read(topic, c.messageDeadLetters(topic, group), c, DeadLetter::new));
+    }
+
+    /** Closes the broker and frees its memory. A broker in a cluster remains. Closing twice is allowed. */
+    @Override
+    public void close() {
+        handle.close();
+    }
+
+    /** Reads eb_message_header. */
+    private static <T> List<T> read(String topic, long count, Call c, Maker<T> maker) {
+        FrameReader headers = c.read();
+        FrameReader payloads = headers.after(16 * count);
+        return FrameReader.repeat(count, () -> {
+            long offset = headers.int64();
+            int attempts = headers.int32();
+            return maker.make(topic, offset, payloads.text(headers.int32()), attempts);
+        });
+    }
+}

@@ -1,0 +1,266 @@
+package io.github.eventbroker;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/**
+ * A broker that calls your handlers. A subscription gets every message that is published after it subscribed, in order
+ * and at least once. If its handler fails, the message is offered again, and becomes a dead letter after the last
+ * attempt.
+ *
+ * {@snippet :
+ * try (var broker = new PubSub()) {
+ *     broker.createTopic("orders");
+ *     broker.subscribe("orders", "billing", (topic, message) -> bill(message.payload()));
+ *     broker.publish("orders", "a book");
+ *     broker.drain();
+ * }
+ * }
+ *
+ * A subscription never has two calls at the same time. Handlers may call all methods, even {@link #close}, and no
+ * method waits inside a handler. A broker with a file throws {@link StorageException} if it cannot save a change. The
+ * {@linkplain io.github.eventbroker package} describes other errors, limits and threads.
+ */
+public final class PubSub implements AutoCloseable {
+    /** The handler of a subscription. */
+    @FunctionalInterface
+    public interface Subscriber {
+        /** Returns true to confirm the message. If it returns false or throws, the attempt has failed. */
+        boolean onMessage(String topic, Message message) throws Exception;
+    }
+
+    /** A message for a handler. Offsets are counted from 0, and attempts from 1. */
+    public record Message(long offset, String payload, int attempt) {}
+
+    /** A message that has failed in every attempt, with the error of the last attempt. */
+    public record DeadLetter(String topic, long offset, String payload, int attempts, String error) {}
+
+    /**
+     * The status of a subscription.
+     *
+     * @param subscribed whether the subscription has a handler
+     * @param offset of the next message, or -1 if the subscription does not exist
+     * @param attempts how often that message has failed
+     * @param lost how many messages the topic removed before the subscription got them
+     * @param reason why {@link Policy#DISCONNECT} has ended the subscription, or null
+     */
+    public record Status(boolean subscribed, long offset, int attempts, long lost, String reason) {}
+
+    /**
+     * Decides which threads call the handlers. The broker's own threads offer a failed message again after 100 ms, and
+     * then after twice as long each time, up to ten seconds. They keep the JVM alive until you close the broker.
+     */
+    public enum Dispatcher { // in the order of eb_pubsub_dispatcher
+        /** The thread that calls {@link #drain}. */
+        SYNCHRONOUS,
+        /** A platform thread for each subscription. */
+        LANES,
+        /** A fixed number of platform threads for all subscriptions. */
+        POOL
+    }
+
+    /** Decides what happens if a full topic must remove a message that a subscription has not processed. */
+    public enum Policy { // in the order of eb_pubsub_policy
+        /** The subscription skips the message. */
+        DROP,
+        /** The subscription ends. */
+        DISCONNECT,
+        /** The message remains, and publishers wait. This needs lanes or a pool. */
+        BLOCK
+    }
+
+    private final Handle handle;
+    private final Subscriptions subscriptions;
+    private final long blockTimeout;
+
+    /** Creates a broker in memory, whose handlers run in {@link #drain}. */
+    public PubSub() {
+        this(new PubSubOptions());
+    }
+
+    /**
+     * Creates a broker. If its file exists, the broker has the topics and the offsets of the file.
+     *
+     * @throws InUseException if another broker uses the file
+     * @throws DamagedException if the file is damaged or does not belong to a broker
+     */
+    public PubSub(PubSubOptions options) {
+        blockTimeout = Check.notNull("options", options).blockTimeout;
+        handle = Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose);
+        subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
+        try {
+            subscriptions.startPool();
+        } catch (OutOfMemoryError e) { // the system has no thread left
+            close();
+            throw e;
+        }
+    }
+
+    /** Adds a topic that keeps all its messages. Returns false, and changes nothing, if the topic exists. */
+    public boolean createTopic(String topic) {
+        return createTopic(topic, 0);
+    }
+
+    /** Adds a topic that keeps only its last {@code retain} messages, or all for 0. */
+    public boolean createTopic(String topic, int retain) {
+        return handle.call(c -> c.pubsubCreateTopic(topic, retain) == 1);
+    }
+
+    /**
+     * Adds a subscription, which gets every message from now on. If the broker's file contains the subscription, it
+     * continues where it was. The topic must exist, and the name must be new on the topic.
+     */
+    public void subscribe(String topic, String name, Subscriber handler) {
+        subscribe(topic, name, new SubscribeOptions(), handler);
+    }
+
+    /** Adds a subscription with a group, a filter or a policy. */
+    public void subscribe(String topic, String name, SubscribeOptions options, Subscriber handler) {
+        handle.checkOpen();
+        subscriptions.add(topic, name, Check.notNull("options", options), Check.notNull("handler", handler));
+    }
+
+    /**
+     * Removes a subscription with its offset and its dead letters, or returns false if it does not exist. A group keeps
+     * its offset and dead letters. A running handler continues to its end.
+     */
+    public boolean unsubscribe(String topic, String name) {
+        return subscriptions.remove(topic, name);
+    }
+
+    /**
+     * Appends the payload and returns its offset, or -1 if the topic does not exist. It waits only if the topic is
+     * full, and a subscription with {@link Policy#BLOCK} still needs the earliest message.
+     *
+     * @throws TimedOutException if the topic is still full after {@link PubSubOptions#blockTimeout(Duration)}, or when
+     *     the thread is interrupted; the interrupt remains set
+     */
+    public long publish(String topic, String payload) {
+        try {
+            return handle.call(c -> c.pubsubPublish(topic, payload));
+        } catch (TimedOutException full) {
+            try {
+                return await(blockTimeout, slice -> handle.call(c -> c.pubsubPublishWait(topic, payload, slice)));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                full.initCause(e);
+                throw full;
+            }
+        }
+    }
+
+    /**
+     * Calls the handlers with all waiting messages, on this thread, and returns how many messages were confirmed.
+     * Topics and subscriptions come in the order of their creation. If a handler fails, the next {@code drain} offers
+     * its message again. An {@link Error} of a handler is also thrown on to you. An {@link InterruptedException} of a
+     * handler ends the call, and sets the interrupt again.
+     *
+     * <p>With lanes and pool, it returns 0 at once, and ends the rests after failures; see {@link #waitIdle}.
+     */
+    public int drain() {
+        return subscriptions.drain();
+    }
+
+    /**
+     * Waits until no subscription has a message left. With lanes and pool, call it before {@link #close}.
+     *
+     * @throws TimedOutException after the timeout; the message says which subscriptions have messages
+     */
+    public void waitIdle(Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        await(Check.millis("timeout", timeout), slice -> handle.call(c -> c.pubsubWaitIdle(slice)));
+    }
+
+    /**
+     * Makes a subscription, or its group, continue at a retained message or at the end of the topic. Returns false if
+     * the subscription does not exist.
+     */
+    public boolean seek(String topic, String name, long offset) {
+        return handle.call(c -> c.pubsubSeek(topic, name, offset) == 1);
+    }
+
+    /** Returns the offset of the next message for a subscription, or -1 if the subscription does not exist. */
+    public long offset(String topic, String name) {
+        return handle.call(c -> c.pubsubOffset(topic, name));
+    }
+
+    /** Returns the dead letters of a subscription, or of its group, oldest first. */
+    public List<DeadLetter> deadLetters(String topic, String name) {
+        return handle.call(c -> {
+            long count = c.pubsubDeadLetters(topic, name);
+            FrameReader headers = c.read();
+            FrameReader texts = headers.after(24 * count);
+            return FrameReader.repeat(count, () -> {
+                long offset = headers.int64();
+                int attempts = (int) headers.int64();
+                return new DeadLetter(topic, offset, texts.text(headers.int32()), attempts, texts.text(headers.int32()));
+            });
+        });
+    }
+
+    /** Offers all dead letters again, before other messages and from attempt 1, and returns their number. */
+    public int redeliver(String topic, String name) {
+        return handle.call(c -> (int) c.pubsubRedeliver(topic, name));
+    }
+
+    /** Returns the status of a subscription. */
+    public Status status(String topic, String name) {
+        return handle.call(c -> {
+            boolean subscribed = c.pubsubStatus(topic, name) == 1;
+            FrameReader in = c.read();
+            long offset = in.int64();
+            int attempts = (int) in.int64();
+            long lost = in.int64();
+            String reason = in.text(in.int64());
+            return new Status(subscribed, offset, attempts, lost, reason.isEmpty() ? null : reason);
+        });
+    }
+
+    /**
+     * Writes the state of one instant to a file that {@link PubSubOptions#path} can open. The broker itself needs no
+     * file. An earlier backup is replaced when the new backup is complete.
+     */
+    public void backup(Path path) {
+        Wait.offCarrier(() -> handle.call(c -> c.pubsubBackup(Check.path("path", path))));
+    }
+
+    /**
+     * Closes the broker, and waits for the running handlers, unless they have exceeded their timeout. An interrupt ends
+     * the wait, and remains set. Waiting messages are not handled; see {@link #waitIdle}. Closing twice is allowed.
+     *
+     * @throws StorageException from the first call, if the broker's file may lack changes
+     */
+    @Override
+    public void close() {
+        boolean first = !handle.isClosed();
+        handle.close();
+        if (Subscriptions.isInsideHandler()) {
+            return;
+        }
+        try {
+            // For the library, a carrier is inside a handler while any virtual thread that ran on it is.
+            await(Deadline.NO_LIMIT, slice -> Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice))));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (StorageException e) {
+            if (first) {
+                throw e;
+            }
+        }
+    }
+
+    private static Void beginClose(Call c) throws Throwable {
+        try {
+            c.pubsubClose(0);
+        } catch (TimedOutException | StorageException _) {
+            // close asks again.
+        }
+        return null;
+    }
+
+    private long await(long timeout, LongFunction<Long> attempt) throws InterruptedException {
+        return Wait.inSlices(handle, Deadline.after(Subscriptions.isInsideHandler() ? 0 : timeout), attempt);
+    }
+}

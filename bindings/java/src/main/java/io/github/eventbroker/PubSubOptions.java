@@ -1,0 +1,78 @@
+package io.github.eventbroker;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Options of a {@link PubSub}, for example {@code new PubSubOptions().dispatcher(PubSub.Dispatcher.LANES)}. */
+public final class PubSubOptions {
+    private static final long DEFAULT_BLOCK_TIMEOUT = 1000;
+
+    PubSub.Dispatcher dispatcher = PubSub.Dispatcher.SYNCHRONOUS;
+    long blockTimeout = DEFAULT_BLOCK_TIMEOUT;
+    private BrokerOptions limits = new BrokerOptions();
+    private int workers;
+    private long handlerTimeout;
+    private int maxAttempts;
+    private String path;
+    private boolean sync;
+
+    /** Creates the default options. */
+    public PubSubOptions() {}
+
+    /** Decides which threads call the handlers. By default, the thread that calls {@link PubSub#drain} does. */
+    public PubSubOptions dispatcher(PubSub.Dispatcher dispatcher) {
+        this.dispatcher = Check.notNull("dispatcher", dispatcher);
+        return this;
+    }
+
+    /** Sets the number of threads of a pool, up to 1,024. The default, 0, means 4. */
+    public PubSubOptions workers(int workers) {
+        this.workers = workers;
+        return this;
+    }
+
+    /**
+     * Sets how long a handler of a pool may take before the attempt has failed. The handler is not interrupted, but
+     * another thread takes its place in the pool. The default, zero, means no limit.
+     */
+    public PubSubOptions handlerTimeout(Duration handlerTimeout) {
+        this.handlerTimeout = Check.millis("handler_timeout", handlerTimeout);
+        return this;
+    }
+
+    /** Sets how often a message is offered before it becomes a dead letter. The default is 3, and 0 means no limit. */
+    public PubSubOptions maxAttempts(int maxAttempts) {
+        this.maxAttempts = maxAttempts == 0 ? Abi.PUBSUB_NO_LIMIT : maxAttempts;
+        return this;
+    }
+
+    /** Sets how long a publisher waits for {@link PubSub.Policy#BLOCK}. The default, zero, means a second. */
+    public PubSubOptions blockTimeout(Duration blockTimeout) {
+        long millis = Check.millis("block_timeout", blockTimeout);
+        this.blockTimeout = millis == 0 ? DEFAULT_BLOCK_TIMEOUT : millis;
+        return this;
+    }
+
+    /** Sets the limits for payloads and names. */
+    public PubSubOptions limits(BrokerOptions limits) {
+        this.limits = Check.notNull("limits", limits);
+        return this;
+    }
+
+    /** Keeps topics, messages and offsets in a file, so that they survive a restart. A missing file is created. */
+    public PubSubOptions path(Path path) {
+        this.path = Check.path("path", path);
+        return this;
+    }
+
+    /** Makes the file survive a power failure as well. This makes changes slower. */
+    public PubSubOptions sync(boolean sync) {
+        this.sync = sync;
+        return this;
+    }
+
+    /** Writes eb_pubsub_options. */
+    long write(Call c) throws Throwable {
+        return c.options(dispatcher.ordinal(), workers, handlerTimeout, maxAttempts, blockTimeout, limits.maxPayload, c.copy("path", path), c.copiedLength(), sync ? 1 : 0, limits.binary, limits.kafkaLimits);
+    }
+}

@@ -1,0 +1,139 @@
+package io.github.eventbroker;
+
+import io.github.eventbroker.Consumer.Settlement;
+import java.lang.ref.Cleaner;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The records of a topic for a new member of a group, from {@link EventBroker#consume}. You can loop over them once:
+ *
+ * {@snippet :
+ * try (var orders = broker.consume("orders", "billing")) {
+ *     for (var order : orders) {
+ *         bill(order.payload());
+ *     }
+ * }
+ * }
+ *
+ * The loop acknowledges a record when it asks for the next record. It ends, and the member leaves its group, after
+ * {@link #stop}, after its timeout, when the broker is closed, or when the thread is interrupted; the interrupt remains
+ * set. It throws {@link IllegalArgumentException} if the member is removed or the topic deleted.
+ *
+ * <p>Java does not tell an iterator about {@code break}, {@code return} or an exception. So use {@code try}: {@link
+ * #close} gives the record back, and counts no attempt. Without {@code try}, the member keeps its partitions until the
+ * garbage collector finds it. To count an exception as an attempt, catch it and call {@link HeldRecord#retry}, or use
+ * {@link #forEach}.
+ */
+public final class Records implements Iterable<HeldRecord>, AutoCloseable {
+    private final Member member;
+    private final long timeout;
+    private final Cleaner.Cleanable cleanable;
+    private final AtomicBoolean used = new AtomicBoolean();
+
+    Records(Member member, long timeout) {
+        this.member = member;
+        this.timeout = timeout;
+        cleanable = Handle.CLEANER.register(this, () -> {
+            if (!member.isStopped()) {
+                Log.warn("a loop of " + member + " was not closed and has kept its partitions; use try", null);
+            }
+            member.leave();
+        });
+    }
+
+    /**
+     * Returns the only iterator. Its {@code hasNext} acknowledges the previous record, and waits for the next record.
+     *
+     * @throws IllegalStateException if it is called again
+     */
+    @Override
+    public Iterator<HeldRecord> iterator() {
+        if (used.getAndSet(true)) {
+            throw new IllegalStateException("these records already have a loop; call consume for each loop");
+        }
+        return new Loop();
+    }
+
+    /** Runs the loop and closes it. If the action throws, the attempt has failed, and the exception ends the loop. */
+    @Override
+    public void forEach(java.util.function.Consumer<? super HeldRecord> action) {
+        Check.notNull("action", action);
+        for (HeldRecord record : this) {
+            try {
+                action.accept(record);
+            } catch (Throwable e) {
+                member.settleLast(record.failure());
+                close();
+                throw e;
+            }
+        }
+    }
+
+    /** Ends the loop when its body has finished, and the record is acknowledged. Any thread may call it. */
+    public void stop() {
+        member.stop();
+    }
+
+    /** Leaves the group at once. A record that the loop holds is given back, without counting an attempt. */
+    @Override
+    public void close() {
+        member.leave();
+        cleanable.clean();
+    }
+
+    /** Settles a delivery, unless done is null, and returns the next record, or null at the end of the loop. */
+    private HeldRecord take(Settlement done) {
+        if (Thread.currentThread().isInterrupted()) {
+            stop();
+        }
+        if (member.broker.isConnected()) { // the library knows how to wait during an outage
+            return Wait.onHelper(() -> member.next(done, timeout), this::stop);
+        }
+        HeldRecord record = member.next(done, 0);
+        if (record != null) {
+            return record;
+        }
+        Deadline deadline = Deadline.after(timeout);
+        try {
+            while (record == null && !member.isStopped() && Poller.await(member.waiting.handle.number, deadline)) {
+                record = member.next(null, 0);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return record;
+    }
+
+    private final class Loop implements Iterator<HeldRecord> {
+        private HeldRecord ahead; // taken by hasNext, and not yet returned by next
+        private Settlement done; // acknowledges the record that next has returned
+
+        @Override
+        public boolean hasNext() {
+            if (ahead == null) {
+                try {
+                    ahead = take(done);
+                } finally {
+                    done = null;
+                    if (ahead == null) {
+                        close();
+                    }
+                }
+            }
+            return ahead != null;
+        }
+
+        @Override
+        public HeldRecord next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException("the loop has ended");
+            }
+            HeldRecord record = ahead;
+            ahead = null;
+            done = record.success();
+            return record;
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.github.eventbroker;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Options of {@link EventBroker#send}, for example {@code new SendOptions().key("customer-7")}. */
+public final class SendOptions {
+    int partition = -1;
+    private long time = Long.MIN_VALUE; // EB_EVENT_NOW
+    private String key = "";
+    private final List<Attributes.Header> headers = new ArrayList<>();
+
+    /** Creates the default options. */
+    public SendOptions() {}
+
+    /**
+     * Sets the key. Records with the same key are in the same partition, which Kafka's producer would choose as well.
+     * With the default, "", the partitions take turns.
+     */
+    public SendOptions key(String key) {
+        this.key = Check.notNull("key", key);
+        return this;
+    }
+
+    /** Adds a header. Several headers may have the same name. */
+    public SendOptions header(String name, String value) {
+        headers.add(new Attributes.Header(name, value));
+        return this;
+    }
+
+    /** Sets the partition, instead of choosing it by the key. */
+    public SendOptions partition(int partition) {
+        this.partition = Check.range("partition", partition, 0, Abi.EVENT_MAX_PARTITIONS - 1);
+        return this;
+    }
+
+    /** Sets the time of the record, from 1970 through 9999, truncated to milliseconds. The default is the current time. */
+    public SendOptions time(Instant time) {
+        this.time = Check.millis("time", time);
+        return this;
+    }
+
+    /** Returns the frame "attributes". */
+    byte[] attributes() {
+        return new FrameWriter().number(time).string("key", key).list(headers, (frame, header) -> frame.string("headers", header.name()).string("headers", header.value())).toBytes();
+    }
+}

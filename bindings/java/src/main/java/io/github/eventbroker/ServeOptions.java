@@ -1,0 +1,63 @@
+package io.github.eventbroker;
+
+import java.time.Duration;
+import java.util.function.BiConsumer;
+
+/** Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3).maxAttempts(5)}. */
+public final class ServeOptions {
+    int workers = 1;
+    int maxAttempts = Member.DEFAULT_ATTEMPTS;
+    long backoff = Member.DEFAULT_BACKOFF;
+    String member;
+    BiConsumer<HeldRecord, Throwable> onError;
+    Service.PartitionListener onAssigned;
+    Service.PartitionListener onRevoked;
+
+    /** Creates the default options. */
+    public ServeOptions() {}
+
+    /** Sets the number of threads, from 1, the default, through 1,024. A partition keeps at most one thread busy. */
+    public ServeOptions workers(int workers) {
+        this.workers = Check.range("workers", workers, 1, 1024);
+        return this;
+    }
+
+    /** Sets how often a record may fail before it becomes a dead letter. The default is 3, and 0 means no limit. */
+    public ServeOptions maxAttempts(int maxAttempts) {
+        this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
+        return this;
+    }
+
+    /**
+     * Sets how long a record rests after its first failed attempt. The default is 100 ms. The rest doubles with each
+     * further attempt, up to ten seconds.
+     */
+    public ServeOptions backoff(Duration backoff) {
+        this.backoff = Check.millis("backoff", backoff);
+        return this;
+    }
+
+    /** Sets the name of the member, which must be new in the group. By default it is random. */
+    public ServeOptions member(String member) {
+        this.member = Check.notNull("member", member);
+        return this;
+    }
+
+    /** Sets a function that the worker calls if the handler throws. By default, the service logs a warning. */
+    public ServeOptions onError(BiConsumer<HeldRecord, Throwable> onError) {
+        this.onError = Check.notNull("on_error", onError);
+        return this;
+    }
+
+    /** Sets a listener for the partitions that the service gets, also when it starts. */
+    public ServeOptions onAssigned(Service.PartitionListener onAssigned) {
+        this.onAssigned = Check.notNull("on_assigned", onAssigned);
+        return this;
+    }
+
+    /** Sets a listener for the partitions that the service loses, also when it stops. */
+    public ServeOptions onRevoked(Service.PartitionListener onRevoked) {
+        this.onRevoked = Check.notNull("on_revoked", onRevoked);
+        return this;
+    }
+}

@@ -1,0 +1,262 @@
+package io.github.eventbroker;
+
+import io.github.eventbroker.Consumer.Rebalance;
+import io.github.eventbroker.Consumer.Settlement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+
+/**
+ * Platform threads that call a handler with the records of a topic, from {@link EventBroker#serve}. They share one
+ * member of the group. Like the threads of an executor, they keep the JVM alive until you stop the service or close the
+ * broker.
+ *
+ * <p>Handlers and listeners may stop their own service. Then {@link #stop}, {@link #drain} and {@link #close} do not
+ * wait, and the service leaves the group when its handlers have finished.
+ */
+public final class Service implements AutoCloseable {
+    /** Your code for a record. */
+    @FunctionalInterface
+    public interface Handler {
+        /** Handles a record. If it returns, the record is acknowledged. If it throws, the attempt has failed. */
+        void handle(HeldRecord record) throws Exception;
+    }
+
+    /** Your code for a rebalance. The listeners of a service share a thread of their own. */
+    @FunctionalInterface
+    public interface PartitionListener {
+        /** Gets the partitions that have moved, in ascending order. An exception is logged. */
+        void accept(List<Integer> partitions) throws Exception;
+    }
+
+    private final Member member;
+    private final Handler handler;
+    private final BiConsumer<HeldRecord, Throwable> onError;
+    private final List<Worker> workers = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>(); // of the workers and of the listeners
+    private final AtomicInteger working; // workers that have not ended
+    private final AtomicReference<Throwable> failure = new AtomicReference<>(); // the first since the last waitIdle
+
+    Service(Member member, ServeOptions options, Handler handler) {
+        this.member = member;
+        this.handler = handler;
+        onError = options.onError == null ? this::logFailure : options.onError;
+        while (workers.size() < options.workers) {
+            workers.add(new Worker());
+        }
+        working = new AtomicInteger(workers.size());
+        PartitionListener onAssigned = options.onAssigned;
+        PartitionListener onRevoked = options.onRevoked;
+        if (onAssigned != null || onRevoked != null) {
+            addThread(() -> reportRebalances(onAssigned, onRevoked));
+        }
+    }
+
+    Service start() {
+        try {
+            threads.forEach(Thread::start);
+            return this;
+        } catch (OutOfMemoryError e) { // the system has no thread left
+            member.leave();
+            throw e;
+        }
+    }
+
+    /**
+     * Takes no more records, waits until the running handlers have finished, and leaves the group. Records that wait
+     * remain in the group; see {@link #drain}. After the timeout, the service leaves nevertheless and interrupts the
+     * handlers. Other members then get their records, and no attempt counts.
+     *
+     * @return the records of the handlers that were too late
+     */
+    public List<HeldRecord> stop(Duration timeout) throws InterruptedException {
+        return stop(Deadline.after(Check.millis("timeout", timeout)));
+    }
+
+    /**
+     * Waits until the group has settled every record, and then stops. Use it at the end of a program, after the last
+     * publish, because waiting records would be lost with the process. On a cluster they remain, so use {@link #stop}.
+     *
+     * @return whether the group has settled every record in time; otherwise a warning says how many are left
+     */
+    public boolean drain(Duration timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
+        boolean idle = true;
+        try {
+            Wait.inSlices(member.broker, isOwnThread() ? Deadline.after(0) : deadline, this::waitInLibrary);
+        } catch (BrokerException | IllegalArgumentException | IllegalStateException e) {
+            Log.warn("a service stops before " + member + " is idle: " + e.getMessage(), null);
+            idle = false;
+        }
+        return stop(deadline).isEmpty() && idle;
+    }
+
+    /**
+     * Waits until the group has settled every record. Use it in tests, before you check the work of your handler.
+     *
+     * @throws CompletionException as soon as a handler has thrown, with the first exception since the last call
+     * @throws TimedOutException after the timeout; the message says how many records are left
+     */
+    public void waitIdle(Duration timeout) throws InterruptedException {
+        Wait.inSlices(member.broker, Deadline.after(Check.millis("timeout", timeout)), slice -> {
+            throwFailure();
+            return waitInLibrary(slice);
+        });
+        throwFailure();
+    }
+
+    /**
+     * Stops the service, and waits for its handlers without limit. An interrupt has the same effect as the timeout of
+     * {@link #stop}, and remains set. Closing twice is allowed.
+     */
+    @Override
+    public void close() {
+        try {
+            awaitEnd(Deadline.after(Deadline.NO_LIMIT));
+        } catch (InterruptedException _) {
+            giveUp();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private List<HeldRecord> stop(Deadline deadline) throws InterruptedException {
+        if (!awaitEnd(deadline)) {
+            return giveUp();
+        }
+        if (!isOwnThread()) {
+            member.flush(deadline);
+        }
+        return List.of();
+    }
+
+    /** Stops taking records, and waits for the threads. Returns false if the deadline comes first. */
+    private boolean awaitEnd(Deadline deadline) throws InterruptedException {
+        member.stop();
+        if (!isOwnThread()) {
+            for (Thread thread : threads) {
+                if (!thread.join(Duration.ofMillis(deadline.millisLeft()))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Leaves the group while handlers are running, and returns their records. */
+    private List<HeldRecord> giveUp() {
+        List<HeldRecord> late = workers.stream().map(Worker::awaitHandlerOrEnd).filter(Objects::nonNull).toList();
+        member.leave(); // first, so that an interrupted handler counts no attempt
+        workers.forEach(worker -> worker.thread.interrupt());
+        return late;
+    }
+
+    private boolean isOwnThread() {
+        return threads.contains(Thread.currentThread());
+    }
+
+    private long waitInLibrary(long timeout) {
+        return member.broker.call(c -> c.eventWaitIdle(member.topic, member.group, timeout));
+    }
+
+    private void throwFailure() {
+        Throwable first = failure.getAndSet(null);
+        if (first != null) {
+            throw new CompletionException("a worker of " + member + " has failed", first);
+        }
+    }
+
+    private Thread addThread(Runnable task) {
+        String name = "eventbroker-" + member.topic + "-" + member.group + "-" + threads.size();
+        threads.add(Thread.ofPlatform().name(name).daemon(false).unstarted(task));
+        return threads.getLast();
+    }
+
+    private void logFailure(HeldRecord record, Throwable error) {
+        String last = member.isLast(record.attempt()) ? " in the last attempt" : "";
+        Log.warn("a handler of group " + member.group + " has failed" + last + ": " + record, error);
+    }
+
+    /** Calls the listeners until the service stops, and once more when it has left the group. */
+    private void reportRebalances(PartitionListener onAssigned, PartitionListener onRevoked) {
+        Set<Integer> owned = new TreeSet<>();
+        try {
+            for (Rebalance change; (change = member.waiting.takeRebalance(Deadline.NO_LIMIT)) != null; ) {
+                change.revoked().forEach(owned::remove);
+                owned.addAll(change.assigned());
+                report(onRevoked, change.revoked());
+                report(onAssigned, change.assigned());
+            }
+        } catch (IllegalArgumentException | IllegalStateException _) {
+            // The service has stopped, or its member was removed.
+        }
+        member.awaitLeave();
+        report(onRevoked, List.copyOf(owned));
+    }
+
+    private void report(PartitionListener listener, List<Integer> partitions) {
+        try {
+            if (listener != null && !partitions.isEmpty()) {
+                listener.accept(partitions);
+            }
+        } catch (Throwable e) {
+            Log.warn("onAssigned or onRevoked of " + member + " has failed", e);
+        }
+    }
+
+    private final class Worker {
+        final Thread thread = addThread(this::work);
+        private volatile HeldRecord handling; // null unless the user's code runs
+
+        private void work() {
+            try {
+                Settlement done = null;
+                for (HeldRecord record; (record = member.next(done, Deadline.NO_LIMIT)) != null; ) {
+                    Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
+                    handling = record;
+                    done = handle(record);
+                    handling = null;
+                }
+            } catch (RuntimeException | Error e) { // usually the member was removed, or its topic deleted
+                member.stop(); // a record may be in flight, which only leaving gives back
+                failure.compareAndSet(null, e);
+                Log.warn("a service of " + member + " has ended", e);
+            } finally {
+                if (working.decrementAndGet() == 0) {
+                    member.leave();
+                }
+            }
+        }
+
+        private Settlement handle(HeldRecord record) {
+            try {
+                handler.handle(record);
+                return record.success();
+            } catch (Throwable error) {
+                failure.compareAndSet(null, error);
+                try {
+                    onError.accept(record, error);
+                } catch (Throwable another) {
+                    Log.warn("onError of " + member + " has failed", another);
+                }
+                return record.failure();
+            }
+        }
+
+        /** After stop, returns the record of a running handler, or null when the worker has settled its last record. */
+        HeldRecord awaitHandlerOrEnd() {
+            HeldRecord record;
+            while ((record = handling) == null && thread.isAlive()) {
+                LockSupport.parkNanos(1_000_000);
+            }
+            return record;
+        }
+    }
+}

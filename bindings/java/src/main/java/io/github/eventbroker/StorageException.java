@@ -1,0 +1,11 @@
+package io.github.eventbroker;
+
+/** A {@link PubSub} cannot use its file. */
+public class StorageException extends BrokerException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates an exception with this message. */
+    public StorageException(String message) {
+        super(message);
+    }
+}

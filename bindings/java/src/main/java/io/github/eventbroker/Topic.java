@@ -1,0 +1,69 @@
+package io.github.eventbroker;
+
+import io.github.eventbroker.EventBroker.Position;
+import java.time.Duration;
+
+/** A topic from {@link EventBroker#topic}. Its methods do the same as the broker's, in less time. */
+public final class Topic implements AutoCloseable {
+    private final EventBroker broker;
+    private final String name;
+    private final Handle handle;
+
+    Topic(EventBroker broker, String name, Handle handle) {
+        this.broker = broker;
+        this.name = name;
+        this.handle = handle;
+    }
+
+    /** Returns the name of the topic. */
+    public String name() {
+        return name;
+    }
+
+    /** Appends the payload to the partition and returns its offset, or -1 if the partition is full. */
+    public long publish(int partition, String payload) {
+        return handle.call(c -> c.eventTopicPublish(partition, payload));
+    }
+
+    /** Publishes a record, like {@link EventBroker#send(String, String)}. */
+    public Position send(String payload) {
+        return send(payload, new SendOptions());
+    }
+
+    /** Publishes a record, like {@link EventBroker#send(String, String, SendOptions)}. */
+    public Position send(String payload, SendOptions options) {
+        return handle.call(c -> {
+            byte[] attributes = Check.notNull("options", options).attributes();
+            return Position.read(c.eventTopicSend(options.partition, payload, attributes, 0, c.output()), c);
+        });
+    }
+
+    /** Publishes a record and waits for room, like {@link EventBroker#send(String, String, SendOptions, Duration)}. */
+    public Position send(String payload, SendOptions options, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        return broker.send(name, payload, options, timeout);
+    }
+
+    /** Returns the consumer for a member of a group. The member does not join. */
+    public Consumer consumer(String group, String member) {
+        return new Consumer(name, handle, c -> c.eventConsumer(group, member, c.output()));
+    }
+
+    /** Adds the member to the group, and returns its consumer. */
+    public Consumer join(String group, String member) {
+        Consumer consumer = consumer(group, member);
+        consumer.join();
+        return consumer;
+    }
+
+    /** Adds a member whose name must be new. The consumer never stands for a later member with that name. */
+    Consumer joinNew(String group, String member) {
+        return new Consumer(name, handle, c -> c.eventTopicJoinNew(group, member, c.output()));
+    }
+
+    /** Closes this object before the garbage collector does. The topic and its consumers remain. */
+    @Override
+    public void close() {
+        handle.close();
+    }
+}

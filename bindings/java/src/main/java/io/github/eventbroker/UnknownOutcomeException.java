@@ -1,0 +1,11 @@
+package io.github.eventbroker;
+
+/** The cluster has not answered in time. The call takes effect before all later calls of this connection, or never. */
+public final class UnknownOutcomeException extends BrokerException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates an exception with this message. */
+    public UnknownOutcomeException(String message) {
+        super(message);
+    }
+}

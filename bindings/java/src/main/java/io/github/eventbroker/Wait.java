@@ -1,0 +1,82 @@
+package io.github.eventbroker;
+
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Ways to wait for the library. A thread in a native call notices no interrupt, and a virtual thread also blocks its
+ * carrier. So the user's threads wait in Java: here, or for records and room in {@link Poller}.
+ */
+final class Wait {
+    private static final long SLICE = 20; // milliseconds
+    private static final long CLUSTER_SLICE = 250; // longer, because each call adds to the cluster's log
+
+    private static final ExecutorService HELPERS = Executors.newCachedThreadPool(daemon("eventbroker-call").factory());
+
+    private Wait() {}
+
+    static Thread.Builder daemon(String name) {
+        return Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false);
+    }
+
+    static void checkInterrupt() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    /**
+     * Repeats an attempt while it returns null or throws TimedOutException. At the deadline, that is the result. The
+     * attempt gets the milliseconds that it may wait in the library.
+     */
+    static <T> T inSlices(Handle handle, Deadline deadline, LongFunction<T> attempt) throws InterruptedException {
+        boolean sleeps = handle.isConnected() || Thread.currentThread().isVirtual();
+        for (long pause = 1; ; pause = Math.min(2 * pause, handle.isConnected() ? CLUSTER_SLICE : SLICE)) {
+            try {
+                T result = attempt.apply(sleeps ? 0 : Math.min(SLICE, deadline.millisLeft()));
+                if (result != null || deadline.isOver()) {
+                    return result;
+                }
+            } catch (TimedOutException e) {
+                if (deadline.isOver()) {
+                    throw e;
+                }
+            }
+            checkInterrupt();
+            if (sleeps) {
+                Thread.sleep(Math.min(pause, deadline.millisLeft()));
+            }
+        }
+    }
+
+    /** Makes the call on a platform thread: the current thread, or a helper if the current thread is virtual. */
+    static <T> T offCarrier(Supplier<T> call) {
+        return Thread.currentThread().isVirtual() ? onHelper(call, () -> {}) : call.get();
+    }
+
+    /** Makes the call on a helper thread, and waits for its end. An interrupt runs cancel, and remains set. */
+    static <T> T onHelper(Supplier<T> call, Runnable cancel) {
+        Future<T> future = HELPERS.submit(call::get);
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return future.get();
+                } catch (InterruptedException _) {
+                    interrupted = true;
+                    cancel.run();
+                }
+            }
+        } catch (ExecutionException e) {
+            throw BrokerException.unchecked(e.getCause().fillInStackTrace()); // shows the caller, not the helper
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,22 @@
+/**
+ * In-process message brokers that behave the same in Go, C, Python, C++ and Java.
+ *
+ * <ul>
+ *   <li>{@link EventBroker}: topics with bounded partitions, which the members of a consumer group divide among them
+ *   <li>{@link MessageBroker}: each group reads every message of a topic, with a limited number of attempts
+ *   <li>{@link PubSub}: calls your handlers with the messages of a topic
+ *   <li>{@link Assign}: Kafka's range assignment
+ * </ul>
+ *
+ * <p><b>Errors.</b> Every method throws {@link IllegalArgumentException} if an argument is null, malformed or out of
+ * range, and {@link IllegalStateException} after {@code close}. Other failures are a {@link BrokerException}. A call
+ * that throws one of these exceptions has changed nothing, unless it is an {@link UnknownOutcomeException}.
+ *
+ * <p><b>Values.</b> Names of topics, groups, members and subscriptions have 1 to 64 characters: letters A-Z and a-z,
+ * digits, _ and -. Payloads have up to 1,024 bytes in UTF-8. {@link BrokerOptions} lift these limits. Durations are
+ * rounded up to milliseconds, and may be up to 24 hours. Results are immutable, or copies. A method reads its options
+ * when you call it, so you can change them afterwards.
+ *
+ * <p><b>Threads.</b> Any number of platform threads and virtual threads may use the same broker. Each call is atomic.
+ */
+package io.github.eventbroker;

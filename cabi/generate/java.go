@@ -1,0 +1,91 @@
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const javaHead = `// Generated from eventbroker.h by cabi/generate; do not edit.
+package io.github.eventbroker;
+
+import java.lang.invoke.MethodHandle;
+
+/** The constants and functions of eventbroker.h. {@link Call} explains how to use them. */
+abstract class Abi {
+    abstract long handle();
+    abstract long copy(String argument, String text) throws Throwable;
+    abstract long copy(byte[] bytes) throws Throwable;
+    abstract long copiedLength();
+    abstract long output();
+    abstract long outputSize();
+    abstract boolean needsLargerOutput(long result) throws Throwable;
+
+`
+
+const javaFunction = `
+    private static final MethodHandle %[1]s = Library.function("%[1]s", %[2]d);
+    final long %[3]s(%[4]s) throws Throwable {
+        long result;
+        do result = (long) %[1]s.invokeExact(%[5]s);
+        while (needsLargerOutput(result));
+        return result;
+    }
+`
+
+var (
+	// withoutStatus are the functions that cannot fail. Java calls them directly.
+	withoutStatus = []string{"eb_abi_version", "eb_last_error", "eb_needed", "eb_strerror"}
+
+	// rawBytes are the parameters with a length that are not text.
+	rawBytes = []string{"attributes", "bytes", "frame", "messages"}
+
+	constant   = regexp.MustCompile(`\bEB_(\w+) (?:= )?(-?\d+)\b`)
+	underscore = regexp.MustCompile(`_.`)
+)
+
+// javaClass returns a class with the small numbers of the header, and a method for each function.
+func javaClass(code string, functions []function) string {
+	var out strings.Builder
+	out.WriteString(javaHead)
+	for _, match := range constant.FindAllStringSubmatch(code, -1) {
+		fmt.Fprintf(&out, "    static final int %s = %s;\n", match[1], match[2])
+	}
+	for _, f := range functions {
+		if !slices.Contains(withoutStatus, f.name) {
+			params, args := javaParams(f)
+			fmt.Fprintf(&out, javaFunction, f.name, len(f.params), camelCase(strings.TrimPrefix(f.name, "eb_")),
+				strings.Join(params, ", "), strings.Join(args, ", "))
+		}
+	}
+	return out.String() + "}\n"
+}
+
+// javaParams returns the parameters of the method, and the arguments that it passes to C.
+func javaParams(f function) (params, args []string) {
+	for i := 0; i < len(f.params); i++ {
+		p, name := f.params[i], camelCase(f.params[i].name)
+		switch {
+		case i == 0 && p.ctype == "uint64_t":
+			args = append(args, "handle()")
+		case p.name == "buf":
+			args = append(args, "output(), outputSize()")
+			i++
+		case i+1 < len(f.params) && f.params[i+1].name == p.name+"_len":
+			kind, copied := "String ", fmt.Sprintf("%q, %s", p.name, name)
+			if slices.Contains(rawBytes, p.name) {
+				kind, copied = "byte[] ", name
+			}
+			params, args = append(params, kind+name), append(args, "copy("+copied+"), copiedLength()")
+			i++
+		default:
+			params, args = append(params, "long "+name), append(args, name)
+		}
+	}
+	return params, args
+}
+
+func camelCase(name string) string {
+	return underscore.ReplaceAllStringFunc(name, func(s string) string { return strings.ToUpper(s[1:]) })
+}
