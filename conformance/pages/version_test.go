@@ -16,6 +16,7 @@ func TestVersion(t *testing.T) {
 	for name, line := range map[string]string{
 		"bindings/python/src/eventbroker/__init__.py": `__version__ = "` + version[1] + `"`,
 		"conformance/cmd/conform/main.go":             `const version = "` + version[1] + `"`,
+		"bindings/java/pom.xml":                       "    <version>" + version[1] + "</version>",
 		"CHANGELOG.md":                                "## [" + version[1] + "]",
 	} {
 		assert.True(t, regexp.MustCompile("(?m)^"+regexp.QuoteMeta(line)).MatchString(read(t, name)), "%s lacks %s", name, line)

@@ -1,0 +1,146 @@
+<!-- `mvn install` builds the library and the jars. It needs JDK 22 or later, Go and a C compiler. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+    <modelVersion>4.0.0</modelVersion>
+    <groupId>io.github.eventbroker</groupId>
+    <artifactId>eventbroker</artifactId>
+    <version>0.1.0</version>
+
+    <name>EventBroker</name>
+    <description>An in-process event broker: bounded partitioned logs with consumer groups</description>
+    <url>https://github.com/eventbroker/eventbroker</url>
+    <licenses>
+        <license>
+            <name>MIT</name>
+            <url>https://opensource.org/license/mit</url>
+        </license>
+    </licenses>
+    <developers>
+        <developer>
+            <name>The EventBroker authors</name>
+            <url>https://github.com/eventbroker</url>
+        </developer>
+    </developers>
+    <scm>
+        <connection>scm:git:https://github.com/eventbroker/eventbroker.git</connection>
+        <developerConnection>scm:git:ssh://git@github.com/eventbroker/eventbroker.git</developerConnection>
+        <url>https://github.com/eventbroker/eventbroker</url>
+    </scm>
+
+    <properties>
+        <maven.compiler.release>22</maven.compiler.release>
+        <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+        <!-- With a fixed time, the same sources give the same jars. -->
+        <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+        <eventbroker.root>${project.basedir}/../..</eventbroker.root>
+        <eventbroker.build>${eventbroker.root}/build/maven</eventbroker.build>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter</artifactId>
+            <version>6.1.3</version>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <directory>${eventbroker.build}</directory>
+        <resources>
+            <resource>
+                <directory>${project.build.directory}/native</directory>
+                <includes><include>*/libeventbroker.so.1</include></includes>
+                <targetPath>io/github/eventbroker</targetPath>
+            </resource>
+            <resource>
+                <directory>${eventbroker.root}</directory>
+                <includes><include>LICENSE</include></includes>
+                <targetPath>META-INF</targetPath>
+            </resource>
+            <resource>
+                <directory>${eventbroker.root}/cabi</directory>
+                <includes><include>NOTICES</include></includes>
+                <targetPath>META-INF</targetPath>
+            </resource>
+        </resources>
+
+        <plugins>
+            <plugin> <!-- builds the library for this machine, for example in native/linux-x86_64 -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <version>3.6.4</version>
+                <executions>
+                    <execution>
+                        <id>library</id>
+                        <phase>generate-resources</phase>
+                        <goals><goal>exec</goal></goals>
+                        <configuration>
+                            <skip>false</skip> <!-- even with -Dexec.skip, because the jar needs the library -->
+                            <executable>sh</executable>
+                            <arguments>
+                                <argument>-c</argument>
+                                <argument>../../cabi/build.sh "$0/$(uname -s | tr A-Z a-z)-$(uname -m)"</argument>
+                                <argument>${project.build.directory}/native</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <version>3.16.0</version>
+                <configuration>
+                    <compilerArgs><arg>-Xlint:all,-restricted</arg><arg>-Werror</arg></compilerArgs>
+                    <useModulePath>false</useModulePath> <!-- for the tests -->
+                </configuration>
+            </plugin>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <version>3.6.1</version>
+                <configuration>
+                    <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+                    <useModulePath>false</useModulePath> <!-- tests pass their class path to other JVMs -->
+                    <failIfNoTests>true</failIfNoTests>
+                </configuration>
+            </plugin>
+            <plugin>
+                <artifactId>maven-source-plugin</artifactId>
+                <version>3.4.0</version>
+                <configuration><excludes><exclude>**/*.so.1</exclude></excludes></configuration>
+                <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <version>3.12.0</version>
+                <configuration>
+                    <doclint>all,-missing</doclint>
+                    <failOnWarnings>true</failOnWarnings>
+                </configuration>
+                <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+            </plugin>
+            <plugin> <!-- `mvn spotless:apply` formats the code, and `mvn spotless:check` checks the format -->
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <version>3.11.0</version>
+                <configuration>
+                    <baseDir>${eventbroker.root}</baseDir>
+                    <lineEndings>UNIX</lineEndings>
+                    <upToDateChecking><enabled>false</enabled></upToDateChecking>
+                    <java>
+                        <includes>
+                            <include>bindings/java/**/*.java</include>
+                            <include>conformance/adapters/java/**/*.java</include>
+                        </includes>
+                        <excludes><exclude>**/Abi.java</exclude></excludes> <!-- generated -->
+                        <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
+                    </java>
+                </configuration>
+            </plugin>
+            <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+            <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+            <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+            <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+            <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        </plugins>
+    </build>
+</project>
