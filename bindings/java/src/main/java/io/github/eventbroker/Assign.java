@@ -29,7 +29,13 @@ public final class Assign {
      * @param generationId since version 2; -1 if unknown
      * @param rackId since version 3; may be null
      */
-    public record Subscription(int version, List<String> topics, ByteBuffer userData, List<TopicPartitions> ownedPartitions, int generationId, String rackId) {
+    public record Subscription(
+            int version,
+            List<String> topics,
+            ByteBuffer userData,
+            List<TopicPartitions> ownedPartitions,
+            int generationId,
+            String rackId) {
         /** Copies the lists and the remaining bytes of the buffer. */
         public Subscription {
             topics = Check.list("subscription: topics", topics);
@@ -56,14 +62,26 @@ public final class Assign {
             return Call.run(0, c -> {
                 c.assignDecodeSubscription(bytes);
                 FrameReader in = c.read();
-                return new Subscription((int) in.int64(), in.strings(), wrap(in.data()), readPartitions(in), (int) in.int64(), in.string());
+                return new Subscription(
+                        (int) in.int64(),
+                        in.strings(),
+                        wrap(in.data()),
+                        readPartitions(in),
+                        (int) in.int64(),
+                        in.string());
             });
         }
 
         /** Encodes the fields that the version has. The version must be from 0 through 3. */
         public byte[] encode() {
-            byte[] frame = new FrameWriter().number(version).strings("subscription", topics).data(bytesOf(userData))
-                    .list(ownedPartitions, partitionsWriter("subscription")).number(generationId).string("subscription", rackId).toBytes();
+            byte[] frame = new FrameWriter()
+                    .number(version)
+                    .strings("subscription", topics)
+                    .data(bytesOf(userData))
+                    .list(ownedPartitions, partitionsWriter("subscription"))
+                    .number(generationId)
+                    .string("subscription", rackId)
+                    .toBytes();
             return encoded(c -> c.assignEncodeSubscription(frame));
         }
     }
@@ -97,7 +115,11 @@ public final class Assign {
 
         /** Encodes the assignment. The version must be from 0 through 3. */
         public byte[] encode() {
-            byte[] frame = new FrameWriter().number(version).list(partitions, partitionsWriter("assignment")).data(bytesOf(userData)).toBytes();
+            byte[] frame = new FrameWriter()
+                    .number(version)
+                    .list(partitions, partitionsWriter("assignment"))
+                    .data(bytesOf(userData))
+                    .toBytes();
             return encoded(c -> c.assignEncodeAssignment(frame));
         }
     }
@@ -129,11 +151,17 @@ public final class Assign {
      * @param partitionsByTopic the number of partitions of each topic
      * @return for the ID of each member, its partitions by topic; members are in Kafka's order, and topics are sorted
      */
-    public static Map<String, Map<String, List<Integer>>> rangeAssign(Map<String, Integer> partitionsByTopic, List<Member> members) {
+    public static Map<String, Map<String, List<Integer>>> rangeAssign(
+            Map<String, Integer> partitionsByTopic, List<Member> members) {
         var counts = new LinkedHashMap<>(Check.notNull("partitions_by_topic", partitionsByTopic));
         var frame = new FrameWriter().number(counts.size());
-        counts.forEach((topic, count) -> frame.string("partitions_by_topic", topic).number(Check.notNull("partitions_by_topic: count", count)));
-        frame.list(Check.list("members", members), (out, member) -> out.string("members", member.id).string("members", member.instanceId).strings("members", member.topics));
+        counts.forEach((topic, count) ->
+                frame.string("partitions_by_topic", topic).number(Check.notNull("partitions_by_topic: count", count)));
+        frame.list(
+                Check.list("members", members),
+                (out, member) -> out.string("members", member.id)
+                        .string("members", member.instanceId)
+                        .strings("members", member.topics));
         return Call.run(0, c -> {
             c.assignRange(frame.toBytes());
             FrameReader in = c.read();

@@ -28,10 +28,14 @@ public record Attributes(Instant time, String key, List<Header> headers) {
         headers = Check.list("headers", headers);
     }
 
-    /** Returns the value of the last header with this name, or null. */
+    /** Returns the value of the first header with this name, or null. */
     public String header(String name) {
         Check.notNull("name", name);
-        return headers.reversed().stream().filter(header -> header.name.equals(name)).map(Header::value).findFirst().orElse(null);
+        return headers.stream()
+                .filter(header -> header.name.equals(name))
+                .map(Header::value)
+                .findFirst()
+                .orElse(null);
     }
 
     static Attributes read(FrameReader in) {

@@ -43,7 +43,9 @@ public final class Bytes {
     static byte[] encode(String argument, String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
-                return text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE) ? unescape(argument, text) : text.getBytes(UTF_8);
+                return text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)
+                        ? unescape(argument, text)
+                        : text.getBytes(UTF_8);
             }
         }
         return text.getBytes(UTF_8);
@@ -68,6 +70,8 @@ public final class Bytes {
     }
 
     private static boolean isUtf8(byte[] bytes) {
-        return !UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), CharBuffer.allocate(bytes.length), true).isError();
+        return !UTF_8.newDecoder()
+                .decode(ByteBuffer.wrap(bytes), CharBuffer.allocate(bytes.length), true)
+                .isError();
     }
 }

@@ -56,6 +56,19 @@ public final class ConnectOptions {
 
     /** Writes eb_connect_options. */
     long write(Call c) throws Throwable {
-        return c.options(limits.maxPayload, limits.binary, limits.kafkaLimits, timeout, lease, c.copy("credentials", credentials), c.copiedLength(), c.copy("ca", ca), c.copiedLength(), c.copy("certificate", certificate), c.copiedLength(), c.copy("key", key), c.copiedLength());
+        return c.options(
+                limits.maxPayload,
+                limits.binary,
+                limits.kafkaLimits,
+                timeout,
+                lease,
+                c.copy("credentials", credentials),
+                c.copiedLength(),
+                c.copy("ca", ca),
+                c.copiedLength(),
+                c.copy("certificate", certificate),
+                c.copiedLength(),
+                c.copy("key", key),
+                c.copiedLength());
     }
 }

@@ -72,7 +72,8 @@ public final class Consumer implements AutoCloseable {
 
     final Handle handle;
     private final String topic;
-    private volatile long longest; // bytes of the longest record that the broker accepts; 0 until the library has said it
+    private volatile long
+            longest; // bytes of the longest record that the broker accepts; 0 until the library has said it
 
     Consumer(String topic, Handle parent, Call.Body<?> open) {
         this.topic = topic;
@@ -130,7 +131,11 @@ public final class Consumer implements AutoCloseable {
                 if (!records.isEmpty()) {
                     return new Taken(first.settled, records);
                 }
-            } catch (IllegalArgumentException | IllegalStateException | UnreachableException | TimedOutException | UnknownOutcomeException _) {
+            } catch (IllegalArgumentException
+                    | IllegalStateException
+                    | UnreachableException
+                    | TimedOutException
+                    | UnknownOutcomeException _) {
                 break; // the caller needs the results of its settlements, and gets the error from its next call
             }
         }
@@ -181,7 +186,10 @@ public final class Consumer implements AutoCloseable {
                 longest = c.outputSize() / room;
             }
             var results = new FrameReader(address);
-            return new Taken(FrameReader.repeat(batch.size(), () -> (int) results.skip(32).int64()), ConsumerRecord.read(topic, count, c));
+            return new Taken(
+                    FrameReader.repeat(
+                            batch.size(), () -> (int) results.skip(32).int64()),
+                    ConsumerRecord.read(topic, count, c));
         });
     }
 
@@ -192,7 +200,8 @@ public final class Consumer implements AutoCloseable {
             Settlement settlement = settlements.get(i);
             words[5 * i] = settlement.partition;
             words[5 * i + 1] = settlement.delivery;
-            words[5 * i + 2] = Check.notNull("settlements: outcome", settlement.outcome).ordinal();
+            words[5 * i + 2] =
+                    Check.notNull("settlements: outcome", settlement.outcome).ordinal();
             words[5 * i + 3] = Check.millis("settlements: rest", settlement.rest);
         }
         return words;

@@ -9,7 +9,8 @@ import java.util.List;
  * @param delivery the number of this delivery; the broker never uses it again
  * @param attributes the key, the headers and the time
  */
-public record ConsumerRecord(String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes) {
+public record ConsumerRecord(
+        String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes) {
     /** Reads eb_event_consumer_record. */
     static List<ConsumerRecord> read(String topic, long count, Call c) {
         FrameReader headers = c.read();

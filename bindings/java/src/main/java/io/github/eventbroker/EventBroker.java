@@ -87,13 +87,13 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * Returns an object for a broker that another language or class loader has created in this process. Closing the
-     * object leaves the broker open. If the handle is wrong, calls throw {@link IllegalStateException}.
+     * object leaves the broker, its loops and its services open. If the handle is wrong, calls throw {@link IllegalStateException}.
      */
     public static EventBroker fromHandle(long handle) {
         return new EventBroker(Handle.borrow(handle));
     }
 
-    /** Returns the number with which other code in this process can use the broker. Keep this object until then. */
+    /** Returns the number with which other code in this process can use the broker. Keep this object meanwhile. */
     public long handle() {
         handle.checkOpen();
         return handle.number;
@@ -212,7 +212,8 @@ public final class EventBroker implements AutoCloseable {
      * @throws FullException if there is no room after the timeout
      * @throws InterruptedException if the thread is interrupted; then the record is not published
      */
-    public Position send(String topic, String payload, SendOptions options, Duration timeout) throws InterruptedException {
+    public Position send(String topic, String payload, SendOptions options, Duration timeout)
+            throws InterruptedException {
         handle.checkOpen();
         Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
         Wait.checkInterrupt();
@@ -223,7 +224,8 @@ public final class EventBroker implements AutoCloseable {
                 throw e;
             }
         }
-        long sender = handle.call(Handle.numberFrom(c -> c.eventSender(topic, options.partition, payload, options.attributes(), c.output())));
+        long sender = handle.call(Handle.numberFrom(
+                c -> c.eventSender(topic, options.partition, payload, options.attributes(), c.output())));
         try {
             return awaitRoom(sender, deadline);
         } finally {
@@ -258,7 +260,8 @@ public final class EventBroker implements AutoCloseable {
     public Records consume(String topic, String group, ConsumeOptions options) {
         handle.checkOpen();
         Check.notNull("options", options);
-        return new Records(new Member(this, topic, group, options.member, options.maxAttempts, options.backoff), options.timeout);
+        return new Records(
+                new Member(this, topic, group, options.member, options.maxAttempts, options.backoff), options.timeout);
     }
 
     /** Adds a new member to the group, and starts a thread that calls the handler with its records. */
@@ -271,7 +274,11 @@ public final class EventBroker implements AutoCloseable {
         handle.checkOpen();
         Check.notNull("options", options);
         Check.notNull("handler", handler);
-        return new Service(new Member(this, topic, group, options.member, options.maxAttempts, options.backoff), options, handler).start();
+        return new Service(
+                        new Member(this, topic, group, options.member, options.maxAttempts, options.backoff),
+                        options,
+                        handler)
+                .start();
     }
 
     /**
@@ -281,7 +288,10 @@ public final class EventBroker implements AutoCloseable {
      */
     public void waitIdle(String topic, String group, Duration timeout) throws InterruptedException {
         handle.checkOpen();
-        Wait.inSlices(handle, Deadline.after(Check.millis("timeout", timeout)), slice -> handle.call(c -> c.eventWaitIdle(topic, group, slice)));
+        Wait.inSlices(
+                handle,
+                Deadline.after(Check.millis("timeout", timeout)),
+                slice -> handle.call(c -> c.eventWaitIdle(topic, group, slice)));
     }
 
     /** Returns the records that the group has given up, in the order in which they were rejected. */
@@ -296,12 +306,14 @@ public final class EventBroker implements AutoCloseable {
      * @return the number of dead letters found
      */
     public int redeliver(String topic, String group, long[] deliveries) {
-        return handle.call(c -> (int) c.eventRedeliver(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
+        return handle.call(c -> (int)
+                c.eventRedeliver(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
     }
 
     /** Deletes dead letters. The arguments and the result are the same as for {@link #redeliver}. */
     public int discard(String topic, String group, long[] deliveries) {
-        return handle.call(c -> (int) c.eventDiscard(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
+        return handle.call(c -> (int)
+                c.eventDiscard(topic, group, c.words(Check.notNull("deliveries", deliveries)), deliveries.length));
     }
 
     /**

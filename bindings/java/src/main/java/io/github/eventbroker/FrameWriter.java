@@ -55,7 +55,8 @@ final class FrameWriter {
 
     private ByteBuffer room(int bytes) {
         if (buffer.remaining() < bytes) {
-            buffer = allocate(Math.clamp(2L * buffer.position() + bytes, 0, Integer.MAX_VALUE)).put(buffer.flip());
+            buffer = allocate(Math.clamp(2L * buffer.position() + bytes, 0, Integer.MAX_VALUE))
+                    .put(buffer.flip());
         }
         return buffer;
     }

@@ -25,7 +25,8 @@ final class Handle {
 
     /** Returns a handle for a broker that other code closes. */
     static Handle borrow(long number) {
-        return new Handle(number, null, _ -> null);
+        var owner = new Handle(number, null, _ -> null); // stays open, so topics and consumers do, too
+        return new Handle(number, owner, _ -> null);
     }
 
     /** Opens a topic or a consumer with a call on this handle. */
@@ -53,7 +54,8 @@ final class Handle {
     /** Throws after close. Call it before you check arguments, because that error comes first. */
     void checkOpen() {
         if (isClosed()) {
-            throw new IllegalStateException(broker == null || broker.closed ? "the broker is closed" : "the topic or consumer is closed");
+            throw new IllegalStateException(
+                    broker == null || broker.closed ? "the broker is closed" : "this object is closed");
         }
     }
 

@@ -91,7 +91,8 @@ public final class HeldRecord {
     /** Describes the record without its payload, which may be long or secret. */
     @Override
     public String toString() {
-        return "HeldRecord[topic=" + topic() + ", partition=" + partition() + ", offset=" + offset() + ", attempt=" + attempt() + "]";
+        return "HeldRecord[topic=" + topic() + ", partition=" + partition() + ", offset=" + offset() + ", attempt="
+                + attempt() + "]";
     }
 
     Settlement success() {
@@ -103,6 +104,8 @@ public final class HeldRecord {
     }
 
     private Settlement failure(Duration rest) {
-        return member.isLast(attempt()) ? new Settlement(record, Outcome.REJECT) : new Settlement(record, Outcome.RETRY, rest);
+        return member.isLast(attempt())
+                ? new Settlement(record, Outcome.REJECT)
+                : new Settlement(record, Outcome.RETRY, rest);
     }
 }

@@ -39,7 +39,8 @@ final class Library {
             throw failure("the file has no function " + name + ", so it is another library or an older version");
         }
         var layouts = Collections.nCopies(parameters, JAVA_LONG).toArray(MemoryLayout[]::new);
-        return Linker.nativeLinker().downcallHandle(MemorySegment.ofAddress(address), FunctionDescriptor.of(JAVA_LONG, layouts));
+        return Linker.nativeLinker()
+                .downcallHandle(MemorySegment.ofAddress(address), FunctionDescriptor.of(JAVA_LONG, layouts));
     }
 
     private static long load() {
@@ -76,7 +77,9 @@ final class Library {
         }
         String platform = "linux-" + System.getProperty("os.arch").replace("amd64", "x86_64");
         try (InputStream packed = Library.class.getResourceAsStream(platform + "/" + SONAME)) {
-            return packed != null ? unpack(packed) : open(Path.of(SONAME), "the jar has no library for " + platform + "; set EVENTBROKER_LIBRARY");
+            return packed != null
+                    ? unpack(packed)
+                    : open(Path.of(SONAME), "the jar has no library for " + platform + "; set EVENTBROKER_LIBRARY");
         }
     }
 

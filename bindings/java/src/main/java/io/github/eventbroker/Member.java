@@ -49,7 +49,8 @@ final class Member {
         List<Settlement> settlements = done == null ? List.of() : List.of(done);
         while (true) {
             try {
-                List<ConsumerRecord> records = waiting.take(settlements, 1, timeout).records();
+                List<ConsumerRecord> records =
+                        waiting.take(settlements, 1, timeout).records();
                 if (!records.isEmpty()) {
                     return new HeldRecord(this, records.getFirst());
                 }
@@ -101,7 +102,7 @@ final class Member {
     /** Ends the waits for records and rebalances, and shortens the waits for a cluster. */
     void stop() {
         waiting.close();
-        isAnswered(() -> Call.run(settling.handle.number, Call::eventConsumerHurry));
+        isAnswered(() -> settling.handle.call(Call::eventConsumerHurry));
     }
 
     boolean isStopped() {
@@ -116,8 +117,7 @@ final class Member {
         }
         try {
             stop();
-            // Bypasses the check for close, because a borrowed broker goes on after it.
-            boolean answered = isAnswered(() -> Call.run(settling.handle.number, Call::eventConsumerLeave));
+            boolean answered = isAnswered(settling::leave);
             settling.close();
             if (answered) { // otherwise flush needs it
                 ending.close();

@@ -195,7 +195,8 @@ public final class PubSub implements AutoCloseable {
             return FrameReader.repeat(count, () -> {
                 long offset = headers.int64();
                 int attempts = (int) headers.int64();
-                return new DeadLetter(topic, offset, texts.text(headers.int32()), attempts, texts.text(headers.int32()));
+                return new DeadLetter(
+                        topic, offset, texts.text(headers.int32()), attempts, texts.text(headers.int32()));
             });
         });
     }
@@ -241,7 +242,9 @@ public final class PubSub implements AutoCloseable {
         }
         try {
             // For the library, a carrier is inside a handler while any virtual thread that ran on it is.
-            await(Deadline.NO_LIMIT, slice -> Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice))));
+            await(
+                    Deadline.NO_LIMIT,
+                    slice -> Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice))));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (StorageException e) {

@@ -73,6 +73,17 @@ public final class PubSubOptions {
 
     /** Writes eb_pubsub_options. */
     long write(Call c) throws Throwable {
-        return c.options(dispatcher.ordinal(), workers, handlerTimeout, maxAttempts, blockTimeout, limits.maxPayload, c.copy("path", path), c.copiedLength(), sync ? 1 : 0, limits.binary, limits.kafkaLimits);
+        return c.options(
+                dispatcher.ordinal(),
+                workers,
+                handlerTimeout,
+                maxAttempts,
+                blockTimeout,
+                limits.maxPayload,
+                c.copy("path", path),
+                c.copiedLength(),
+                sync ? 1 : 0,
+                limits.binary,
+                limits.kafkaLimits);
     }
 }

@@ -43,6 +43,13 @@ public final class SendOptions {
 
     /** Returns the frame "attributes". */
     byte[] attributes() {
-        return new FrameWriter().number(time).string("key", key).list(headers, (frame, header) -> frame.string("headers", header.name()).string("headers", header.value())).toBytes();
+        return new FrameWriter()
+                .number(time)
+                .string("key", key)
+                .list(
+                        headers,
+                        (frame, header) ->
+                                frame.string("headers", header.name()).string("headers", header.value()))
+                .toBytes();
     }
 }

@@ -152,7 +152,10 @@ public final class Service implements AutoCloseable {
 
     /** Leaves the group while handlers are running, and returns their records. */
     private List<HeldRecord> giveUp() {
-        List<HeldRecord> late = workers.stream().map(Worker::awaitHandlerOrEnd).filter(Objects::nonNull).toList();
+        List<HeldRecord> late = workers.stream()
+                .map(Worker::awaitHandlerOrEnd)
+                .filter(Objects::nonNull)
+                .toList();
         member.leave(); // first, so that an interrupted handler counts no attempt
         workers.forEach(worker -> worker.thread.interrupt());
         return late;

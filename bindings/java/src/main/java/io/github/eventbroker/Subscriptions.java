@@ -18,7 +18,8 @@ final class Subscriptions {
 
     private record Subscription(long cookie, Predicate<PubSub.Message> filter, PubSub.Subscriber handler) {}
 
-    private record Delivery(long token, Subscription subscription, boolean startWorker, String topic, PubSub.Message message) {}
+    private record Delivery(
+            long token, Subscription subscription, boolean startWorker, String topic, PubSub.Message message) {}
 
     /** The outcome of a delivery, and the exception of the handler or null. */
     private record Result(int outcome, Throwable thrown) {}
@@ -77,7 +78,8 @@ final class Subscriptions {
         try {
             var added = new Subscription(cookie, options.filter, handler);
             byCookie.put(cookie, added); // first, because a delivery may come at once
-            lane.complete(broker.call(Handle.numberFrom(c -> c.pubsubSubscribe(topic, name, cookie, options.write(c), c.output()))));
+            lane.complete(broker.call(
+                    Handle.numberFrom(c -> c.pubsubSubscribe(topic, name, cookie, options.write(c), c.output()))));
             forget(byName.put(new Key(topic, name), added)); // an earlier subscription that was disconnected
         } catch (RuntimeException e) {
             byCookie.remove(cookie);
@@ -139,7 +141,9 @@ final class Subscriptions {
         try {
             while (true) {
                 Delivery delivery = take(worker, c -> c.pubsubWait(WAIT));
-                if (delivery != null && !serve(worker, delivery) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
+                if (delivery != null
+                        && !serve(worker, delivery)
+                        && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
                     return;
                 }
             }
@@ -181,7 +185,12 @@ final class Subscriptions {
             boolean startWorker = in.int64() == 1;
             FrameReader texts = in.after(16);
             String topic = texts.text(in.int64());
-            return new Delivery(token, subscription, startWorker, topic, new PubSub.Message(offset, texts.text(in.int64()), attempt));
+            return new Delivery(
+                    token,
+                    subscription,
+                    startWorker,
+                    topic,
+                    new PubSub.Message(offset, texts.text(in.int64()), attempt));
         });
     }
 

@@ -37,7 +37,8 @@ public record TopicDescription(List<Partition> partitions, List<Group> groups) {
      * @param attempts how often the record at {@code committed} has failed
      * @param since when the record in flight was delivered; null if there is none, or if {@code poll} returned it
      */
-    public record GroupPartition(String owner, long committed, long lag, int attempts, int deadLetters, boolean inFlight, Instant since) {}
+    public record GroupPartition(
+            String owner, long committed, long lag, int attempts, int deadLetters, boolean inFlight, Instant since) {}
 
     /** Copies the lists. */
     public TopicDescription {
@@ -46,11 +47,20 @@ public record TopicDescription(List<Partition> partitions, List<Group> groups) {
     }
 
     static TopicDescription read(FrameReader in) {
-        return new TopicDescription(in.list(() -> new Partition(in.int64(), in.int64(), in.int64())), in.list(() -> new Group(in.string(), in.strings(), in.list(() -> readProgress(in)))));
+        return new TopicDescription(
+                in.list(() -> new Partition(in.int64(), in.int64(), in.int64())),
+                in.list(() -> new Group(in.string(), in.strings(), in.list(() -> readProgress(in)))));
     }
 
     private static GroupPartition readProgress(FrameReader in) {
-        return new GroupPartition(in.string(), in.int64(), in.int64(), (int) in.int64(), (int) in.int64(), in.int64() == 1, timeOrNull(in.int64()));
+        return new GroupPartition(
+                in.string(),
+                in.int64(),
+                in.int64(),
+                (int) in.int64(),
+                (int) in.int64(),
+                in.int64() == 1,
+                timeOrNull(in.int64()));
     }
 
     private static Instant timeOrNull(long millis) {

@@ -15,7 +15,8 @@ final class Wait {
     private static final long SLICE = 20; // milliseconds
     private static final long CLUSTER_SLICE = 250; // longer, because each call adds to the cluster's log
 
-    private static final ExecutorService HELPERS = Executors.newCachedThreadPool(daemon("eventbroker-call").factory());
+    private static final ExecutorService HELPERS =
+            Executors.newCachedThreadPool(daemon("eventbroker-call").factory());
 
     private Wait() {}
 

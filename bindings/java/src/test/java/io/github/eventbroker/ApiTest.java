@@ -1,0 +1,218 @@
+package io.github.eventbroker;
+
+import static io.github.eventbroker.Threads.eventually;
+import static io.github.eventbroker.Threads.start;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.eventbroker.EventBroker.BrokerRecord;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rules for arguments, results and lifetimes that the corpus cannot express. */
+class ApiTest {
+    @AutoClose
+    final EventBroker broker = new EventBroker(100);
+
+    @BeforeEach
+    void createTopic() {
+        broker.create("t", 2);
+    }
+
+    @Test
+    void hasTheSignaturesOfTheContract() {
+        boolean created = broker.create("orders", 1);
+        long offset = broker.publish("orders", 0, "a");
+        int[] owned = broker.join("orders", "g", "m");
+        List<BrokerRecord> records = broker.poll("orders", "g", "m", 2);
+        assertTrue(created);
+        assertArrayEquals(new int[] {0}, owned);
+        assertEquals(List.of(new BrokerRecord("orders", 0, offset, "a")), records);
+        assertThrows(UnsupportedOperationException.class, records::clear);
+        assertThrows(UnsupportedOperationException.class, broker.topics()::clear);
+        assertThrows(
+                IllegalArgumentException.class, () -> broker.publish("orders", 0, null)); // no overload is in the way
+    }
+
+    @Test
+    void everyMethodRefusesNullAndThenClose() throws Exception {
+        var messages = new MessageBroker(1);
+        var pubsub = new PubSub();
+        messages.createTopic("t");
+        pubsub.createTopic("t");
+        Topic topic = broker.topic("t");
+        List<AutoCloseable> closeables = List.of(topic.join("g", "m"), topic, messages, pubsub, broker);
+        List<Object> options = List.of(
+                new ConnectOptions(),
+                new ConsumeOptions(),
+                new PubSubOptions(),
+                new SendOptions(),
+                new ServeOptions(),
+                new SubscribeOptions());
+        TopicDescription before = broker.describe("t");
+        for (Object target :
+                Stream.concat(closeables.stream(), options.stream()).toList()) {
+            for (Method method : methodsOf(target)) {
+                for (int i = 0; i < method.getParameterCount(); i++) {
+                    if (!method.getParameterTypes()[i].isPrimitive()) {
+                        Throwable thrown = thrownBy(target, method, i);
+                        assertInstanceOf(IllegalArgumentException.class, thrown, method.toString());
+                        assertTrue(
+                                thrown.getMessage().matches("invalid argument: \\w+: .*is null"),
+                                method + ": " + thrown);
+                    }
+                }
+            }
+        }
+        assertEquals(before, broker.describe("t"));
+        for (AutoCloseable target : closeables) {
+            target.close();
+            target.close();
+            for (Method method : methodsOf(target)) {
+                if (!Modifier.isStatic(method.getModifiers())
+                        && !method.getName().matches("close|name")) {
+                    assertInstanceOf(
+                            IllegalStateException.class,
+                            thrownBy(target, method, method.getParameterCount() - 1),
+                            method.toString());
+                }
+            }
+        }
+    }
+
+    private static List<Method> methodsOf(Object target) {
+        return Stream.of(target.getClass().getMethods())
+                .filter(m -> m.getDeclaringClass() != Object.class)
+                .toList();
+    }
+
+    /** Calls the method with valid arguments, except for a null at this index. */
+    private static Throwable thrownBy(Object target, Method method, int index) throws Exception {
+        Object[] arguments = new Object[method.getParameterCount()];
+        for (int i = 0; i < arguments.length; i++) {
+            Class<?> type = method.getParameterTypes()[i];
+            arguments[i] = type.isPrimitive() ? 1 : i == index ? null : valid(type);
+        }
+        return assertThrows(InvocationTargetException.class, () -> method.invoke(target, arguments), method.toString())
+                .getCause();
+    }
+
+    private static Object valid(Class<?> type) throws Exception {
+        for (Object value : List.of(
+                "t",
+                List.of(),
+                Duration.ZERO,
+                Instant.EPOCH,
+                Path.of("t"),
+                new long[0],
+                (Service.Handler) _ -> {},
+                (PubSub.Subscriber) (_, _) -> true)) {
+            if (type.isInstance(value)) {
+                return value;
+            }
+        }
+        return type.getConstructor().newInstance();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\uD83D", "a\uDE00", "\uDCFF", "\uDCC3\uDCA9", "é\uDCFF", "\uDC41"})
+    void refusesHalfOfASurrogatePair(String payload) {
+        String message = assertThrows(IllegalArgumentException.class, () -> broker.publish("t", 0, payload))
+                .getMessage();
+        assertTrue(message.startsWith("invalid argument: payload: "), message);
+    }
+
+    @Test
+    void takesLongBinaryRecordsInOneCall() throws Exception {
+        byte[] data = new byte[1 << 20];
+        new Random(1).nextBytes(data);
+        try (var binary = new EventBroker(1, new BrokerOptions().binary(true).maxPayload(data.length))) {
+            binary.create("t", 3);
+            List<String> payloads = List.of(Bytes.asString(data), Bytes.asString(data), "\uFFFD\uD83D\uDE00");
+            payloads.forEach(payload -> binary.send("t", payload));
+            var records = binary.topic("t")
+                    .join("g", "m")
+                    .next(List.of(), 3, Duration.ZERO)
+                    .records();
+            assertTrue(payloads.equals(
+                    records.stream().map(ConsumerRecord::payload).toList()));
+            assertArrayEquals(data, Bytes.of(records.getFirst().payload()));
+        }
+    }
+
+    @Test
+    void absenceIsNull() {
+        broker.send("t", "a", new SendOptions().header("h", "1").header("h", "2"));
+        try (var records = broker.consume("t", "g")) {
+            Attributes attributes = records.iterator().next().attributes();
+            assertEquals("1", attributes.header("h"));
+            assertNull(attributes.header("other"));
+            assertNull(attributes.key());
+        }
+    }
+
+    @Test
+    void recordsCopyMutableValues() {
+        var topics = new ArrayList<>(List.of("t"));
+        byte[] data = {1, 2};
+        var subscription = new Assign.Subscription(0, topics, ByteBuffer.wrap(data), List.of(), -1, null);
+        byte[] encoded = subscription.encode();
+        topics.clear();
+        data[0] = 9;
+        subscription.userData().get();
+        assertTrue(subscription.userData().isReadOnly());
+        assertEquals(Assign.Subscription.decode(encoded), subscription);
+    }
+
+    @Test
+    void aForgottenBrokerIsClosedAfterItsConsumers() throws Exception {
+        var forgotten = new AtomicReference<>(new EventBroker(1));
+        forgotten.get().create("t", 1);
+        long handle = forgotten.get().handle();
+        var consumer = new AtomicReference<>(forgotten.get().topic("t").consumer("g", "m"));
+        var weak = new WeakReference<>(forgotten.getAndSet(null).handle);
+        EventBroker.fromHandle(handle).close();
+        System.gc();
+        assertFalse(weak.refersTo(null));
+        assertArrayEquals(new int[] {0}, consumer.getAndSet(null).join());
+        assertThrows(
+                IllegalStateException.class,
+                () -> eventually(() -> {
+                    System.gc();
+                    return EventBroker.fromHandle(handle).topics().isEmpty();
+                }));
+    }
+
+    @Test
+    void eachVirtualThreadGetsItsOwnError() throws Exception {
+        var tasks = IntStream.range(100, 5000)
+                .mapToObj(n -> start(true, () -> broker.publish("t", n, "")))
+                .toList();
+        for (int i = 0; i < tasks.size(); i++) {
+            String message = tasks.get(i).failure().getMessage();
+            assertTrue(message.contains("partition: " + (100 + i) + " "), message);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.github.eventbroker;
+
+import static io.github.eventbroker.Threads.HANG_LIMIT;
+import static io.github.eventbroker.Threads.eventually;
+import static io.github.eventbroker.Threads.start;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.eventbroker.Consumer.Outcome;
+import io.github.eventbroker.Consumer.Settlement;
+import io.github.eventbroker.EventBroker.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real server and a replica. The topic has the record a in its only partition. */
+@EnabledIfEnvironmentVariable(named = "NATS_SERVER", matches = ".+")
+class ClusterTest {
+    final List<Process> processes = new ArrayList<>();
+    final ConnectOptions options = new ConnectOptions().timeout(HANG_LIMIT).lease(HANG_LIMIT);
+    String url;
+    EventBroker broker;
+
+    @BeforeEach
+    void startCluster(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve("log");
+        run(log, System.getenv("NATS_SERVER"), "-js", "-a", "127.0.0.1", "-p", "-1", "-sd", folder.toString());
+        var address = Pattern.compile("(127\\.0\\.0\\.1:\\d+)\n").matcher("");
+        eventually(() -> address.reset(Files.readString(log)).find());
+        url = "nats://" + address.group(1);
+        run(folder.resolve("replica"), System.getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "n");
+        broker = EventBroker.connect(url, "n", 1, options);
+        broker.create("t", 1);
+        broker.send("t", "a");
+    }
+
+    @AfterEach
+    void stopCluster() throws Exception {
+        if (broker != null) {
+            broker.close();
+        }
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    void run(Path log, String... command) throws IOException {
+        processes.add(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start());
+    }
+
+    void whileSilent(Executable action) throws Throwable {
+        long server = processes.getFirst().pid();
+        new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "kill -STOP " + server + "; while grep -q '^State:.[^T]' /proc/" + server
+                                + "/task/*/status; do :; done")
+                .start()
+                .waitFor();
+        action.execute();
+        new ProcessBuilder("sh", "-c", "kill -CONT " + server).start().waitFor();
+    }
+
+    /** Repeats a call with a short timeout, because a busy machine looks like an outage. */
+    static <T> T insist(Supplier<T> call) throws InterruptedException {
+        while (true) {
+            try {
+                return call.get();
+            } catch (BrokerException _) {
+                Wait.checkInterrupt();
+            }
+        }
+    }
+
+    @Test
+    void connectionsShareTheBrokers() throws Exception {
+        var sending = start(true, () -> broker.send("t", "b", new SendOptions(), HANG_LIMIT));
+        try (var other = EventBroker.connect(url, "n", 1, options)) {
+            Consumer consumer = other.topic("t").join("g", "m");
+            assertEquals(List.of(0), consumer.nextRebalance(HANG_LIMIT).assigned());
+            var done = new Settlement(
+                    consumer.next(List.of(), 1, HANG_LIMIT).records().getFirst(), Outcome.ACK);
+            assertEquals(
+                    "b",
+                    consumer.next(List.of(done), 1, HANG_LIMIT)
+                            .records()
+                            .getFirst()
+                            .payload());
+        }
+        assertEquals(new Position(0, 1), sending.result());
+        options.limits(new BrokerOptions().binary(true));
+        try (var first = MessageBroker.connect(url, "n", 3, options);
+                var second = MessageBroker.connect(url, "n", 3, options)) {
+            first.createTopic("t");
+            first.publish("t", Bytes.asString(new byte[] {-1}));
+            assertArrayEquals(new byte[] {-1}, Bytes.of(second.poll("t", "g").payload()));
+        }
+        Executable connect =
+                () -> EventBroker.connect("nats://127.0.0.1:1", "n", 1, options.timeout(Duration.ofMillis(300)));
+        assertThrows(UnreachableException.class, connect);
+        options.ca(Path.of("missing"));
+        assertTrue(assertThrows(IllegalArgumentException.class, connect)
+                .getMessage()
+                .contains(" ca: "));
+    }
+
+    @Test
+    void aServiceOutlastsAnOutage() throws Throwable {
+        try (var hasty = insist(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(300))))) {
+            var held = new LinkedBlockingQueue<HeldRecord>();
+            var silent = new CountDownLatch(1);
+            insist(() -> hasty.serve("t", "g", record -> {
+                held.add(record);
+                silent.await();
+            }));
+            HeldRecord first = held.take();
+            whileSilent(() -> {
+                assertFalse(first.revoked());
+                silent.countDown();
+                for (int i = 0; i < 2; i++) { // meanwhile, the call of the worker times out, too
+                    assertThrows(UnknownOutcomeException.class, () -> hasty.leave("t", "g", "nobody"));
+                }
+            });
+            broker.send("t", "b", new SendOptions(), HANG_LIMIT);
+            broker.waitIdle("t", "g", HANG_LIMIT);
+            assertEquals(List.of("b"), held.stream().map(HeldRecord::payload).toList());
+        }
+    }
+
+    @Test
+    void anOutageHoldsUpNeitherCarriersNorStopping() throws Throwable {
+        Service service = broker.serve("t", "g", _ -> {});
+        service.waitIdle(HANG_LIMIT);
+        Records records = broker.consume("t", "g");
+        whileSilent(() -> {
+            start(true, broker::topics).parked();
+            var loop = start(true, records.iterator()::hasNext).parked().interrupt();
+            service.close();
+            assertFalse(loop.result());
+        });
+        eventually(() -> broker.describe("t").groups().getFirst().members().isEmpty());
+    }
+}

@@ -1,0 +1,139 @@
+package io.github.eventbroker;
+
+import static io.github.eventbroker.Threads.HANG_LIMIT;
+import static io.github.eventbroker.Threads.eventually;
+import static io.github.eventbroker.Threads.start;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PubSubTest {
+    @AutoClose
+    PubSub broker;
+
+    final BlockingQueue<Thread> called = new LinkedBlockingQueue<>();
+    final Semaphore finish = new Semaphore(0);
+
+    void open(PubSubOptions options) {
+        broker = new PubSub(options);
+        broker.createTopic("t", 1);
+    }
+
+    static PubSubOptions with(String dispatcher) {
+        return new PubSubOptions().dispatcher(PubSub.Dispatcher.valueOf(dispatcher));
+    }
+
+    boolean block(String topic, PubSub.Message message) throws InterruptedException {
+        called.add(Thread.currentThread());
+        finish.acquire();
+        return true;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SYNCHRONOUS", "LANES", "POOL"})
+    void closeWaitsForAHandlerButNotInsideIt(String dispatcher) throws Exception {
+        open(with(dispatcher));
+        broker.subscribe("t", "s", (topic, message) -> {
+            assertThrows(TimedOutException.class, () -> broker.waitIdle(HANG_LIMIT));
+            broker.close();
+            return block(topic, message);
+        });
+        broker.publish("t", "a");
+        start(true, broker::drain);
+        Thread handler = called.take();
+        assertEquals(dispatcher.equals("SYNCHRONOUS"), handler.isVirtual());
+        var closing = start(true, Executors.callable(broker::close)).parked();
+        start(false, Executors.callable(broker::close)).interrupt().result();
+        assertFalse(closing.future().isDone());
+        finish.release();
+        closing.result();
+        handler.join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPublisherWaitsForRoomOrAnInterrupt(boolean virtual) throws Exception {
+        open(with("LANES").blockTimeout(HANG_LIMIT));
+        broker.subscribe("t", "s", new SubscribeOptions().policy(PubSub.Policy.BLOCK), this::block);
+        broker.publish("t", "a");
+        var patient = start(virtual, () -> broker.publish("t", "b"));
+        assertInstanceOf(
+                TimedOutException.class,
+                start(virtual, () -> broker.publish("t", "c")).interrupt().failure());
+        finish.release(2);
+        assertEquals(1, patient.result());
+    }
+
+    @Test
+    void aPoolReplacesAThreadThatIsLate() throws Exception {
+        open(with("POOL").workers(1).handlerTimeout(Duration.ofMillis(10)).maxAttempts(1));
+        broker.subscribe("t", "first", this::block);
+        broker.subscribe("t", "second", this::block);
+        broker.publish("t", "a");
+        List<Thread> late = List.of(called.take(), called.take());
+        finish.release(2);
+        eventually(() -> !late.stream().allMatch(Thread::isAlive));
+    }
+
+    @Test
+    void anErrorIsAFailedAttemptAndEndsDrain() {
+        open(new PubSubOptions().maxAttempts(1));
+        broker.subscribe("t", "s", (_, _) -> {
+            throw new AssertionError("half \uD83D");
+        });
+        broker.publish("t", "a");
+        assertThrows(AssertionError.class, broker::drain);
+        assertEquals(
+                List.of(new PubSub.DeadLetter("t", 0, "a", 1, "java.lang.AssertionError: half ?")),
+                broker.deadLetters("t", "s"));
+    }
+
+    @Test
+    void aDeliveryFindsItsHandlerAfterUnsubscribe() throws Exception {
+        open(with("POOL").maxAttempts(1));
+        broker.createTopic("all");
+        var handled = new AtomicInteger();
+        int published = 3000;
+        for (int i = 0; i < published; i++) {
+            broker.unsubscribe("all", "s");
+            broker.subscribe("all", "s", new SubscribeOptions().group("g"), (_, _) -> handled.incrementAndGet() > 0);
+            broker.publish("all", "a");
+        }
+        broker.waitIdle(HANG_LIMIT);
+        assertEquals(published, handled.get());
+    }
+
+    @Test
+    void aFileKeepsTheState(@TempDir Path folder) throws Exception {
+        var options = new PubSubOptions().path(folder.resolve("file")).sync(true);
+        open(options);
+        broker.subscribe("t", "s", (_, _) -> false);
+        broker.publish("t", "a");
+        broker.backup(folder.resolve("backup"));
+        assertThrows(InUseException.class, () -> new PubSub(options));
+        for (String name : List.of("file", "backup")) {
+            broker.close();
+            open(options.path(folder.resolve(name)));
+            broker.subscribe("t", "s", (_, message) -> message.equals(new PubSub.Message(0, "a", 1)));
+            assertEquals(1, broker.drain());
+        }
+        options.path(Files.writeString(folder.resolve("text"), "no journal"));
+        assertThrows(DamagedException.class, () -> new PubSub(options));
+    }
+}
