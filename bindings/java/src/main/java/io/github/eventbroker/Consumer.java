@@ -72,6 +72,7 @@ public final class Consumer implements AutoCloseable {
 
     final Handle handle;
     private final String topic;
+    private volatile long owned; // the partitions that rebalances have reported, as bits
     private volatile long
             longest; // bytes of the longest record that the broker accepts; 0 until the library has said it
 
@@ -95,7 +96,7 @@ public final class Consumer implements AutoCloseable {
 
     /** Returns the next records without waiting, like {@link EventBroker#poll}. */
     public List<BrokerRecord> poll(int maxRecords) {
-        return handle.call(c -> BrokerRecord.read(topic, c.eventConsumerPoll(maxRecords), c));
+        return handle.call(c -> BrokerRecord.read(topic, c.eventConsumerPoll(maxRecords), c, this::retry));
     }
 
     /** Acknowledges a record, like {@link EventBroker#ack}. */
@@ -150,12 +151,19 @@ public final class Consumer implements AutoCloseable {
 
     /**
      * Waits until the partitions of the member change, and returns all changes since the last call, or null after the
-     * timeout. The first call returns the partitions that the member owns. If the member leaves or the topic is
-     * deleted, its remaining partitions are revoked. Only one thread should call this method for a member.
+     * timeout or {@link #close}. The first call returns the partitions that the member owns. If meanwhile the member
+     * leaves, the topic is deleted or the broker is closed, the remaining partitions are revoked. Only one thread
+     * should call this method for a member.
      */
     public Rebalance nextRebalance(Duration timeout) throws InterruptedException {
         handle.checkOpen();
-        return Wait.inSlices(handle, Deadline.after(Check.millis("timeout", timeout)), this::takeRebalance);
+        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
+        Rebalance first = takeRebalance(0);
+        try {
+            return first != null ? first : Wait.inSlices(handle, deadline, this::takeRebalance);
+        } catch (IllegalArgumentException | IllegalStateException _) { // the end has come between two slices
+            return owned == 0 || handle.wasClosed() ? null : new Rebalance(revokeRest(), List.of());
+        }
     }
 
     /** Closes this object, and ends the calls that wait. The member stays in its group; see {@link #leave}. */
@@ -189,8 +197,22 @@ public final class Consumer implements AutoCloseable {
             return new Taken(
                     FrameReader.repeat(
                             batch.size(), () -> (int) results.skip(32).int64()),
-                    ConsumerRecord.read(topic, count, c));
+                    readOrRelease(count, c));
         });
+    }
+
+    /** Reads the records, and gives them back if they do not fit into the heap. */
+    private List<ConsumerRecord> readOrRelease(long count, Call c) {
+        try {
+            return ConsumerRecord.read(topic, count, c);
+        } catch (OutOfMemoryError e) {
+            for (long i = 0; i < count; i++) {
+                FrameReader header = c.read().skip(ConsumerRecord.HEADER_SIZE * i + 8);
+                long delivery = header.int64();
+                take(List.of(new Settlement(header.int32(), delivery, Outcome.RELEASE, Duration.ZERO)), 0, 0);
+            }
+            throw e;
+        }
     }
 
     /** Returns an array of eb_event_settlement. */
@@ -214,8 +236,18 @@ public final class Consumer implements AutoCloseable {
                 return null;
             }
             FrameReader in = c.read();
-            return new Rebalance(partitions(in.int64()), partitions(in.int64()));
+            long revoked = in.int64();
+            long assigned = in.int64();
+            owned = owned & ~revoked | assigned;
+            return new Rebalance(partitions(revoked), partitions(assigned));
         });
+    }
+
+    /** Returns the partitions that were reported as assigned and not as revoked, and forgets them. */
+    List<Integer> revokeRest() {
+        List<Integer> rest = partitions(owned);
+        owned = 0;
+        return rest;
     }
 
     private static List<Integer> partitions(long bits) {

@@ -11,10 +11,12 @@ import java.util.List;
  */
 public record ConsumerRecord(
         String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes) {
+    static final int HEADER_SIZE = 32;
+
     /** Reads eb_event_consumer_record. */
     static List<ConsumerRecord> read(String topic, long count, Call c) {
         FrameReader headers = c.read();
-        FrameReader texts = headers.after(32 * count);
+        FrameReader texts = headers.after(HEADER_SIZE * count);
         return FrameReader.repeat(count, () -> {
             long offset = headers.int64();
             long delivery = headers.int64();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * A broker whose topics have bounded partitions. Each consumer group gets every record, and its members divide the
@@ -25,14 +26,23 @@ import java.util.List;
 public final class EventBroker implements AutoCloseable {
     /** A record from {@link #poll}. Partitions, and the offsets in each partition, are counted from 0. */
     public record BrokerRecord(String topic, int partition, long offset, String payload) {
-        /** Reads eb_event_record. */
-        static List<BrokerRecord> read(String topic, long count, Call c) {
+        /** Reads eb_event_record, and gives the records back if they do not fit into the heap. */
+        static List<BrokerRecord> read(String topic, long count, Call c, BiConsumer<Integer, Long> retry) {
             FrameReader headers = c.read();
             FrameReader payloads = headers.after(16 * count);
-            return FrameReader.repeat(count, () -> {
-                long offset = headers.int64();
-                return new BrokerRecord(topic, headers.int32(), offset, payloads.text(headers.int32()));
-            });
+            try {
+                return FrameReader.repeat(count, () -> {
+                    long offset = headers.int64();
+                    return new BrokerRecord(topic, headers.int32(), offset, payloads.text(headers.int32()));
+                });
+            } catch (OutOfMemoryError e) {
+                for (long i = 0; i < count; i++) {
+                    FrameReader header = c.read().skip(16 * i);
+                    long offset = header.int64();
+                    retry.accept(header.int32(), offset);
+                }
+                throw e;
+            }
         }
     }
 
@@ -132,7 +142,10 @@ public final class EventBroker implements AutoCloseable {
      * group until {@link #ack} or {@link #retry}. The list is empty if the member is not in the group.
      */
     public List<BrokerRecord> poll(String topic, String group, String member, int maxRecords) {
-        return handle.call(c -> BrokerRecord.read(topic, c.eventPoll(topic, group, member, maxRecords), c));
+        return handle.call(c -> {
+            long count = c.eventPoll(topic, group, member, maxRecords);
+            return BrokerRecord.read(topic, count, c, (p, offset) -> retry(topic, group, member, p, offset));
+        });
     }
 
     /** Acknowledges a record from {@link #poll}. Returns false if the record is not in flight for this member. */

@@ -7,14 +7,20 @@ import java.lang.ref.Reference;
 final class Handle {
     static final Cleaner CLEANER = Cleaner.create();
 
+    static {
+        Wait.prepare();
+    }
+
     final long number;
     private final Handle broker; // null for a broker; keeps the broker open while its topics and consumers are in use
+    private final Call.Body<?> close;
     private final Cleaner.Cleanable cleanable;
     private volatile boolean closed;
 
     private Handle(long number, Handle broker, Call.Body<?> close) {
         this.number = number;
         this.broker = broker;
+        this.close = close;
         cleanable = CLEANER.register(this, () -> Call.run(number, close));
     }
 
@@ -59,6 +65,12 @@ final class Handle {
         }
     }
 
+    /** Returns whether this handle itself was closed. */
+    boolean wasClosed() {
+        return closed;
+    }
+
+    /** Returns whether this handle or its broker is closed. */
     boolean isClosed() {
         return closed || broker != null && broker.closed;
     }
@@ -69,6 +81,7 @@ final class Handle {
 
     void close() {
         closed = true;
+        Call.run(number, close); // the cleaner tries only once, even if the stack overflows
         cleanable.clean();
     }
 }

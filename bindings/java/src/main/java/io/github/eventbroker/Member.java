@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The new member of a group behind a loop or a service, with its rules for failed attempts. */
 final class Member {
@@ -22,7 +21,6 @@ final class Member {
     private final Consumer settling; // does everything else
     private final int maxAttempts;
     private final long backoff;
-    private final AtomicBoolean leaving = new AtomicBoolean();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
 
     /** Joins the group. If the name is null, the member gets a random name. */
@@ -111,20 +109,15 @@ final class Member {
 
     /** Leaves the group, which gives back all records in flight without counting an attempt. */
     void leave() {
-        if (leaving.getAndSet(true)) {
-            awaitLeave();
+        if (left.isDone()) { // until then, any thread may repeat the steps
             return;
         }
-        try {
-            stop();
-            boolean answered = isAnswered(settling::leave);
-            settling.close();
-            if (answered) { // otherwise flush needs it
-                ending.close();
-            }
-        } finally {
-            left.complete(null);
+        stop();
+        if (isAnswered(settling::leave)) { // otherwise flush needs the handle
+            ending.close();
         }
+        settling.close();
+        left.complete(null);
     }
 
     void awaitLeave() {

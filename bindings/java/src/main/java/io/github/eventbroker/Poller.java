@@ -55,8 +55,9 @@ final class Poller {
                     missed = false;
                 }
                 Call.run(created, wakeReady);
-            } catch (OutOfMemoryError _) { // the program may recover, and without this thread no wait would end
+            } catch (OutOfMemoryError _) { // without this thread no wait would end
                 missed = true;
+                Wait.forMemory();
             }
         }
     }

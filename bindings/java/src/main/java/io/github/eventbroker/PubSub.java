@@ -3,7 +3,11 @@ package io.github.eventbroker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.LongFunction;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A broker that calls your handlers. A subscription gets every message that is published after it subscribed, in order
@@ -74,6 +78,7 @@ public final class PubSub implements AutoCloseable {
     private final Handle handle;
     private final Subscriptions subscriptions;
     private final long blockTimeout;
+    private final Map<String, Lock> turns = new ConcurrentHashMap<>(); // topic => held by the first waiting publisher
 
     /** Creates a broker in memory, whose handlers run in {@link #drain}. */
     public PubSub() {
@@ -142,7 +147,7 @@ public final class PubSub implements AutoCloseable {
             return handle.call(c -> c.pubsubPublish(topic, payload));
         } catch (TimedOutException full) {
             try {
-                return await(blockTimeout, slice -> handle.call(c -> c.pubsubPublishWait(topic, payload, slice)));
+                return publishInTurn(topic, payload);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 full.initCause(e);
@@ -154,8 +159,8 @@ public final class PubSub implements AutoCloseable {
     /**
      * Calls the handlers with all waiting messages, on this thread, and returns how many messages were confirmed.
      * Topics and subscriptions come in the order of their creation. If a handler fails, the next {@code drain} offers
-     * its message again. An {@link Error} of a handler is also thrown on to you. An {@link InterruptedException} of a
-     * handler ends the call, and sets the interrupt again.
+     * its message again. An {@link Error} of a handler is also thrown on to you. An interrupt, or an {@link
+     * InterruptedException} of a handler, ends the call before the next message; the interrupt remains set.
      *
      * <p>With lanes and pool, it returns 0 at once, and ends the rests after failures; see {@link #waitIdle}.
      */
@@ -170,7 +175,8 @@ public final class PubSub implements AutoCloseable {
      */
     public void waitIdle(Duration timeout) throws InterruptedException {
         handle.checkOpen();
-        await(Check.millis("timeout", timeout), slice -> handle.call(c -> c.pubsubWaitIdle(slice)));
+        Wait.inSlices(
+                handle, deadline(Check.millis("timeout", timeout)), slice -> handle.call(c -> c.pubsubWaitIdle(slice)));
     }
 
     /**
@@ -241,10 +247,11 @@ public final class PubSub implements AutoCloseable {
             return;
         }
         try {
-            // For the library, a carrier is inside a handler while any virtual thread that ran on it is.
-            await(
-                    Deadline.NO_LIMIT,
-                    slice -> Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice))));
+            Wait.inSlices(handle, Deadline.after(Deadline.NO_LIMIT), slice -> {
+                subscriptions.settleDropped();
+                // The library would not wait on a carrier on which another virtual thread has taken a delivery.
+                return Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice)));
+            });
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (StorageException e) {
@@ -263,7 +270,22 @@ public final class PubSub implements AutoCloseable {
         return null;
     }
 
-    private long await(long timeout, LongFunction<Long> attempt) throws InterruptedException {
-        return Wait.inSlices(handle, Deadline.after(Subscriptions.isInsideHandler() ? 0 : timeout), attempt);
+    /** Waits for room in a queue, because platform threads would otherwise always be faster than virtual threads. */
+    private long publishInTurn(String topic, String payload) throws InterruptedException {
+        Deadline deadline = deadline(blockTimeout);
+        Lock turn = turns.computeIfAbsent(topic, _ -> new ReentrantLock(true));
+        if (!turn.tryLock(deadline.millisLeft(), TimeUnit.MILLISECONDS)) {
+            return handle.call(c -> c.pubsubPublish(topic, payload));
+        }
+        try {
+            return Wait.inSlices(
+                    handle, deadline, slice -> handle.call(c -> c.pubsubPublishWait(topic, payload, slice)));
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private static Deadline deadline(long timeout) {
+        return Deadline.after(Subscriptions.isInsideHandler() ? 0 : timeout);
     }
 }

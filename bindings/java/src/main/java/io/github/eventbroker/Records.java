@@ -4,6 +4,8 @@ import io.github.eventbroker.Consumer.Settlement;
 import java.lang.ref.Cleaner;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -54,6 +56,26 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
             throw new IllegalStateException("these records already have a loop; call consume for each loop");
         }
         return new Loop();
+    }
+
+    /**
+     * Returns a spliterator that never splits, because splitting would acknowledge records before they are handled.
+     * Operations that collect records, for example {@code sorted}, still do that.
+     */
+    @Override
+    public Spliterator<HeldRecord> spliterator() {
+        Spliterator<HeldRecord> loop = Iterable.super.spliterator();
+        return new Spliterators.AbstractSpliterator<>(Long.MAX_VALUE, Spliterator.NONNULL) {
+            @Override
+            public boolean tryAdvance(java.util.function.Consumer<? super HeldRecord> action) {
+                return loop.tryAdvance(action);
+            }
+
+            @Override
+            public Spliterator<HeldRecord> trySplit() {
+                return null;
+            }
+        };
     }
 
     /** Runs the loop and closes it. If the action throws, the attempt has failed, and the exception ends the loop. */

@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,7 +15,8 @@ import java.util.function.BiConsumer;
 /**
  * Platform threads that call a handler with the records of a topic, from {@link EventBroker#serve}. They share one
  * member of the group. Like the threads of an executor, they keep the JVM alive until you stop the service or close the
- * broker.
+ * broker. A service also ends, with a warning, if its member is removed, its topic is deleted, or the heap is
+ * exhausted outside the handler.
  *
  * <p>Handlers and listeners may stop their own service. Then {@link #stop}, {@link #drain} and {@link #close} do not
  * wait, and the service leaves the group when its handlers have finished.
@@ -152,12 +151,10 @@ public final class Service implements AutoCloseable {
 
     /** Leaves the group while handlers are running, and returns their records. */
     private List<HeldRecord> giveUp() {
-        List<HeldRecord> late = workers.stream()
-                .map(Worker::awaitHandlerOrEnd)
-                .filter(Objects::nonNull)
-                .toList();
+        List<HeldRecord> late =
+                workers.stream().map(Worker::takeAway).filter(Objects::nonNull).toList();
         member.leave(); // first, so that an interrupted handler counts no attempt
-        workers.forEach(worker -> worker.thread.interrupt());
+        threads.forEach(Thread::interrupt);
         return late;
     }
 
@@ -189,11 +186,8 @@ public final class Service implements AutoCloseable {
 
     /** Calls the listeners until the service stops, and once more when it has left the group. */
     private void reportRebalances(PartitionListener onAssigned, PartitionListener onRevoked) {
-        Set<Integer> owned = new TreeSet<>();
         try {
             for (Rebalance change; (change = member.waiting.takeRebalance(Deadline.NO_LIMIT)) != null; ) {
-                change.revoked().forEach(owned::remove);
-                owned.addAll(change.assigned());
                 report(onRevoked, change.revoked());
                 report(onAssigned, change.assigned());
             }
@@ -201,7 +195,7 @@ public final class Service implements AutoCloseable {
             // The service has stopped, or its member was removed.
         }
         member.awaitLeave();
-        report(onRevoked, List.copyOf(owned));
+        report(onRevoked, member.waiting.revokeRest());
     }
 
     private void report(PartitionListener listener, List<Integer> partitions) {
@@ -216,25 +210,47 @@ public final class Service implements AutoCloseable {
 
     private final class Worker {
         final Thread thread = addThread(this::work);
-        private volatile HeldRecord handling; // null unless the user's code runs
+        private final AtomicReference<HeldRecord> handling = new AtomicReference<>(); // while the user's code runs
+        private volatile boolean late; // whether giveUp has taken its record
 
         private void work() {
+            Throwable error = null;
             try {
-                Settlement done = null;
-                for (HeldRecord record; (record = member.next(done, Deadline.NO_LIMIT)) != null; ) {
-                    Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
-                    handling = record;
-                    done = handle(record);
-                    handling = null;
+                handleRecords();
+            } catch (RuntimeException | Error e) {
+                error = e;
+            }
+            boolean last = working.decrementAndGet() == 0;
+            while (true) {
+                try {
+                    end(error, last);
+                    return;
+                } catch (OutOfMemoryError _) { // the member must not keep its partitions
+                    Wait.forMemory();
                 }
-            } catch (RuntimeException | Error e) { // usually the member was removed, or its topic deleted
-                member.stop(); // a record may be in flight, which only leaving gives back
-                failure.compareAndSet(null, e);
-                Log.warn("a service of " + member + " has ended", e);
-            } finally {
-                if (working.decrementAndGet() == 0) {
-                    member.leave();
+            }
+        }
+
+        private void handleRecords() {
+            Settlement done = null;
+            for (HeldRecord record; (record = member.next(done, Deadline.NO_LIMIT)) != null; ) {
+                Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
+                handling.set(record);
+                done = handle(record);
+                if (handling.getAndSet(null) == null) { // stop has reported the record as late, so it is not settled
+                    return;
                 }
+            }
+        }
+
+        private void end(Throwable error, boolean last) {
+            member.stop(); // after an error, a record may be in flight, which only leaving gives back
+            if (last) {
+                member.leave();
+            }
+            if (error != null) {
+                failure.compareAndSet(null, error);
+                Log.warn("a service of " + member + " has ended", error);
             }
         }
 
@@ -253,13 +269,17 @@ public final class Service implements AutoCloseable {
             }
         }
 
-        /** After stop, returns the record of a running handler, or null when the worker has settled its last record. */
-        HeldRecord awaitHandlerOrEnd() {
-            HeldRecord record;
-            while ((record = handling) == null && thread.isAlive()) {
-                LockSupport.parkNanos(1_000_000);
+        /** After stop, takes the record from a running handler, or returns null when the worker has ended. */
+        HeldRecord takeAway() {
+            while (!late && thread.isAlive()) {
+                HeldRecord record = handling.getAndSet(null);
+                if (record != null) {
+                    late = true;
+                    return record;
+                }
+                LockSupport.parkNanos(1_000_000); // the worker settles its last record
             }
-            return record;
+            return null;
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.github.eventbroker;
 
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.ref.Reference;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,11 +20,18 @@ final class Subscriptions {
 
     private record Subscription(long cookie, Predicate<PubSub.Message> filter, PubSub.Subscriber handler) {}
 
-    private record Delivery(
-            long token, Subscription subscription, boolean startWorker, String topic, PubSub.Message message) {}
+    private record Delivery(Subscription subscription, boolean startWorker, String topic, PubSub.Message message) {}
 
-    /** The outcome of a delivery, and the exception of the handler or null. */
-    private record Result(int outcome, Throwable thrown) {}
+    /**
+     * The delivery that a thread has taken. It must be settled even if the thread runs out of heap or stack, otherwise
+     * its subscription stands still and close waits forever. Such a thread only marks its hand as dropped.
+     */
+    private static final class Hand {
+        long token; // 0 after the delivery is settled
+        int outcome;
+        Throwable thrown; // by the handler, or null
+        volatile boolean dropped;
+    }
 
     /**
      * A link in the chain of ended subscriptions. A subscription can end between the moment at which a thread takes its
@@ -41,6 +50,7 @@ final class Subscriptions {
 
     private final Handle broker;
     private final boolean lanes;
+    private final Set<Hand> hands = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // of the pool, because they could not be started
 
     private final Lock lock = new ReentrantLock(); // guards all changes of the fields below
@@ -104,31 +114,42 @@ final class Subscriptions {
     /** Calls the handlers on this thread. If the file fails, it goes on with the other subscriptions and throws later. */
     int drain() {
         long walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
-        int confirmed = 0;
-        StorageException failure = null;
+        if (walk == 0) {
+            return 0;
+        }
+        var hand = new Hand();
         try {
-            for (Throwable thrown = null; walk != 0 && !(thrown instanceof InterruptedException); ) {
-                try {
-                    Delivery delivery = take(walk, Call::pubsubNext);
-                    if (delivery == null) {
-                        break;
-                    }
-                    Result result = callHandler(delivery);
-                    thrown = result.thrown;
-                    settle(delivery, result);
-                    confirmed += result.outcome == Abi.PUBSUB_CONFIRMED ? 1 : 0;
-                } catch (StorageException e) {
-                    failure = failure == null ? e : failure;
-                }
-                if (thrown instanceof Error error) {
-                    throw error;
-                }
-            }
-        } catch (IllegalStateException _) {
-            // The broker was closed meanwhile.
+            settleDropped();
+            hands.add(hand);
+            return drain(walk, hand);
         } finally {
+            hand.dropped = true;
+            settleDropped();
             Call.run(walk, Call::pubsubEnd);
             Reference.reachabilityFence(broker);
+        }
+    }
+
+    private int drain(long walk, Hand hand) {
+        int confirmed = 0;
+        StorageException failure = null;
+        while (!Thread.currentThread().isInterrupted()) { // otherwise handlers that wait would use up their attempts
+            try {
+                Delivery delivery = take(walk, Call::pubsubNext, hand);
+                if (delivery == null) {
+                    break;
+                }
+                callHandler(delivery, hand);
+                settle(hand);
+                confirmed += hand.outcome == Abi.PUBSUB_CONFIRMED ? 1 : 0;
+            } catch (StorageException e) {
+                failure = failure == null ? e : failure;
+            } catch (IllegalStateException _) { // the broker was closed meanwhile
+                break;
+            }
+            if (hand.thrown instanceof Error error) {
+                throw error;
+            }
         }
         if (failure != null) {
             throw failure;
@@ -136,24 +157,43 @@ final class Subscriptions {
         return confirmed;
     }
 
-    /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
-    private void work(long worker) {
-        try {
-            while (true) {
-                Delivery delivery = take(worker, c -> c.pubsubWait(WAIT));
-                if (delivery != null
-                        && !serve(worker, delivery)
-                        && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
-                    return;
+    /** Settles the deliveries that calls of drain have left behind. */
+    void settleDropped() {
+        for (Hand hand : hands) {
+            if (hand.dropped) {
+                if (hand.token != 0) {
+                    settleOrLog(hand);
                 }
+                hands.remove(hand);
             }
-        } catch (IllegalStateException _) {
-            Call.run(worker, Call::pubsubEnd);
         }
     }
 
-    /** Handles a delivery on a thread of the broker, and returns whether the library still needs the thread. */
-    private boolean serve(long worker, Delivery delivery) {
+    /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
+    private void work(long worker) {
+        var hand = new Hand();
+        while (true) {
+            try {
+                if (hand.token == 0) {
+                    serve(worker, hand);
+                } else if (!settleOrLog(hand) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
+                    return;
+                }
+            } catch (OutOfMemoryError _) {
+                Wait.forMemory();
+            } catch (IllegalStateException _) {
+                Call.run(worker, Call::pubsubEnd);
+                return;
+            }
+        }
+    }
+
+    /** Waits for a delivery and calls its handler, on a thread of the broker. */
+    private void serve(long worker, Hand hand) {
+        Delivery delivery = take(worker, c -> c.pubsubWait(WAIT), hand);
+        if (delivery == null) {
+            return;
+        }
         if (delivery.startWorker) {
             try {
                 startPoolThread(worker);
@@ -161,69 +201,80 @@ final class Subscriptions {
                 missingThreads.incrementAndGet();
             }
         }
-        Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
-        try {
-            return settle(delivery, callHandler(delivery));
-        } catch (StorageException e) {
-            Log.warn("the result of a handler of " + delivery.topic + " was not saved", e);
-            return true;
-        }
+        callHandler(delivery, hand);
+        Thread.interrupted(); // an interrupt that the handler has left would make the next attempt fail
     }
 
     /** Returns the eb_pubsub_delivery that the call writes, or null. */
-    private Delivery take(long source, Call.Body<Long> call) {
+    private Delivery take(long source, Call.Body<Long> call, Hand hand) {
         Ended since = lastEnded;
+        hand.outcome = Abi.PUBSUB_FAILED;
+        hand.thrown = null;
         return Call.run(source, c -> {
             if (call.apply(c) == 0) {
                 return null;
             }
-            FrameReader in = c.read();
-            long token = in.int64();
+            hand.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
+            FrameReader in = c.read().skip(8);
             Subscription subscription = find(in.int64(), since);
             long offset = in.int64();
             int attempt = (int) in.int64();
             boolean startWorker = in.int64() == 1;
             FrameReader texts = in.after(16);
             String topic = texts.text(in.int64());
-            return new Delivery(
-                    token,
-                    subscription,
-                    startWorker,
-                    topic,
-                    new PubSub.Message(offset, texts.text(in.int64()), attempt));
+            var message = new PubSub.Message(offset, texts.text(in.int64()), attempt);
+            return new Delivery(subscription, startWorker, topic, message);
         });
     }
 
-    private static Result callHandler(Delivery delivery) {
+    private static void callHandler(Delivery delivery, Hand hand) {
         Subscription subscription = delivery.subscription;
         boolean nested = isInsideHandler();
         INSIDE_HANDLER.set(true);
         try {
             if (subscription.filter != null && !subscription.filter.test(delivery.message)) {
-                return new Result(Abi.PUBSUB_FILTERED, null);
+                hand.outcome = Abi.PUBSUB_FILTERED;
+            } else if (subscription.handler.onMessage(delivery.topic, delivery.message)) {
+                hand.outcome = Abi.PUBSUB_CONFIRMED;
             }
-            boolean confirmed = subscription.handler.onMessage(delivery.topic, delivery.message);
-            return new Result(confirmed ? Abi.PUBSUB_CONFIRMED : Abi.PUBSUB_FAILED, null);
         } catch (Throwable thrown) {
+            hand.thrown = thrown;
             if (thrown instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            return new Result(Abi.PUBSUB_FAILED, thrown);
         } finally {
             INSIDE_HANDLER.set(nested);
         }
     }
 
-    /** Reports the result, and returns whether the library still needs this thread. */
-    private static boolean settle(Delivery delivery, Result result) {
-        String text = result.outcome == Abi.PUBSUB_FAILED ? describe(result.thrown) : null;
-        return Call.run(delivery.token, c -> c.pubsubSettle(result.outcome, text) == 1);
+    /** Reports the outcome, and returns whether the library still needs this thread. */
+    private static boolean settle(Hand hand) {
+        String text = hand.outcome == Abi.PUBSUB_FAILED ? describe(hand.thrown) : null;
+        try {
+            boolean needed = Call.run(hand.token, c -> c.pubsubSettle(hand.outcome, text) == 1);
+            hand.token = 0;
+            return needed;
+        } catch (RuntimeException e) { // the library has answered, so the token is used up
+            hand.token = 0;
+            throw e;
+        }
+    }
+
+    private static boolean settleOrLog(Hand hand) {
+        try {
+            return settle(hand);
+        } catch (StorageException e) {
+            Log.warn("the result of a handler was not saved, so its message comes again", e);
+        } catch (IllegalStateException _) {
+            // An earlier try has settled the delivery.
+        }
+        return true;
     }
 
     /** Returns a valid text for any exception, because a delivery must always be settled. */
     private static String describe(Throwable thrown) {
         if (thrown == null) {
-            return "the handler returned false";
+            return "the handler did not return true";
         }
         try {
             return new String(thrown.toString().getBytes(UTF_8), UTF_8);

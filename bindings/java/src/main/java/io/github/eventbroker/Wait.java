@@ -4,6 +4,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -12,8 +13,8 @@ import java.util.function.Supplier;
  * carrier. So the user's threads wait in Java: here, or for records and room in {@link Poller}.
  */
 final class Wait {
-    private static final long SLICE = 20; // milliseconds
-    private static final long CLUSTER_SLICE = 250; // longer, because each call adds to the cluster's log
+    private static final long SLICE = 20; // milliseconds in the library, and so the longest delay of an interrupt
+    private static final long LONGEST_SLEEP = 250; // long, because on a cluster each attempt adds to the log
 
     private static final ExecutorService HELPERS =
             Executors.newCachedThreadPool(daemon("eventbroker-call").factory());
@@ -22,6 +23,16 @@ final class Wait {
 
     static Thread.Builder daemon(String name) {
         return Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false);
+    }
+
+    /** Pauses a thread of the binding after an OutOfMemoryError, from which the program may recover. */
+    static void forMemory() {
+        LockSupport.parkNanos(100_000_000);
+    }
+
+    /** Loads the classes of forMemory, which is impossible when the heap is full. */
+    static void prepare() {
+        LockSupport.parkNanos(0);
     }
 
     static void checkInterrupt() throws InterruptedException {
@@ -36,7 +47,7 @@ final class Wait {
      */
     static <T> T inSlices(Handle handle, Deadline deadline, LongFunction<T> attempt) throws InterruptedException {
         boolean sleeps = handle.isConnected() || Thread.currentThread().isVirtual();
-        for (long pause = 1; ; pause = Math.min(2 * pause, handle.isConnected() ? CLUSTER_SLICE : SLICE)) {
+        for (long pause = 1; ; pause = Math.min(2 * pause, LONGEST_SLEEP)) {
             try {
                 T result = attempt.apply(sleeps ? 0 : Math.min(SLICE, deadline.millisLeft()));
                 if (result != null || deadline.isOver()) {

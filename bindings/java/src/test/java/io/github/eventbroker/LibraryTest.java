@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URL;
@@ -15,13 +16,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LibraryTest {
-    /** The program of a child process. It ends although it leaves a broker open, and the poller running. */
+    /** The program of a child process with a small heap. It ends with an open broker and a running poller. */
     public static void main(String[] arguments) {
-        var broker = new EventBroker(1);
-        broker.create("t", 1);
+        var broker = new EventBroker(1, new BrokerOptions().maxPayload(1 << 20));
+        broker.create("t", 64);
         broker.consume("t", "g", new ConsumeOptions().timeout(Duration.ofMillis(10)))
                 .forEach(_ -> {});
-        System.out.print("works");
+        for (int partition = 0; partition < 64; partition++) {
+            broker.publish("t", partition, "x".repeat(1 << 20));
+        }
+        Consumer consumer = broker.topic("t").join("g", "m");
+        assertThrows(OutOfMemoryError.class, () -> consumer.poll(64));
+        assertThrows(OutOfMemoryError.class, () -> consumer.next(List.of(), 64, Duration.ZERO));
+        assertEquals(1, consumer.poll(1).size(), "records that do not fit are given back");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> Log.warn("the child has ended", null)));
     }
 
     static String runChild(String library, Path temporary) throws Exception {
@@ -29,6 +37,7 @@ class LibraryTest {
                 System.getProperty("java.home") + "/bin/java",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + temporary,
+                "-Xmx32m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 LibraryTest.class.getName());
@@ -42,8 +51,8 @@ class LibraryTest {
     }
 
     @Test
-    void unpacksTheLibraryAndLeavesNoFile(@TempDir Path folder) throws Exception {
-        assertContains("works", runChild("", folder));
+    void aProgramUnpacksTheLibraryAndSurvivesAFullHeap(@TempDir Path folder) throws Exception {
+        assertContains("eventbroker: the child has ended", runChild("", folder));
         assertArrayEquals(new String[0], folder.toFile().list());
     }
 

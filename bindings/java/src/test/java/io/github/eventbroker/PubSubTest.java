@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,9 @@ class PubSubTest {
             throw new AssertionError("half \uD83D");
         });
         broker.publish("t", "a");
+        Thread.currentThread().interrupt();
+        assertEquals(0, broker.drain(), "an interrupted thread calls no handler");
+        assertTrue(Thread.interrupted());
         assertThrows(AssertionError.class, broker::drain);
         assertEquals(
                 List.of(new PubSub.DeadLetter("t", 0, "a", 1, "java.lang.AssertionError: half ?")),

@@ -83,7 +83,10 @@ class WaitTest {
                 .parked();
         Records records = broker.consume("empty", "h");
         var loop = start(true, records.iterator()::hasNext).parked();
+        consumer.nextRebalance(Duration.ZERO);
+        var rebalance = start(true, () -> consumer.nextRebalance(HANG_LIMIT)).parked();
         broker.close();
+        assertEquals(List.of(0), rebalance.result().revoked());
         assertEquals(List.of(), next.result().records());
         assertInstanceOf(IllegalStateException.class, send.failure());
         assertFalse(loop.result());

@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,15 @@ class WorkerTest {
         Records records = broker.consume("t", "g", new ConsumeOptions().backoff(Duration.ZERO));
         assertThrows(NumberFormatException.class, () -> records.forEach(record -> Integer.parseInt(record.payload())));
         assertRemaining("a2", "b1");
+    }
+
+    @Test
+    void aParallelStreamDoesNotAcknowledgeAhead() {
+        try (var records = broker.consume("t", "g", new ConsumeOptions().timeout(Duration.ZERO))) {
+            var payloads = StreamSupport.stream(records.spliterator(), true).map(HeldRecord::payload);
+            assertThrows(NumberFormatException.class, () -> payloads.forEach(Integer::parseInt));
+        }
+        assertRemaining("a1", "b1");
     }
 
     @Test
