@@ -3,16 +3,16 @@
 #include "_cgo_export.h"
 #include "shim.h"
 
-int64_t eb_event_close(uint64_t broker) { return shim_forked() ? EB_OK : shim_go_event_close(broker); }
+int64_t eb_event_close(uint64_t broker) { return shim_enter() ? shim_go_event_close(broker) : EB_OK; }
 
 int64_t eb_event_create(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     return shim_go_event_create(broker, SHIM_STRING(topic), partition_count);
 }
 
 int64_t eb_event_join(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int32_t *partitions, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
@@ -22,7 +22,7 @@ int64_t eb_event_join(uint64_t broker, const char *topic, int64_t topic_len, con
 }
 
 int64_t eb_event_leave(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
@@ -30,34 +30,34 @@ int64_t eb_event_leave(uint64_t broker, const char *topic, int64_t topic_len, co
 }
 
 int64_t eb_event_delete_group(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     return shim_go_event_delete_group(broker, SHIM_STRING(topic), SHIM_STRING(group));
 }
 
 int64_t eb_event_delete_topic(uint64_t broker, const char *topic, int64_t topic_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     return shim_go_event_delete_topic(broker, SHIM_STRING(topic));
 }
 
 int64_t eb_event_seek(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t partition, int64_t offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     return shim_go_event_seek(broker, SHIM_STRING(topic), SHIM_STRING(group), partition, offset);
 }
 
 int64_t eb_event_topics(uint64_t broker, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
     return shim_go_event_topics(broker, (void *)buf, cap);
 }
 
 int64_t eb_event_groups(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
@@ -65,7 +65,7 @@ int64_t eb_event_groups(uint64_t broker, const char *topic, int64_t topic_len, v
 }
 
 int64_t eb_event_describe(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
@@ -73,14 +73,14 @@ int64_t eb_event_describe(uint64_t broker, const char *topic, int64_t topic_len,
 }
 
 int64_t eb_event_publish(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
     return shim_go_event_publish(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload));
 }
 
 int64_t eb_event_send(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t timeout_ms, int64_t *offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "attributes", shim_check_string(attributes, attributes_len));
@@ -89,7 +89,7 @@ int64_t eb_event_send(uint64_t broker, const char *topic, int64_t topic_len, int
 }
 
 int64_t eb_event_sender(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, uint64_t *sender) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "attributes", shim_check_string(attributes, attributes_len));
@@ -98,18 +98,18 @@ int64_t eb_event_sender(uint64_t broker, const char *topic, int64_t topic_len, i
 }
 
 int64_t eb_event_sender_wait(uint64_t sender, int64_t timeout_ms) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     return shim_go_event_sender_wait(sender, timeout_ms);
 }
 
 int64_t eb_event_sender_stop(uint64_t sender, int64_t *offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_sender_check, sender, "offset", shim_check_pointer(offset, 8));
     return shim_go_event_sender_stop(sender, (int64_t *)offset);
 }
 
 int64_t eb_event_poll(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t max_records, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
@@ -119,7 +119,7 @@ int64_t eb_event_poll(uint64_t broker, const char *topic, int64_t topic_len, con
 }
 
 int64_t eb_event_ack(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t partition, int64_t offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
@@ -127,7 +127,7 @@ int64_t eb_event_ack(uint64_t broker, const char *topic, int64_t topic_len, cons
 }
 
 int64_t eb_event_retry(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, int64_t partition, int64_t offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
@@ -135,7 +135,7 @@ int64_t eb_event_retry(uint64_t broker, const char *topic, int64_t topic_len, co
 }
 
 int64_t eb_event_publish_many(uint64_t broker, const char *topic, int64_t topic_len, const void *messages, int64_t messages_len, int64_t count, int64_t *offsets) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "messages", shim_check_string(messages, messages_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
@@ -144,7 +144,7 @@ int64_t eb_event_publish_many(uint64_t broker, const char *topic, int64_t topic_
 }
 
 int64_t eb_event_ack_many(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len, const eb_event_position *positions, int64_t count, uint8_t *acked) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
@@ -155,22 +155,22 @@ int64_t eb_event_ack_many(uint64_t broker, const char *topic, int64_t topic_len,
 }
 
 int64_t eb_event_topic(uint64_t broker, const char *topic, int64_t topic_len, uint64_t *handle) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "handle", shim_check_pointer(handle, 8));
     return shim_go_event_topic(broker, SHIM_STRING(topic), (uint64_t *)handle);
 }
 
-int64_t eb_event_topic_close(uint64_t topic) { return shim_forked() ? EB_OK : shim_go_event_topic_close(topic); }
+int64_t eb_event_topic_close(uint64_t topic) { return shim_enter() ? shim_go_event_topic_close(topic) : EB_OK; }
 
 int64_t eb_event_topic_publish(uint64_t topic, int64_t partition, const char *payload, int64_t payload_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "payload", shim_check_string(payload, payload_len));
     return shim_go_event_topic_publish(topic, partition, SHIM_STRING(payload));
 }
 
 int64_t eb_event_topic_send(uint64_t topic, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t timeout_ms, int64_t *offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "payload", shim_check_string(payload, payload_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "attributes", shim_check_string(attributes, attributes_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "offset", shim_check_pointer(offset, 8));
@@ -178,7 +178,7 @@ int64_t eb_event_topic_send(uint64_t topic, int64_t partition, const char *paylo
 }
 
 int64_t eb_event_consumer(uint64_t topic, const char *group, int64_t group_len, const char *member, int64_t member_len, uint64_t *handle) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "member", shim_check_string(member, member_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "handle", shim_check_pointer(handle, 8));
@@ -186,7 +186,7 @@ int64_t eb_event_consumer(uint64_t topic, const char *group, int64_t group_len, 
 }
 
 int64_t eb_event_topic_join_new(uint64_t topic, const char *group, int64_t group_len, const char *member, int64_t member_len, uint64_t *handle) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "member", shim_check_string(member, member_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "handle", shim_check_pointer(handle, 8));
@@ -194,70 +194,70 @@ int64_t eb_event_topic_join_new(uint64_t topic, const char *group, int64_t group
 }
 
 int64_t eb_event_consumer_clone(uint64_t consumer, uint64_t *handle) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "handle", shim_check_pointer(handle, 8));
     return shim_go_event_consumer_clone(consumer, (uint64_t *)handle);
 }
 
 int64_t eb_event_consumer_hurry(uint64_t consumer) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     return shim_go_event_consumer_hurry(consumer);
 }
 
-int64_t eb_event_consumer_close(uint64_t consumer) { return shim_forked() ? EB_OK : shim_go_event_consumer_close(consumer); }
+int64_t eb_event_consumer_close(uint64_t consumer) { return shim_enter() ? shim_go_event_consumer_close(consumer) : EB_OK; }
 
 int64_t eb_event_consumer_join(uint64_t consumer, int32_t *partitions, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "partitions", shim_check_pointer(partitions, 4));
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "cap", shim_check_size(cap));
     return shim_go_event_consumer_join(consumer, (int32_t *)partitions, cap);
 }
 
 int64_t eb_event_consumer_leave(uint64_t consumer) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     return shim_go_event_consumer_leave(consumer);
 }
 
 int64_t eb_event_consumer_poll(uint64_t consumer, int64_t max_records, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "cap", shim_check_size(cap));
     return shim_go_event_consumer_poll(consumer, max_records, (void *)buf, cap);
 }
 
 int64_t eb_event_consumer_ack(uint64_t consumer, int64_t partition, int64_t offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     return shim_go_event_consumer_ack(consumer, partition, offset);
 }
 
 int64_t eb_event_consumer_retry(uint64_t consumer, int64_t partition, int64_t offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     return shim_go_event_consumer_retry(consumer, partition, offset);
 }
 
 int64_t eb_event_consumer_next_rebalance(uint64_t consumer, int64_t timeout_ms, uint64_t *revoked, uint64_t *assigned) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "revoked", shim_check_pointer(revoked, 8));
     SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "assigned", shim_check_pointer(assigned, 8));
     return shim_go_event_consumer_next_rebalance(consumer, timeout_ms, (uint64_t *)revoked, (uint64_t *)assigned);
 }
 
-int64_t eb_event_poller_close(uint64_t poller) { return shim_forked() ? EB_OK : shim_go_event_poller_close(poller); }
+int64_t eb_event_poller_close(uint64_t poller) { return shim_enter() ? shim_go_event_poller_close(poller) : EB_OK; }
 
 int64_t eb_event_poller_watch(uint64_t poller, uint64_t handle) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     return shim_go_event_poller_watch(poller, handle);
 }
 
 int64_t eb_event_poller_take(uint64_t poller, uint64_t *handles, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_poller_check, poller, "handles", shim_check_pointer(handles, 8));
     SHIM_CHECK_ON(shim_go_event_poller_check, poller, "cap", shim_check_size(cap));
     return shim_go_event_poller_take(poller, (uint64_t *)handles, cap);
 }
 
 int64_t eb_event_dead_letters(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
@@ -266,7 +266,7 @@ int64_t eb_event_dead_letters(uint64_t broker, const char *topic, int64_t topic_
 }
 
 int64_t eb_event_redeliver(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const int64_t *deliveries, int64_t count) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "deliveries", shim_check_pointer(deliveries, 8));
@@ -275,7 +275,7 @@ int64_t eb_event_redeliver(uint64_t broker, const char *topic, int64_t topic_len
 }
 
 int64_t eb_event_discard(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const int64_t *deliveries, int64_t count) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "deliveries", shim_check_pointer(deliveries, 8));
@@ -284,29 +284,29 @@ int64_t eb_event_discard(uint64_t broker, const char *topic, int64_t topic_len, 
 }
 
 int64_t eb_event_wait_idle(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t timeout_ms) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     return shim_go_event_wait_idle(broker, SHIM_STRING(topic), SHIM_STRING(group), timeout_ms);
 }
 
-int64_t eb_message_close(uint64_t broker) { return shim_forked() ? EB_OK : shim_go_message_close(broker); }
+int64_t eb_message_close(uint64_t broker) { return shim_enter() ? shim_go_message_close(broker) : EB_OK; }
 
 int64_t eb_message_create_topic(uint64_t broker, const char *topic, int64_t topic_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     return shim_go_message_create_topic(broker, SHIM_STRING(topic));
 }
 
 int64_t eb_message_publish(uint64_t broker, const char *topic, int64_t topic_len, const char *payload, int64_t payload_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "payload", shim_check_string(payload, payload_len));
     return shim_go_message_publish(broker, SHIM_STRING(topic), SHIM_STRING(payload));
 }
 
 int64_t eb_message_poll(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "buf", shim_check_pointer(buf, 8));
@@ -315,21 +315,21 @@ int64_t eb_message_poll(uint64_t broker, const char *topic, int64_t topic_len, c
 }
 
 int64_t eb_message_ack(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t offset, int64_t attempt) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "group", shim_check_string(group, group_len));
     return shim_go_message_ack(broker, SHIM_STRING(topic), SHIM_STRING(group), offset, attempt);
 }
 
 int64_t eb_message_nack(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t offset, int64_t attempt) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "group", shim_check_string(group, group_len));
     return shim_go_message_nack(broker, SHIM_STRING(topic), SHIM_STRING(group), offset, attempt);
 }
 
 int64_t eb_message_dead_letters(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_message_broker_check, broker, "buf", shim_check_pointer(buf, 8));
@@ -338,55 +338,55 @@ int64_t eb_message_dead_letters(uint64_t broker, const char *topic, int64_t topi
 }
 
 int64_t eb_pubsub_create_topic(uint64_t broker, const char *topic, int64_t topic_len, int64_t retain) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     return shim_go_pubsub_create_topic(broker, SHIM_STRING(topic), retain);
 }
 
 int64_t eb_pubsub_unsubscribe(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "name", shim_check_string(name, name_len));
     return shim_go_pubsub_unsubscribe(broker, SHIM_STRING(topic), SHIM_STRING(name));
 }
 
 int64_t eb_pubsub_publish(uint64_t broker, const char *topic, int64_t topic_len, const char *payload, int64_t payload_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "payload", shim_check_string(payload, payload_len));
     return shim_go_pubsub_publish(broker, SHIM_STRING(topic), SHIM_STRING(payload));
 }
 
 int64_t eb_pubsub_drain(uint64_t broker, uint64_t *walk) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "walk", shim_check_pointer(walk, 8));
     return shim_go_pubsub_drain(broker, (uint64_t *)walk);
 }
 
 int64_t eb_pubsub_pool(uint64_t broker, uint64_t *worker) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "worker", shim_check_pointer(worker, 8));
     return shim_go_pubsub_pool(broker, (uint64_t *)worker);
 }
 
-int64_t eb_pubsub_end(uint64_t walk_or_worker) { return shim_forked() ? EB_OK : shim_go_pubsub_end(walk_or_worker); }
+int64_t eb_pubsub_end(uint64_t walk_or_worker) { return shim_enter() ? shim_go_pubsub_end(walk_or_worker) : EB_OK; }
 
 int64_t eb_pubsub_seek(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len, int64_t offset) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "name", shim_check_string(name, name_len));
     return shim_go_pubsub_seek(broker, SHIM_STRING(topic), SHIM_STRING(name), offset);
 }
 
 int64_t eb_pubsub_offset(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "name", shim_check_string(name, name_len));
     return shim_go_pubsub_offset(broker, SHIM_STRING(topic), SHIM_STRING(name));
 }
 
 int64_t eb_pubsub_dead_letters(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "name", shim_check_string(name, name_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "buf", shim_check_pointer(buf, 8));
@@ -395,20 +395,20 @@ int64_t eb_pubsub_dead_letters(uint64_t broker, const char *topic, int64_t topic
 }
 
 int64_t eb_pubsub_redeliver(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "name", shim_check_string(name, name_len));
     return shim_go_pubsub_redeliver(broker, SHIM_STRING(topic), SHIM_STRING(name));
 }
 
 int64_t eb_pubsub_backup(uint64_t broker, const char *path, int64_t path_len) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "path", shim_check_string(path, path_len));
     return shim_go_pubsub_backup(broker, SHIM_STRING(path));
 }
 
 int64_t eb_pubsub_status(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "name", shim_check_string(name, name_len));
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "buf", shim_check_pointer(buf, 8));
@@ -417,7 +417,7 @@ int64_t eb_pubsub_status(uint64_t broker, const char *topic, int64_t topic_len, 
 }
 
 int64_t eb_assign_decode_subscription(const char *bytes, int64_t bytes_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("bytes", shim_check_string(bytes, bytes_len));
     SHIM_CHECK_ARGUMENT("buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));
@@ -425,7 +425,7 @@ int64_t eb_assign_decode_subscription(const char *bytes, int64_t bytes_len, void
 }
 
 int64_t eb_assign_encode_subscription(const void *frame, int64_t frame_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("frame", shim_check_string(frame, frame_len));
     SHIM_CHECK_ARGUMENT("buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));
@@ -433,7 +433,7 @@ int64_t eb_assign_encode_subscription(const void *frame, int64_t frame_len, void
 }
 
 int64_t eb_assign_decode_assignment(const char *bytes, int64_t bytes_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("bytes", shim_check_string(bytes, bytes_len));
     SHIM_CHECK_ARGUMENT("buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));
@@ -441,7 +441,7 @@ int64_t eb_assign_decode_assignment(const char *bytes, int64_t bytes_len, void *
 }
 
 int64_t eb_assign_encode_assignment(const void *frame, int64_t frame_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("frame", shim_check_string(frame, frame_len));
     SHIM_CHECK_ARGUMENT("buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));
@@ -449,7 +449,7 @@ int64_t eb_assign_encode_assignment(const void *frame, int64_t frame_len, void *
 }
 
 int64_t eb_assign_range(const void *frame, int64_t frame_len, void *buf, int64_t cap) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("frame", shim_check_string(frame, frame_len));
     SHIM_CHECK_ARGUMENT("buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));

@@ -6,7 +6,7 @@
 #define CHECK(argument, problem) SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, argument, problem)
 #define CHECK_NEXT()                                                                    \
     do {                                                                                \
-        SHIM_NOT_FORKED();                                                              \
+        SHIM_ENTER();                                                                   \
         CHECK("count", shim_check_size(count));                                         \
         CHECK("settlements", count == 0 ? NULL : shim_check_pointer(settlements, 8));   \
         CHECK("buf", max_records == 0 && cap == 0 ? NULL : shim_check_pointer(buf, 8)); \
@@ -26,7 +26,7 @@ int64_t eb_event_consumer_next_at(uint64_t consumer, eb_event_settlement *settle
 }
 
 int64_t eb_event_poller(int64_t fd, uint64_t *poller) {
-    SHIM_NOT_FORKED();
+    SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("poller", shim_check_pointer(poller, 8));
     return shim_go_event_poller(fd, poller);
 }

@@ -29,9 +29,9 @@ func shims(functions []function, handwritten map[string]bool) string {
 func (f function) shim() string {
 	goName := strings.Replace(f.name, "eb_", "shim_go_", 1)
 	if len(f.params) == 1 && (strings.HasSuffix(f.name, "_close") || strings.HasSuffix(f.name, "_end")) {
-		return fmt.Sprintf("%s { return shim_forked() ? EB_OK : %s(%s); }\n", f.head(), goName, f.params[0].name)
+		return fmt.Sprintf("%s { return shim_enter() ? %s(%s) : EB_OK; }\n", f.head(), goName, f.params[0].name)
 	}
-	body := []string{"SHIM_NOT_FORKED();"}
+	body := []string{"SHIM_ENTER();"}
 	var args []string
 	for i, p := range f.params {
 		arg, problem := p.name, ""

@@ -1,0 +1,91 @@
+/*
+ * shim_profiler.c - adds SA_ONSTACK to the signal handlers of a profiler that starts after the library.
+ *
+ * Without the flag, a handler runs on the small stack of a goroutine and overwrites the memory
+ * below it. Go adds the flag only to the handlers that exist when the library is loaded.
+ *
+ * The system does not report a new handler. So calls check the handlers once per tick of a coarse
+ * clock, and a thread checks them once per second. A signal that comes earlier can still do damage.
+ * Blocking the signals in every call would triple the cost of a short call, and would not protect
+ * the threads of Go, which unblock SIGPROF.
+ */
+#define _GNU_SOURCE
+#include <pthread.h>
+#include <signal.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "shim.h"
+
+#ifndef CLOCK_MONOTONIC_COARSE
+#define CLOCK_MONOTONIC_COARSE CLOCK_MONOTONIC /* macOS */
+#endif
+
+static int lacks_flag(const struct sigaction *action) {
+    return action->sa_handler != SIG_DFL && action->sa_handler != SIG_IGN && !(action->sa_flags & SA_ONSTACK);
+}
+
+/* Writes the action back with the flag. The system has no compare-and-swap for actions, so the
+ * write may replace a newer action of the program. The next round then restores that action. */
+static void add_flag(int signal, struct sigaction action) {
+    struct sigaction expected = action, replaced;
+    for (;;) {
+        if (lacks_flag(&action))
+            action.sa_flags |= SA_ONSTACK;
+        if (sigaction(signal, &action, &replaced) != 0)
+            return;
+        if (replaced.sa_handler == expected.sa_handler && replaced.sa_flags == expected.sa_flags)
+            return;
+        expected = action;
+        action = replaced;
+    }
+}
+
+static void adapt_handler(int signal) {
+    static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER; /* admits one thread to add_flag */
+    struct sigaction action;
+    if (sigaction(signal, NULL, &action) != 0 || !lacks_flag(&action))
+        return;
+    pthread_mutex_lock(&writing);
+    if (sigaction(signal, NULL, &action) == 0 && lacks_flag(&action))
+        add_flag(signal, action);
+    pthread_mutex_unlock(&writing);
+}
+
+static void adapt_handlers(void) {
+    adapt_handler(SIGPROF);
+    adapt_handler(SIGVTALRM);
+}
+
+/* Go also runs while the program makes no calls, for example to collect garbage. */
+static void *watch(void *unused) {
+    for (;;) {
+        sleep(1);
+        adapt_handlers();
+    }
+    return unused;
+}
+
+/* The thread blocks all signals, so that it takes none away from the program. */
+static void start_watch(void) {
+    sigset_t all, callers;
+    pthread_t thread;
+    sigfillset(&all);
+    pthread_sigmask(SIG_BLOCK, &all, &callers);
+    if (pthread_create(&thread, NULL, watch, NULL) == 0)
+        pthread_detach(thread);
+    pthread_sigmask(SIG_SETMASK, &callers, NULL);
+}
+
+void shim_adapt_profiler(void) {
+    static pthread_once_t watching = PTHREAD_ONCE_INIT;
+    static int64_t checked;
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC_COARSE, &now);
+    const int64_t tick = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    if (__atomic_load_n(&checked, __ATOMIC_RELAXED) == tick)
+        return;
+    pthread_once(&watching, start_watch);
+    adapt_handlers();
+    __atomic_store_n(&checked, tick, __ATOMIC_RELAXED); /* last, so that no other call enters Go too early */
+}
