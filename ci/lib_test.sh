@@ -67,6 +67,17 @@ missing_packages_are_named_at_once() {
     prints 'apt-get update && apt-get install -y --no-install-recommends one two'
 }
 
+an_old_jdk_is_passed_over() {
+    local version
+    for version in 21.0.4 22; do
+        install -D /dev/null "$work/jdk $version/bin/javac"
+        echo "JAVA_VERSION=\"$version\"" >"$work/jdk $version/release"
+    done
+    JAVA_HOME="$work/jdk 21.0.4" PATH="$work/jdk 21.0.4/bin:$work/jdk 22/bin:$PATH" \
+        bash -c "source '$work/ci/lib.sh'; find_jdk; command -v javac" >"$work/out" 2>&1 || fail 'it finds no JDK'
+    prints 'jdk 22/bin/javac'
+}
+
 main() {
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
@@ -82,6 +93,7 @@ main() {
     a_good_step_prints_one_line
     mistyped_arguments_start_nothing
     missing_packages_are_named_at_once
+    an_old_jdk_is_passed_over
 }
 
 main "$@"
