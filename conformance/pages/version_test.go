@@ -21,8 +21,11 @@ func TestVersion(t *testing.T) {
 	} {
 		assert.True(t, regexp.MustCompile("(?m)^"+regexp.QuoteMeta(line)).MatchString(read(t, name)), "%s lacks %s", name, line)
 	}
-	installed := regexp.MustCompile(`(?:eventbroker-|/v|TAG v)(\d+\.\d+\.\d+)`)
-	for _, page := range []string{"README.md", "bindings/cpp/README.md", "conformance/bazel/README.md"} {
+	installed := regexp.MustCompile(`(?:eventbroker-|eventbroker:|eventbroker</artifactId>\s*<version>|/v|TAG v)(\d+\.\d+\.\d+)`)
+	for _, page := range []string{
+		"README.md", "bindings/cpp/README.md", "conformance/bazel/README.md",
+		"bindings/java/examples/maven/pom.xml", "bindings/java/examples/kotlin/pom.xml", "bindings/java/examples/gradle/build.gradle",
+	} {
 		found := installed.FindAllStringSubmatch(read(t, page), -1)
 		assert.NotEmpty(t, found, page)
 		for _, f := range found {
