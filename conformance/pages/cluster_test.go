@@ -15,7 +15,7 @@ const pageURL = "nats://127.0.0.1:4222"
 
 // Gives each program a server and a replica of its own.
 func TestCluster(t *testing.T) {
-	for language, check := range map[string]func(*testing.T, []program){"go": checkGo, "python": checkPython, "cpp": checkCpp} {
+	for language, check := range map[string]func(*testing.T, []program){"go": checkGo, "python": checkPython, "cpp": checkCpp, "java": checkJava} {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
 			all := findPrograms(t, language, true)

@@ -11,7 +11,7 @@ import (
 )
 
 // An entry of blocks.yaml says how to test a block. Without an entry, a block of C,
-// C++, Go or Python is a program that must succeed. What it prints is the text block
+// C++, Go, Java or Python is a program that must succeed. What it prints is the text block
 // after it, or stands in its comments.
 type entry struct {
 	Starts string   // the beginning of the block
@@ -60,7 +60,7 @@ func allBlocks(t *testing.T) []block {
 // isOutputOf reports whether the block shows what the block before it prints.
 func (b block) isOutputOf(before block) bool {
 	return b.language == "text" && b.entry.Starts == "" && b.page == before.page &&
-		slices.Contains([]string{"c", "cpp", "go", "python"}, before.language)
+		slices.Contains([]string{"c", "cpp", "go", "java", "python"}, before.language)
 }
 
 // A quotation needs an entry, or nobody would notice that it is out of date.
