@@ -57,6 +57,15 @@ groups:
       - {what: "accelerator, W in batches of 64", ours: python-c batches, peer: python handwritten, against: "hand-written broker (dict, list, Lock)"}
       - {what: "accelerator, polling 64 records, per record", ours: python-c polled, peer: python structures, against: struct arrays}
       - {what: "accelerator, message broker, W", ours: python-c messages, peer: python messages, against: ctypes}
+  - name: java
+    title: Java
+    rows:
+      - {what: W with plain calls, ours: java names, peer: java handwritten, against: "hand-written broker (HashMap, synchronized)"}
+      - {what: W with handles, ours: java handles, peer: java handwritten, against: "hand-written broker (HashMap, synchronized)"}
+      - {what: W with handles, ours: java handles, peer: java queue, against: "ArrayBlockingQueue"}
+      - {what: W with next, ours: java next, peer: java handwritten, against: "hand-written broker (HashMap, synchronized)"}
+      - {what: W in a consume loop, ours: java consume, peer: java handwritten, against: "hand-written broker (HashMap, synchronized)"}
+      - {what: W in batches of 64, ours: java batches, peer: java handwritten-batches, against: "hand-written broker (HashMap, synchronized)"}
   - name: systems
     title: Other systems
     rows:

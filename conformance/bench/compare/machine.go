@@ -15,20 +15,29 @@ type machine struct {
 	Go     string `json:"go"`
 	Python string `json:"python"`
 	GCC    string `json:"gcc"`
+	Java   string `json:"java,omitempty"`
 }
 
 func thisMachine() machine {
-	return machine{
+	m := machine{
 		CPU:    cpuModel(),
 		Cores:  runtime.NumCPU(),
 		Go:     strings.TrimPrefix(runtime.Version(), "go"),
 		Python: version("python3", "-c", "import platform; print(platform.python_version())"),
 		GCC:    version("gcc", "-dumpfullversion"),
 	}
+	if _, err := os.Stat(javaFolder); err == nil {
+		m.Java = strings.TrimPrefix(version("javac", "--version"), "javac ")
+	}
+	return m
 }
 
 func (m machine) String() string {
-	return fmt.Sprintf("%s, %d cores, Go %s, Python %s, gcc %s", m.CPU, m.Cores, m.Go, m.Python, m.GCC)
+	text := fmt.Sprintf("%s, %d cores, Go %s, Python %s, gcc %s", m.CPU, m.Cores, m.Go, m.Python, m.GCC)
+	if m.Java != "" {
+		text += ", Java " + m.Java
+	}
+	return text
 }
 
 func cpuModel() string {

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"time"
 )
 
@@ -22,6 +23,7 @@ const (
 	fullFile    = "conformance/bench/RESULTS.md"
 	readmeFile  = "README.md"
 	guideFile   = "broker/cluster/README.md"
+	javaFolder  = "build/bench/java" // missing if ci/bench found no JDK
 )
 
 // guideGroup is the group whose table is in the guide.
@@ -72,6 +74,13 @@ func (o options) run() error {
 	}
 	if err != nil {
 		return err
+	}
+	if _, err := os.Stat(javaFolder); err != nil && (o.only == "" || o.only == "java") {
+		if o.write || o.only == "java" {
+			return errors.New("the benchmarks of Java need JDK 22 or later")
+		}
+		fmt.Fprintln(os.Stderr, "Java is left out, because it needs JDK 22 or later.")
+		t.Groups = slices.DeleteFunc(t.Groups, func(g group) bool { return g.Name == "java" })
 	}
 	s := stage{seconds: 0.1}
 	if o.smoke {

@@ -52,7 +52,7 @@ func TestAmounts(t *testing.T) {
 
 func sample() results {
 	return results{
-		Date: "2026-01-02", Rounds: 2, Machine: machine{"a CPU", 2, "1.26", "3.11", "12"},
+		Date: "2026-01-02", Rounds: 2, Machine: machine{"a CPU", 2, "1.26", "3.11", "12", ""},
 		Groups: []groupResult{
 			{"Go", []rowResult{
 				{What: "W", Readme: "one record", Against: "<maps>", Unit: "ns", AtMost: 0.5, Ours: []float64{100, 100}, Peer: []float64{100, 50}, Reason: "The lock."},

@@ -19,6 +19,7 @@ import (
 //	event, message, pubsub, peers   a Go benchmark, for example Work/plain
 //	cpp                             a benchmark of bindings/cpp/bench
 //	python, python-c                a side of bindings/python/bench, by ctypes or the accelerator
+//	java                            a side of bindings/java/bench
 //	cluster                         a figure of BenchmarkCluster, which runs once in a round
 //	corpus                          a surface of the kit; a case of the corpus is the unit
 type side string
@@ -54,6 +55,8 @@ func (s stage) run(ctx context.Context, program, name, unit string) (float64, er
 		return s.pythonSide(ctx, name, "1")
 	case "python-c":
 		return s.pythonSide(ctx, name, "0")
+	case "java":
+		return s.javaSide(ctx, name)
 	case "cluster":
 		out, err := s.cluster()
 		if err != nil {
@@ -137,6 +140,17 @@ func cppFigure(out []byte) (float64, error) {
 func (s stage) pythonSide(ctx context.Context, name, pure string) (float64, error) {
 	cmd := exec.CommandContext(ctx, "python3", "bindings/python/bench/side.py", name, fmt.Sprint(s.seconds))
 	cmd.Env = append(os.Environ(), "EVENTBROKER_PURE="+pure)
+	return printedFigure(cmd)
+}
+
+func (s stage) javaSide(ctx context.Context, name string) (float64, error) {
+	cmd := exec.CommandContext(ctx, "java", "--enable-native-access=ALL-UNNAMED", "--class-path", javaFolder, "Side", name, fmt.Sprint(s.seconds))
+	cmd.Env = append(os.Environ(), "EVENTBROKER_LIBRARY=build/lib/libeventbroker.so.1")
+	return printedFigure(cmd)
+}
+
+// printedFigure runs a command that prints only a number.
+func printedFigure(cmd *exec.Cmd) (float64, error) {
 	out, err := output(cmd)
 	if err != nil {
 		return 0, err
