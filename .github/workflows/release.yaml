@@ -14,6 +14,10 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
       - run: sudo --preserve-env=PATH ci/release "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v4
         with:

@@ -1,0 +1,39 @@
+# Builds and tests the jar of the Java binding; sourced after lib.sh. Requires `needs java maven`.
+# shellcheck shell=bash disable=SC2154
+
+# A separate repository keeps test builds of the jar out of ~/.m2.
+maven_repository=-Dmaven.repo.local=$build/tools/maven
+
+# These JVMs end too soon to gain from the optimizing compiler.
+short_jvm=-XX:TieredStopAtLevel=1
+
+maven() { MAVEN_OPTS="$short_jvm ${MAVEN_OPTS-}" mvn --batch-mode --no-transfer-progress "$maven_repository" "$@"; }
+
+# The first version of Gradle that runs on JDK 25 is 9.1.
+has_gradle() { at_least 9.1 gradle --version 2>/dev/null; }
+
+# gradle_run takes Gradle from conda-forge if the machine lacks it.
+gradle_run() {
+    local version=9.3.1 tool
+    tool=$build/tools/gradle-$version
+    local -x GRADLE_USER_HOME=$build/tools/gradle-home PATH=$tool/bin:$PATH
+    has_gradle || micromamba create --yes --no-deps --prefix "$tool" --override-channels --channel conda-forge gradle=$version
+    gradle --no-daemon "-Dorg.gradle.jvmargs=$short_jvm" "$maven_repository" run
+}
+
+# java_examples NAME...: builds and runs these folders of bindings/java/examples outside the
+# checkout, with the library that is inside the jar.
+java_examples() {
+    local name
+    maven --file "$root/bindings/java" -Dmaven.test.skip -Dmaven.javadoc.skip install
+    unset EVENTBROKER_LIBRARY LD_LIBRARY_PATH
+    folder=$(mktemp -d)
+    trap 'rm -rf "$folder"' EXIT # runs at the end of the step, which is a subshell
+    for name in "$@"; do
+        cp -r "$root/bindings/java/examples/$name" "$folder/"
+        cd "$folder/$name" || return
+        if [[ -e pom.xml ]]; then maven compile exec:exec; else gradle_run; fi 2>&1 | tee output
+        grep -qx 'billed book' output || die "the example $name did not print: billed book"
+        ! grep 'called by io.github.eventbroker' output || die "the example $name does not enable native access"
+    done
+}
