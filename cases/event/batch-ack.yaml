@@ -183,9 +183,9 @@ cases:
       - {call: [create, u, 1], returns: true}
       - {call: [ack_many, u, g, m, [[0, 0]]], returns: [false]}
 
-  - id: batch-ack-integers-are-not-cut
+  - id: batch-ack-offsets-are-not-cut
     spec: [EB-17]
-    why: offsets and partitions must not be cut to 32 bits
+    why: offsets must not be cut to 32 bits
     needs: [batch]
     new: [4]
     steps:
@@ -194,6 +194,18 @@ cases:
       - {call: [join, t, g, m], returns: [0, 1]}
       - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 1, offset: 0, payload: b}]}
       - {call: [ack_many, t, g, m, [[0, 4294967296], [1, 9223372036854775807]]], returns: [false, false]}
+      - {call: [ack_many, t, g, m, [[0, 0], [1, 0]]], returns: [true, true]}
+
+  - id: batch-ack-partitions-are-not-cut
+    spec: [EB-17]
+    why: partitions must not be cut to 32 bits
+    needs: [long_integers, batch]
+    new: [4]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish_many, t, [[0, a], [1, b]]], returns: [0, 0]}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 1, offset: 0, payload: b}]}
       - {call: [ack_many, t, g, m, [[1, 0], [4294967296, 0]]], raises: invalid_argument}
       - {call: [ack_many, t, g, m, [[9223372036854775807, 0]]], raises: invalid_argument}
       - {call: [ack_many, t, g, m, [[-4294967296, 0]]], raises: invalid_argument}

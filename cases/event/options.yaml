@@ -47,7 +47,7 @@ cases:
 
   - id: kafka-limits-end-too
     spec: [OP-02]
-    needs: [kafka_limits]
+    needs: [long_integers, kafka_limits]
     why: a capacity has 32 bits
     new: [2147483648, {kafka_limits: true}]
     new_raises: invalid_argument

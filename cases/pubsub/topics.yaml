@@ -73,6 +73,7 @@ cases:
   - id: pubsub-create-with-a-retain-outside-32-bits-is-invalid
     spec: [PS-16, PS-13]
     why: retain must not be cut to 32 bits
+    needs: [long_integers]
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2147483648}], raises: invalid_argument}
@@ -80,6 +81,12 @@ cases:
       - {call: [create_topic, t, {retain: 4294967297}], raises: invalid_argument}
       - {call: [create_topic, t, {retain: 9223372036854775807}], raises: invalid_argument}
       - {call: [publish, t, a], returns: -1}
+
+  - id: pubsub-create-with-retain-2147483647-is-accepted
+    spec: [PS-16, PS-13]
+    why: retain may be the largest integer of 32 bits
+    new: []
+    steps:
       - {call: [create_topic, t, {retain: 2147483647}], returns: true}
       - {call: [publish, t, a], returns: 0}
 

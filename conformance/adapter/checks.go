@@ -114,6 +114,15 @@ var checks = []check{
 		fix: `pass {"hex": "ff"} on as a string with this byte, or do not declare raw_bytes`,
 	},
 	{
+		about: "integers above 32 bits arrive for an int32", feature: surface.LongIntegers, calls: map[string]string{
+			"event":   `[[2], ["create","t",4294967297]]`,
+			"message": `[[2], ["create_topic","t"], ["ack","t","g",0,4294967297]]`,
+			"pubsub":  `[[], ["create_topic","t",{"retain":4294967297}]]`,
+			"assign":  `[[], ["range_assign",{"t":4294967297},[]]]`,
+		},
+		fix: "pass every integer on with 64 bits, or do not declare long_integers",
+	},
+	{
 		about: "integers above 64 bits arrive", feature: surface.WideIntegers, calls: map[string]string{
 			"event":   `[[2], ["create","t",1], ["publish","t",18446744073709551616,"a"]]`,
 			"message": `[[2], ["create_topic","t"], ["ack","t","g",18446744073709551616,1]]`,

@@ -23,7 +23,7 @@ func faults(t *testing.T, stub string) map[string]adapter.Finding {
 
 // Some checks are only for some systems.
 func TestExamine_NothingToFix(t *testing.T) {
-	for stub, checks := range map[string]int{"faithful": 23, "threads": 24, "message": 17, "pubsub": 21, "assign": 15} {
+	for stub, checks := range map[string]int{"faithful": 24, "threads": 25, "message": 18, "pubsub": 22, "assign": 16} {
 		findings := adapter.Examine(t.Context(), adaptertest.Command(stub), ample)
 		assert.Len(t, findings, checks, stub)
 		for _, f := range findings {
@@ -62,6 +62,7 @@ func TestExamine_Faults(t *testing.T) {
 		{"true", "after an error, the next call is made", "create returned true instead of StubError", "make the next call"},
 		{"true", "null arrives for a string", "create returned true instead of StubError", "do not declare null_strings"},
 		{"true", "strings arrive that are not UTF-8", "publish returned true instead of StubError", "do not declare raw_bytes"},
+		{"true", "integers above 32 bits arrive for an int32", "create returned true instead of StubError", "do not declare long_integers"},
 		{"true", "integers above 64 bits arrive", "publish returned true instead of StubError", "do not declare wide_integers"},
 		{"text", "bytes are written as hex", "assign: encode_assignment returned", "without the feature"},
 		{"true", "status describes a subscription", "pubsub: subscribe returned true instead of null", "or do not declare it"},

@@ -190,6 +190,7 @@ func TestReadFile_RefusesStepsThatTheSchemaAccepts(t *testing.T) {
 
 		{"event", `{call: [publish, t, 0, null], raises: invalid_argument}`, `null for a string: add needs: [null_strings]`},
 		{"event", `{call: [publish, t, 0, {hex: ff00}], raises: invalid_argument}`, `a string that is not UTF-8: add needs: [raw_bytes]`},
+		{"event", `{call: [ack, t, g, m, 2147483648, 0], raises: invalid_argument}`, `an integer outside signed 32 bits for an int32: add needs: [long_integers]`},
 		{"event", `{call: [ack, t, g, m, 0, 9223372036854775808], raises: invalid_argument}`, `an integer outside signed 64 bits: add needs: [wide_integers]`},
 		{"event", `{call: [publish_many, t, []], returns: []}`, `an operation of the feature batch: add needs: [batch]`},
 		{"pubsub", `{call: [redeliver, t, a], returns: 0}`, `an operation of the feature redeliver: add needs: [redeliver]`},

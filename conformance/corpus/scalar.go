@@ -32,7 +32,7 @@ func (r *reader) scalarOf(n *yaml.Node, t surface.Scalar, side side) any {
 		return r.within(n, 32)
 	case surface.Int32, surface.Int64, surface.Time:
 		if side == given {
-			return r.anyInteger(n)
+			return r.anyInteger(n, t)
 		}
 		return r.within(n, 64)
 	case surface.Count:
@@ -83,10 +83,13 @@ func (r *reader) within(n *yaml.Node, bits uint) any {
 }
 
 // anyInteger reads an integer of any size.
-func (r *reader) anyInteger(n *yaml.Node) any {
+func (r *reader) anyInteger(n *yaml.Node, t surface.Scalar) any {
 	v := r.integer(n)
 	if _, wide := v.(*big.Int); wide {
 		r.need(surface.WideIntegers, n)
+	}
+	if surface.IsLong(t, v) {
+		r.need(surface.LongIntegers, n)
 	}
 	return v
 }

@@ -15,7 +15,7 @@ import (
 // one. The broker must refuse them, and all other results must stay the same.
 //
 // In the id of the new case, the parameter replaces "arguments": wrong-ack-offset. The id
-// ends in -null, -raw or -wide if only some languages can make the wrong calls.
+// ends in -null, -long, -raw or -wide if only some languages can make the wrong calls.
 const wrongArguments = "wrong-arguments"
 
 func withWrongArguments(cases []Case) []Case {

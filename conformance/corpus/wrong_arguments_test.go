@@ -28,6 +28,7 @@ func TestLoad_AddsCasesWithWrongArguments(t *testing.T) {
 	assert.Subset(t, idsOf(cases), []string{
 		"wrong-new-capacity-per-partition-1001", "wrong-new-capacity-per-partition-wide-18446744073709551617",
 		"wrong-create-topic", "wrong-create-topic-null", "wrong-create-topic-raw", "wrong-create-partition-count-wide",
+		"wrong-create-partition-count", "wrong-create-partition-count-long", "wrong-publish-many-messages-long",
 		"wrong-publish-many-messages", "wrong-publish-many-messages-raw", "wrong-publish-partition", "wrong-publish-payload-null",
 	})
 	cases, err = corpus.Select(cases, []string{"wrong-publish-payload-null"})

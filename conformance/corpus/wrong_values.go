@@ -148,7 +148,7 @@ func wrongScalars(t surface.Scalar, good any) []wrongValue {
 		return anywhere(int64(-1), int64(4))
 	case surface.Int32, surface.Int64, surface.Time:
 		n, _ := good.(int64)
-		return wrongIntegers(n)
+		return wrongIntegers(t, n)
 	}
 	return nil
 }
@@ -167,8 +167,13 @@ func wrongNames(good string) []wrongValue {
 
 // wrongIntegers returns values just outside the ranges of the contract, and values
 // that equal the good one if they are cut to 32 or 64 bits.
-func wrongIntegers(good int64) []wrongValue {
+func wrongIntegers(t surface.Scalar, good int64) []wrongValue {
 	values := anywhere(int64(-1), int64(0), int64(65), int64(1001), int64(1025), int64(1<<20+1), int64(86_400_001), int64(1<<31), good+1<<32)
+	for i, v := range values {
+		if surface.IsLong(t, v.value) {
+			values[i].feature = surface.LongIntegers
+		}
+	}
 	wide := new(big.Int).Lsh(big.NewInt(1), 64)
 	return append(values, wrongValue{surface.WideIntegers, wide.Add(wide, big.NewInt(good))})
 }

@@ -77,6 +77,10 @@ func needOptions(needed map[string]bool, params []surface.Param, options map[str
 // bytes do not, and neither do payloads with the option binary.
 func need(needed map[string]bool, of surface.Type, value any) {
 	switch v := value.(type) {
+	case int64:
+		if surface.IsLong(of, v) {
+			needed[surface.LongIntegers] = true
+		}
 	case *big.Int:
 		needed[surface.WideIntegers] = true
 	case wire.Bytes:

@@ -100,3 +100,9 @@ func (Call) isType()     {}
 
 // IsString reports whether values of the type are strings.
 func (s Scalar) IsString() bool { return s == Identifier || s == Text || s == String }
+
+// IsLong reports whether an argument of this type and value needs [LongIntegers].
+func IsLong(t Type, value any) bool {
+	n, ok := value.(int64)
+	return ok && t == Int32 && n != int64(int32(n))
+}

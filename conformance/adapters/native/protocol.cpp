@@ -31,7 +31,7 @@ json hello(const std::string &surface, const Systems &systems) {
              "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
             {"runtime", "C++17, compiler " __VERSION__},
             {"systems", names},
-            {"features", {"null_strings", "raw_bytes"}},
+            {"features", {"null_strings", "long_integers", "raw_bytes"}},
             {"errors", error_names}};
 }
 

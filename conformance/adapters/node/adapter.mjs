@@ -14,7 +14,7 @@ const HELLO = {
     implementation: 'broker.mjs',
     runtime: `Node.js ${process.versions.node}`,
     systems: ['event'],
-    features: ['null_strings', 'wide_integers'],
+    features: ['null_strings', 'long_integers', 'wide_integers'],
     errors: { invalid_argument: 'InvalidArgument' },
     serial: true,
 };
