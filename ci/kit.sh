@@ -15,6 +15,26 @@ kit_programs() {
     bindings/python/accel/build.sh bindings/python/src/eventbroker
     cmake -S conformance/adapters -B "$build/adapters" -G Ninja -DCMAKE_BUILD_TYPE=Release
     cmake --build "$build/adapters"
+    java_adapter
+}
+
+# java_adapter compiles the binding and its adapter if they have changed, and writes the script
+# that starts them. Without a JDK it removes the script, and conform leaves Java out.
+java_adapter() {
+    local script=$build/bin/adapter-java classes=$build/adapter-java sources hashes
+    find_jdk || { rm -f "$script" && return; }
+    mapfile -t sources < <(find bindings/java/src/main/java/io conformance/adapters/java -name '*.java' | sort)
+    hashes=$(cksum "${sources[@]}" "$GSON_JAR")
+    if [[ $hashes != "$(cat "$classes/hashes" 2>/dev/null)" ]]; then
+        rm -rf "$classes"
+        javac --release 22 -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
+        echo "$hashes" >"$classes/hashes"
+    fi
+    # -Xlog keeps warnings of the JVM out of the protocol. The -XX options make short runs faster.
+    local command=("$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -Xlog:disable -Xlog:all=warning:stderr
+        -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$classes:$GSON_JAR" adapter.Main)
+    printf '#!/usr/bin/env bash\nexec %s "$@"\n' "${command[*]@Q}" >"$script"
+    chmod +x "$script"
 }
 
 # cluster_programs takes the server from the module of the benchmarks, so that users of the

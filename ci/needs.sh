@@ -9,6 +9,9 @@ go_hashes=(
 )
 go_folder=$build/tools/go-$go
 
+# The adapter for Java reads JSON with Gson.
+export GSON_JAR=${GSON_JAR:-/usr/share/java/gson.jar}
+
 # at_least VERSION COMMAND...: reports whether the first version that the command
 # prints is at least VERSION.
 at_least() { printf '%s\n' "$1" "$("${@:2}" | grep -oEm 1 '[0-9]+(\.[0-9]+)+')" | sort -CV; }
@@ -106,6 +109,7 @@ needs() {
     fi
     [[ " $* " != *' venv '* ]] || cmp -s <(venv_contents 2>/dev/null) "$build/venv/contents" || lacks_venv=yes
     [[ " $* " != *' java '* ]] || find_jdk || lacks_jdk=yes
+    if [[ " $* " == *' kit '* ]] && ([[ $lacks_jdk ]] || find_jdk); then uses+=(gson); fi
     [[ -z $lacks_go ]] || uses+=(venv) # installing Go needs pip
     mapfile -t packages < <(missing_packages "${uses[@]}")
     [[ ${#packages[@]} -gt 0 || $lacks_go || $lacks_venv ]] || return 0

@@ -8,7 +8,6 @@ import (
 	"text/tabwriter"
 
 	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/spf13/cobra"
 )
 
@@ -22,7 +21,7 @@ has not been built.`,
 		Example: "  conform adapters",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			own := targets{own: namesOf(surface.Surfaces), timeout: defaultTimeout}
+			own := targets{own: defaultSurfaces(checkoutOfExecutable(), cmd.ErrOrStderr()), timeout: defaultTimeout}
 			list, err := own.list()
 			if err != nil {
 				return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -43,8 +44,8 @@ type target struct {
 	record  adapter.Command  // for an own surface: uses the library that counts overlapping calls
 }
 
-// list returns the targets. Without flags, these are all surfaces of this project except
-// the clusters.
+// list returns the targets. Without flags, these are the [surface.Surfaces] that this
+// machine can run.
 func (t *targets) list() ([]target, error) {
 	if t.timeout <= 0 {
 		return nil, fmt.Errorf("--timeout: %v must be above 0", t.timeout)
@@ -62,7 +63,7 @@ func (t *targets) list() ([]target, error) {
 		if !isCheckout(root) {
 			return nil, errors.New("--adapter NAME='PROGRAM' is missing: without it, conform tests this project, and needs a checkout in which ci/conform built it")
 		}
-		chosen = namesOf(surface.Surfaces)
+		chosen = defaultSurfaces(root, os.Stderr)
 	}
 	for _, s := range ownSurfaces {
 		if slices.Contains(chosen, s.Name) {
@@ -82,6 +83,19 @@ func (t *targets) list() ([]target, error) {
 		list = append(list, target{name: name, command: adapter.Command{Line: command}})
 	}
 	return list, nil
+}
+
+// defaultSurfaces returns the names of the surfaces that run without flags. It leaves out a
+// surface that needs a tool and has not been built, and writes a notice for it.
+func defaultSurfaces(root string, notices io.Writer) (names []string) {
+	for _, s := range surface.Surfaces {
+		if _, err := os.Stat(filepath.Join(root, s.Command[0])); s.Tool != "" && err != nil {
+			_, _ = fmt.Fprintf(notices, "%s is left out: ci/conform builds it only if it finds %s\n", s.Name, s.Tool)
+			continue
+		}
+		names = append(names, s.Name)
+	}
+	return names
 }
 
 // countingLibrary is the folder in build with the library that counts overlapping calls.
@@ -188,7 +202,7 @@ func noneOf(flag string, names, all []string) error {
 	return nil
 }
 
-var ownSurfaces = slices.Concat(surface.Surfaces, surface.Clusters)
+var ownSurfaces = slices.Concat(surface.Surfaces, []surface.Surface{surface.JavaVirtual}, surface.Clusters)
 
 func namesOf(surfaces []surface.Surface) []string {
 	var names []string

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -41,6 +42,21 @@ func TestTargets_OwnSurfacesJudgeTheCheckout(t *testing.T) {
 	for name, want := range map[string]string{"": "/a", "/b:/c": "/a:/b:/c"} {
 		assert.Equal(t, want, inFront("/a", name))
 	}
+}
+
+func TestDefaultSurfaces_LeaveOutJavaUntilItIsBuilt(t *testing.T) {
+	root := t.TempDir()
+	var notices strings.Builder
+	names := defaultSurfaces(root, &notices)
+	assert.NotContains(t, names, "java")
+	assert.Contains(t, names, "cpp", "other missing adapters must fail the run")
+	assert.Contains(t, notices.String(), "java is left out: ci/conform builds it only if it finds JDK 22")
+
+	require.NoError(t, os.MkdirAll(filepath.Join(root, "build/bin"), 0o750))
+	require.NoError(t, os.WriteFile(filepath.Join(root, "build/bin/adapter-java"), nil, 0o600))
+	notices.Reset()
+	assert.Equal(t, namesOf(surface.Surfaces), defaultSurfaces(root, &notices))
+	assert.Empty(t, notices.String())
 }
 
 // Other adapters get the environment of the caller.

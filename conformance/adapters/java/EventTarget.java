@@ -1,0 +1,77 @@
+package adapter;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.github.eventbroker.Consumer;
+import io.github.eventbroker.EventBroker;
+import io.github.eventbroker.SendOptions;
+import io.github.eventbroker.Topic;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The system event. It looks up each topic and consumer only once. */
+final class EventTarget extends Target {
+    private final EventBroker broker;
+    private final boolean handles; // prefer the methods of Topic and Consumer to those of the broker
+    private final Map<JsonElement, Topic> topics = new ConcurrentHashMap<>(); // by name
+    private final Map<List<JsonElement>, Consumer> consumers = new ConcurrentHashMap<>(); // by topic, group and member
+
+    EventTarget(EventBroker broker, boolean handles) {
+        super(broker);
+        this.broker = broker;
+        this.handles = handles;
+    }
+
+    @Override
+    Object call(String operation, List<JsonElement> arguments) throws Exception {
+        int count = arguments.size();
+        boolean byHandle = handles || !Reflection.has(EventBroker.class, operation, count);
+        if (byHandle && Reflection.has(Consumer.class, operation, count - 3)) {
+            return Reflection.call(consumer(arguments.subList(0, 3)), operation, arguments.subList(3, count));
+        }
+        if (byHandle && operation.equals("publish")) {
+            return Reflection.call(topic(arguments.getFirst()), operation, arguments.subList(1, count));
+        }
+        return super.call(operation, arguments);
+    }
+
+    public EventBroker.Position send(JsonElement topic, String payload, JsonObject fields) throws Exception {
+        var options = new SendOptions();
+        Duration timeout = null;
+        for (String name : fields.keySet()) {
+            switch (name) {
+                case "timeout" -> timeout = Duration.ofMillis(fields.get(name).getAsLong());
+                case "headers" -> {
+                    for (JsonElement header : fields.getAsJsonArray(name)) {
+                        Reflection.call(
+                                options, "header", header.getAsJsonArray().asList());
+                    }
+                }
+                default -> Reflection.call(options, name, List.of(fields.get(name)));
+            }
+        }
+        if (handles) {
+            return timeout == null
+                    ? topic(topic).send(payload, options)
+                    : topic(topic).send(payload, options, timeout);
+        }
+        String name = Arguments.string(topic);
+        return timeout == null ? broker.send(name, payload, options) : broker.send(name, payload, options, timeout);
+    }
+
+    public void waitIdle(String topic, String group) throws InterruptedException {
+        broker.waitIdle(topic, group, Duration.ZERO);
+    }
+
+    private Topic topic(JsonElement name) {
+        return topics.computeIfAbsent(name, _ -> broker.topic(Arguments.string(name)));
+    }
+
+    private Consumer consumer(List<JsonElement> names) {
+        String group = Arguments.string(names.get(1));
+        String member = Arguments.string(names.get(2));
+        return consumers.computeIfAbsent(names, _ -> topic(names.getFirst()).consumer(group, member));
+    }
+}

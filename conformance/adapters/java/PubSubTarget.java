@@ -1,0 +1,125 @@
+package adapter;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.github.eventbroker.BrokerOptions;
+import io.github.eventbroker.PubSub;
+import io.github.eventbroker.PubSubOptions;
+import io.github.eventbroker.SubscribeOptions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The system pubsub. A case has rules for what the handlers do. */
+final class PubSubTarget extends Target {
+    record Letter(long offset, String payload, int attempts) {}
+
+    record Status(boolean subscribed, long offset, int attempts, long lost, boolean disconnected) {}
+
+    private final PubSub broker;
+    private final Duration patience; // of waitIdle; 0 if no other thread delivers
+    private final Map<List<String>, Collection<List<Object>>> calls = new ConcurrentHashMap<>(); // by topic and name
+
+    private PubSubTarget(PubSub broker, Duration patience) {
+        super(broker);
+        this.broker = broker;
+        this.patience = patience;
+    }
+
+    static PubSubTarget open(JsonObject fields) throws Exception {
+        var options = new PubSubOptions();
+        var limits = new BrokerOptions();
+        for (String name : fields.keySet()) {
+            Object receiver = Reflection.has(BrokerOptions.class, name, 1) ? limits : options;
+            Reflection.call(receiver, name, List.of(fields.get(name)));
+        }
+        boolean threads =
+                fields.has("dispatcher") && !fields.get("dispatcher").equals(new JsonPrimitive("synchronous"));
+        return new PubSubTarget(new PubSub(options.limits(limits)), Duration.ofMinutes(threads ? 1 : 0));
+    }
+
+    public boolean createTopic(String topic, Map<String, Integer> options) {
+        return broker.createTopic(topic, options.get("retain"));
+    }
+
+    public void subscribe(String topic, String name, List<JsonObject> rules) {
+        broker.subscribe(topic, name, handler(name, rules));
+    }
+
+    public void subscribe(String topic, String name, List<JsonObject> rules, JsonObject fields) throws Exception {
+        var options = new SubscribeOptions();
+        for (String field : fields.keySet()) {
+            if (field.equals("filter")) {
+                options.filter(message -> accepts(fields.getAsJsonObject(field), message.payload()));
+            } else {
+                Reflection.call(options, field, List.of(fields.get(field)));
+            }
+        }
+        broker.subscribe(topic, name, options, handler(name, rules));
+    }
+
+    public void waitIdle() throws InterruptedException {
+        broker.waitIdle(patience);
+    }
+
+    public List<Letter> deadLetters(String topic, String name) {
+        return broker.deadLetters(topic, name).stream()
+                .map(letter -> new Letter(letter.offset(), letter.payload(), letter.attempts()))
+                .toList();
+    }
+
+    public Status status(String topic, String name) {
+        PubSub.Status s = broker.status(topic, name);
+        return new Status(s.subscribed(), s.offset(), s.attempts(), s.lost(), s.reason() != null);
+    }
+
+    public Collection<List<Object>> callsOf(String topic, String name) {
+        return calls.computeIfAbsent(Arrays.asList(topic, name), _ -> new ConcurrentLinkedQueue<>());
+    }
+
+    /** Returns a handler that follows the first rule that matches the message and is not used up. */
+    private PubSub.Subscriber handler(String name, List<JsonObject> rules) {
+        int[] used = new int[rules.size()];
+        return (topic, message) -> {
+            callsOf(topic, name).add(List.of(message.offset(), message.payload(), message.attempt()));
+            for (int i = 0; i < used.length; i++) {
+                JsonObject rule = rules.get(i);
+                boolean matches = !rule.has("match") || message.payload().equals(Arguments.string(rule.get("match")));
+                if (matches
+                        && (!rule.has("times") || used[i]++ < rule.get("times").getAsInt())) {
+                    return follow(rule);
+                }
+            }
+            return true;
+        };
+    }
+
+    private boolean follow(JsonObject rule) {
+        if (rule.has("do")) {
+            Calls.inTurn(this, rule.get("do"));
+        }
+        if (new JsonPrimitive("throw").equals(rule.get("ret"))) {
+            throw new RuntimeException("the handler throws");
+        }
+        return !rule.has("ret") || rule.get("ret").getAsBoolean();
+    }
+
+    private static boolean accepts(JsonObject filter, String payload) {
+        if (contains(filter.get("throw"), payload)) {
+            throw new RuntimeException("the filter throws");
+        }
+        return contains(filter.get("pass"), payload);
+    }
+
+    private static boolean contains(JsonElement list, String payload) {
+        return list != null
+                && list.getAsJsonArray().asList().stream()
+                        .map(Arguments::string)
+                        .anyMatch(payload::equals);
+    }
+}

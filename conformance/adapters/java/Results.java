@@ -1,0 +1,55 @@
+package adapter;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.eventbroker.Attributes;
+import io.github.eventbroker.Bytes;
+import io.github.eventbroker.ConsumerRecord;
+import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/** Converts results of the binding to values that Gson writes in the form of the protocol. */
+final class Results {
+    private Results() {}
+
+    static Object convert(Object value) {
+        return switch (value) {
+            case String text when !UTF_8.newEncoder().canEncode(text) -> convert(Bytes.of(text));
+            case byte[] bytes -> Map.of("hex", HexFormat.of().formatHex(bytes));
+            case ByteBuffer buffer ->
+                convert(ByteBuffer.allocate(buffer.remaining()).put(buffer).array());
+            case Instant time -> time.toEpochMilli();
+            case Collection<?> elements ->
+                elements.stream().map(Results::convert).toList();
+            case Attributes.Header(String name, String text) -> convert(List.of(name, text));
+            case Record record -> fields(record);
+            case null, default -> value;
+        };
+    }
+
+    private static Map<String, Object> fields(Record record) {
+        var fields = new HashMap<String, Object>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                fields.put(
+                        Reflection.snakeCase(component.getName()),
+                        convert(component.getAccessor().invoke(record)));
+            } catch (ReflectiveOperationException e) {
+                throw new AssertionError(e);
+            }
+        }
+        // Java has null for what is absent. The protocol has an empty key, the time 0, or no attributes.
+        fields.replace("key", null, "");
+        fields.replace("since", null, 0);
+        if (record instanceof ConsumerRecord taken && taken.attributes().time() == null) {
+            fields.remove("attributes");
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,26 @@
+package adapter;
+
+import com.google.gson.JsonElement;
+import java.util.List;
+
+/**
+ * Receives the calls of one case. An operation is the broker's method of the same name. If the signatures differ,
+ * a subclass has a public method with the signature of the protocol.
+ */
+class Target implements AutoCloseable {
+    private final AutoCloseable broker;
+
+    Target(AutoCloseable broker) {
+        this.broker = broker;
+    }
+
+    Object call(String operation, List<JsonElement> arguments) throws Exception {
+        Object receiver = Reflection.has(getClass(), operation, arguments.size()) ? this : broker;
+        return Reflection.call(receiver, operation, arguments);
+    }
+
+    @Override
+    public void close() throws Exception {
+        broker.close();
+    }
+}
