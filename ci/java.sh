@@ -37,3 +37,6 @@ java_examples() {
         ! grep 'called by io.github.eventbroker' output || die "the example $name does not enable native access"
     done
 }
+
+# java_storm SECONDS MODE: runs bindings/java/storm with the classes and the library of the kit.
+java_storm() { EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.1 "$root/bindings/java/storm/run.sh" "$build/adapter-java" "$@"; }
