@@ -63,8 +63,8 @@ func casesOf(outcomes []runner.Outcome) []Case {
 
 // length returns the number of calls up to the wrong step, or of the whole case.
 func length(o runner.Outcome) int {
-	if o.Divergence != nil {
-		return o.Divergence.Step + 1
+	if wrong := o.WrongStep(); wrong != nil {
+		return *wrong + 1
 	}
 	return o.Case.Calls()
 }
@@ -131,6 +131,9 @@ func resultOf(o runner.Outcome) Result {
 	}
 	if t := o.Histories; t != nil && t.Histories > 0 {
 		r.Tally = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
+	}
+	if o.Fatal != nil {
+		r.Step = new(*o.Fatal + 1)
 	}
 	d := o.Divergence
 	if o.Illegal != nil {

@@ -14,18 +14,18 @@ import (
 // Calls describes a case with all its calls.
 func Calls(c *corpus.Case) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s/%s\n  %s\n", c.System, c.ID, about(c))
 	writeCalls(&b, c, nil, math.MaxInt)
-	return b.String()
+	return heading(c) + b.String()
 }
 
 // Explanation describes a case with its calls, and with what each call changes.
 func Explanation(c *corpus.Case) string {
-	return fmt.Sprintf("%s/%s\n  %s\n%s", c.System, c.ID, about(c), timeline.OfCase(c, timeline.All))
+	return heading(c) + timeline.OfCase(c, timeline.All).String()
 }
 
-// about returns why there is this case, its clauses and features, and its file and line
-// if it has any.
+func heading(c *corpus.Case) string { return fmt.Sprintf("%s\n  %s\n", nameOf(c), about(c)) }
+
+// about returns the reason, the clauses, the features and the source line of a case.
 func about(c *corpus.Case) string {
 	from := []string{strings.Join(c.Spec, " ")}
 	if len(c.Needs) > 0 {
@@ -37,13 +37,13 @@ func about(c *corpus.Case) string {
 	return fmt.Sprintf("%s (%s)", c.Why, strings.Join(from, ", "))
 }
 
-// writeCalls writes the constructor, the last steps and the calls of the threads. If a
-// step failed, it is the last one; otherwise d is nil.
-func writeCalls(b *strings.Builder, c *corpus.Case, d *runner.Divergence, most int) {
-	failed := func(step int) bool { return d != nil && d.Step == step }
+// writeCalls writes the constructor, the last steps and the calls of the threads. If wrong is the
+// index of a step, it ends with that step.
+func writeCalls(b *strings.Builder, c *corpus.Case, wrong *int, most int) {
+	failed := func(step int) bool { return wrong != nil && *wrong == step }
 	steps := c.Sequence()
-	if d != nil {
-		steps = steps[:d.Step+1]
+	if wrong != nil {
+		steps = steps[:*wrong+1]
 	}
 	writeCall(b, 0, c.Constructor(), c.NewRaises, failed(runner.Constructor))
 	first := max(0, len(steps)-most)
@@ -53,7 +53,7 @@ func writeCalls(b *strings.Builder, c *corpus.Case, d *runner.Divergence, most i
 	for i, step := range steps[first:] {
 		writeCall(b, first+i+1, step.Call, expectation(step), failed(first+i))
 	}
-	if d != nil {
+	if wrong != nil {
 		return
 	}
 	if len(c.Threads) > 0 {

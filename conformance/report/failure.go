@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
@@ -29,7 +30,7 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 		fmt.Fprintf(&b, "  %s\n%s", o.Detail, o.Illegal.Judgement.Text())
 	default:
 		fmt.Fprintf(&b, "  %s\n  calls of the case, with the expected results:\n", o.Detail)
-		writeCalls(&b, o.Case, nil, mostSteps)
+		writeCalls(&b, o.Case, o.Fatal, mostSteps)
 	}
 	b.WriteString(Stderr(o.Stderr))
 	fmt.Fprintf(&b, "  run again: %s\n", next.Again)
@@ -47,7 +48,7 @@ type Next struct {
 }
 
 func writeDivergence(b *strings.Builder, c *corpus.Case, d runner.Divergence) {
-	writeCalls(b, c, &d, mostSteps)
+	writeCalls(b, c, &d.Step, mostSteps)
 	writeBeside(b, d)
 	if d.Got.Message != "" {
 		fmt.Fprintf(b, "  message    %s\n", Printable(d.Got.Message))
@@ -104,7 +105,8 @@ func answer(value any, err error) string {
 	return wire.Format(value)
 }
 
-// Stderr shows the end of standard error, or returns "" if it is empty.
+// Stderr shows the end of standard error, or returns "" if it is empty. It leaves out the middle of a
+// long text, because a stack trace begins with the reason in Go and Java, and ends with it in Python.
 func Stderr(text string) string {
 	if text == "" {
 		return ""
@@ -112,7 +114,10 @@ func Stderr(text string) string {
 	var b strings.Builder
 	b.WriteString("  end of standard error:\n")
 	lines := stderrLines(text)
-	for _, line := range lines[max(0, len(lines)-mostStderr):] {
+	if n, half := len(lines), mostStderr/2; n > mostStderr {
+		lines = slices.Replace(lines, half-1, n-half, fmt.Sprintf("… %d more lines", n-mostStderr+1))
+	}
+	for _, line := range lines {
 		fmt.Fprintf(&b, "    | %s\n", line)
 	}
 	return b.String()

@@ -162,7 +162,7 @@ func TestText_UnreadableValue(t *testing.T) {
 
 func TestText_CrashShowsTheCallsAndStandardError(t *testing.T) {
 	r := runner.Report{Surface: "c", Outcomes: []runner.Outcome{{
-		Case: example(), Verdict: runner.Crash, Detail: "killed by signal 11", Stderr: strings.Repeat("line\r\n", 50) + "the \x1b[2Jend\n",
+		Case: example(), Verdict: runner.Crash, Detail: "killed by signal 11", Stderr: "panic\n" + strings.Repeat("line\r\n", 50) + "the \x1b[2Jend\n",
 	}}}
 	got := text(t, runOf(runner.ExitFailed, r), false)
 	assert.Contains(t, got, `CRASH  event/retry-keeps-the-offset on c
@@ -175,10 +175,15 @@ func TestText_CrashShowsTheCallsAndStandardError(t *testing.T) {
       3 join orders billing m1 → [0]
       4 leave orders billing m1 → true
   end of standard error:
+    | panic
 `)
+	assert.Contains(t, got, "    | … 33 more lines\n")
 	assert.Contains(t, got, "    | line\n    | the \\u{1b}[2Jend\n")
 	assert.Equal(t, 20, strings.Count(got, "    | "))
 	assert.Contains(t, got, "run again: conform run --surface c retry-keeps-the-offset\n")
+
+	r.Outcomes[0].Fatal = new(2)
+	assert.Contains(t, text(t, runOf(runner.ExitFailed, r), false), "  →   3 join orders billing m1\n  end of")
 }
 
 func TestText_QuietWhenAllIsWell(t *testing.T) {

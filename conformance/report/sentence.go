@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
+	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/history"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/eventbroker/eventbroker/conformance/wire"
@@ -13,10 +14,12 @@ import (
 // Sentence says why a case did not pass.
 func Sentence(o runner.Outcome) string {
 	switch {
-	case o.Divergence != nil && o.Divergence.Step == runner.Constructor:
-		return "The constructor " + contrast(*o.Divergence) + "."
 	case o.Divergence != nil:
-		return fmt.Sprintf("Step %d (%s) %s.", o.Divergence.Step+1, o.Case.Sequence()[o.Divergence.Step].Call.Op, contrast(*o.Divergence))
+		return fmt.Sprintf("%s %s.", stepName(o.Case, o.Divergence.Step), contrast(*o.Divergence))
+	case o.Fatal != nil && o.Verdict == runner.Crash:
+		return fmt.Sprintf("%s crashed the process: %s.", stepName(o.Case, *o.Fatal), o.Detail)
+	case o.Fatal != nil:
+		return fmt.Sprintf("%s hung: %s.", stepName(o.Case, *o.Fatal), o.Detail)
 	case o.Illegal != nil:
 		return anomalySentence(o.Illegal.Judgement.Anomaly)
 	case o.Verdict == runner.Crash:
@@ -27,6 +30,13 @@ func Sentence(o runner.Outcome) string {
 		return ""
 	}
 	return capital(Printable(o.Detail)) + "."
+}
+
+func stepName(c *corpus.Case, step int) string {
+	if step == runner.Constructor {
+		return "The constructor"
+	}
+	return fmt.Sprintf("Step %d (%s)", step+1, c.Sequence()[step].Call.Op)
 }
 
 func anomalySentence(a history.Anomaly) string {

@@ -34,6 +34,7 @@ type Outcome struct {
 	Case       *corpus.Case
 	Verdict    Verdict
 	Divergence *Divergence // nil unless the case failed
+	Fatal      *int        // index of the step that crashed or hung, or Constructor; nil if unknown
 	Detail     string      // the reason of other verdicts
 	Stderr     string      // the end of the adapter's standard error, if the case ran and did not pass
 	Took       time.Duration
@@ -45,6 +46,15 @@ type Outcome struct {
 
 // Red reports whether the case failed and is not in the list of known failures.
 func (o Outcome) Red() bool { return o.Verdict.Failed() && o.Known == nil }
+
+// WrongStep returns the index of the step that failed, crashed or hung, or [Constructor]. It returns
+// nil if the step is unknown.
+func (o Outcome) WrongStep() *int {
+	if o.Divergence != nil {
+		return &o.Divergence.Step
+	}
+	return o.Fatal
+}
 
 // A Report has the results of all cases on one surface.
 type Report struct {

@@ -28,6 +28,7 @@ type Options struct {
 	Shuffle      bool
 	Seed         uint64
 	FirstFailure bool // stop the surface at its first failure, except those in Known
+	Locate       bool // run some cases again to find the step that crashed or hung
 	Known        []Known
 
 	// Script returns the script for each round of a concurrent case; nil means that of
@@ -80,6 +81,9 @@ func judgeAll(ctx context.Context, s Surface, cases []corpus.Case, order []int, 
 		session = Open(ctx, s.recorder())
 		session.script = o.Script
 		session.all(ctx, outcomes, concurrent, o)
+	}
+	if o.Locate && session.Report.Broken == nil {
+		locate(ctx, s, outcomes, o)
 	}
 	session.Report.Outcomes = outcomes
 	return session.Report

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -151,6 +152,35 @@ func TestRun_CrashesAreVerdictsAndTheRestGoesOn(t *testing.T) {
 	assert.Equal(t, "exited with status 0", report.Outcomes[2].Detail)
 	assert.Equal(t, "exited with status 255", report.Outcomes[3].Detail)
 	assert.Equal(t, runner.ExitFailed, exit)
+}
+
+func TestRun_LocatesTheFatalStep(t *testing.T) {
+	crash, timeout := &adapter.Crash{How: "died"}, &adapter.Timeout{After: time.Second}
+	long := caseOf("long", true)
+	long.Steps = slices.Repeat(long.Steps, 5)
+	short := long
+	short.ID, short.Steps = "short", long.Steps[:4]
+	for name, tc := range map[string]struct {
+		errors map[int]error // by the number of calls in the request
+		known  []runner.Known
+		fatal  []*int // of long and short
+	}{
+		"crash":         {errors: map[int]error{3: crash, 4: crash, 5: crash}, fatal: []*int{new(2), new(2)}},
+		"constructor":   {errors: map[int]error{0: crash, 5: crash}, fatal: []*int{new(runner.Constructor), nil}},
+		"only one hang": {errors: map[int]error{4: timeout, 5: timeout}, fatal: []*int{nil, new(3)}},
+		"known hang":    {map[int]error{4: timeout, 5: timeout}, []runner.Known{{Case: "short", Surface: "fake"}}, []*int{new(3), nil}},
+		"other crash":   {errors: map[int]error{2: &adapter.Crash{How: "killed"}, 5: crash}, fatal: []*int{nil, nil}},
+	} {
+		f := truthful()
+		answer := f.do
+		f.do = func(r adapter.Request) (adapter.Response, error) {
+			response, _ := answer(r)
+			return response, tc.errors[len(r.Threads[0])]
+		}
+		options := runner.Options{Locate: true, Known: tc.known}
+		outcomes := runner.Run(t.Context(), []runner.Surface{surfaceOf(f)}, []corpus.Case{long, short}, options)[0].Outcomes
+		assert.Equal(t, tc.fatal, []*int{outcomes[0].Fatal, outcomes[1].Fatal}, name)
+	}
 }
 
 func TestRun_GivesUpAfterTimeoutsInARow(t *testing.T) {

@@ -45,6 +45,7 @@ func TestDiff(t *testing.T) {
 	code, out, _ := conform(t, "diff", good, bad)
 	assert.Equal(t, runner.ExitFailed, code)
 	assert.Regexp(t, `^NEWLY FAILING  \S+ on mine\n  The adapter crashed: `, out)
+	assert.NotContains(t, out, "crashed the process", "the number of the request causes these crashes, not a step")
 	code, out, _ = conform(t, "diff", bad, good)
 	assert.Equal(t, runner.ExitOK, code)
 	assert.Contains(t, out, "\nok: 0 newly failing, 5 mended, 0 gone. Now: 5 of 5 judged cases passed\n")

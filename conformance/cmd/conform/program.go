@@ -58,7 +58,7 @@ func programCommand() *cobra.Command {
 func caseNamed(folder, pattern string) (*corpus.Case, error) {
 	selected, err := selectCases(folder, []string{pattern})
 	if err == nil && len(selected) != 1 {
-		err = errors.New(pattern + " matches several cases, but a program has one")
+		err = errors.New(pattern + " matches several cases: name exactly one")
 	}
 	if err != nil {
 		return nil, err
@@ -91,8 +91,8 @@ func (t *targets) program(name string, o runner.Outcome) string {
 		}
 	}
 	c, comment := *o.Case, "# Sends the calls to the adapter, which prints its hello and then the results.\n"
-	if d := o.Divergence; d != nil {
-		c.Steps = c.Steps[:d.Step+1]
+	if wrong := o.WrongStep(); wrong != nil {
+		c.Steps = c.Steps[:*wrong+1]
 		comment += "# " + report.Sentence(o) + " It is the last call.\n"
 	}
 	input, err := runner.Request(1, &c).Input()

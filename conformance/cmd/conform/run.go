@@ -28,23 +28,24 @@ SYSTEM/ID, with * and ? as in a shell. Without a pattern, all cases run.
 The failures of each surface are grouped by clause. Clauses with many short
 failures come first. For the shortest failure of each clause, conform shows:
 
-  - the steps up to the first wrong result, and what was expected; after a crash
-    or a timeout, the last steps of the case
+  - the steps up to the first wrong result, and what was expected
   - the result and the state of the reference model
   - the command that runs only this case again
   - for surfaces of this project, the command that prints it as a program
 
-The others get one line each, and so do all failures after ten clauses; with
---verbose, all are shown like this. 'conform show CASE' prints a whole case.
-With --html, conform also writes a page with a timeline of every case.
+Other failures get one line each, and so does every failure after ten clauses.
+--verbose shows all in full. 'conform show CASE' prints a whole case. With
+--html, conform also writes a page with a timeline of every case.
 
 At the end, a table shows the cases that passed and ran, for each surface and
 system. Cases that a surface cannot run are counted as n/a, so an adapter that
-loses a feature still passes. With --require, it fails: name the systems and
-features that must be there, and threads for calls at the same time.
+loses a feature still passes. With --require, the run fails if a named system or
+feature is missing. Name threads to require concurrent calls.
 
 If an adapter crashes, or does not answer in time, it is started again for the
-next case. After %d timeouts in a row, the surface gets no more cases.
+next case. After %d timeouts in a row, the surface gets no more cases. At the
+end, conform runs the shortest of these cases again with more and more steps, to
+find the step that crashes or hangs.
 
 With --fail-fast, a surface gets no more cases after its first failure, but the
 other surfaces continue. Known failures do not count. Cases that did not run are
@@ -104,7 +105,7 @@ func runCommand() *cobra.Command {
 	f.targets.add(flags)
 	flags.StringSliceVar(&f.require, "require", nil, "`NAMES` of systems and features that every surface must have, for example event,batch,threads")
 	addCases(flags, &f.cases)
-	flags.StringVar(&f.shuffle, "shuffle", "", "run the cases in a random order, or in that of this `SEED`")
+	flags.StringVar(&f.shuffle, "shuffle", "", "run the cases in a random order; a `SEED` repeats an order")
 	flags.Lookup("shuffle").NoOptDefVal = "chance"
 	flags.StringVar(&f.known, "known-failing", "", "`FILE` with a list of known failures")
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop each surface at its first failure that is not known")
@@ -153,7 +154,7 @@ func (f *runFlags) plan(patterns []string) (p plan, err error) {
 	if p.options, err = f.order(); err != nil {
 		return p, err
 	}
-	p.options.FirstFailure = f.failFast
+	p.options.FirstFailure, p.options.Locate = f.failFast, true
 	if p.options.Known, err = f.readKnown(); err != nil {
 		return p, err
 	}
@@ -208,7 +209,7 @@ func (f *runFlags) order() (runner.Options, error) {
 	}
 	seed, err := strconv.ParseUint(f.shuffle, 10, 64)
 	if err != nil {
-		return runner.Options{}, fmt.Errorf("--shuffle: %q is no number from 0 to 2^64-1", f.shuffle)
+		return runner.Options{}, fmt.Errorf("--shuffle: %q is not a number from 0 to 2^64-1", f.shuffle)
 	}
 	return runner.Options{Shuffle: true, Seed: seed}, nil
 }

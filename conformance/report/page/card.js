@@ -41,7 +41,7 @@ function comparison(steps, result) {
   return facts({
     [`Step ${result.conflict}`]: conflict && `${inThread(conflict)} → ${conflict.recorded}`,
     [`Step ${result.step}`]: inThread(wrong),
-    Expected: result.expected && highlight(result.expected, result.actual),
+    Expected: result.expected ? highlight(result.expected, result.actual) : result.verdict !== "fail" && wrong.answer,
     [wrong.gist === "error" ? "Because" : "Reference"]: wrong.model,
     Actual: result.actual && highlight(result.actual, result.expected),
     Message: result.message,
@@ -51,7 +51,7 @@ function comparison(steps, result) {
 
 function stepTable(steps, result) {
   const actual = (step) => {
-    if (step.number === result.step) return `✗ ${result.actual ?? ""}`;
+    if (step.number === result.step) return `✗ ${result.actual ?? STATUSES[result.verdict].word}`;
     return wasRight(step, result) ? "✓" : step.recorded;
   };
   const row = (tag, ...cells) =>
@@ -68,17 +68,25 @@ function stepTable(steps, result) {
   );
 }
 
-// stderrFold scrolls to the end, which usually has the reason.
+const STDERR_ENDS = 8; // lines that are shown at each end of standard error
+
+// stderrFold hides the middle of a long text, because a stack trace begins with the reason in Go and
+// Java, and ends with it in Python.
 function stderrFold(text, open) {
   return fold({ open }, "End of standard error", () => {
-    const block = html("pre", {}, text || "(empty)");
-    requestAnimationFrame(() => (block.scrollTop = block.scrollHeight));
-    return block;
+    const block = html("pre", { class: "stderr" }, text || "(empty)");
+    const lines = block.textContent.split("\n").map((line) => `${line}\n`);
+    const hidden = lines.length - 2 * STDERR_ENDS;
+    const more = html("a", { href: location.hash, click: showAll }, `… ${hidden} more lines\n`);
+    function showAll(event) {
+      event.preventDefault();
+      replace(block, text);
+    }
+    return hidden > 2 ? replace(block, lines.toSpliced(STDERR_ENDS, hidden, more)) : block;
   });
 }
 
-const FIND_THE_CALL =
-  "An adapter answers all steps at once. To find the step, let it write each call to standard error first.";
+const UNKNOWN_STEP = "The step is unknown. To find it, run this case alone, or log each call to standard error.";
 
 // evidence shows one result. The steps end with the wrong step. Without lanes, they are only a table.
 function evidence(c, result) {
@@ -93,7 +101,7 @@ function evidence(c, result) {
     result.abridged && html("p", {}, "Details are left out to keep this page small. Run this case alone to see them."),
     comparison(steps, result),
     unanswered && !result.abridged && stderrFold(result.stderr, true),
-    unanswered && result.verdict !== "incomplete" && html("p", { class: "faint" }, FIND_THE_CALL),
+    ["crash", "timeout"].includes(result.verdict) && !("step" in result) && html("p", { class: "faint" }, UNKNOWN_STEP),
     drawn && timelineFigure(c, steps, timeline.lanes ?? [], result),
     result.tally && html("p", { class: "faint" }, result.tally),
     steps.length > 0 && fold({ open: !drawn }, "Steps", () => stepTable(steps, result)),

@@ -32,7 +32,7 @@ function wasRight(step, result) {
 function headings({ steps, result }) {
   const isWrong = (step) => step.number === result.step;
   const actual = (step) => {
-    if (isWrong(step)) return result.gist === step.gist ? "differs" : (result.gist ?? "✗");
+    if (isWrong(step)) return result.gist === step.gist ? "differs" : (result.gist ?? STATUSES[result.verdict].word);
     return wasRight(step, result) ? "✓" : step.recorded ? "differs" : "";
   };
   const groups = unique(steps.map((step) => step.group).filter(Boolean));
