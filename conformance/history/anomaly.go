@@ -56,7 +56,10 @@ func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 		answers, state := h.answers(order, wrong)
 		a = Anomaly{Name: nameOf(prefix, last, answers[wrong]), State: state, Order: order, Wrong: wrong + 1, Expected: &answers[wrong]}
 		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
-		if a.Name != UnexpectedError {
+		switch {
+		case a.Name == DeliveredTwice && name == "":
+			a.Conflict = otherDelivery(order, wrong, answers[wrong])
+		case a.Name != UnexpectedError:
 			a.Conflict = conflict(order, wrong, answers, name != "")
 		}
 		if a.Conflict > 0 && a.Name == CapacityExceeded && last.Call.Op == "publish" && order[a.Conflict-1].sameResult(last) {
@@ -65,7 +68,7 @@ func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 	}
 	if name != "" {
 		a.Name, a.Cause, a.State = name, cause, ""
-		a.Words = fmt.Sprintf("%s, and there is an order of the calls only if %s", last, cause)
+		a.Words = fmt.Sprintf("%s; the results until then can be explained if %s", last, cause)
 	}
 	return a
 }
@@ -81,7 +84,7 @@ func (o Op) gaveUpEarly() bool {
 	return time.Duration(o.To-o.From) < time.Duration(timeout)*time.Millisecond/2
 }
 
-// same reports whether both are the same call: a thread makes one at a time.
+// same reports whether o and other are the same call. The thread and the times identify a call.
 func (o Op) same(other Op) bool {
 	return o.Thread == other.Thread && o.From == other.From && o.To == other.To
 }
@@ -142,13 +145,16 @@ func nameOfPublish(got, expected any) string {
 	return OffsetSkipped
 }
 
-func nameOfPoll(prefix []Op, got, expected Op) string {
+// alsoGot reports whether o is another call that returned one of the extra records of got to the same group.
+func (o Op) alsoGot(got, expected Op) bool {
 	extra := without(records(got.Value), records(expected.Value))
-	for _, op := range prefix {
-		sameGroup := slices.Contains([]string{"poll", "next_at", "next"}, op.Call.Op) && op.Call.Args[1] == got.Call.Args[1]
-		if sameGroup && !op.same(got) && len(without(extra, records(op.Value))) < len(extra) {
-			return DeliveredTwice
-		}
+	sameGroup := slices.Contains([]string{"poll", "next_at", "next"}, o.Call.Op) && wire.Equal(o.Call.Args[1], got.Call.Args[1])
+	return sameGroup && !o.same(got) && len(without(extra, records(o.Value))) < len(extra)
+}
+
+func nameOfPoll(prefix []Op, got, expected Op) string {
+	if slices.ContainsFunc(prefix, func(op Op) bool { return op.alsoGot(got, expected) }) {
+		return DeliveredTwice
 	}
 	if len(without(records(expected.Value), records(got.Value))) > 0 {
 		return Lost

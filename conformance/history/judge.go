@@ -99,15 +99,24 @@ func (h History) shorten(limit time.Duration) (prefix, pending []Op) {
 }
 
 // cut returns the n calls that returned first, and the calls that had begun by then but not
-// returned.
+// returned. It leaves out pending calls that changed nothing. Otherwise a retry that will return
+// false could excuse a second delivery, and get the blame for it later.
 func (h History) cut(n int) (prefix, pending []Op) {
 	prefix = h.Ops[:n]
 	for _, op := range h.Ops[n:] {
-		if op.From <= prefix[n-1].To {
+		if op.From <= prefix[n-1].To && !op.changedNothing() {
 			pending = append(pending, op)
 		}
 	}
 	return prefix, pending
+}
+
+// changedNothing reports whether the result says that the call had no effect.
+func (o Op) changedNothing() bool {
+	if o.isBatch() {
+		return !slices.ContainsFunc(o.singles(), func(item Op) bool { return !item.changedNothing() })
+	}
+	return o.Value == false || o.Call.Op == "publish" && o.Value == model.Full || o.Call.Op == "poll" && wire.Equal(o.Value, []any{})
 }
 
 // An input is a call as Porcupine sees it.

@@ -255,6 +255,27 @@ func TestJudge_BlamesNoInnocentCall(t *testing.T) {
 	assert.Equal(t, int64(1), j.Anomaly.Expected.Value, "the other calls have the offsets 0, 2 and 3")
 }
 
+// One call is slow: it overlaps all later calls.
+func TestJudge_JoinsBothDeliveries(t *testing.T) {
+	pollY := made(records(record(0, 1, "y")), "poll", "t", "g", "a", 64)
+	for why, tc := range map[string]struct {
+		calls []history.Op
+		slow  int
+	}{
+		"a refused retry":      {[]history.Op{create, joinA, first, made(false, "retry", "t", "g", "a", 0, 0), pollX, pollX}, 3},
+		"a poll during an ack": {[]history.Op{create, joinA, first, second, pollX, pollY, ackX, pollY}, 5},
+	} {
+		h := in("event", 4, tc.calls...)
+		h.Ops[tc.slow].Thread, h.Ops[tc.slow].To = 2, 1000
+		j, err := history.Judge(h, ample)
+		require.NoError(t, err)
+		a := j.Anomaly
+		assert.Equal(t, history.DeliveredTwice, a.Name, why)
+		require.Positive(t, a.Conflict, why)
+		assert.Equal(t, a.Order[a.Wrong-1].Value, a.Order[a.Conflict-1].Value, why)
+	}
+}
+
 // A search that takes too long has no result. Here, 2^40 sets of publishes may have
 // happened before the last call.
 func TestJudge_TakesTooLong(t *testing.T) {

@@ -58,9 +58,20 @@ func (h History) answers(order []Op, wrong int) (answers []Op, state string) {
 	return answers, state
 }
 
-// conflict returns the number of the call that contradicts order[wrong], or 0. That is the last
-// call that made its result impossible. If the result was never possible, it is a call that
-// changed the right result. If calls were torn into parts, a call that ran at the same time is preferred.
+// otherDelivery returns the number of the call that got the same record as order[wrong]. It prefers
+// the last call that had begun when order[wrong] returned.
+func otherDelivery(order []Op, wrong int, expected Op) (number int) {
+	for i, op := range order {
+		if op.From <= order[wrong].To && op.alsoGot(order[wrong], expected) {
+			number = i + 1
+		}
+	}
+	return number
+}
+
+// conflict returns the number of the call that contradicts order[wrong], or 0. It prefers the last
+// call that made the result impossible, then an overlapping call if torn is set, and then the last
+// earlier call that changed the expected result.
 func conflict(order []Op, wrong int, answers []Op, torn bool) int {
 	var ended, overlapping, earlier int
 	for i, op := range order {

@@ -45,7 +45,7 @@ func (j Judgement) line(op Op, zero int64) string {
 	}
 	what := op.String()
 	if slices.ContainsFunc(j.Pending, op.same) {
-		what = op.Call.String() + " → ?"
+		what = op.Call.String() + " (still running)"
 	}
 	return fmt.Sprintf("  %s %-8s %8.1f to %8.1f  %s", marker, thread, micros(op.From-zero), micros(op.To-zero), what)
 }
