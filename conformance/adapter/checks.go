@@ -86,7 +86,7 @@ var checks = []check{
 	},
 	{
 		about: "Unicode arrives and comes back", calls: withPayload(unicode, 1),
-		fix: "read and write UTF-8 in every locale, and end lines only at the newline",
+		fix: "read and write UTF-8 in every locale, and end lines only at the newline; the broker must also accept NUL in a payload",
 	},
 	{
 		about: "long lines arrive and come back", calls: withPayload(strings.Repeat("\x01", 1024), 64),

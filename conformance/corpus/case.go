@@ -29,6 +29,7 @@ type Case struct {
 
 	File string // relative to the folder of the corpus
 	Line int
+	Copy bool // the kit made the case by adding wrong calls to another case
 }
 
 // Constructor returns the call that makes the broker, with the options after the other

@@ -107,7 +107,7 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 	if !slices.Contains(c.Spec, op.Clause) {
 		c.Spec = append(slices.Clone(c.Spec), op.Clause)
 	}
-	c.Needs = nil
+	c.Needs, c.Copy = nil, true
 	if wrong.feature != "" {
 		suffix, _, _ := strings.Cut(wrong.feature, "_")
 		c.ID += "-" + suffix

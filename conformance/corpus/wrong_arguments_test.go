@@ -42,7 +42,7 @@ func TestLoad_AddsCasesWithWrongArguments(t *testing.T) {
 			{Call: corpus.Call{Op: "publish", Args: []any{"t", int64(0), nil}}, Raises: surface.InvalidArgument},
 			{Call: corpus.Call{Op: "publish", Args: []any{"t", int64(0), "a"}}, Returns: int64(0)}, // there was no batch
 		},
-		File: "a.yaml", Line: 11,
+		File: "a.yaml", Line: 11, Copy: true,
 	}, cases[0])
 }
 

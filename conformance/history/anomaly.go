@@ -36,6 +36,7 @@ const (
 	DeliveredTwice    = "delivered twice"
 	NotAvailable      = "delivered although not available"
 	Lost              = "lost"
+	WrongAttempt      = "wrong attempt"
 	TwoOwners         = "two owners"
 	NoOwner           = "no owner"
 	NotInFlight       = "settled although not in flight"
@@ -56,10 +57,12 @@ func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 		answers, state := h.answers(order, wrong)
 		a = Anomaly{Name: nameOf(prefix, last, answers[wrong]), State: state, Order: order, Wrong: wrong + 1, Expected: &answers[wrong]}
 		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
-		switch {
-		case a.Name == DeliveredTwice && name == "":
-			a.Conflict = otherDelivery(order, wrong, answers[wrong])
-		case a.Name != UnexpectedError:
+		// If both deliveries ran at the same time, their race is a simpler cause than a torn call.
+		if other := otherDelivery(order, wrong, answers[wrong]); a.Name == DeliveredTwice && other > 0 && (name == "" || order[other-1].overlaps(last)) {
+			a.Conflict = other
+			return a
+		}
+		if a.Name != UnexpectedError {
 			a.Conflict = conflict(order, wrong, answers, name != "")
 		}
 		if a.Conflict > 0 && a.Name == CapacityExceeded && last.Call.Op == "publish" && order[a.Conflict-1].sameResult(last) {
@@ -147,19 +150,33 @@ func nameOfPublish(got, expected any) string {
 
 // alsoGot reports whether o is another call that returned one of the extra records of got to the same group.
 func (o Op) alsoGot(got, expected Op) bool {
+	if !o.delivers() || !got.delivers() || o.same(got) || !wire.Equal(o.Call.Args[1], got.Call.Args[1]) {
+		return false
+	}
 	extra := without(records(got.Value), records(expected.Value))
-	sameGroup := slices.Contains([]string{"poll", "next_at", "next"}, o.Call.Op) && wire.Equal(o.Call.Args[1], got.Call.Args[1])
-	return sameGroup && !o.same(got) && len(without(extra, records(o.Value))) < len(extra)
+	return len(without(extra, records(o.Value))) < len(extra)
 }
+
+func (o Op) delivers() bool { return slices.Contains([]string{"poll", "next_at", "next"}, o.Call.Op) }
 
 func nameOfPoll(prefix []Op, got, expected Op) string {
 	if slices.ContainsFunc(prefix, func(op Op) bool { return op.alsoGot(got, expected) }) {
 		return DeliveredTwice
 	}
+	if differsOnlyInAttempt(got.Value, expected.Value) {
+		return WrongAttempt
+	}
 	if len(without(records(expected.Value), records(got.Value))) > 0 {
 		return Lost
 	}
 	return NotAvailable
+}
+
+// differsOnlyInAttempt reports whether two deliveries of the message broker have the same message.
+func differsOnlyInAttempt(got, expected any) bool {
+	g, _ := got.(map[string]any)
+	e, _ := expected.(map[string]any)
+	return e["attempt"] != nil && !slices.ContainsFunc([]string{"topic", "offset", "payload"}, func(key string) bool { return !wire.Equal(g[key], e[key]) })
 }
 
 // nameOfNext names the first wrong settlement. If all are right, it names what is wrong with the

@@ -165,6 +165,7 @@ func TestJudge_NamesTheAnomaly(t *testing.T) {
 		{history.OffsetReused, in("message", 2, topic, message, made(0, "publish", "t", "b"))},
 		{history.DeliveredTwice, in("message", 2, topic, message, deliver, made(true, "ack", "t", "g", 0, 1), deliver)},
 		{history.NotInFlight, in("message", 2, topic, message, deliver, nack, meanwhile(nack))},
+		{history.WrongAttempt, in("message", 2, topic, message, deliver, made(delivery(0, "a", 2), "poll", "t", "g"))},
 		{history.Lost, in("message", 2, topic, message, made(nil, "poll", "t", "g"))},
 		{history.NoOrder, in("message", 2, topic, message, made(records(delivery(0, "a", 2)), "dead_letters", "t", "g"))},
 	} {

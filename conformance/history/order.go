@@ -58,8 +58,8 @@ func (h History) answers(order []Op, wrong int) (answers []Op, state string) {
 	return answers, state
 }
 
-// otherDelivery returns the number of the call that got the same record as order[wrong]. It prefers
-// the last call that had begun when order[wrong] returned.
+// otherDelivery returns the number of the call that got the same record as order[wrong], or 0. It
+// prefers the last call that had begun when order[wrong] returned.
 func otherDelivery(order []Op, wrong int, expected Op) (number int) {
 	for i, op := range order {
 		if op.From <= order[wrong].To && op.alsoGot(order[wrong], expected) {

@@ -68,7 +68,7 @@ func (c EventCursor) String() string {
 	case LetterInFlight:
 		delivery = "a dead letter in flight"
 	default:
-		delivery = fmt.Sprintf("%d in flight", c.InFlight)
+		delivery = fmt.Sprintf("offset %d in flight", c.InFlight)
 	}
 	return fmt.Sprintf("owned by %s, committed %d, %s", owner, c.Committed, delivery) +
 		unlessZero(" as delivery %d", c.Delivery) + unlessZero(" since %d", c.Since) +

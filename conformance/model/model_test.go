@@ -85,7 +85,7 @@ topic t
   partition 0: retains [0], next 1
   partition 1: retains [], next 0
   group g: members [m]
-    partition 0: owned by m, committed 0, 0 in flight
+    partition 0: owned by m, committed 0, offset 0 in flight
     partition 1: owned by m, committed 0, nothing in flight
   group idle: members []
     partition 0: owned by nobody, committed 0, nothing in flight

@@ -66,6 +66,10 @@ func (p *PubSub) deliver() {
 	}
 }
 
+// mostInTurn ends a turn in which a handler publishes to itself for ever. Otherwise a report
+// about such a case would fill the memory.
+const mostInTurn = 100_000
+
 // turn delivers messages to a cursor until there are no more, one fails, or the
 // subscription ends. It skips a cursor that another drain is working on (PS-10).
 func (p *PubSub) turn(t *PubSubTopic, c *PubSubCursor) int64 {
@@ -74,7 +78,7 @@ func (p *PubSub) turn(t *PubSubTopic, c *PubSubCursor) int64 {
 		return confirmed
 	}
 	c.Busy = true
-	for d := p.next(t, c); d != nil; d = p.next(t, c) {
+	for n, d := 0, p.next(t, c); d != nil && n < mostInTurn; n, d = n+1, p.next(t, c) {
 		end := p.settle(d, p.offer(d))
 		if p.Rules.Counts(d, end) {
 			confirmed++

@@ -31,6 +31,9 @@ func (d *Document) Badge(w io.Writer) error {
 		text = "broken adapter"
 	}
 	_, tone := d.title()
+	if d.Diff != nil && len(d.Diff.of(Gone)) > 0 && tone == Good {
+		text, tone = fmt.Sprintf("%s, %d gone", text, len(d.Diff.of(Gone))), Warning
+	}
 	width := len(text) * 25 / 4
 	_, err := fmt.Fprintf(w, badge, text, width, map[Tone]string{Good: "#1a7f37", Warning: "#9a6700", Bad: "#cf222e"}[tone], 96+width)
 	return err

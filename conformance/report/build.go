@@ -69,11 +69,17 @@ func length(o runner.Outcome) int {
 	return o.Case.Calls()
 }
 
-func caseOf(c *corpus.Case, keep timeline.Keep) Case {
-	out := Case{Name: nameOf(c), Spec: c.Spec, Why: c.Why, Calls: c.Calls()}
+// factsOf describes a case without its timeline.
+func factsOf(c *corpus.Case) Case {
+	out := Case{Name: nameOf(c), Spec: c.Spec, Why: c.Why, Needs: c.Needs, Calls: c.Calls(), Copy: c.Copy}
 	if c.File != "" {
 		out.Source = fmt.Sprintf("%s:%d", c.File, c.Line)
 	}
+	return out
+}
+
+func caseOf(c *corpus.Case, keep timeline.Keep) Case {
+	out := factsOf(c)
 	if random := c.Check != "" && len(c.Threads) == 0; !random {
 		out.Timeline = new(timeline.OfCase(c, keep))
 	}
@@ -103,7 +109,7 @@ func clausesOf(cases []Case, contract []corpus.Clause) (clauses []Clause) {
 func surfaceOf(run Run, r runner.Report) Surface {
 	s := Surface{
 		Name: r.Surface, Implementation: Printable(r.Hello.Implementation), Runtime: Printable(r.Hello.Runtime),
-		Stderr: strings.Join(stderrLines(r.Stderr), "\n"), Cases: []Result{},
+		Stderr: strings.Join(printableLines(r.Stderr), "\n"), Cases: []Result{},
 	}
 	if r.Broken != nil {
 		s.Broken = Printable(r.Broken.Error())
@@ -125,12 +131,12 @@ func surfaceOf(run Run, r runner.Report) Surface {
 
 func resultOf(o runner.Outcome) Result {
 	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(Sentence(o)), Micros: o.Took.Microseconds()}
-	r.Stderr = strings.Join(stderrLines(o.Stderr), "\n")
+	r.Stderr = strings.Join(printableLines(o.Stderr), "\n")
 	if known(o) {
 		r.Known = o.Known.Reason
 	}
 	if t := o.Histories; t != nil && t.Histories > 0 {
-		r.Tally = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
+		r.Histories = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
 	}
 	if o.Fatal != nil {
 		r.Step = new(*o.Fatal + 1)
@@ -146,7 +152,7 @@ func resultOf(o runner.Outcome) Result {
 	}
 	if d != nil {
 		r.Step, r.Message = new(d.Step+1), Printable(d.Got.Message)
-		r.Gist = timeline.Gist(d.Got.Value, d.Got.Error)
+		r.ActualGist = timeline.Gist(d.Got.Value, d.Got.Error)
 		r.Expected, r.Actual = timeline.Clip(describe(*d, d.Want)), timeline.Clip(describe(*d, d.Got))
 	}
 	return r
@@ -185,7 +191,10 @@ func (d *Document) title() (string, Tone) {
 		title = fmt.Sprintf("%d of %s failed", t.failed, cases)
 	}
 	if len(d.Surfaces) > 1 {
-		title += fmt.Sprintf(" on %d surfaces", len(d.Surfaces))
+		title += fmt.Sprintf(", counted over %d surfaces", len(d.Surfaces))
+	}
+	if n := t.verdicts[runner.NotApplicable]; n > 0 && t.failed == 0 {
+		title += "; " + plural(n, "does not apply", "do not apply")
 	}
 	idle := only(d.Surfaces, func(s Surface) bool { return t.judged > 0 && !s.isBroken() && tallyOf(s).judged == 0 })
 	broken := only(d.Surfaces, Surface.isBroken)

@@ -46,6 +46,9 @@ func (d *Document) Compare(old *Document) error {
 	}
 	d.Diff, d.Exit = &Diff{Old: old.Origin}, runner.ExitOK
 	d.Diff.Title, d.Tone = d.title()
+	if slices.ContainsFunc(d.Surfaces, Surface.lacksResults) {
+		d.Exit = runner.ExitIncomplete
+	}
 	before, after := old.resultsByKey(), d.resultsByKey()
 	isWorse := func(k key) bool {
 		was, now := before[k], after[k]
@@ -63,6 +66,7 @@ func (d *Document) Compare(old *Document) error {
 			add(k, Mended, "Before: "+was.Sentence)
 		}
 	}
+	known := 0
 	for k, now := range d.results() {
 		switch {
 		case isWorse(k) && now.red():
@@ -70,6 +74,7 @@ func (d *Document) Compare(old *Document) error {
 			d.Exit = runner.ExitFailed
 		case isWorse(k):
 			add(k, NewlyFailing, now.Sentence+" Known: "+now.Known)
+			known++
 		}
 	}
 	if slices.ContainsFunc(d.Surfaces, Surface.isBroken) {
@@ -80,11 +85,20 @@ func (d *Document) Compare(old *Document) error {
 	d.addGroups(anyResult)
 	d.sortByRank(d.Diff.Changes)
 	d.Title = fmt.Sprintf("%d newly failing, %d mended, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Mended)), len(d.Diff.of(Gone)))
-	d.Summary = outcome(d.Exit) + ": " + d.Title + ". Now: " + d.Diff.Title
+	if known > 0 {
+		d.Title += "; " + plural(known, "new failure is known", "new failures are known")
+	}
+	d.Summary = exitWord(d.Exit) + ": " + d.Title + ". Now: " + d.Diff.Title
 	if d.Exit == runner.ExitIncomplete || d.Exit == runner.ExitOK && d.Tone == Bad {
 		d.Tone = Warning
 	}
 	return nil
+}
+
+// lacksResults reports whether a case has no result, or no case was judged.
+func (s Surface) lacksResults() bool {
+	t := tallyOf(s)
+	return t.judged == 0 || t.verdicts[runner.Incomplete] > 0
 }
 
 func (d *Document) hasSurface(name string) bool {

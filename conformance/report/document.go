@@ -28,7 +28,7 @@ type Document struct {
 	Seed     *uint64   `json:"seed,omitempty" jsonschema:"The seed of a random order of the cases."`
 	Stale    []string  `json:"stale,omitempty" jsonschema:"Wrong entries in the list of known failures."`
 	Diff     *Diff     `json:"diff,omitempty" jsonschema:"What changed since an older report. Only from conform diff."`
-	Clue     string    `json:"clue,omitempty" jsonschema:"What the failing cases have in common."`
+	Clue     string    `json:"clue,omitempty" jsonschema:"What most failing cases have in common, except known failures."`
 	Groups   []Group   `json:"groups,omitempty" jsonschema:"The cases that failed, except known failures. The group that explains the most comes first."`
 	Surfaces []Surface `json:"surfaces,omitempty"`
 	Clauses  []Clause  `json:"clauses,omitempty" jsonschema:"The clauses that the cases test, in the order of the contract."`
@@ -79,6 +79,8 @@ type Case struct {
 	Name
 	Spec     []string           `json:"spec" jsonschema:"The clauses that the case tests."`
 	Why      string             `json:"why"`
+	Needs    []string           `json:"needs,omitempty" jsonschema:"The features that the case needs."`
+	Copy     bool               `json:"copy,omitempty" jsonschema:"The kit made the case by adding wrong calls to another case."`
 	Calls    int                `json:"calls" jsonschema:"The number of calls, without the constructor."`
 	Source   string             `json:"source,omitempty" jsonschema:"The file and the line."`
 	Timeline *timeline.Timeline `json:"timeline,omitempty" jsonschema:"Missing if the calls are random."`
@@ -97,29 +99,29 @@ type Surface struct {
 // A Result is the outcome of one case on one surface.
 type Result struct {
 	Name
-	Verdict  runner.Verdict `json:"verdict"`
-	Known    string         `json:"known,omitempty" jsonschema:"The reason in the list of known failures, if the case failed as listed."`
-	Sentence string         `json:"sentence,omitempty" jsonschema:"Why the case did not pass."`
-	Anomaly  string         `json:"anomaly,omitempty" jsonschema:"What is wrong in a history, in a few words."`
-	Tally    string         `json:"tally,omitempty" jsonschema:"How many histories of a concurrent case were checked."`
-	Step     *int           `json:"step,omitempty" jsonschema:"The number of the wrong step, in the history if there is one."`
-	Again    string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
-	Micros   int64          `json:"microseconds,omitempty"`
+	Verdict   runner.Verdict `json:"verdict"`
+	Known     string         `json:"known,omitempty" jsonschema:"The reason in the list of known failures, if the case failed as listed."`
+	Sentence  string         `json:"sentence,omitempty" jsonschema:"Why the case did not pass."`
+	Anomaly   string         `json:"anomaly,omitempty" jsonschema:"What is wrong in a history, in a few words."`
+	Histories string         `json:"histories,omitempty" jsonschema:"How many histories of a concurrent case were checked."`
+	Step      *int           `json:"step,omitempty" jsonschema:"The number of the step that failed, crashed or hung; in the history if there is one."`
+	Again     string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
+	Micros    int64          `json:"microseconds,omitempty"`
 	Evidence
 }
 
 // Evidence is the large part of a result.
 type Evidence struct {
-	Expected string             `json:"expected,omitempty"`
-	Actual   string             `json:"actual,omitempty"`
-	Gist     string             `json:"gist,omitempty" jsonschema:"The actual answer in a few characters."`
-	Message  string             `json:"message,omitempty" jsonschema:"The message of the actual error."`
-	Stderr   string             `json:"stderr,omitempty" jsonschema:"The end of the standard error of the adapter."`
-	History  *timeline.Timeline `json:"history,omitempty" jsonschema:"The recorded calls of threads, in an order that explains all results but the wrong step."`
-	Conflict int                `json:"conflict,omitempty" jsonschema:"The number of the step in the history that contradicts the wrong step."`
-	Cause    string             `json:"cause,omitempty" jsonschema:"A mistake that would explain the history."`
-	Program  string             `json:"program,omitempty" jsonschema:"Source code or a shell script that repeats the calls. Missing for threads, and if it is very long."`
-	Abridged bool               `json:"abridged,omitempty" jsonschema:"Details were left out to keep a page small. Never in a JSON file."`
+	Expected   string             `json:"expected,omitempty"`
+	Actual     string             `json:"actual,omitempty"`
+	ActualGist string             `json:"actual_gist,omitempty" jsonschema:"The actual answer in a few characters."`
+	Message    string             `json:"message,omitempty" jsonschema:"The message of the actual error."`
+	Stderr     string             `json:"stderr,omitempty" jsonschema:"The end of the standard error of the adapter."`
+	History    *timeline.Timeline `json:"history,omitempty" jsonschema:"The recorded calls of threads, in an order that explains all results but the wrong step."`
+	Conflict   int                `json:"conflict,omitempty" jsonschema:"The number of the step in the history that contradicts the wrong step."`
+	Cause      string             `json:"cause,omitempty" jsonschema:"A mistake that would explain the history."`
+	Program    string             `json:"program,omitempty" jsonschema:"Source code or a shell script that repeats the calls. Missing for threads, and if it is very long."`
+	Abridged   bool               `json:"abridged,omitempty" jsonschema:"Details were left out to keep a page small. Never in a JSON file."`
 }
 
 // red reports whether the case failed, and not as a known failure.
@@ -159,6 +161,9 @@ func Read(data []byte) (*Document, error) {
 	case len(d.Cases) == 0 || slices.ContainsFunc(d.Cases, func(c Case) bool { return len(c.Spec) == 0 }):
 		return nil, errors.New(`"cases" is missing, or a case has no "spec"`)
 	}
+	if i := slices.IndexFunc(d.Cases, func(c Case) bool { return isHollow(c.Timeline) }); i >= 0 {
+		return nil, fmt.Errorf("the timeline of %s lacks steps or spans", Printable(d.Cases[i].String()))
+	}
 	cases, seen := d.casesByName(), map[key]bool{}
 	for k, r := range d.results() {
 		switch {
@@ -166,12 +171,19 @@ func Read(data []byte) (*Document, error) {
 			return nil, fmt.Errorf("%s has the unknown verdict %q", k, r.Verdict)
 		case cases[r.Name] == nil:
 			return nil, fmt.Errorf(`%s is missing in "cases"`, k)
+		case isHollow(r.History):
+			return nil, fmt.Errorf("the history of %s lacks steps or spans", k)
 		case seen[k]:
 			return nil, fmt.Errorf("%s has two results", k)
 		}
 		seen[k] = true
 	}
 	return &d, nil
+}
+
+// isHollow reports whether a timeline lacks parts that the page needs. The timeline may be nil.
+func isHollow(t *timeline.Timeline) bool {
+	return t != nil && (len(t.Steps) == 0 || slices.ContainsFunc(t.Lanes, func(l timeline.Lane) bool { return len(l.Spans) == 0 }))
 }
 
 // A key identifies a result.

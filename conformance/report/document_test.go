@@ -30,6 +30,8 @@ import (
 
 var update = flag.Bool("update", false, "write report.schema.json")
 
+const green = "#1a7f37"
+
 func document(reports ...runner.Report) *report.Document {
 	return report.NewDocument(runOf(runner.Exit(reports, nil), reports...), report.Origin{Version: "1.2"}, nil)
 }
@@ -141,7 +143,7 @@ func TestDocument_Sentences(t *testing.T) {
 		"return 0, but failed with KeyError":                        {{Value: int64(0)}, {Error: "KeyError"}},
 		"fail with ValueError, but returned null":                   {{Error: "ValueError"}, {}},
 		"return 2 in result.records[1].attempt, but returned 1":     {{Value: taken(record(1), record(2))}, {Value: taken(record(1), record(1))}},
-		"return 1 item in result.records, but returned 0 items":     {{Value: taken(record(1))}, {Value: taken()}},
+		"return 1 record in result.records, but returned 0 records": {{Value: taken(record(1))}, {Value: taken()}},
 		"return 1 in result.attempt, but returned nothing":          {{Value: record(1)}, {Value: map[string]any{"payload": long}}},
 		"return 48 bytes, but returned 4 bytes":                     {{Value: long}, {Value: "long"}},
 		"return the byte 0xff in result[48], but returned 0x00":     {{Value: wire.Bytes(long + "\xff")}, {Value: wire.Bytes(long + "\x00")}},
@@ -155,7 +157,6 @@ func TestDocument_Sentences(t *testing.T) {
 }
 
 func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
-	const green = "#1a7f37"
 	stale := runOf(runner.ExitStale, verdicts("p"))
 	stale.Stale = []runner.Stale{{}}
 	for _, tc := range []struct {
@@ -163,12 +164,12 @@ func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
 		tone         report.Tone
 		title, badge string
 	}{
-		{document(verdicts("ppn")), report.Good, "2 of 2 judged cases passed", "2/2 passed, 1 n/a"},
+		{document(verdicts("ppn")), report.Good, "2 of 2 judged cases passed; 1 does not apply", "2/2 passed, 1 n/a"},
 		{document(verdicts("pfct")), report.Bad, "3 of 4 judged cases failed", "1/4 passed"},
 		{document(verdicts("pk")), report.Warning, "1 of 2 judged cases failed; 1 failure is known", "1/2 passed"},
 		{document(verdicts("pi")), report.Warning, "1 of 1 judged case passed; 1 case has no result", "1/2 passed"},
-		{document(verdicts("n")), report.Warning, "No case was judged", "0/0 passed, 1 n/a"},
-		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 judged case passed on 2 surfaces; 1 surface ran no case", "1/1 passed, 1 n/a"},
+		{document(verdicts("n")), report.Warning, "No case was judged; 1 does not apply", "0/0 passed, 1 n/a"},
+		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 judged case passed, counted over 2 surfaces; 1 does not apply; 1 surface ran no case", "1/1 passed, 1 n/a"},
 		{report.NewDocument(stale, report.Origin{}, nil), report.Warning, "1 of 1 judged case passed; 1 known failure is stale", "1/1 passed"},
 		{document(verdicts("p!")), report.Bad, "1 of 1 judged case passed; 1 adapter is broken", "broken adapter"},
 	} {
@@ -190,12 +191,15 @@ func TestCompare(t *testing.T) {
 		{"kf", "ct", "2 newly failing, 0 mended, 0 gone", runner.ExitFailed, report.Bad},
 		{"fkc", "ppf", "0 newly failing, 2 mended, 0 gone", runner.ExitOK, report.Warning},
 		{"pn p", "fct ", "3 newly failing, 0 mended, 1 gone", runner.ExitFailed, report.Bad},
-		{"p", "k", "1 newly failing, 0 mended, 0 gone", runner.ExitOK, report.Warning},
+		{"p", "k", "1 newly failing, 0 mended, 0 gone; 1 new failure is known", runner.ExitOK, report.Warning},
+		{"n", "n", "0 newly failing, 0 mended, 0 gone", runner.ExitIncomplete, report.Warning},
+		{"p", "pi", "0 newly failing, 0 mended, 0 gone", runner.ExitIncomplete, report.Warning},
 		{"ppfn", "pn  ", "0 newly failing, 0 mended, 2 gone", runner.ExitIncomplete, report.Warning},
 	} {
 		d := document(verdicts(tc.now))
 		require.NoError(t, d.Compare(document(verdicts(tc.old))))
 		assert.Equal(t, []any{tc.title, tc.exit, tc.tone}, []any{d.Title, d.Exit, d.Tone}, "%q to %q", tc.old, tc.now)
+		assert.Equal(t, tc.tone == report.Good, strings.Contains(written(t, d.Badge), green), "%q to %q", tc.old, tc.now)
 	}
 }
 
@@ -203,16 +207,49 @@ func TestCompare_NewFailuresComeFirst(t *testing.T) {
 	d := document(verdicts("fff"))
 	require.NoError(t, d.Compare(document(verdicts("ffp"))))
 	assert.Equal(t, []report.Name{{System: "event", ID: "case-2"}}, d.Groups[0].Cases)
-	assert.Contains(t, written(t, d.Markdown), "**Newly failing**\n\n- `event/case-2` on `mine`: `Detail.`\n\n")
+	assert.Len(t, d.Groups[1].Cases, 2, "the page lists only failures that are in a group")
+	assert.Contains(t, written(t, d.Markdown), "**Newly failing**\n\n- `event/case-2` on `mine`: `Detail.`<br>`EB-13: retry must not commit`\n\n")
 }
 
 func TestDocument_Clue(t *testing.T) {
-	r := verdicts("ffpppppp")
-	assert.Empty(t, document(r).Clue, "all cases make the same calls")
-	for _, o := range r.Outcomes[3:] {
-		o.Case.Steps = o.Case.Steps[:3]
+	// clue shortens the cases after the first n to three steps, so that they do not call leave.
+	clue := func(letters string, n int, got ...adapter.Result) string {
+		r := verdicts(letters)
+		for _, o := range r.Outcomes[n:] {
+			o.Case.Steps = o.Case.Steps[:3]
+		}
+		for i := range got {
+			r.Outcomes[i].Divergence = &runner.Divergence{Step: 2, Want: adapter.Result{Value: []any{int64(0)}}, Got: got[i]}
+		}
+		return document(r).Clue
 	}
-	assert.Equal(t, "Every failing case calls leave, compared with 1 of 6 others that pass.", document(r).Clue)
+	empty, text := adapter.Result{Value: []any{}}, adapter.Result{Value: "@all"}
+	assert.Equal(t, "2 of 2 failing cases call leave. The same is true of 1 of 6 passing cases in event.", clue("ffpppppp", 3))
+	assert.Equal(t, "4 of 5 newly failing cases call leave. The same is true of 0 of 1 passing case in event.", clue("fffffkp", 4))
+	assert.Empty(t, clue("ffpppppp", 4), "too many passing cases call leave")
+	assert.Empty(t, clue("ffffp", 3), "too few failing cases call leave")
+	assert.Equal(t, "In 2 of 3 failing cases, join wrongly returns [].", clue("fffp", 3, empty, empty, text), "they fail before leave")
+	assert.Equal(t, "In 2 of 2 failing cases, the first wrong step is join.", clue("ff", 2, text, text))
+
+	r := verdicts("ffffffffffp")
+	slices.Reverse(r.Outcomes[10].Case.Steps)
+	assert.Contains(t, document(r).Clue, "10 of 10 failing cases call leave after join.")
+}
+
+func TestDocument_SimplestFailureComesFirst(t *testing.T) {
+	for why, complicate := range map[string]func(*runner.Outcome){
+		"longer":         func(o *runner.Outcome) { o.Case.Steps = slices.Repeat(o.Case.Steps, 2) },
+		"more clauses":   func(o *runner.Outcome) { o.Case.Spec = append(o.Case.Spec, "EB-17") },
+		"needs features": func(o *runner.Outcome) { o.Case.Needs = []string{"batch"} },
+		"a copy":         func(o *runner.Outcome) { o.Case.Copy = true },
+		"a history": func(o *runner.Outcome) {
+			o.Illegal = &runner.Illegal{Judgement: history.Judgement{Anomaly: history.Anomaly{Name: history.Lost}}}
+		},
+	} {
+		r := verdicts("ff")
+		complicate(&r.Outcomes[0])
+		assert.Equal(t, "case-1", document(r).Groups[0].Cases[0].ID, why)
+	}
 }
 
 func TestDocument_LongCase(t *testing.T) {
@@ -244,6 +281,7 @@ func TestDocument_History(t *testing.T) {
 	r.Outcomes[0].Illegal = &runner.Illegal{History: h, Judgement: j}
 	result := document(r).Surfaces[0].Cases[0]
 	assert.Equal(t, "Offset reused: step 101 (publish) should return 99, but returned 0. This contradicts step 2 (publish).", result.Sentence)
+	assert.Equal(t, history.OffsetReused, result.Anomaly)
 	assert.Equal(t, 2, result.History.Steps[1].Number, "a timeline keeps the contradicting step")
 }
 
@@ -256,6 +294,7 @@ func TestRead_RefusesOtherFiles(t *testing.T) {
 		"a newer conform":    strings.Replace(good, `"format": 1`, `"format": 2`, 1),
 		"unknown verdict":    strings.Replace(good, `"fail"`, `"failed"`, 1),
 		`missing in "cases"`: strings.Replace(good, "case-0", "other", 1),
+		"lacks steps":        strings.Replace(good, `"steps"`, `"other"`, 1),
 		"two results":        strings.ReplaceAll(good, "case-0", "case-1"),
 	} {
 		_, err := report.Read([]byte(text))
@@ -266,10 +305,15 @@ func TestRead_RefusesOtherFiles(t *testing.T) {
 func TestMarkdown(t *testing.T) {
 	r := verdicts("pptnnn" + strings.Repeat("f", 11))
 	r.Hello.Implementation = "a|b `@all`\n#"
-	got := written(t, document(r).Markdown)
+	other := verdicts("ppcnnn" + strings.Repeat("f", 11) + "!")
+	other.Surface = "other"
+	got := written(t, document(r, other).Markdown)
 	assert.Contains(t, got, "\n| `mine: a\\|b '@all'\\u{a}#` | 2 | 11 | 0 | 1 | 0 | 3 |\n")
-	assert.Contains(t, got, "\n- `event/case-2` on `mine`: `The adapter hung: detail.`\n")
-	assert.Contains(t, got, "\n- and 2 more\n")
+	assert.Contains(t, got, "\n- `event/case-2` on `mine`: `The adapter hung: detail.`<br>")
+	assert.Contains(t, got, "\n- `event/case-2` on `other`: `The adapter crashed: detail.`<br>")
+	assert.Contains(t, got, "\n- `event/case-6` on `mine, other`: ")
+	assert.Contains(t, got, "\n- and 3 more\n")
+	assert.Contains(t, got, "**Broken adapter** of `other`: `exited with status 3`")
 }
 
 // Random text cannot be compressed.

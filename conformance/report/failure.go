@@ -27,7 +27,7 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 	case o.Divergence != nil:
 		writeDivergence(&b, o.Case, *o.Divergence)
 	case o.Illegal != nil:
-		fmt.Fprintf(&b, "  %s\n%s", o.Detail, o.Illegal.Judgement.Text())
+		fmt.Fprintf(&b, "  %s", Details(o))
 	default:
 		fmt.Fprintf(&b, "  %s\n  calls of the case, with the expected results:\n", o.Detail)
 		writeCalls(&b, o.Case, o.Fatal, mostSteps)
@@ -39,6 +39,15 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 	}
 	b.WriteByte('\n')
 	return b.String()
+}
+
+// Details returns the reason of an outcome, and below it the calls of its illegal history.
+func Details(o runner.Outcome) string {
+	text := o.Detail
+	if o.Illegal != nil {
+		text += "\n" + o.Illegal.Judgement.Text()
+	}
+	return strings.Join(printableLines(text), "\n") + "\n"
 }
 
 // Next has commands to continue with after a failure.
@@ -113,7 +122,7 @@ func Stderr(text string) string {
 	}
 	var b strings.Builder
 	b.WriteString("  end of standard error:\n")
-	lines := stderrLines(text)
+	lines := printableLines(text)
 	if n, half := len(lines), mostStderr/2; n > mostStderr {
 		lines = slices.Replace(lines, half-1, n-half, fmt.Sprintf("… %d more lines", n-mostStderr+1))
 	}
@@ -123,8 +132,8 @@ func Stderr(text string) string {
 	return b.String()
 }
 
-// stderrLines splits standard error into printable lines.
-func stderrLines(text string) []string {
+// printableLines splits a text into lines, and escapes their control characters.
+func printableLines(text string) []string {
 	text = strings.ReplaceAll(text, "\r\n", "\n") // from programs on Windows
 	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	for i, line := range lines {

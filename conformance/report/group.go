@@ -13,14 +13,18 @@ type failure struct {
 	weight float64
 }
 
-// weigh returns how much a failure says about its clauses. A short case that fails early
-// has few possible causes, while a long case often fails for a reason that it is not about. A
-// history is the hardest to read.
-func weigh(calls, wrongStep int, history bool) float64 {
-	if history {
-		return 0
+// weigh returns how much a failure says about its clauses. A short case that fails early has few
+// possible causes, and so has a case with few clauses and features. Copies say little, because they
+// all fail if their common steps fail. A history is the hardest to read.
+func weigh(c *Case, wrongStep int, history bool) failure {
+	weight := math.Pow(float64((1+c.Calls+wrongStep)*(1+len(c.Needs))), -2) / float64(len(c.Spec))
+	switch {
+	case history:
+		weight = 0
+	case c.Copy:
+		weight /= 100
 	}
-	return math.Pow(float64(1+calls+wrongStep), -2)
+	return failure{c.Name, c.Spec, weight}
 }
 
 // groupFailures puts each failure into one group, the heaviest first. The first group belongs to
@@ -58,7 +62,7 @@ func (d *Document) addGroups(test func(key) bool) {
 	for k, r := range d.results() {
 		if c := cases[r.Name]; c != nil && r.red() && test(k) {
 			step := cmp.Or(r.Step, &c.Calls)
-			failures = append(failures, failure{c.Name, c.Spec, weigh(c.Calls, *step, r.Anomaly != "")})
+			failures = append(failures, weigh(c, *step, r.Anomaly != ""))
 			delete(cases, r.Name)
 		}
 	}

@@ -58,6 +58,17 @@ func (d *Document) abridge(detailed int) *Document {
 			r.Sentence, r.Evidence = cutOff(r.Sentence, 60), Evidence{Abridged: true}
 		}
 	}
+	if d.Diff != nil {
+		out.Diff = &Diff{Old: d.Diff.Old, Title: d.Diff.Title}
+		for _, c := range d.Diff.Changes {
+			if c.Kind == NewlyFailing {
+				c.Sentence = "" // the result has it
+			} else if ranks[c.Name] >= detailed {
+				c.Sentence = cutOff(c.Sentence, 40)
+			}
+			out.Diff.Changes = append(out.Diff.Changes, c)
+		}
+	}
 	return &out
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/runner"
@@ -17,6 +16,9 @@ const mostListed = 10
 func (d *Document) Markdown(w io.Writer) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "### %s %s\n\n", map[Tone]string{Good: "✅", Warning: "⚠️", Bad: "❌"}[d.Tone], d.Title)
+	if d.Diff != nil {
+		fmt.Fprintf(&b, "Now: %s.\n\n", d.Diff.Title)
+	}
 	b.WriteString("| surface | passed | failed | crashed | hung | no result | not applicable |\n| --- | --: | --: | --: | --: | --: | --: |\n")
 	for _, s := range d.Surfaces {
 		name := s.Name
@@ -33,17 +35,19 @@ func (d *Document) Markdown(w io.Writer) error {
 	for _, s := range only(d.Surfaces, Surface.isBroken) {
 		fmt.Fprintf(&b, "\n**Broken adapter** of %s: %s\n", code(s.Name), code(s.Broken))
 	}
-	for _, entry := range d.Stale[:min(len(d.Stale), mostListed)] {
-		fmt.Fprintf(&b, "\n**Stale** in the list of known failures: %s\n", code(entry))
+	var stale []string
+	for _, entry := range d.Stale {
+		stale = append(stale, code(entry))
 	}
+	writeList(&b, "Stale entries in the list of known failures", stale)
 	if d.Clue != "" {
 		fmt.Fprintf(&b, "\n%s\n", d.Clue)
 	}
 	if d.Diff == nil {
-		writeList(&b, "Failed", d.failures())
+		writeList(&b, "Failed", d.items(d.failures()))
 	} else {
 		for _, kind := range Kinds {
-			writeList(&b, capital(string(kind)), d.Diff.of(kind))
+			writeList(&b, capital(string(kind)), d.items(d.Diff.of(kind)))
 		}
 	}
 	fmt.Fprintf(&b, "\n%s, %s", code("conform "+d.Version), d.Date.UTC().Format("2006-01-02 15:04 MST"))
@@ -65,23 +69,35 @@ func (d *Document) failures() (list []Change) {
 	return list
 }
 
-// writeList writes an item for each case and sentence, with its surfaces.
-func writeList(b *strings.Builder, heading string, rest []Change) {
-	if len(rest) > 0 {
-		fmt.Fprintf(b, "\n**%s**\n\n", heading)
-	}
-	for n := 0; n < mostListed && len(rest) > 0; n++ {
-		first := rest[0]
-		alike := func(c Change) bool { return c.Name == first.Name && c.Sentence == first.Sentence }
-		var surfaces []string
-		for _, c := range only(rest, alike) {
-			surfaces = append(surfaces, c.Surface)
+// items returns an item for each case and sentence, with its surfaces and the reason of the case.
+func (d *Document) items(changes []Change) (items []string) {
+	var order []Change // without surfaces
+	surfaces := map[Change][]string{}
+	for _, c := range changes {
+		alike := Change{Name: c.Name, Sentence: c.Sentence}
+		if surfaces[alike] == nil {
+			order = append(order, alike)
 		}
-		fmt.Fprintf(b, "- %s on %s: %s\n", code(first.String()), code(strings.Join(surfaces, ", ")), code(first.Sentence))
-		rest = slices.DeleteFunc(rest, alike)
+		surfaces[alike] = append(surfaces[alike], c.Surface)
 	}
-	if len(rest) > 0 {
-		fmt.Fprintf(b, "- and %d more\n", len(rest))
+	cases := d.casesByName()
+	for _, c := range order {
+		item := fmt.Sprintf("%s on %s: %s", code(c.String()), code(strings.Join(surfaces[c], ", ")), code(c.Sentence))
+		if about := cases[c.Name]; about != nil {
+			item += "<br>" + code(strings.Join(about.Spec, " ")+": "+about.Why)
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+// writeList writes the first items below a heading, and nothing if there are no items.
+func writeList(b *strings.Builder, heading string, items []string) {
+	if len(items) > mostListed {
+		items = append(items[:mostListed], fmt.Sprintf("and %d more", len(items)-mostListed))
+	}
+	if len(items) > 0 {
+		fmt.Fprintf(b, "\n**%s**\n\n- %s\n", heading, strings.Join(items, "\n- "))
 	}
 }
 

@@ -40,7 +40,7 @@ func systemsOf(reports []runner.Report) []string {
 	return systems
 }
 
-// cell returns 410/412, followed by the number of other cases.
+// cell returns passed/judged, for example 410/412, and the numbers of cases that were not judged.
 func cell(r runner.Report, system string) string {
 	count := func(so func(runner.Outcome) bool) int {
 		return r.Count(func(o runner.Outcome) bool { return o.Case.System == system && so(o) })
@@ -86,15 +86,15 @@ func Sum(run Run) string {
 			parts = append(parts, fmt.Sprintf("%d %s", p.n, p.what))
 		}
 	}
-	return fmt.Sprintf("%s: %s", outcome(run.Exit), strings.Join(parts, ", "))
+	return fmt.Sprintf("%s: %s", exitWord(run.Exit), strings.Join(parts, ", "))
 }
 
 func of(v runner.Verdict) func(runner.Outcome) bool {
 	return func(o runner.Outcome) bool { return o.Verdict == v }
 }
 
-// outcome returns the word for an exit code.
-func outcome(exit int) string {
+// exitWord returns the word for an exit code.
+func exitWord(exit int) string {
 	switch exit {
 	case runner.ExitOK:
 		return "ok"

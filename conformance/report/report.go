@@ -71,7 +71,7 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 	var failures []failure
 	outcomes := map[Name]runner.Outcome{}
 	for _, o := range only(r.Outcomes, runner.Outcome.Red) {
-		failures = append(failures, failure{nameOf(o.Case), o.Case.Spec, weigh(o.Case.Calls(), length(o), o.Illegal != nil)})
+		failures = append(failures, weigh(new(factsOf(o.Case)), length(o), o.Illegal != nil))
 		outcomes[nameOf(o.Case)] = o
 	}
 	for i, group := range groupFailures(failures) {

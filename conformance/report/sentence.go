@@ -2,12 +2,14 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/history"
 	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/timeline"
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
@@ -120,7 +122,11 @@ func differenceOfLists(want, got []any) (path, wanted, gotten string) {
 			}
 		}
 	}
-	return "", plural(len(want), "item", "items"), plural(len(got), "item", "items")
+	one, many := "item", "items"
+	if slices.ContainsFunc(slices.Concat(want, got), timeline.IsRecord) {
+		one, many = "record", "records"
+	}
+	return "", plural(len(want), one, many), plural(len(got), one, many)
 }
 
 func differenceOfMaps(want, got map[string]any) (path, wanted, gotten string) {

@@ -179,7 +179,8 @@ func TestRun_LocatesTheFatalStep(t *testing.T) {
 		}
 		options := runner.Options{Locate: true, Known: tc.known}
 		outcomes := runner.Run(t.Context(), []runner.Surface{surfaceOf(f)}, []corpus.Case{long, short}, options)[0].Outcomes
-		assert.Equal(t, tc.fatal, []*int{outcomes[0].Fatal, outcomes[1].Fatal}, name)
+		fatal := []*int{outcomes[0].Fatal, outcomes[1].Fatal}
+		assert.Equal(t, tc.fatal, fatal, name)
 	}
 }
 

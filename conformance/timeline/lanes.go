@@ -83,18 +83,24 @@ func (r *recorder) pubsub(m *model.PubSub, handled map[place]int) {
 	received := func(call any) string { return delivery(call.([]any)[0].(int64), call.([]any)[2].(int64)) }
 	for _, topic := range m.Topics {
 		r.log(place{topic.Name, "", whole}, m.Rules.Earliest(topic), topic.End(), false)
-		cells := map[string]Cell{} // by subscription
+		cells := map[string]Cell{}    // by subscription
+		failed := map[string]string{} // by subscription
+		groups := map[*model.PubSubCursor]string{}
+		for name, cursor := range topic.Groups {
+			groups[cursor] = "group " + name + " "
+		}
 		for name := range topic.Disconnected {
 			cells[name] = Cell{Text: "disconnected"}
 		}
 		for _, s := range topic.Subscriptions {
 			c := s.Cursor
-			cells[s.Name] = Cell{Owner: s.Name, Text: position(c.Next, c.Attempts) + when(c.Lost > 0, ", lost %d", c.Lost)}
+			cells[s.Name] = Cell{Owner: s.Name, Text: groups[c] + position(c.Next, c.Attempts) + when(c.Lost > 0, ", lost %d", c.Lost)}
+			failed[s.Name] = when(c.Attempts > 0 && len(c.Members) == 1, ", failed")
 			r.letters(topic.Name, s.Name, list(c.Parked, offset), list(c.Again, offset))
 		}
 		for name, calls := range topic.Calls {
 			if calls = calls[handled[place{topic.Name, name, whole}]:]; len(calls) > 0 {
-				cells[name] = Cell{name, list(calls, received), true}
+				cells[name] = Cell{name, list(calls, received) + failed[name], true}
 			}
 		}
 		for name, cell := range cells {

@@ -24,19 +24,20 @@ type Timeline struct {
 
 // A Step is a call with its answer.
 type Step struct {
-	Number    int     `json:"number" jsonschema:"From 1. The constructor is step 0."`
-	Operation string  `json:"operation"`
-	Group     string  `json:"group,omitempty"`
-	Member    string  `json:"member,omitempty" jsonschema:"The member or subscription of the call."`
-	Settles   string  `json:"settles,omitempty" jsonschema:"The outcomes of the settlements in the call."`
-	Call      string  `json:"call" jsonschema:"The operation with its named arguments."`
-	Answer    string  `json:"answer" jsonschema:"What the case expects. In a history, what the reference model returns."`
-	Recorded  string  `json:"recorded,omitempty" jsonschema:"In a history, what the call returned."`
-	Gist      string  `json:"gist" jsonschema:"The answer in a few characters."`
-	Model     string  `json:"model,omitempty" jsonschema:"The error message of the reference model, or its result if that differs from the answer."`
-	State     string  `json:"state" jsonschema:"The state of the reference model after the step."`
-	Thread    int     `json:"thread,omitempty" jsonschema:"From 1. Missing outside of threads."`
-	At        []int64 `json:"at,omitempty" jsonschema:"When a recorded call began and returned, in nanoseconds since the first call."`
+	Number       int     `json:"number" jsonschema:"From 1. The constructor is step 0."`
+	Operation    string  `json:"operation"`
+	Group        string  `json:"group,omitempty"`
+	Member       string  `json:"member,omitempty" jsonschema:"The member or subscription of the call."`
+	Settles      string  `json:"settles,omitempty" jsonschema:"The outcomes of the settlements in the call."`
+	Call         string  `json:"call" jsonschema:"The operation with its named arguments."`
+	Notation     string  `json:"notation,omitempty" jsonschema:"The names of the items, if the call or its answer has tuples."`
+	Expected     string  `json:"expected" jsonschema:"What the case expects. In a history, what the reference model returns."`
+	Actual       string  `json:"actual,omitempty" jsonschema:"In a history, what the call returned."`
+	ExpectedGist string  `json:"expected_gist" jsonschema:"The expected answer in a few characters."`
+	Model        string  `json:"model,omitempty" jsonschema:"The error message of the reference model, or its result if that differs from the expected answer."`
+	State        string  `json:"state" jsonschema:"The state of the reference model after the step."`
+	Thread       int     `json:"thread,omitempty" jsonschema:"From 1. Missing outside of threads."`
+	At           []int64 `json:"at,omitempty" jsonschema:"When a recorded call began and returned, in nanoseconds since the first call."`
 }
 
 // A Lane is a part of the state, for example the position of a group in a partition.
@@ -80,7 +81,7 @@ func UpTo(marks ...int) Keep {
 func OfCase(c *corpus.Case, keep Keep) Timeline {
 	r := newRecorder(c, keep)
 	for _, s := range c.Sequence() {
-		r.call(s.Call, Step{Answer: answer(s.Returns, s.Raises), Gist: Gist(s.Returns, s.Raises)})
+		r.call(s.Call, Step{Expected: answer(s.Returns, s.Raises), ExpectedGist: Gist(s.Returns, s.Raises)})
 	}
 	for turn := range c.Calls() {
 		for i, calls := range c.Threads {
@@ -100,7 +101,7 @@ func OfHistory(h history.History, a history.Anomaly) Timeline {
 	r := newRecorder(&corpus.Case{System: h.System, New: h.New, Options: h.Options}, keep)
 	zero := slices.MinFunc(a.Order, func(a, b history.Op) int { return cmp.Compare(a.From, b.From) }).From
 	for _, op := range a.Order[:max(a.Wrong, a.Conflict)] {
-		r.call(op.Call, Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}, Recorded: answer(op.Value, op.Error)})
+		r.call(op.Call, Step{Thread: op.Thread, At: []int64{op.From - zero, op.To - zero}, Actual: answer(op.Value, op.Error)})
 	}
 	return r.timeline()
 }
@@ -119,9 +120,9 @@ type recorder struct {
 func newRecorder(c *corpus.Case, keep Keep) *recorder {
 	r := &recorder{keep: keep, spans: map[place][]Span{}}
 	r.system, _ = surface.FindSystem(c.System)
-	step := Step{Operation: "new", Call: named(c.Constructor(), r.system.New), Answer: "a broker", Gist: "a broker"}
+	step := Step{Operation: "new", Call: named(c.Constructor(), r.system.New), Expected: "a broker", ExpectedGist: "a broker"}
 	if c.NewRaises != "" {
-		step.Answer, step.Gist = answer(nil, c.NewRaises), Gist(nil, c.NewRaises)
+		step.Expected, step.ExpectedGist = answer(nil, c.NewRaises), Gist(nil, c.NewRaises)
 	}
 	var err error
 	if r.model, err = model.New(c.System, c.New, c.Options); err != nil {
@@ -133,7 +134,7 @@ func newRecorder(c *corpus.Case, keep Keep) *recorder {
 	return r
 }
 
-// call makes a call and completes its step. A step without an answer gets the model's.
+// call runs the call on the model and records the step. If step.Expected is "", it uses the model's result.
 func (r *recorder) call(call corpus.Call, step Step) {
 	if r.model == nil {
 		return
@@ -148,15 +149,16 @@ func (r *recorder) call(call corpus.Call, step Step) {
 	step.Number, step.Operation = r.number, call.Op
 	step.Group = argument(call, operation.Params, "group")
 	step.Member = cmp.Or(argument(call, operation.Params, "member"), argument(call, operation.Params, "name"))
-	step.Settles = strings.Join(slices.Compact(Outcomes(call)), ", ")
+	step.Settles = strings.Join(slices.Compact(Settlements(call)), ", ")
+	step.Notation = notation(operation)
 	step.Call, step.State = named(call, operation.Params), Clip(r.model.String())
 	result := answer(value, corpus.KindOf(err))
-	if step.Answer == "" {
-		step.Answer, step.Gist = result, Gist(value, corpus.KindOf(err))
+	if step.Expected == "" {
+		step.Expected, step.ExpectedGist = result, Gist(value, corpus.KindOf(err))
 	}
 	if err != nil {
 		step.Model = Clip(err.Error())
-	} else if result != step.Answer {
+	} else if result != step.Expected {
 		step.Model = result
 	}
 	r.steps = append(r.steps, step)
@@ -205,6 +207,21 @@ func named(call corpus.Call, params []surface.Param) string {
 	return call.Op + "(" + strings.Join(args, ", ") + ")"
 }
 
+// notation names the items of the tuples in an operation, for example: position = [partition, offset].
+func notation(op surface.Operation) (text string) {
+	for _, p := range append([]surface.Param{{Type: op.Returns}}, op.Params...) {
+		list, _ := p.Type.(surface.List)
+		if tuple, is := list.Of.(*surface.Tuple); is {
+			names := make([]string, len(tuple.Fields))
+			for i, field := range tuple.Fields {
+				names[i] = field.Name
+			}
+			text += when(text != "", "; ") + fmt.Sprintf("%s = [%s]", tuple.Name, strings.Join(names, ", "))
+		}
+	}
+	return text
+}
+
 // argument returns the argument with this name, or "".
 func argument(call corpus.Call, params []surface.Param, name string) string {
 	if i := slices.IndexFunc(params, func(p surface.Param) bool { return p.Name == name }); i >= 0 {
@@ -213,8 +230,8 @@ func argument(call corpus.Call, params []surface.Param, name string) string {
 	return ""
 }
 
-// Outcomes returns the outcomes of the settlements in a call, for example retry.
-func Outcomes(call corpus.Call) (outcomes []string) {
+// Settlements returns the outcomes of the settlements in a call, for example retry.
+func Settlements(call corpus.Call) (outcomes []string) {
 	if call.Op != "next" && call.Op != "next_at" {
 		return nil
 	}
@@ -242,9 +259,9 @@ func Gist(value any, errorType string) string {
 	items, isList := value.([]any)
 	fields, isMap := value.(map[string]any)
 	records, isTaken := fields["records"].([]any)
-	if isRecord(value) {
+	if IsRecord(value) {
 		records = []any{value}
-	} else if slices.ContainsFunc(items, isRecord) {
+	} else if slices.ContainsFunc(items, IsRecord) {
 		records = items
 	}
 	switch text := wire.Format(value); {
@@ -260,7 +277,8 @@ func Gist(value any, errorType string) string {
 	return "…"
 }
 
-func isRecord(value any) bool {
+// IsRecord reports whether the value has a payload.
+func IsRecord(value any) bool {
 	fields, _ := value.(map[string]any)
 	return fields["payload"] != nil
 }
@@ -282,7 +300,7 @@ func (t Timeline) String() string {
 		width = max(width, len([]rune(lane.Name)))
 	}
 	for _, step := range t.Steps {
-		fmt.Fprintf(&b, "%4d %s%s → %s\n", step.Number, when(step.Thread > 0, "thread %d: ", step.Thread), step.Call, step.Answer)
+		fmt.Fprintf(&b, "%4d %s%s → %s\n", step.Number, when(step.Thread > 0, "thread %d: ", step.Thread), step.Call, step.Expected)
 		b.WriteString(when(step.Model != "", "       model: %s\n", step.Model))
 		for _, lane := range t.Lanes {
 			if text := lane.change(step.Number); text != "" {

@@ -40,6 +40,14 @@ g · t [3] ▶#0 [5] at #0, failed 1× [7] ▶#0 attempt 2 [8] at #1`,
 log · t [3] holds #0 [6] holds #1 [7] holds #2
 A · t [2] at #0 [4] ▶#0 [5] at #1 [8] disconnected
 A · t dead [4] dead #0`,
+		"pubsub-seek-forgets-the-failed-tries": `
+log · t [3] holds #0
+A · t [2] at #0 [4] ▶#0, failed [5] at #0 [6] ▶#0, failed [7] at #0, failed 1× [8] ▶#0 attempt 2 [9] at #1
+A · t dead [8] dead #0`,
+		"pubsub-group-member-who-publishes": `
+log · t [4] holds #0 [5] holds #0–1
+A · t [2] group g at #0 [5] ▶#0 [6] group g at #2
+B · t [3] group g at #0 [5] ▶#1 [6] group g at #2`,
 		"range-example-of-7-by-3": `
 a · t [1] partitions [0, 1, 2]
 b · t [1] partitions [3, 4]
@@ -49,6 +57,17 @@ c · t [1] partitions [5, 6]`,
 		require.NoError(t, err)
 		assert.Equal(t, expected, lanes(timeline.OfCase(&selected[0], timeline.All)), id)
 	}
+}
+
+func TestOfCase_EndlessHandler(t *testing.T) {
+	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
+	rules := []any{map[string]any{"do": []any{[]any{"publish", "t", "x"}}}}
+	c := corpus.Case{System: "pubsub", Steps: []corpus.Step{
+		step("create_topic", "t"), step("subscribe", "t", "a", rules), step("publish", "t", "x"), step("drain"), step("calls_of", "t", "b"),
+	}}
+	steps := timeline.OfCase(&c, timeline.All).Steps
+	assert.Equal(t, "100000", steps[4].Model)
+	assert.Equal(t, "received = [offset, payload, attempt]", steps[5].Notation)
 }
 
 func TestOfCase_LongCaseKeepsTheStepsUpToEachMark(t *testing.T) {

@@ -20,14 +20,14 @@ function byStatus(results) {
 }
 
 // highlight marks the words of text between the beginning and the end that it shares with other.
-function highlight(text, other) {
+function highlight(text, other = "") {
   const [words, others] = [text, other].map((value) => value.match(/[0-9a-f]{2}(?=[0-9a-f]*["…}])|-?\w+|./gsu) ?? []);
   let [head, tail] = [0, 0];
   const shorter = Math.min(words.length, others.length);
   while (head < shorter && words[head] === others[head]) head++;
   while (head + tail < shorter && words.at(-1 - tail) === others.at(-1 - tail)) tail++;
-  const differs = (word, i) =>
-    words.length === others.length ? word !== others[i] : head <= i && i < words.length - tail;
+  const sameShape = words.length === others.length && words.every((word, i) => word === others[i] || /\w/.test(word));
+  const differs = (word, i) => (sameShape ? word !== others[i] : head <= i && i < words.length - tail);
   return words.map((word, i) => (differs(word, i) ? html("mark", {}, word) : word));
 }
 
@@ -39,20 +39,21 @@ function comparison(steps, result) {
   if (!wrong) return null;
   const inThread = (step) => (step.thread ? `thread ${step.thread}: ${step.call}` : step.call);
   return facts({
-    [`Step ${result.conflict}`]: conflict && `${inThread(conflict)} → ${conflict.recorded}`,
+    [`Step ${result.conflict}`]: conflict && `${inThread(conflict)} → ${conflict.actual}`,
     [`Step ${result.step}`]: inThread(wrong),
-    Expected: result.expected ? highlight(result.expected, result.actual) : result.verdict !== "fail" && wrong.answer,
-    [wrong.gist === "error" ? "Because" : "Reference"]: wrong.model,
+    Expected: result.expected ? highlight(result.expected, result.actual) : result.verdict !== "fail" && wrong.expected,
+    [wrong.expected_gist === "error" ? "Because" : "Reference"]: wrong.model,
     Actual: result.actual && highlight(result.actual, result.expected),
     Message: result.message,
-    Cause: result.cause && `All results can be explained if ${result.cause}.`,
+    Notation: wrong.notation,
+    Cause: result.cause && `The results up to this step can be explained if ${result.cause}.`,
   });
 }
 
 function stepTable(steps, result) {
   const actual = (step) => {
     if (step.number === result.step) return `✗ ${result.actual ?? STATUSES[result.verdict].word}`;
-    return wasRight(step, result) ? "✓" : step.recorded;
+    return wasRight(step, result) ? "✓" : step.actual;
   };
   const row = (tag, ...cells) =>
     html(
@@ -60,11 +61,12 @@ function stepTable(steps, result) {
       {},
       cells.map((cell) => html(tag, {}, cell)),
     );
+  const gap = (step, i) => i > 0 && step.number > steps[i - 1].number + 1 && row("td", "…", "steps left out");
   return html(
     "table",
     { class: "steps" },
     row("th", "Step", "Call", "Expected", "Actual"),
-    steps.map((step) => row("td", step.number, step.call, step.answer, actual(step))),
+    steps.map((step, i) => [gap(step, i), row("td", step.number, step.call, step.expected, actual(step))]),
   );
 }
 
@@ -103,7 +105,7 @@ function evidence(c, result) {
     unanswered && !result.abridged && stderrFold(result.stderr, true),
     ["crash", "timeout"].includes(result.verdict) && !("step" in result) && html("p", { class: "faint" }, UNKNOWN_STEP),
     drawn && timelineFigure(c, steps, timeline.lanes ?? [], result),
-    result.tally && html("p", { class: "faint" }, result.tally),
+    result.histories && html("p", { class: "faint" }, result.histories),
     steps.length > 0 && fold({ open: !drawn }, "Steps", () => stepTable(steps, result)),
     fold({}, `Contract: ${c.spec.join(", ")}`, rules),
     !unanswered && result.stderr && stderrFold(result.stderr, false),

@@ -8,7 +8,7 @@ const fits = (wanted, value) => !wanted || wanted === value;
 const matchesResult = (filter, result) => fits(filter.surface, result.surface) && fits(filter.status, result.status);
 
 function matchesCase(filter, { spec = [], why = "", ...name }) {
-  const words = (filter.search ?? "").toLowerCase().split(" ");
+  const words = (filter.search ?? "").toLowerCase().split(/[ *]/);
   const text = `${nameOf(name)} ${why} ${spec}`.toLowerCase();
   return (
     fits(filter.case, nameOf(name)) &&
@@ -49,21 +49,27 @@ function clauseHeading(report, id, remark) {
 // overview has a line for each of the first failures, from as many groups as possible.
 function overview(groups, clue) {
   const all = groups
-    .flatMap(({ list }) => list.map(({ c }, place) => ({ c, place })))
+    .flatMap(({ list }) => list.map((entry, place) => ({ ...entry, place })))
     .sort((a, b) => a.place - b.place);
   if (all.length < 2) return null;
-  const line = ({ c }) => html("li", {}, html("a", { href: address({ case: nameOf(c) }) }, c.id), ": ", c.why);
+  const line = ({ c, results }) => {
+    const [[, [worst]]] = byStatus(results);
+    const link = html("a", { href: address({ case: nameOf(c) }), title: nameOf(c) }, c.why);
+    return html("li", {}, link, " ", html("span", { class: "faint" }, worst.sentence));
+  };
   const more = all.length > FEW && html("li", {}, `and ${all.length - FEW} more`);
   return html(
     "div",
     { class: "overview" },
-    html("b", {}, clue ?? "These expectations are not met:"),
+    clue && html("b", {}, clue, " "),
+    "First failures:",
     html("ul", {}, all.slice(0, FEW).map(line), more),
   );
 }
 
 // failures shows the entries in the groups of the report. With a filter for a clause, they are one group.
-function failures(report, entries, clause) {
+function failures(report, entries, filter) {
+  const { clause } = filter;
   const byName = new Map(entries.map((entry) => [nameOf(entry.c), entry]));
   const groups = (clause ? [{ cases: report.groups.flatMap((group) => group.cases) }] : report.groups)
     .map((group) => ({ id: group.clause, list: group.cases.flatMap((name) => byName.get(nameOf(name)) ?? []) }))
@@ -77,7 +83,7 @@ function failures(report, entries, clause) {
       list.length > FEW &&
         fold({ class: "more printed" }, `${list.length - FEW} more`, () => cards(list.slice(FEW), 0)),
     );
-  return [overview(groups, report.clue), groups.map(section)];
+  return [overview(groups, Object.keys(filter).length === 0 && report.clue), groups.map(section)];
 }
 
 // part returns a fold with a heading, or null if it would be empty.
@@ -102,7 +108,7 @@ function changes(report, entries, filter) {
   const reason = (change) => ` on ${change.surface}: ${change.sentence}`;
   const line = ([name, list]) => html("li", {}, html("b", {}, name), list.map(reason));
   return [
-    part("Newly failing", failing, { open: true }, () => [failures(report, red, filter.clause), cards(known, 0)]),
+    part("Newly failing", failing, { open: true }, () => [failures(report, red, filter), cards(known, 0)]),
     part("Gone", gone, { open: gone.length <= MANY }, () => html("ul", {}, gone.map(line))),
     part("Mended", mended, { open: mended.length <= MANY }, () => cards(mended, 0)),
   ];
@@ -115,7 +121,7 @@ function listing(report, filter) {
   const unchanged = narrow(entries, (result) => !result.change);
   const { red = [], ...others } = Object.groupBy(unchanged, partOf);
   const open = red.length === 0 && (Object.keys(filter).length > 0 || entries.length <= FEW);
-  const failed = () => failures(report, red, filter.clause);
+  const failed = () => failures(report, red, filter);
   return [
     report.diff ? [changes(report, entries, filter), part("Still failing", red, {}, failed)] : failed(),
     Object.entries(STATUSES).map(([status, { word }]) => {

@@ -1,7 +1,6 @@
 // Shows the results by clause and surface.
 
-// matrixCell counts the cases that passed, and beside them the other cases. A green cell is blank
-// for the share of its cases that do not apply.
+// matrixCell counts the cases that passed, and beside them the other cases.
 function matrixCell(clause, surface, results) {
   const statuses = byStatus(results);
   const title = `${clause} on ${surface}: ${statuses.map(([status, { length }]) => `${length} ${STATUSES[status].word}`).join(", ")}`;
@@ -18,25 +17,28 @@ function matrixCell(clause, surface, results) {
     counts,
     skipped > 0 && html("span", { class: "faint" }, `(${skipped})`),
   );
-  return html(
-    "td",
-    { "data-status": statuses[0]?.[0], style: `--skipped: ${(100 * skipped) / results.length}%` },
-    link,
-  );
+  return html("td", { "data-status": statuses[0]?.[0] }, link);
 }
 
-// matrix leaves out the clauses without a case that applies.
+// matrix begins with the clauses that have failures, and leaves out the clauses without a case that applies.
 function matrix(report) {
   const surfaces = report.surfaces.map((s) => s.name);
   const resultsOf = (id) => report.cases.flatMap((c) => (c.spec.includes(id) ? c.results : []));
-  const clauses = report.clauses.filter(({ id }) => resultsOf(id).some((result) => result.status !== "not applicable"));
-  const remark = (text) =>
-    html("tr", {}, html("th", { class: "section", colspan: surfaces.length + 1 }, html("div", {}, prose(text))));
+  const has = (test) => (clause) => resultsOf(clause.id).some(({ status }) => test(status));
+  const failing = report.clauses.filter(has((status) => STATUSES[status].red));
+  const clauses = unique([...failing, ...report.clauses.filter(has((status) => status !== "not applicable"))]);
+  const remark = (text, style = "section") =>
+    html("tr", {}, html("th", { class: style, colspan: surfaces.length + 1 }, html("div", {}, prose(text))));
   const rows = clauses.map(({ id, section, text }, i) => {
     const results = Map.groupBy(resultsOf(id), (result) => result.surface);
     const name = html("th", { scope: "row" }, html("a", { href: address({ clause: id }), title: text }, id));
     const cells = surfaces.map((surface) => matrixCell(id, surface, results.get(surface) ?? []));
-    return [section !== clauses[i - 1]?.section && remark(section), html("tr", {}, name, cells)];
+    const firstOfRest = i > 0 && i === failing.length;
+    return [
+      firstOfRest && remark("Without failures", "section rest"),
+      (firstOfRest || section !== clauses[i - 1]?.section) && remark(section),
+      html("tr", {}, name, cells),
+    ];
   });
   const heads = surfaces.map((surface) =>
     html("th", { scope: "col" }, html("a", { href: address({ surface }) }, surface)),
@@ -48,7 +50,7 @@ function matrix(report) {
     html(
       "thead",
       {},
-      remark("✓passed ✗failed (not\u00a0applicable). A case can test several clauses."),
+      remark("✓ passed, ✗ failed. Cases in brackets do not apply. A case can test several clauses."),
       html("tr", {}, html("th", {}), heads),
     ),
     html("tbody", {}, rows, others > 0 && remark(`Not applicable: ${plural(others, "more clause")}`)),

@@ -31,6 +31,15 @@ async function load() {
   return report;
 }
 
+// whyNotApplicable counts the cases that do not apply by their reason, the most frequent first.
+function whyNotApplicable(results) {
+  const skipped = results.filter((result) => result.status === "not applicable");
+  return [...Map.groupBy(skipped, (result) => result.sentence ?? "")]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([reason, { length }]) => `${length} ${reason.replace(/^Needs/, length === 1 ? "needs" : "need").slice(0, -1)}`)
+    .join("; ");
+}
+
 function header(report) {
   const made = ({ commit, date, version }) =>
     [commit && `commit ${commit}`, date.replace("T", " ").replace("Z", " UTC"), `conform ${version}`]
@@ -53,6 +62,7 @@ function header(report) {
     facts({
       Now: report.diff?.title,
       Tested: tested.join("; "),
+      "Not run": whyNotApplicable(report.results),
       Command: report.command,
       Run: made(report),
       "Old run": report.diff && made(report.diff.old),
@@ -66,7 +76,7 @@ function header(report) {
           stderrFold(s.stderr, true),
         ),
     ),
-    report.stale.map((entry) => notice("known", `The list of known failures is stale, ${entry}`)),
+    report.stale.map((entry) => notice("known", `Stale entry in the list of known failures: ${entry}`)),
   ];
 }
 
@@ -116,8 +126,6 @@ function start(report) {
   });
   addEventListener("beforeprint", unfoldForPaper);
   show();
-  const worst = document.querySelector(".matrix td:has(b)");
-  worst?.closest(".matrix").scrollTo(0, worst.offsetTop - innerHeight / 2);
 }
 
 start(await load());

@@ -17,7 +17,11 @@ ROOT = Path(__file__).parents[3]
 TESTDATA = Path(__file__).parent / "testdata"
 SCREENSHOTS = ROOT / "build/screenshots"
 REBALANCE = "example-second-member-takes-partition-1"
-EXAMPLES = [REBALANCE, "example-publish-poll-retry-ack", "example-two-groups-read-one-record"]
+EXAMPLES = [
+    REBALANCE,
+    "example-publish-poll-retry-ack",
+    "example-two-groups-read-one-record",
+]
 SENTENCE = "Step 8 (ack) should return false, but returned true."
 PATIENCE = 120_000  # milliseconds, for a busy machine
 WAIT_FOR_CLIPBOARD = f"""async () => {{
@@ -38,7 +42,10 @@ def faulty(fault: str, name: str = "mine") -> str:
 
 def conform(*arguments: str | Path) -> None:
     done = subprocess.run(
-        [ROOT / "build/bin/conform", *arguments], capture_output=True, text=True, check=False
+        [ROOT / "build/bin/conform", *arguments],
+        capture_output=True,
+        text=True,
+        check=False,
     )
     assert done.stderr == ""
 
@@ -59,7 +66,8 @@ def page(browser: Browser) -> Iterator[Page]:
         page, problems = context.new_page(), []
         page.on("pageerror", lambda error: problems.append(error.stack))
         page.on(
-            "console", lambda message: message.type == "error" and problems.append(message.text)
+            "console",
+            lambda message: message.type == "error" and problems.append(message.text),
         )
         yield page
     assert problems == []
@@ -79,7 +87,7 @@ def show(page: Page, tmp_path: Path) -> Show:
 
 def test_matrix_filters_and_the_address_keeps_the_filter(page: Page, show: Show) -> None:
     show("run", faulty("accepts"), "--surface=go", *EXAMPLES)
-    expect(page.locator("h1")).to_have_text("1 of 6 judged cases failed on 2 surfaces")
+    expect(page.locator("h1")).to_have_text("1 of 6 judged cases failed, counted over 2 surfaces")
     page.get_by_label("EB-13 on mine: 1 failed, 1 passed").click()
     expect(page).to_have_url(re.compile("#clause=EB-13&surface=mine$"))
     page.reload()
@@ -100,7 +108,7 @@ def test_pointer_and_keys_walk_the_timeline(page: Page, show: Show) -> None:
     expect(panel).to_be_hidden()
     page.locator("[data-step='4']").hover()
     expect(panel).to_be_visible()
-    expect(panel.locator("mark")).to_have_text("partition 1: owned by a, committed 0, 0 in flight")
+    expect(panel.locator("mark")).to_contain_text("owned by a, committed 0, offset 0 in flight")
     page.locator("[data-step='4']").click()
     page.mouse.move(0, 0)
     for key, call in [
@@ -143,8 +151,58 @@ def test_crash_shows_standard_error_and_markup_stays_text(page: Page, show: Show
     expect(page.locator("header pre")).to_have_text("no library")
     expect(page.locator("main strong")).to_contain_text("<img src=x")
     page.get_by_label("Surface").select_option("other: crashed")
-    expect(page.locator("main pre").first).to_contain_text("<img src=x")
+    expect(page.locator("main strong")).to_contain_text("Step 8 (ack) crashed the process")
+    expect(page.locator(".stderr").last).to_contain_text("<img src=x")
+    page.get_by_text("… 15 more lines").click()
+    expect(page.locator(".stderr").last).to_contain_text("frame\n" * 30)
     expect(page.locator("img")).to_have_count(0)
+
+
+def test_every_status_and_the_facts_of_a_run(page: Page, show: Show, tmp_path: Path) -> None:
+    """Edits the hang into a saved report, because a real hang would depend on the clock."""
+    known, saved = tmp_path / "known", tmp_path / "saved.json"
+    known.write_text(f"{REBALANCE} mine fail being fixed\nno-such-case mine fail old\n")
+    cases = [
+        *EXAMPLES,
+        "ack-twice-is-false",
+        "rebalance-away-*",
+        "wrong-create-topic-null",
+    ]
+    options = [faulty("accepts"), *cases, "--commit=abc", "--known-failing", known]
+    show("run", *options, "--json", saved)
+    expect(page.locator("h1")).to_have_class("bad")
+    facts = [
+        "mine .eventbroker",
+        "1 needs null_strings",
+        "--commit=abc",
+        r"commit abc · 2\d\d\d-",
+    ]
+    expect(page.locator("header dd")).to_have_text([re.compile(fact) for fact in facts])
+    expect(page.locator("header .card")).to_contain_text("Stale entry")
+    expect(page.locator(".overview a").first).to_contain_text("moves away and back")
+    expect(page.locator("section h2 a")).to_have_text(["EB-10", "EB-13"])
+    expect(page.locator(".matrix tbody a").first).to_have_text("EB-10")
+
+    card = page.locator(".card", has_text="event/ack-twice-is-false")
+    expect(card.locator("mark").filter(visible=True)).to_have_text(["false", "true"])
+    card.get_by_text("Steps", exact=True).click()
+    expect(card.locator(".steps tr").last).to_contain_text("false✗ true")
+    card.get_by_text("Contract: EB-13").click()
+    expect(card.locator(".rule")).to_contain_text("ack(")
+    card.get_by_text("Link to this case").click()
+    expect(page.locator("h3")).to_have_text(["event/ack-twice-is-false"])
+    page.get_by_text("! 1 known to fail").click()
+    expect(page.locator("h3")).to_have_text([f"event/{REBALANCE}"])
+
+    report = json.loads(saved.read_bytes())
+    for result in report["surfaces"][0]["cases"]:
+        if result["id"] == "ack-twice-is-false":
+            result.update(verdict="timeout", stderr="waiting for a lock")
+    (tmp_path / "hung.json").write_text(json.dumps(report))
+    show("diff", saved, tmp_path / "hung.json")
+    expect(card.locator(".chip")).to_have_text("∞ hung")
+    expect(card).to_have_css("border-left-style", "dashed")
+    expect(card.locator(".stderr")).to_have_text("waiting for a lock")
 
 
 def test_diff(page: Page, show: Show, tmp_path: Path) -> None:
@@ -169,13 +227,20 @@ def test_every_case_can_be_drawn(page: Page, show: Show, tmp_path: Path) -> None
 
 
 def test_light_dark_phone_and_paper(page: Page, show: Show) -> None:
+    page.set_viewport_size({"width": 1280, "height": 1200})
     show("run", faulty("accepts"), "--surface=go", "rebalance-*")
-    for scheme, colour in [("light", "rgb(255, 255, 255)"), ("dark", "rgb(13, 17, 23)")]:
+    for scheme, colour in [
+        ("light", "rgb(255, 255, 255)"),
+        ("dark", "rgb(13, 17, 23)"),
+    ]:
         page.emulate_media(color_scheme=scheme)
         expect(page.locator("body")).to_have_css("background-color", colour)
         expect(page.locator(".paper").first).to_have_css("fill", colour)
         page.screenshot(path=SCREENSHOTS / f"{scheme}.png")
 
+    expect(page.locator(".card")).to_have_count(5)
+    page.evaluate("dispatchEvent(new Event('beforeprint'))")
+    expect(page.locator(".card")).to_have_count(8)
     page.pdf(path=SCREENSHOTS / "paper.pdf")
     page.emulate_media(media="print")
     expect(page.locator(".sheets .wrong").first).to_be_visible()

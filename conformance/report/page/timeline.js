@@ -24,7 +24,7 @@ const box = (left, right, row) =>
 
 // wasRight reports whether the step was compared and had the expected result.
 function wasRight(step, result) {
-  if (step.recorded) return step.recorded === step.answer;
+  if (step.actual) return step.actual === step.expected;
   return result.verdict === "pass" ? !step.thread : step.number < result.step;
 }
 
@@ -32,8 +32,8 @@ function wasRight(step, result) {
 function headings({ steps, result }) {
   const isWrong = (step) => step.number === result.step;
   const actual = (step) => {
-    if (isWrong(step)) return result.gist === step.gist ? "differs" : (result.gist ?? STATUSES[result.verdict].word);
-    return wasRight(step, result) ? "✓" : step.recorded ? "differs" : "";
+    if (isWrong(step)) return result.actual_gist === step.expected_gist ? "differs" : (result.actual_gist ?? STATUSES[result.verdict].word);
+    return wasRight(step, result) ? "✓" : step.actual ? "?" : "";
   };
   const groups = unique(steps.map((step) => step.group).filter(Boolean));
   const afterGap = (step) => step.number > 1 && !steps.some((other) => other.number === step.number - 1);
@@ -47,7 +47,7 @@ function headings({ steps, result }) {
     { name: "group", style: "", text: (step) => (groups.length > 1 ? fit(step.group ?? "", 12) : "") },
     { name: "by", style: "", text: (step) => fit(step.member ?? "", 12) },
     { name: "settles", style: "", text: (step) => fit(step.settles ?? "", 16) },
-    { name: result.verdict ? "expected" : "returns", style: "faint", text: (step) => step.gist },
+    { name: result.verdict ? "expected" : "returns", style: "faint", text: (step) => step.expected_gist },
     { name: "actual", style: "actual", text: actual },
   ].filter((row) => steps.some(row.text));
 }
@@ -183,13 +183,17 @@ function draw(scene, steps, mostName = 32) {
   );
 }
 
-// drawForPaper breaks the picture into pieces that fit on a sheet.
+// drawForPaper breaks the picture into pieces that fit on a sheet. Two calls that contradict each
+// other stay in one piece, which may have to shrink.
 function drawForPaper(scene) {
-  const pieces = Map.groupBy(layOut(scene, scene.steps, 0), (column) => Math.floor(column.right / PAPER));
-  return [...pieces.values()].map((columns) =>
+  const columns = layOut(scene, scene.steps, 0);
+  const pair = columns.find(({ step }) => [scene.result.step, scene.result.conflict].includes(step.number));
+  const last = (scene.result.conflict && pair?.right) || Infinity;
+  const pieces = Map.groupBy(columns, (column) => Math.floor(Math.min(column.right, last) / PAPER));
+  return [...pieces.values()].map((piece) =>
     draw(
       scene,
-      columns.map((column) => column.step),
+      piece.map((column) => column.step),
     ),
   );
 }
@@ -215,9 +219,10 @@ function describeStep({ allSteps, result }, step) {
   return facts({
     [`Step ${step.number}`]: step.call,
     Thread: step.thread && `${step.thread}${micros ? `, from ${micros} µs` : ""}`,
-    Expected: step.answer,
-    Actual: step.recorded ?? (wrong && result.actual),
+    Expected: step.expected,
+    Actual: step.actual ?? (wrong && result.actual),
     Reference: step.model,
+    Notation: step.notation,
     "State after": step.state && lines,
   });
 }
@@ -310,15 +315,18 @@ function timelineFigure({ id, system }, allSteps, allLanes, result, mostLanes = 
   const title = html(
     "div",
     { class: "title faint" },
-    "The calls, and the state of a correct broker, after ",
+    "The coloured lanes show the state of a correct broker, made with ",
     html("code", {}, allSteps[0].call),
   );
   const caption = html(
     "figcaption",
     {},
     steps.some((step) => step.thread) && order,
+    steps.some((step) => step.actual && step.number !== result.step && !wasRight(step, result)) &&
+      "“?”: the result does not fit this order either. ",
     shown.size > 0 && LEGENDS[system],
-    html("span", { class: "on-screen" }, " Choose a step to see its call; ← and → move on. "),
+    scene.lanes.some((lane) => lane.name.startsWith("log ")) && " “holds #0–2”: the log keeps offsets 0 to 2.",
+    html("span", { class: "on-screen" }, " Point at a step to see its call, or click and use ← and →. "),
     shown.size < begun.length && html("button", { click: showAll }, `Show all ${begun.length} lanes`),
     html("button", { click: () => save(scene) }, "Save as SVG"),
   );

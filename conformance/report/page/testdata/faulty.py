@@ -20,6 +20,6 @@ with subprocess.Popen([program], stdin=subprocess.PIPE, stdout=subprocess.PIPE) 
             for call, result in zip(calls, results, strict=True):
                 if call[0] == "ack" and result.get("ok") is False:
                     if fault == "crashes":
-                        sys.exit(MARKUP)
+                        sys.exit(MARKUP + "\nframe" * 30)
                     result["ok"] = {"accepts": True, "injects": MARKUP, "none": False}[fault]
         print(json.dumps(answer), flush=True)  # noqa: T201 (the answer)
