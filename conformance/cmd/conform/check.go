@@ -48,7 +48,7 @@ const checkExample = `  conform check
   conform check --adapter mine=./my_adapter 'concurrent-*'
   conform check --adapter mine=./my_adapter --html threads.html
   conform check --seed 42                              the same histories again
-  conform check --history failed-histories/event-go.json`
+  conform check --history failed-histories/event-generated-go.json`
 
 type checkFlags struct {
 	targets   targets
@@ -75,7 +75,7 @@ func checkCommand() *cobra.Command {
 			if err := f.together(cmd.Flags().Changed, patterns); err != nil {
 				return err
 			}
-			if err := f.files.check(f.file); err != nil {
+			if err := f.files.prepare(cmd, f.file); err != nil {
 				return err
 			}
 			if f.file != "" {
@@ -137,6 +137,10 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 
 // generated is the id for random histories.
 const generated = "generated"
+
+// isRandom reports whether the threads of a concurrent case are drawn from a seed. A case of
+// the user may have the same id.
+func isRandom(c *corpus.Case) bool { return len(c.Threads) == 0 }
 
 // plan returns the concurrent cases that match a pattern. Without patterns, it returns one
 // generated case for each system, whose calls are random.
@@ -205,7 +209,7 @@ func (f *checkFlags) concurrent(patterns []string) ([]corpus.Case, error) {
 
 // script returns the script of a round.
 func (f *checkFlags) script(c *corpus.Case, round int) history.Script {
-	if c.ID != generated {
+	if !isRandom(c) {
 		return runner.ScriptOf(c)
 	}
 	s, err := history.Generate(c.System, f.seed+uint64(round), f.threads, f.calls)
@@ -221,7 +225,7 @@ func (f *checkFlags) again(surface string, c *corpus.Case) string {
 	if f.targets.timeout != defaultTimeout {
 		words = append(words, fmt.Sprint("--timeout ", f.targets.timeout))
 	}
-	if c.ID == generated {
+	if isRandom(c) {
 		return strings.Join(append(words, f.generation(c.System)...), " ")
 	}
 	if f.cases != "" {

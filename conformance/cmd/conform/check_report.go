@@ -27,7 +27,7 @@ func (f *checkFlags) report(reports []runner.Report) (string, error) {
 	var errs []error
 	for _, r := range reports {
 		for _, o := range r.Outcomes {
-			if o.Verdict != runner.Pass && r.Broken == nil {
+			if o.Verdict.Failed() || o.Verdict != runner.Pass && r.Broken == nil {
 				errs = append(errs, f.writeOutcome(&b, r, o))
 			}
 		}
@@ -39,8 +39,7 @@ func (f *checkFlags) report(reports []runner.Report) (string, error) {
 	return b.String(), errors.Join(errs...)
 }
 
-// failures returns the failures in the reports of an interrupted run. The rest would mean
-// nothing.
+// failures keeps only the failed outcomes, because an interrupted run cannot confirm a pass.
 func failures(reports []runner.Report) (failed []runner.Report) {
 	for _, r := range reports {
 		passed := func(o runner.Outcome) bool { return !o.Verdict.Failed() }
@@ -51,11 +50,10 @@ func failures(reports []runner.Report) (failed []runner.Report) {
 }
 
 func (f *checkFlags) writeOutcome(b *strings.Builder, r runner.Report, o runner.Outcome) error {
-	fmt.Fprintf(b, "%s  %s/%s on %s: %s\n%s", strings.ToUpper(string(o.Verdict)), o.Case.System, o.Case.ID, r.Surface,
-		o.Detail, report.Stderr(o.Stderr))
+	fmt.Fprintf(b, "%s  %s/%s on %s: %s%s", strings.ToUpper(string(o.Verdict)), o.Case.System, o.Case.ID, r.Surface,
+		report.Details(o), report.Stderr(o.Stderr))
 	var err error
 	if o.Illegal != nil {
-		b.WriteString(o.Illegal.Judgement.Text())
 		var files []string
 		files, err = f.saveHistory(r, o)
 		if err == nil {
@@ -105,7 +103,7 @@ func writeTallies(b *strings.Builder, reports []runner.Report) {
 }
 
 func label(o runner.Outcome) string {
-	if o.Case.ID == generated {
+	if isRandom(o.Case) {
 		return o.Case.System
 	}
 	return o.Case.System + "/" + o.Case.ID
@@ -148,7 +146,7 @@ func (f *checkFlags) checkSaved(cmd *cobra.Command, patterns []string) error {
 		fmt.Fprintf(out, "INCOMPLETE  %s\n", o.Detail)
 	case history.Illegal:
 		o.Verdict, o.Detail, o.Illegal = runner.Fail, j.Anomaly.String(), &runner.Illegal{History: h, Judgement: j}
-		fmt.Fprintf(out, "FAIL  %s\n%s", o.Detail, j.Text())
+		fmt.Fprintf(out, "FAIL  %s", report.Details(o))
 	}
 	again := func(string, *corpus.Case) string {
 		return commandLine([]string{os.Args[0], "check", "--history", f.file})

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -62,11 +63,19 @@ func TestCheck_HistoryThatCannotBeKept(t *testing.T) {
 	assert.NotContains(t, out, "saved in")
 }
 
+func TestCheck_KeepsAFailureIfTheAdapterBreaksLater(t *testing.T) {
+	folder := t.TempDir()
+	code, out, _ := conform(t, "check", "--adapter=mine="+adaptertest.Line("careless")+"; echo garbage", "--system=event", "--seed=5", "--histories=9", "--save="+folder)
+	assert.Equal(t, runner.ExitBroken, code)
+	assert.Contains(t, out, "FAIL  event/generated on mine: ")
+	assert.FileExists(t, filepath.Join(folder, "event-generated-mine.json"))
+}
+
 // The command that repeats a check has all its flags.
 func TestCheck_Again(t *testing.T) {
 	cases := folderWith(t, `system: event
 cases:
-  - id: two
+  - id: generated # like the id of random histories
     spec: [EB-15]
     why: two make one topic
     new: [1]
@@ -76,9 +85,9 @@ cases:
     rounds: 5
     check: linearizable
 `)
-	_, out, stderr := conform(t, "check", stub("careless"), "--cases="+cases, "--histories=7", "--timeout=9m", "--save="+t.TempDir(), "two")
+	_, out, stderr := conform(t, "check", stub("careless"), "--cases="+cases, "--histories=7", "--timeout=9m", "--save="+t.TempDir(), "generated")
 	assert.Empty(t, stderr)
-	assert.Regexp(t, ` --timeout 9m0s --cases `+cases+` --histories 7 event/two\n`, out)
+	assert.Regexp(t, ` --timeout 9m0s --cases `+cases+` --histories 7 event/generated\n`, out)
 	_, out, _ = conform(t, "check", stub("careless"), "--system=event", "--seed=5", "--histories=9", "--timeout=9m", "--save="+t.TempDir())
 	assert.Regexp(t, ` --timeout 9m0s --system event --histories 9 --seed 5\n`, out)
 }

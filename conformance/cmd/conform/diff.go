@@ -22,7 +22,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
   0  nothing is worse than before, although cases may still fail
   1  a case is newly failing, and not in the new run's list of known failures
   2  wrong usage, a file that is not a report, or no surface in common
-  3  a result is gone
+  3  a result is gone, a case has no result, or no case ran on a surface
   4  an adapter of the new run is broken`
 
 func diffCommand() *cobra.Command {
@@ -39,7 +39,7 @@ func diffCommand() *cobra.Command {
 			}
 			old, errOld := readReport(names[0])
 			d, errNew := readReport(names[1])
-			if err := errors.Join(errOld, errNew, files.check(names...)); err != nil {
+			if err := errors.Join(errOld, errNew, files.prepare(cmd, names...)); err != nil {
 				return err
 			}
 			if err := d.Compare(old); err != nil {

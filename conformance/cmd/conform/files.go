@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
@@ -36,6 +38,8 @@ func readInput(name string) ([]byte, error) {
 type reportFiles struct {
 	html, json, markdown, badge, junit string
 	commit                             string
+
+	stdout io.Writer // for the report that goes to standard output; nil if there is no such report
 }
 
 // addPageFlags adds the flags that need no results.
@@ -61,9 +65,13 @@ func (f *reportFiles) addRunFlags(flags *pflag.FlagSet) {
 // needsDocument reports whether a file needs a document.
 func (f *reportFiles) needsDocument() bool { return f.html+f.json+f.markdown+f.badge != "" }
 
-// check returns an error if a file cannot be written, or would overwrite another report or one
-// of the inputs. So a wrong path fails before the run. It leaves all files as they are.
-func (f *reportFiles) check(inputs ...string) error {
+// isStdout also accepts /dev/stdout, because opening it again would empty a file that it is redirected to.
+func isStdout(name string) bool { return name == "-" || name == "/dev/stdout" }
+
+// prepare returns an error if a file cannot be written, or would overwrite another report or one
+// of the inputs. So a wrong path fails before the run. It leaves all files as they are. If a report
+// goes to standard output, it sends the command's other output to standard error.
+func (f *reportFiles) prepare(cmd *cobra.Command, inputs ...string) error {
 	var taken []os.FileInfo
 	for _, name := range inputs {
 		if info, err := os.Stat(name); err == nil {
@@ -71,10 +79,16 @@ func (f *reportFiles) check(inputs ...string) error {
 		}
 	}
 	for _, file := range []struct{ flag, name string }{{"html", f.html}, {"json", f.json}, {"markdown", f.markdown}, {"badge", f.badge}, {"junit", f.junit}} {
-		if file.name == "" {
+		switch {
+		case file.name == "":
 			continue
-		}
-		if strings.HasPrefix(file.name, "-") {
+		case isStdout(file.name) && f.stdout != nil:
+			return fmt.Errorf("--%s: another report goes to standard output, too", file.flag)
+		case isStdout(file.name):
+			f.stdout = cmd.OutOrStdout()
+			cmd.SetOut(cmd.ErrOrStderr())
+			continue
+		case strings.HasPrefix(file.name, "-"):
 			return fmt.Errorf("--%s: expected the name of a file, not %s", file.flag, file.name)
 		}
 		if _, err := os.Lstat(file.name); errors.Is(err, os.ErrNotExist) {
@@ -107,12 +121,12 @@ func touch(name string) (os.FileInfo, error) {
 }
 
 func (f *reportFiles) write(d *report.Document) error {
-	return errors.Join(writeFile(f.html, d.HTML), writeFile(f.json, d.JSON), writeFile(f.markdown, d.Markdown), writeFile(f.badge, d.Badge))
+	return errors.Join(f.writeFile(f.html, d.HTML), f.writeFile(f.json, d.JSON), f.writeFile(f.markdown, d.Markdown), f.writeFile(f.badge, d.Badge))
 }
 
 // writeRun writes the reports of a run of the cases in a folder.
 func (f *reportFiles) writeRun(run report.Run, folder string) error {
-	err := writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
+	err := f.writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
 	if !f.needsDocument() {
 		return err
 	}
@@ -126,18 +140,43 @@ func (f *reportFiles) writeRun(run report.Run, folder string) error {
 }
 
 // writeFile does nothing if the name is "".
-func writeFile(name string, write func(io.Writer) error) error {
+func (f *reportFiles) writeFile(name string, write func(io.Writer) error) error {
 	if name == "" {
 		return nil
 	}
-	if name == "/dev/stdout" { // opening it again would empty a file that it is redirected to
-		return write(os.Stdout)
+	if isStdout(name) {
+		return write(f.stdout)
 	}
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
+	var b bytes.Buffer
+	if err := write(&b); err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return replaceFile(name, b.Bytes())
+}
+
+// replaceFile writes a new file and renames it, so that a kill or a full disk leaves the old report
+// whole. It writes in place to a link, a pipe or a device, and if the folder does not allow the new file.
+func replaceFile(name string, data []byte) error {
+	mode := os.FileMode(0o666)
+	if info, err := os.Lstat(name); err == nil {
+		mode = info.Mode()
+	}
+	if !mode.IsRegular() {
+		return os.WriteFile(name, data, mode)
+	}
+	file, err := os.OpenFile(fmt.Sprintf("%s.%d.tmp", name, os.Getpid()), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
+		return os.WriteFile(name, data, mode)
+	}
+	defer func() { _ = os.Remove(file.Name()) }() // it is gone after the rename
+	_, err = file.Write(data)
+	if err := errors.Join(err, file.Close()); err != nil {
 		return err
 	}
-	return errors.Join(write(file), file.Close())
+	if os.Rename(file.Name(), name) != nil { // for example, a container has mounted the file
+		return os.WriteFile(name, data, mode)
+	}
+	return nil
 }
 
 func origin() report.Origin {

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -35,6 +37,22 @@ func TestReportFiles(t *testing.T) {
 	}
 }
 
+func TestReportFiles_StandardOutputHasOnlyTheReport(t *testing.T) {
+	_, out, stderr := conform(t, "run", pass, stub("faithful"), "--json=-")
+	assert.True(t, json.Valid([]byte(out)), out)
+	assert.Contains(t, stderr, "ok: 5 of 5")
+}
+
+func TestReplaceFile(t *testing.T) {
+	dir := t.TempDir()
+	name, hard, soft := filepath.Join(dir, "report"), filepath.Join(dir, "hard"), filepath.Join(dir, "soft")
+	require.NoError(t, errors.Join(os.WriteFile(name, []byte("old"), 0o600), os.Link(name, hard), os.Symlink(name, soft)))
+	require.NoError(t, replaceFile(name, []byte("new")))
+	assert.Equal(t, []string{"new", "old"}, []string{contents(t, name), contents(t, hard)}, "the old file is never written")
+	require.NoError(t, replaceFile(soft, []byte("linked")))
+	assert.Equal(t, "linked", contents(t, name))
+}
+
 func TestDiff(t *testing.T) {
 	dir := t.TempDir()
 	good, bad, other := filepath.Join(dir, "good"), filepath.Join(dir, "bad"), filepath.Join(dir, "other")
@@ -55,6 +73,8 @@ func TestDiff(t *testing.T) {
 		"two files":                {good},
 		"no surface in common":     {bad, other, "--json", good},
 		"--json: another argument": {good, bad, "--html", fresh, "--json", dir + "/./good"},
+		"the name of a file":       {bad, bad, "--html", "--json"},
+		"standard output, too":     {bad, bad, "--html=-", "--json=/dev/stdout"},
 		"--badge: open":            {bad, bad, "--json", good, "--badge", dir},
 	} {
 		code, _, stderr := conform(t, append([]string{"diff"}, args...)...)

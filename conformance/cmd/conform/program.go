@@ -10,7 +10,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/program"
-	"github.com/eventbroker/eventbroker/conformance/report"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/spf13/cobra"
 )
@@ -93,7 +92,8 @@ func (t *targets) program(name string, o runner.Outcome) string {
 	c, comment := *o.Case, "# Sends the calls to the adapter, which prints its hello and then the results.\n"
 	if wrong := o.WrongStep(); wrong != nil {
 		c.Steps = c.Steps[:*wrong+1]
-		comment += "# " + report.Sentence(o) + " It is the last call.\n"
+		// Without the answer of the adapter, because an interactive zsh runs comments as commands.
+		comment += fmt.Sprintf("# The calls end with step %d, which goes wrong.\n", *wrong+1)
 	}
 	input, err := runner.Request(1, &c).Input()
 	if err != nil {

@@ -3,6 +3,7 @@ package main
 import (
 	"testing"
 
+	"github.com/eventbroker/eventbroker/conformance/adapter"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -48,4 +49,7 @@ func TestProgramOfAReport(t *testing.T) {
 	var own targets
 	assert.Contains(t, own.program("go", runner.Outcome{Case: c}), "package main")
 	assert.Regexp(t, `\nenv EVENTBROKER_LIBRARY=.* build/bin/adapter-go --handles <<'END'\n`, own.program("go-handles", runner.Outcome{Case: c}))
+	script := own.program("go-handles", runner.Outcome{Case: c, Divergence: &runner.Divergence{Got: adapter.Result{Value: "$(rm)"}}})
+	assert.NotContains(t, script, "publish", "it ends with the wrong step")
+	assert.NotContains(t, script, "$(rm)")
 }

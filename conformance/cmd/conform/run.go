@@ -1,10 +1,8 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -97,9 +95,7 @@ func runCommand() *cobra.Command {
 		Short:   "run the cases on each surface",
 		Long:    fmt.Sprintf(runLong, runner.Patience),
 		Example: runExample,
-		RunE: func(cmd *cobra.Command, patterns []string) error {
-			return f.run(cmd.Context(), cmd.OutOrStdout(), patterns)
-		},
+		RunE:    f.run,
 	}
 	flags := cmd.Flags()
 	f.targets.add(flags)
@@ -122,14 +118,15 @@ type plan struct {
 	options  runner.Options
 }
 
-func (f *runFlags) run(ctx context.Context, stdout io.Writer, patterns []string) error {
+func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	p, err := f.plan(patterns)
 	if err != nil {
 		return err
 	}
-	if err := f.files.check(f.known); err != nil {
+	if err := f.files.prepare(cmd, f.known); err != nil {
 		return err
 	}
+	ctx, stdout := cmd.Context(), cmd.OutOrStdout()
 	run := report.Run{Again: f.again, ProgramCommand: f.programCommand, Program: f.targets.program, Show: quote(os.Args[0]) + " show" + casesFlag(f.cases)}
 	if p.options.Shuffle {
 		run.Seed = &p.options.Seed
