@@ -55,7 +55,7 @@ function copyable(what, text) {
 // prose shows the Markdown of the contract, which has paragraphs, items and code spans.
 function prose(text = "") {
   const spans = (line) => line.split("`").map((part, i) => (i % 2 ? html("code", {}, part) : part));
-  return text.split(/\n\n|\n(?=[-|] |[1-9]\. )/).map((paragraph) => html("span", { class: "prose" }, spans(paragraph)));
+  return text.split(/\n\n|\n(?=[-|] )/).map((paragraph) => html("span", { class: "prose" }, spans(paragraph)));
 }
 
 const plural = (n, noun) => `${n} ${noun}${n === 1 ? "" : "s"}`;
