@@ -48,6 +48,9 @@ func Constructor(args []any, options map[string]any) Call {
 // Sequence returns the steps of a sequential case, or the steps before the threads.
 func (c *Case) Sequence() []Step { return slices.Concat(c.Before, c.Steps) }
 
+// IsRandom reports whether the case is concurrent, and its threads are not in the corpus.
+func (c *Case) IsRandom() bool { return c.Check != "" && len(c.Threads) == 0 }
+
 // Calls returns the number of calls in the case, without the constructor.
 func (c *Case) Calls() int {
 	n := len(c.Before) + len(c.Steps)

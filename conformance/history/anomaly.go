@@ -59,7 +59,7 @@ func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
 		// If both deliveries ran at the same time, their race is a simpler cause than a torn call.
 		if other := otherDelivery(order, wrong, answers[wrong]); a.Name == DeliveredTwice && other > 0 && (name == "" || order[other-1].overlaps(last)) {
-			a.Conflict = other
+			a.Conflict, a.Cause = other, cause
 			return a
 		}
 		if a.Name != UnexpectedError {

@@ -52,13 +52,31 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 	for _, topic := range h.byTopic() {
 		switch topic.check(topic.Ops, nil, limit) {
 		case porcupine.Illegal:
-			prefix, pending := topic.shorten(limit)
-			return Judgement{Illegal, topic.explain(prefix, pending, limit), topic.Ops[0].topic(), prefix, pending}, nil
+			return topic.blame(limit), nil
 		case porcupine.Unknown:
 			verdict = Unknown
 		}
 	}
 	return Judgement{Verdict: verdict}, nil
+}
+
+// blame explains an illegal history of one topic.
+//
+// A pending call may have any result. So a pending retry makes a second delivery legal, and the
+// history becomes illegal only when that retry returns false. To report the two deliveries instead
+// of the retry, blame tries again without such pending calls.
+func (h History) blame(limit time.Duration) Judgement {
+	judge := func(ignore func(Op) bool) Judgement {
+		prefix, pending := h.shorten(ignore, limit)
+		return Judgement{Illegal, h.explain(prefix, pending, limit), h.Ops[0].topic(), prefix, pending}
+	}
+	j := judge(func(Op) bool { return false })
+	if j.Prefix[len(j.Prefix)-1].changedNothing() {
+		if other := judge(Op.changedNothing); other.Anomaly.Name == DeliveredTwice {
+			return other
+		}
+	}
+	return j
 }
 
 // byTopic splits the history, because short ones take less time. It does not split a history in
@@ -90,21 +108,20 @@ func (h History) byTopic() []History {
 // shorten returns the shortest illegal beginning of the history. It uses binary search,
 // because every longer beginning is illegal as well. One that takes too long counts as
 // legal.
-func (h History) shorten(limit time.Duration) (prefix, pending []Op) {
+func (h History) shorten(ignore func(Op) bool, limit time.Duration) (prefix, pending []Op) {
 	n := sort.Search(len(h.Ops)-1, func(i int) bool {
-		prefix, pending := h.cut(i + 1)
+		prefix, pending := h.cut(i+1, ignore)
 		return h.check(prefix, pending, limit) == porcupine.Illegal
 	})
-	return h.cut(n + 1)
+	return h.cut(n+1, ignore)
 }
 
 // cut returns the n calls that returned first, and the calls that had begun by then but not
-// returned. It leaves out pending calls that changed nothing. Otherwise a retry that will return
-// false could excuse a second delivery, and get the blame for it later.
-func (h History) cut(n int) (prefix, pending []Op) {
+// returned. It leaves out the pending calls for which ignore returns true.
+func (h History) cut(n int, ignore func(Op) bool) (prefix, pending []Op) {
 	prefix = h.Ops[:n]
 	for _, op := range h.Ops[n:] {
-		if op.From <= prefix[n-1].To && !op.changedNothing() {
+		if op.From <= prefix[n-1].To && !ignore(op) {
 			pending = append(pending, op)
 		}
 	}
@@ -113,10 +130,14 @@ func (h History) cut(n int) (prefix, pending []Op) {
 
 // changedNothing reports whether the result says that the call had no effect.
 func (o Op) changedNothing() bool {
-	if o.isBatch() {
-		return !slices.ContainsFunc(o.singles(), func(item Op) bool { return !item.changedNothing() })
+	switch o.Call.Op {
+	case "poll":
+		return wire.Equal(o.Value, []any{})
+	case "ack_many":
+		acked, is := o.Value.([]any)
+		return is && !slices.Contains(acked, any(true))
 	}
-	return o.Value == false || o.Call.Op == "publish" && o.Value == model.Full || o.Call.Op == "poll" && wire.Equal(o.Value, []any{})
+	return o.Value == false
 }
 
 // An input is a call as Porcupine sees it.

@@ -254,6 +254,13 @@ func TestJudge_BlamesNoInnocentCall(t *testing.T) {
 	j, err = history.Judge(h, ample)
 	require.NoError(t, err)
 	assert.Equal(t, int64(1), j.Anomaly.Expected.Value, "the other calls have the offsets 0, 2 and 3")
+
+	slow := made(false, "ack", "t", "g", "a", 0, 0)
+	h = in("event", 4, create, joinA, first, second, pollX, slow, made(records(record(0, 1, "y")), "poll", "t", "g", "a", 64))
+	h.Ops[5].Thread, h.Ops[5].To = 2, 1000
+	j, err = history.Judge(h, ample)
+	require.NoError(t, err)
+	assert.Equal(t, slow.Call, j.Anomaly.Order[j.Anomaly.Wrong-1].Call, "the ack took effect, although it returned false")
 }
 
 // One call is slow: it overlaps all later calls.

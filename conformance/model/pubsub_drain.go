@@ -66,9 +66,9 @@ func (p *PubSub) deliver() {
 	}
 }
 
-// mostInTurn ends a turn in which a handler publishes to itself for ever. Otherwise a report
-// about such a case would fill the memory.
-const mostInTurn = 100_000
+// mostPerTurn limits the deliveries in a turn. The contract has no such limit, but without it the
+// model would fill the memory if a case has a handler that publishes to itself for ever.
+const mostPerTurn = 100_000
 
 // turn delivers messages to a cursor until there are no more, one fails, or the
 // subscription ends. It skips a cursor that another drain is working on (PS-10).
@@ -78,7 +78,11 @@ func (p *PubSub) turn(t *PubSubTopic, c *PubSubCursor) int64 {
 		return confirmed
 	}
 	c.Busy = true
-	for n, d := 0, p.next(t, c); d != nil && n < mostInTurn; n, d = n+1, p.next(t, c) {
+	for range mostPerTurn {
+		d := p.next(t, c)
+		if d == nil {
+			break
+		}
 		end := p.settle(d, p.offer(d))
 		if p.Rules.Counts(d, end) {
 			confirmed++

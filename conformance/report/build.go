@@ -80,7 +80,7 @@ func factsOf(c *corpus.Case) Case {
 
 func caseOf(c *corpus.Case, keep timeline.Keep) Case {
 	out := factsOf(c)
-	if random := c.Check != "" && len(c.Threads) == 0; !random {
+	if !c.IsRandom() {
 		out.Timeline = new(timeline.OfCase(c, keep))
 	}
 	return out

@@ -34,13 +34,13 @@ func clue(outcomes []runner.Outcome) string {
 	passes := only(only(outcomes, func(o runner.Outcome) bool { return passed(o) && systems[o.Case.System] }), isFirst)
 	failing := fmt.Sprint(len(failures), " failing cases")
 	if slices.ContainsFunc(outcomes, known) {
-		failing = fmt.Sprint(len(failures), " newly failing cases")
+		failing = fmt.Sprint(len(failures), " unexpected failures")
 	}
 	var sentences []string
 	if symptom, n := commonSymptom(failures); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("In %d of %s, %s.", n, failing, symptom))
 	}
-	if trait, n, others := tellingTrait(failures, passes); n > 0 {
+	if trait, n, others := distinguishingTrait(failures, passes); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("%d of %s %s. The same is true of %d of %s in %s.",
 			n, failing, trait, others, plural(len(passes), "passing case", "passing cases"), strings.Join(slices.Sorted(maps.Keys(systems)), " and ")))
 	}
@@ -77,12 +77,14 @@ func exactSymptom(o runner.Outcome) []string {
 		return nil
 	}
 	var how string
-	switch path, _, _ := difference(d.Want.Value, d.Got.Value); {
+	switch path, wanted, _ := difference(d.Want.Value, d.Got.Value); {
+	case d.Got.Error != "" && d.Want.Error != "":
+		how = " fails with the wrong error"
 	case d.Got.Error != "":
 		how = " fails unexpectedly"
 	case d.Want.Error != "":
 		how = " does not fail although it should"
-	case lastField.MatchString(path):
+	case lastField.MatchString(path) && wanted != absent: // the name of an extra field comes from the adapter
 		how = " returns a wrong " + lastField.FindStringSubmatch(path)[1]
 	case shortValue.MatchString(wire.Format(d.Got.Value)):
 		how = " wrongly returns " + wire.Format(d.Got.Value)
@@ -102,22 +104,22 @@ func wrongOperation(o runner.Outcome) string {
 	return "the constructor"
 }
 
-// tellingTrait returns a trait that at least four fifths of the failures have, but less than a fifth
+// distinguishingTrait returns a trait that at least four fifths of the failures have, but less than a fifth
 // of the passes, with both counts. It returns 0 if there is no such trait.
-func tellingTrait(failures, passes []runner.Outcome) (trait string, inFailures, inPasses int) {
+func distinguishingTrait(failures, passes []runner.Outcome) (trait string, inFailures, inPasses int) {
 	of := traits
 	if len(failures) >= 10 { // a few cases share an order of calls by chance
 		of = func(o runner.Outcome) []string { return append(traits(o), orders(o)...) }
 	}
 	failed, passed := count(failures, of), count(passes, of)
-	telling := only(slices.Sorted(maps.Keys(failed)), func(trait string) bool {
+	candidates := only(slices.Sorted(maps.Keys(failed)), func(trait string) bool {
 		return 5*failed[trait] >= 4*len(failures) && 5*passed[trait] < len(passes)
 	})
-	if len(telling) == 0 {
+	if len(candidates) == 0 {
 		return "", 0, 0
 	}
 	contrast := func(trait string) int { return failed[trait]*len(passes) - passed[trait]*len(failures) }
-	trait = slices.MaxFunc(telling, func(a, b string) int { return cmp.Or(contrast(a)-contrast(b), len(b)-len(a)) })
+	trait = slices.MaxFunc(candidates, func(a, b string) int { return cmp.Or(contrast(a)-contrast(b), len(b)-len(a)) })
 	return trait, failed[trait], passed[trait]
 }
 

@@ -161,7 +161,7 @@ func Read(data []byte) (*Document, error) {
 	case len(d.Cases) == 0 || slices.ContainsFunc(d.Cases, func(c Case) bool { return len(c.Spec) == 0 }):
 		return nil, errors.New(`"cases" is missing, or a case has no "spec"`)
 	}
-	if i := slices.IndexFunc(d.Cases, func(c Case) bool { return isHollow(c.Timeline) }); i >= 0 {
+	if i := slices.IndexFunc(d.Cases, func(c Case) bool { return lacksStepsOrSpans(c.Timeline) }); i >= 0 {
 		return nil, fmt.Errorf("the timeline of %s lacks steps or spans", Printable(d.Cases[i].String()))
 	}
 	cases, seen := d.casesByName(), map[key]bool{}
@@ -171,7 +171,7 @@ func Read(data []byte) (*Document, error) {
 			return nil, fmt.Errorf("%s has the unknown verdict %q", k, r.Verdict)
 		case cases[r.Name] == nil:
 			return nil, fmt.Errorf(`%s is missing in "cases"`, k)
-		case isHollow(r.History):
+		case lacksStepsOrSpans(r.History):
 			return nil, fmt.Errorf("the history of %s lacks steps or spans", k)
 		case seen[k]:
 			return nil, fmt.Errorf("%s has two results", k)
@@ -181,8 +181,8 @@ func Read(data []byte) (*Document, error) {
 	return &d, nil
 }
 
-// isHollow reports whether a timeline lacks parts that the page needs. The timeline may be nil.
-func isHollow(t *timeline.Timeline) bool {
+// lacksStepsOrSpans reports whether a timeline lacks parts that the page needs. The timeline may be nil.
+func lacksStepsOrSpans(t *timeline.Timeline) bool {
 	return t != nil && (len(t.Steps) == 0 || slices.ContainsFunc(t.Lanes, func(l timeline.Lane) bool { return len(l.Spans) == 0 }))
 }
 

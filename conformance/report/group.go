@@ -13,9 +13,9 @@ type failure struct {
 	weight float64
 }
 
-// weigh returns how much a failure says about its clauses. A short case that fails early has few
-// possible causes, and so has a case with few clauses and features. Copies say little, because they
-// all fail if their common steps fail. A history is the hardest to read.
+// weigh returns the failure of a case with its weight, which is high if the failure has few possible
+// causes: the case is short, fails early, and has few clauses and features. Generated cases weigh
+// little, because one bug in their common steps makes all of them fail. A history is the hardest to read.
 func weigh(c *Case, wrongStep int, history bool) failure {
 	weight := math.Pow(float64((1+c.Calls+wrongStep)*(1+len(c.Needs))), -2) / float64(len(c.Spec))
 	switch {

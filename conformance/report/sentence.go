@@ -17,11 +17,10 @@ import (
 func Sentence(o runner.Outcome) string {
 	switch {
 	case o.Divergence != nil:
-		return fmt.Sprintf("%s %s.", stepName(o.Case, o.Divergence.Step), contrast(*o.Divergence))
-	case o.Fatal != nil && o.Verdict == runner.Crash:
-		return fmt.Sprintf("%s crashed the process: %s.", stepName(o.Case, *o.Fatal), o.Detail)
+		return fmt.Sprintf("%s %s.", capital(stepName(o.Case, o.Divergence.Step)), contrast(*o.Divergence))
 	case o.Fatal != nil:
-		return fmt.Sprintf("%s hung: %s.", stepName(o.Case, *o.Fatal), o.Detail)
+		verb := map[runner.Verdict]string{runner.Crash: "crashed", runner.Timeout: "hung"}[o.Verdict]
+		return fmt.Sprintf("The process %s when the case ran up to %s: %s.", verb, stepName(o.Case, *o.Fatal), o.Detail)
 	case o.Illegal != nil:
 		return anomalySentence(o.Illegal.Judgement.Anomaly)
 	case o.Verdict == runner.Crash:
@@ -36,9 +35,9 @@ func Sentence(o runner.Outcome) string {
 
 func stepName(c *corpus.Case, step int) string {
 	if step == runner.Constructor {
-		return "The constructor"
+		return "the constructor"
 	}
-	return fmt.Sprintf("Step %d (%s)", step+1, c.Sequence()[step].Call.Op)
+	return fmt.Sprintf("step %d (%s)", step+1, c.Sequence()[step].Call.Op)
 }
 
 func anomalySentence(a history.Anomaly) string {
@@ -129,15 +128,18 @@ func differenceOfLists(want, got []any) (path, wanted, gotten string) {
 	return "", plural(len(want), one, many), plural(len(got), one, many)
 }
 
+// absent describes a field that a map lacks.
+const absent = "nothing"
+
 func differenceOfMaps(want, got map[string]any) (path, wanted, gotten string) {
 	for _, key := range keysOf(want, got) {
 		left, inWant := want[key]
 		right, inGot := got[key]
 		switch {
 		case !inWant:
-			wanted, gotten = "nothing", inSentence(wire.Format(right))
+			wanted, gotten = absent, inSentence(wire.Format(right))
 		case !inGot:
-			wanted, gotten = inSentence(wire.Format(left)), "nothing"
+			wanted, gotten = inSentence(wire.Format(left)), absent
 		case !wire.Equal(left, right):
 			path, wanted, gotten = difference(left, right)
 		default:

@@ -12,17 +12,17 @@ const (
 )
 
 // locate finds the fatal step of the shortest cases that crashed or hung, except known failures.
-// It ends with the first case that hung, because that search takes as long as the timeout.
+// It searches at most one case that hung, because each such search waits for the timeout.
 func locate(ctx context.Context, s Surface, outcomes []Outcome, options Options) {
-	var lost []*Outcome
+	var fatal []*Outcome
 	for i, o := range outcomes {
 		if (o.Verdict == Crash || o.Verdict == Timeout) && !isConcurrent(o.Case) &&
 			len(o.Case.Steps) <= maxSearchSteps && !options.knows(o.Case.ID, s.Name) {
-			lost = append(lost, &outcomes[i])
+			fatal = append(fatal, &outcomes[i])
 		}
 	}
-	slices.SortStableFunc(lost, func(a, b *Outcome) int { return len(a.Case.Steps) - len(b.Case.Steps) })
-	for _, o := range lost[:min(len(lost), maxSearches)] {
+	slices.SortStableFunc(fatal, func(a, b *Outcome) int { return len(a.Case.Steps) - len(b.Case.Steps) })
+	for _, o := range fatal[:min(len(fatal), maxSearches)] {
 		session := Open(ctx, s)
 		session.locate(ctx, o)
 		session.Close(ctx)

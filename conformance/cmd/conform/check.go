@@ -138,10 +138,6 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 // generated is the id for random histories.
 const generated = "generated"
 
-// isRandom reports whether the threads of a concurrent case are drawn from a seed. A case of
-// the user may have the same id.
-func isRandom(c *corpus.Case) bool { return len(c.Threads) == 0 }
-
 // plan returns the concurrent cases that match a pattern. Without patterns, it returns one
 // generated case for each system, whose calls are random.
 func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
@@ -209,7 +205,7 @@ func (f *checkFlags) concurrent(patterns []string) ([]corpus.Case, error) {
 
 // script returns the script of a round.
 func (f *checkFlags) script(c *corpus.Case, round int) history.Script {
-	if !isRandom(c) {
+	if !c.IsRandom() {
 		return runner.ScriptOf(c)
 	}
 	s, err := history.Generate(c.System, f.seed+uint64(round), f.threads, f.calls)
@@ -225,7 +221,7 @@ func (f *checkFlags) again(surface string, c *corpus.Case) string {
 	if f.targets.timeout != defaultTimeout {
 		words = append(words, fmt.Sprint("--timeout ", f.targets.timeout))
 	}
-	if isRandom(c) {
+	if c.IsRandom() {
 		return strings.Join(append(words, f.generation(c.System)...), " ")
 	}
 	if f.cases != "" {

@@ -27,7 +27,8 @@ func (f *checkFlags) report(reports []runner.Report) (string, error) {
 	var errs []error
 	for _, r := range reports {
 		for _, o := range r.Outcomes {
-			if o.Verdict.Failed() || o.Verdict != runner.Pass && r.Broken == nil {
+			// A broken adapter explains the missing results, but not the failures.
+			if o.Verdict.Failed() || (o.Verdict != runner.Pass && r.Broken == nil) {
 				errs = append(errs, f.writeOutcome(&b, r, o))
 			}
 		}
@@ -103,7 +104,7 @@ func writeTallies(b *strings.Builder, reports []runner.Report) {
 }
 
 func label(o runner.Outcome) string {
-	if isRandom(o.Case) {
+	if o.Case.IsRandom() {
 		return o.Case.System
 	}
 	return o.Case.System + "/" + o.Case.ID

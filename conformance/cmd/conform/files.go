@@ -157,11 +157,9 @@ func (f *reportFiles) writeFile(name string, write func(io.Writer) error) error 
 // replaceFile writes a new file and renames it, so that a kill or a full disk leaves the old report
 // whole. It writes in place to a link, a pipe or a device, and if the folder does not allow the new file.
 func replaceFile(name string, data []byte) error {
-	mode := os.FileMode(0o666)
-	if info, err := os.Lstat(name); err == nil {
-		mode = info.Mode()
-	}
-	if !mode.IsRegular() {
+	const mode = 0o666
+	old, _ := os.Lstat(name) // nil for a new file
+	if old != nil && !old.Mode().IsRegular() {
 		return os.WriteFile(name, data, mode)
 	}
 	file, err := os.OpenFile(fmt.Sprintf("%s.%d.tmp", name, os.Getpid()), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
@@ -169,6 +167,9 @@ func replaceFile(name string, data []byte) error {
 		return os.WriteFile(name, data, mode)
 	}
 	defer func() { _ = os.Remove(file.Name()) }() // it is gone after the rename
+	if old != nil {
+		_ = file.Chmod(old.Mode()) // some file systems have no modes
+	}
 	_, err = file.Write(data)
 	if err := errors.Join(err, file.Close()); err != nil {
 		return err

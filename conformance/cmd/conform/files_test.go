@@ -46,9 +46,12 @@ func TestReportFiles_StandardOutputHasOnlyTheReport(t *testing.T) {
 func TestReplaceFile(t *testing.T) {
 	dir := t.TempDir()
 	name, hard, soft := filepath.Join(dir, "report"), filepath.Join(dir, "hard"), filepath.Join(dir, "soft")
-	require.NoError(t, errors.Join(os.WriteFile(name, []byte("old"), 0o600), os.Link(name, hard), os.Symlink(name, soft)))
+	require.NoError(t, errors.Join(os.WriteFile(name, []byte("old"), 0o600), os.Chmod(name, 0o666), os.Link(name, hard), os.Symlink(name, soft)))
 	require.NoError(t, replaceFile(name, []byte("new")))
 	assert.Equal(t, []string{"new", "old"}, []string{contents(t, name), contents(t, hard)}, "the old file is never written")
+	info, err := os.Stat(name)
+	require.NoError(t, err)
+	assert.EqualValues(t, 0o666, info.Mode())
 	require.NoError(t, replaceFile(soft, []byte("linked")))
 	assert.Equal(t, "linked", contents(t, name))
 }
@@ -63,7 +66,7 @@ func TestDiff(t *testing.T) {
 	code, out, _ := conform(t, "diff", good, bad)
 	assert.Equal(t, runner.ExitFailed, code)
 	assert.Regexp(t, `^NEWLY FAILING  \S+ on mine\n  The adapter crashed: `, out)
-	assert.NotContains(t, out, "crashed the process", "the number of the request causes these crashes, not a step")
+	assert.NotContains(t, out, "ran up to", "the number of the request causes these crashes, not a step")
 	code, out, _ = conform(t, "diff", bad, good)
 	assert.Equal(t, runner.ExitOK, code)
 	assert.Contains(t, out, "\nok: 0 newly failing, 5 mended, 0 gone. Now: 5 of 5 judged cases passed\n")

@@ -88,7 +88,7 @@ function stderrFold(text, open) {
   });
 }
 
-const UNKNOWN_STEP = "The step is unknown. To find it, run this case alone, or log each call to standard error.";
+const UNKNOWN_STEP = "The step is unknown. To find it, let the adapter log each call to standard error.";
 
 // evidence shows one result. The steps end with the wrong step. Without lanes, they are only a table.
 function evidence(c, result) {

@@ -151,7 +151,7 @@ def test_crash_shows_standard_error_and_markup_stays_text(page: Page, show: Show
     expect(page.locator("header pre")).to_have_text("no library")
     expect(page.locator("main strong")).to_contain_text("<img src=x")
     page.get_by_label("Surface").select_option("other: crashed")
-    expect(page.locator("main strong")).to_contain_text("Step 8 (ack) crashed the process")
+    expect(page.locator("main strong")).to_contain_text("crashed when the case ran up to step 8")
     expect(page.locator(".stderr").last).to_contain_text("<img src=x")
     page.get_by_text("… 15 more lines").click()
     expect(page.locator(".stderr").last).to_contain_text("frame\n" * 30)
