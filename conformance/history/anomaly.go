@@ -57,10 +57,12 @@ func (h History) explain(prefix, pending []Op, limit time.Duration) Anomaly {
 		answers, state := h.answers(order, wrong)
 		a = Anomaly{Name: nameOf(prefix, last, answers[wrong]), State: state, Order: order, Wrong: wrong + 1, Expected: &answers[wrong]}
 		a.Words = fmt.Sprintf("%s, but after the calls before it, the model returns %s", last, a.Expected.outcome())
-		// If both deliveries ran at the same time, their race is a simpler cause than a torn call.
-		if other := otherDelivery(order, wrong, answers[wrong]); a.Name == DeliveredTwice && other > 0 && (name == "" || order[other-1].overlaps(last)) {
-			a.Conflict, a.Cause = other, cause
-			return a
+		if a.Name == DeliveredTwice {
+			// If both deliveries ran at the same time, their race is a simpler cause than a torn call.
+			if other := otherDelivery(order, wrong, answers[wrong]); other > 0 && (name == "" || order[other-1].overlaps(last)) {
+				a.Conflict, a.Cause = other, cause
+				return a
+			}
 		}
 		if a.Name != UnexpectedError {
 			a.Conflict = conflict(order, wrong, answers, name != "")
@@ -148,7 +150,8 @@ func nameOfPublish(got, expected any) string {
 	return OffsetSkipped
 }
 
-// alsoGot reports whether o is another call that returned one of the extra records of got to the same group.
+// alsoGot reports whether another call o delivered an extra record of got to the same group. A record
+// is extra if got has it, but expected does not.
 func (o Op) alsoGot(got, expected Op) bool {
 	if !o.delivers() || !got.delivers() || o.same(got) || !wire.Equal(o.Call.Args[1], got.Call.Args[1]) {
 		return false

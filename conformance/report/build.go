@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/runner"
@@ -109,7 +108,7 @@ func clausesOf(cases []Case, contract []corpus.Clause) (clauses []Clause) {
 func surfaceOf(run Run, r runner.Report) Surface {
 	s := Surface{
 		Name: r.Surface, Implementation: Printable(r.Hello.Implementation), Runtime: Printable(r.Hello.Runtime),
-		Stderr: strings.Join(printableLines(r.Stderr), "\n"), Cases: []Result{},
+		Stderr: printableText(r.Stderr), Cases: []Result{},
 	}
 	if r.Broken != nil {
 		s.Broken = Printable(r.Broken.Error())
@@ -131,7 +130,7 @@ func surfaceOf(run Run, r runner.Report) Surface {
 
 func resultOf(o runner.Outcome) Result {
 	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(Sentence(o)), Micros: o.Took.Microseconds()}
-	r.Stderr = strings.Join(printableLines(o.Stderr), "\n")
+	r.Stderr = printableText(o.Stderr)
 	if known(o) {
 		r.Known = o.Known.Reason
 	}

@@ -15,8 +15,9 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// clue returns up to two sentences about the failures that are not known: how most of them go
-// wrong, and what they do that passing cases rarely do. It counts each case once.
+// clue returns up to two sentences about the unexpected failures. The first names their most common
+// symptom. The second names a trait that is common in failing cases and rare in passing cases.
+// Each case counts once: as failing if it fails on any surface.
 func clue(outcomes []runner.Outcome) string {
 	seen, systems := map[Name]bool{}, map[string]bool{}
 	isFirst := func(o runner.Outcome) bool {

@@ -66,7 +66,7 @@ func (d *Document) Compare(old *Document) error {
 			add(k, Mended, "Before: "+was.Sentence)
 		}
 	}
-	known := 0
+	newlyKnown := 0
 	for k, now := range d.results() {
 		switch {
 		case isWorse(k) && now.red():
@@ -74,7 +74,7 @@ func (d *Document) Compare(old *Document) error {
 			d.Exit = runner.ExitFailed
 		case isWorse(k):
 			add(k, NewlyFailing, now.Sentence+" Known: "+now.Known)
-			known++
+			newlyKnown++
 		}
 	}
 	if slices.ContainsFunc(d.Surfaces, Surface.isBroken) {
@@ -85,8 +85,8 @@ func (d *Document) Compare(old *Document) error {
 	d.addGroups(anyResult)
 	d.sortByRank(d.Diff.Changes)
 	d.Title = fmt.Sprintf("%d newly failing, %d mended, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Mended)), len(d.Diff.of(Gone)))
-	if known > 0 {
-		d.Title += "; " + plural(known, "new failure is known", "new failures are known")
+	if newlyKnown > 0 {
+		d.Title += "; " + plural(newlyKnown, "new failure is known", "new failures are known")
 	}
 	d.Summary = exitWord(d.Exit) + ": " + d.Title + ". Now: " + d.Diff.Title
 	if d.Exit == runner.ExitIncomplete || d.Exit == runner.ExitOK && d.Tone == Bad {

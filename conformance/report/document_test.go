@@ -226,6 +226,7 @@ func TestDocument_Clue(t *testing.T) {
 	empty, text := adapter.Result{Value: []any{}}, adapter.Result{Value: "@all"}
 	assert.Equal(t, "2 of 2 failing cases call leave. The same is true of 1 of 6 passing cases in event.", clue("ffpppppp", 3))
 	assert.Equal(t, "4 of 5 unexpected failures call leave. The same is true of 0 of 1 passing case in event.", clue("fffffkp", 4))
+	assert.Empty(t, clue("ffpppppp", 8), "all cases make the same calls")
 	assert.Empty(t, clue("ffpppppp", 4), "too many passing cases call leave")
 	assert.Empty(t, clue("ffffp", 3), "too few failing cases call leave")
 	assert.Equal(t, "In 2 of 3 failing cases, join wrongly returns [].", clue("fffp", 3, empty, empty, text), "they fail before leave")

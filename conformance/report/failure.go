@@ -47,7 +47,7 @@ func Details(o runner.Outcome) string {
 	if o.Illegal != nil {
 		text += "\n" + o.Illegal.Judgement.Text()
 	}
-	return strings.Join(printableLines(text), "\n") + "\n"
+	return printableText(text) + "\n"
 }
 
 // Next has commands to continue with after a failure.
@@ -131,6 +131,9 @@ func Stderr(text string) string {
 	}
 	return b.String()
 }
+
+// printableText is like [Printable], but keeps the line breaks between lines.
+func printableText(text string) string { return strings.Join(printableLines(text), "\n") }
 
 // printableLines splits a text into lines, and escapes their control characters.
 func printableLines(text string) []string {

@@ -23,8 +23,8 @@ By default, the cases run on all surfaces of this project except the clusters;
 with --adapter alone, only on that one. A PATTERN is the id of a case, or
 SYSTEM/ID, with * and ? as in a shell. Without a pattern, all cases run.
 
-The failures of each surface are grouped by clause. Clauses with many short
-failures come first. For the shortest failure of each clause, conform shows:
+The failures of each surface are grouped by clause. Clauses with many simple
+failures come first. For the simplest failure of each clause, conform shows:
 
   - the steps up to the first wrong result, and what was expected
   - the result and the state of the reference model

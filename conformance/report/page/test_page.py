@@ -17,11 +17,7 @@ ROOT = Path(__file__).parents[3]
 TESTDATA = Path(__file__).parent / "testdata"
 SCREENSHOTS = ROOT / "build/screenshots"
 REBALANCE = "example-second-member-takes-partition-1"
-EXAMPLES = [
-    REBALANCE,
-    "example-publish-poll-retry-ack",
-    "example-two-groups-read-one-record",
-]
+EXAMPLES = [REBALANCE, "example-publish-poll-retry-ack", "example-two-groups-read-one-record"]
 SENTENCE = "Step 8 (ack) should return false, but returned true."
 PATIENCE = 120_000  # milliseconds, for a busy machine
 WAIT_FOR_CLIPBOARD = f"""async () => {{
@@ -42,10 +38,7 @@ def faulty(fault: str, name: str = "mine") -> str:
 
 def conform(*arguments: str | Path) -> None:
     done = subprocess.run(
-        [ROOT / "build/bin/conform", *arguments],
-        capture_output=True,
-        text=True,
-        check=False,
+        [ROOT / "build/bin/conform", *arguments], capture_output=True, text=True, check=False
     )
     assert done.stderr == ""
 
@@ -66,8 +59,7 @@ def page(browser: Browser) -> Iterator[Page]:
         page, problems = context.new_page(), []
         page.on("pageerror", lambda error: problems.append(error.stack))
         page.on(
-            "console",
-            lambda message: message.type == "error" and problems.append(message.text),
+            "console", lambda message: message.type == "error" and problems.append(message.text)
         )
         yield page
     assert problems == []
@@ -108,7 +100,9 @@ def test_pointer_and_keys_walk_the_timeline(page: Page, show: Show) -> None:
     expect(panel).to_be_hidden()
     page.locator("[data-step='4']").hover()
     expect(panel).to_be_visible()
-    expect(panel.locator("mark")).to_contain_text("owned by a, committed 0, offset 0 in flight")
+    expect(panel.locator("mark")).to_have_text(
+        "partition 1: owned by a, committed 0, offset 0 in flight"
+    )
     page.locator("[data-step='4']").click()
     page.mouse.move(0, 0)
     for key, call in [
@@ -162,12 +156,7 @@ def test_every_status_and_the_facts_of_a_run(page: Page, show: Show, tmp_path: P
     """Edits the hang into a saved report, because a real hang would depend on the clock."""
     known, saved = tmp_path / "known", tmp_path / "saved.json"
     known.write_text(f"{REBALANCE} mine fail being fixed\nno-such-case mine fail old\n")
-    cases = [
-        *EXAMPLES,
-        "ack-twice-is-false",
-        "rebalance-away-*",
-        "wrong-create-topic-null",
-    ]
+    cases = [*EXAMPLES, "ack-twice-is-false", "rebalance-away-*", "wrong-create-topic-null"]
     options = [faulty("accepts"), *cases, "--commit=abc", "--known-failing", known]
     show("run", *options, "--json", saved)
     expect(page.locator("h1")).to_have_class("bad")
@@ -229,10 +218,7 @@ def test_every_case_can_be_drawn(page: Page, show: Show, tmp_path: Path) -> None
 def test_light_dark_phone_and_paper(page: Page, show: Show) -> None:
     page.set_viewport_size({"width": 1280, "height": 1200})
     show("run", faulty("accepts"), "--surface=go", "rebalance-*")
-    for scheme, colour in [
-        ("light", "rgb(255, 255, 255)"),
-        ("dark", "rgb(13, 17, 23)"),
-    ]:
+    for scheme, colour in [("light", "rgb(255, 255, 255)"), ("dark", "rgb(13, 17, 23)")]:
         page.emulate_media(color_scheme=scheme)
         expect(page.locator("body")).to_have_css("background-color", colour)
         expect(page.locator(".paper").first).to_have_css("fill", colour)
