@@ -35,7 +35,7 @@ function matrix(report) {
     const cells = surfaces.map((surface) => matrixCell(id, surface, results.get(surface) ?? []));
     const firstOfRest = i > 0 && i === failing.length;
     return [
-      firstOfRest && remark("Without failures", "section rest"),
+      firstOfRest && remark("Other clauses", "section rest"),
       (firstOfRest || section !== clauses[i - 1]?.section) && remark(section),
       html("tr", {}, name, cells),
     ];
