@@ -65,6 +65,19 @@
         </resources>
 
         <plugins>
+            <plugin>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <version>3.7.0</version>
+                <configuration>
+                    <rules>
+                        <requireJavaVersion>
+                            <version>[22,)</version>
+                            <message>This needs JDK 22 or later, but ${java.home} is ${java.version}: set JAVA_HOME.</message>
+                        </requireJavaVersion>
+                    </rules>
+                </configuration>
+                <executions><execution><goals><goal>enforce</goal></goals></execution></executions>
+            </plugin>
             <plugin> <!-- builds the library for this machine, for example in native/linux-x86_64 -->
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>

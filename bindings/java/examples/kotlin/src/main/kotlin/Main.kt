@@ -3,11 +3,14 @@ import io.github.eventbroker.EventBroker
 fun main() {
     EventBroker(100).use { broker ->
         broker.create("orders", 1)
-        broker.join("orders", "billing", "worker")
-        broker.publish("orders", 0, "book")
-        for (record in broker.poll("orders", "billing", "worker", 10)) {
-            println("billed ${record.payload}")
-            broker.ack("orders", "billing", "worker", record.partition, record.offset)
+        broker.create("invoices", 1)
+        broker.serve("orders", "billing") { order -> broker.send("invoices", order.payload()) }
+        broker.send("orders", "book")
+        broker.consume("invoices", "printer").use { invoices ->
+            for (invoice in invoices) {
+                println("billed ${invoice.payload()}")
+                invoices.stop()
+            }
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.github.eventbroker;
 
-/** A call with valid arguments has failed. Without a subclass, the library has a defect or lacks a resource. */
+/**
+ * A call with valid arguments has failed. Without a subclass, the library has a defect or lacks a resource, or {@link
+ * PubSub#publish} was interrupted.
+ */
 public class BrokerException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -2,7 +2,7 @@ package io.github.eventbroker;
 
 /** The limits of a broker, for example {@code new BrokerOptions().maxPayload(100_000).binary(true)}. */
 public final class BrokerOptions {
-    long maxPayload;
+    int maxPayload;
     long binary;
     long kafkaLimits;
 
@@ -28,6 +28,10 @@ public final class BrokerOptions {
     public BrokerOptions kafkaLimits(boolean kafkaLimits) {
         this.kafkaLimits = kafkaLimits ? 1 : 0;
         return this;
+    }
+
+    BrokerOptions copy() {
+        return new BrokerOptions().maxPayload(maxPayload).binary(binary == 1).kafkaLimits(kafkaLimits == 1);
     }
 
     /** Writes eb_event_options or eb_message_options. */

@@ -1,5 +1,8 @@
 package io.github.eventbroker;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.net.URLDecoder;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +76,7 @@ final class Check {
         return time.toEpochMilli();
     }
 
+    /** Returns the absolute path, as {@link Bytes} does. toString would change the bytes that the locale lacks. */
     static String path(String argument, Path path) {
         if (notNull(argument, path).getFileSystem() != FileSystems.getDefault()) {
             throw invalid(argument, "is not in the default file system");
@@ -80,6 +84,7 @@ final class Check {
         if (path.toString().isEmpty()) {
             throw invalid(argument, "is empty");
         }
-        return path.toString();
+        String escaped = path.toUri().getRawPath().replace("+", "%2B");
+        return Bytes.asString(URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1));
     }
 }

@@ -18,7 +18,7 @@ public final class ConnectOptions {
 
     /** Sets the limits of the broker. All clients must give the same limits. */
     public ConnectOptions limits(BrokerOptions limits) {
-        this.limits = Check.notNull("limits", limits);
+        this.limits = Check.notNull("limits", limits).copy();
         return this;
     }
 

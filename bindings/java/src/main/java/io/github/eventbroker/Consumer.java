@@ -7,8 +7,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A member of a group, from {@link Topic#join}. Loops and services are made of its method {@link #next}. Several
- * threads may use the same consumer; they share the partitions of the member.
+ * A member of a group, from {@link Topic#join}. Several threads may use the same consumer; they share the
+ * partitions of the member.
  */
 public final class Consumer implements AutoCloseable {
     /** How a delivery ends. */
@@ -73,8 +73,7 @@ public final class Consumer implements AutoCloseable {
     final Handle handle;
     private final String topic;
     private volatile long owned; // the partitions that rebalances have reported, as bits
-    private volatile long
-            longest; // bytes of the longest record that the broker accepts; 0 until the library has said it
+    private volatile long longest; // bytes of the longest record allowed; 0 until the library has said it
 
     Consumer(String topic, Handle parent, Call.Body<?> open) {
         this.topic = topic;
@@ -126,21 +125,28 @@ public final class Consumer implements AutoCloseable {
             return first;
         }
         Wait.checkInterrupt();
-        while (maxRecords > 0 && Poller.await(handle.number, deadline)) {
+        try {
+            return maxRecords == 0 ? first : new Taken(first.settled, await(maxRecords, deadline));
+        } catch (IllegalArgumentException | IllegalStateException _) {
+            return first; // the caller needs the results of its settlements, and gets the error from its next call
+        } catch (BrokerException e) {
+            if (first.settled.isEmpty()) {
+                throw e;
+            }
+            return first;
+        }
+    }
+
+    private List<ConsumerRecord> await(int maxRecords, Deadline deadline) throws InterruptedException {
+        List<ConsumerRecord> records = List.of();
+        while (records.isEmpty() && Poller.await(handle.number, deadline)) {
             try {
-                List<ConsumerRecord> records = take(List.of(), maxRecords, 0).records;
-                if (!records.isEmpty()) {
-                    return new Taken(first.settled, records);
-                }
-            } catch (IllegalArgumentException
-                    | IllegalStateException
-                    | UnreachableException
-                    | TimedOutException
-                    | UnknownOutcomeException _) {
-                break; // the caller needs the results of its settlements, and gets the error from its next call
+                records = take(List.of(), maxRecords, 0).records;
+            } catch (UnreachableException | TimedOutException | UnknownOutcomeException _) {
+                // An outage does not end the wait.
             }
         }
-        return first;
+        return records;
     }
 
     /** Does the same as {@link #next}, but does not wait and reads no clock. Use it in tests, or to replay calls. */

@@ -97,7 +97,8 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * Returns an object for a broker that another language or class loader has created in this process. Closing the
-     * object leaves the broker, its loops and its services open. If the handle is wrong, calls throw {@link IllegalStateException}.
+     * object leaves the broker, its topics, its loops and its services open. If the handle is wrong, calls throw {@link
+     * IllegalStateException}.
      */
     public static EventBroker fromHandle(long handle) {
         return new EventBroker(Handle.borrow(handle));
@@ -287,11 +288,13 @@ public final class EventBroker implements AutoCloseable {
         handle.checkOpen();
         Check.notNull("options", options);
         Check.notNull("handler", handler);
-        return new Service(
-                        new Member(this, topic, group, options.member, options.maxAttempts, options.backoff),
-                        options,
-                        handler)
-                .start();
+        var member = new Member(this, topic, group, options.member, options.maxAttempts, options.backoff);
+        try {
+            return new Service(member, options, handler).start();
+        } catch (OutOfMemoryError e) { // also if the system has no thread left
+            member.leave();
+            throw e;
+        }
     }
 
     /**
@@ -307,7 +310,11 @@ public final class EventBroker implements AutoCloseable {
                 slice -> handle.call(c -> c.eventWaitIdle(topic, group, slice)));
     }
 
-    /** Returns the records that the group has given up, in the order in which they were rejected. */
+    /**
+     * Returns the records that the group has given up, in the order in which they were rejected. A group keeps at most
+     * as many dead letters of a partition as the partition holds records. After that, a failing record comes again and
+     * again, and blocks its partition until you call {@link #discard} or {@link #redeliver}.
+     */
     public List<ConsumerRecord> deadLetters(String topic, String group) {
         return handle.call(c -> ConsumerRecord.read(topic, c.eventDeadLetters(topic, group), c));
     }
@@ -373,12 +380,16 @@ public final class EventBroker implements AutoCloseable {
 
     /** Looks up a topic once, for faster calls. */
     public Topic topic(String topic) {
-        return new Topic(this, topic, handle.derive(c -> c.eventTopic(topic, c.output()), Call::eventTopicClose));
+        return new Topic(
+                new EventBroker(handle.root()),
+                topic,
+                handle.derive(c -> c.eventTopic(topic, c.output()), Call::eventTopicClose));
     }
 
     /**
-     * Closes the broker, frees its memory, and ends its loops and services. A broker in a cluster remains, but the
-     * members of this connection leave. Closing twice is allowed.
+     * Closes the broker, deletes its records, and ends its loops and services. It does not wait for their handlers; to
+     * finish the work, call {@link Service#drain} first. A broker in a cluster remains, but the members of this
+     * connection leave. Closing twice is allowed.
      */
     @Override
     public void close() {

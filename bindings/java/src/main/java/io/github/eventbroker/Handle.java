@@ -37,7 +37,12 @@ final class Handle {
 
     /** Opens a topic or a consumer with a call on this handle. */
     Handle derive(Call.Body<?> open, Call.Body<?> close) {
-        return new Handle(call(numberFrom(open)), broker == null ? this : broker, close);
+        return new Handle(call(numberFrom(open)), root(), close);
+    }
+
+    /** Returns the handle of the broker. For a borrowed broker, it stays open when this handle is closed. */
+    Handle root() {
+        return broker == null ? this : broker;
     }
 
     /** Returns a body that makes the call, and returns the handle that the call has written to the output. */

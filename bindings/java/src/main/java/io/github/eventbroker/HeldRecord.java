@@ -2,6 +2,7 @@ package io.github.eventbroker;
 
 import io.github.eventbroker.Consumer.Outcome;
 import io.github.eventbroker.Consumer.Settlement;
+import java.lang.ref.Reference;
 import java.time.Duration;
 
 /**
@@ -15,6 +16,7 @@ import java.time.Duration;
 public final class HeldRecord {
     private final Member member;
     private final ConsumerRecord record;
+    Records loop; // null in a service; keeps the garbage collector from ending the loop while its body runs
 
     HeldRecord(Member member, ConsumerRecord record) {
         this.member = member;
@@ -53,28 +55,28 @@ public final class HeldRecord {
 
     /** Returns whether the record is no longer yours, for example because its partition has moved. */
     public boolean revoked() {
-        return !member.settle(new Settlement(record, Outcome.KEEP));
+        return !settle(new Settlement(record, Outcome.KEEP));
     }
 
     /** Acknowledges the record: it is done. */
     public boolean ack() {
-        return member.settle(success());
+        return settle(success());
     }
 
     /** Counts a failed attempt. The record comes again after the back-off, or becomes a dead letter if it has no attempt left. */
     public boolean retry() {
-        return member.settle(failure());
+        return settle(failure());
     }
 
     /** Counts a failed attempt, with this rest instead of the back-off. */
     public boolean retry(Duration rest) {
         Check.millis("rest", rest);
-        return member.settle(failure(rest));
+        return settle(failure(rest));
     }
 
-    /** Makes the record a dead letter now; see {@link EventBroker#deadLetters}. */
+    /** Makes the record a dead letter now, if there is room; see {@link EventBroker#deadLetters}. */
     public boolean reject() {
-        return member.settle(new Settlement(record, Outcome.REJECT));
+        return settle(new Settlement(record, Outcome.REJECT));
     }
 
     /** Gives the record back without counting an attempt. */
@@ -85,7 +87,7 @@ public final class HeldRecord {
     /** Gives the record back without counting an attempt. It comes again after the rest. */
     public boolean release(Duration rest) {
         Check.millis("rest", rest);
-        return member.settle(new Settlement(record, Outcome.RELEASE, rest));
+        return settle(new Settlement(record, Outcome.RELEASE, rest));
     }
 
     /** Describes the record without its payload, which may be long or secret. */
@@ -93,6 +95,14 @@ public final class HeldRecord {
     public String toString() {
         return "HeldRecord[topic=" + topic() + ", partition=" + partition() + ", offset=" + offset() + ", attempt="
                 + attempt() + "]";
+    }
+
+    private boolean settle(Settlement done) {
+        try {
+            return member.settle(done) != 0;
+        } finally {
+            Reference.reachabilityFence(this);
+        }
     }
 
     Settlement success() {

@@ -31,6 +31,7 @@ final class Libc {
             function("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
     private static final MethodHandle EVENTFD_READ =
             function("eventfd_read", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS));
+    private static final MethodHandle CLOSE = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
     private static final MethodHandle POLL =
             function("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
 
@@ -75,11 +76,16 @@ final class Libc {
         return descriptor;
     }
 
-    /** Waits until the eventfd is readable or a signal arrives, and empties the eventfd. */
-    static void await(int eventfd) throws Throwable {
+    static int close(int descriptor) throws Throwable {
+        return (int) CLOSE.invokeExact(descriptor);
+    }
+
+    /** Waits until the eventfd is readable or a signal arrives, and empties the eventfd. Returns false after the timeout. */
+    static boolean await(int eventfd, int millis) throws Throwable {
         try (var arena = Arena.ofConfined()) {
-            int _ = (int) POLL.invokeExact(arena.allocateFrom(JAVA_INT, eventfd, POLLIN), 1L, -1);
+            int ready = (int) POLL.invokeExact(arena.allocateFrom(JAVA_INT, eventfd, POLLIN), 1L, millis);
             int _ = (int) EVENTFD_READ.invokeExact(eventfd, arena.allocate(JAVA_LONG));
+            return ready != 0;
         }
     }
 

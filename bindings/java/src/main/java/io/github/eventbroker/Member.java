@@ -25,7 +25,7 @@ final class Member {
 
     /** Joins the group. If the name is null, the member gets a random name. */
     Member(EventBroker broker, String topic, String group, String name, int maxAttempts, long backoff) {
-        this.broker = broker.handle;
+        this.broker = broker.handle.root();
         this.topic = topic;
         this.group = group;
         this.maxAttempts = maxAttempts;
@@ -72,14 +72,21 @@ final class Member {
         }
     }
 
-    /** Settles a delivery, and returns whether it was in flight. */
-    boolean settle(Settlement done) {
+    /** Settles a delivery, and returns the result as in {@link Consumer.Taken}. Returns 0 if the result is unknown. */
+    int settle(Settlement done) {
         try {
-            return settling.take(List.of(done), 0, 0).settled().getFirst() != 0;
+            int result = settling.take(List.of(done), 0, 0).settled().getFirst();
+            if (result < 0) {
+                Log.warn(
+                        this + " has no room for another dead letter of partition " + done.partition()
+                                + ", so the record comes again; call discard or redeliver",
+                        null);
+            }
+            return result;
         } catch (IllegalArgumentException | IllegalStateException _) { // the member has left, or its topic is deleted
-            return false;
+            return 0;
         } catch (UnreachableException | TimedOutException | UnknownOutcomeException _) {
-            return done.outcome() == Outcome.KEEP; // an outage does not revoke a record
+            return done.outcome() == Outcome.KEEP ? 1 : 0; // an outage does not revoke a record
         }
     }
 

@@ -22,7 +22,7 @@ public final class MessageBroker implements AutoCloseable {
 
     private final Handle handle;
 
-    /** Creates a broker without topics, which delivers a message to a group at most this often, and at least once. */
+    /** Creates a broker without topics, which delivers a message to a group at most {@code maxAttempts} times, from 1. */
     public MessageBroker(int maxAttempts) {
         this(maxAttempts, new BrokerOptions());
     }

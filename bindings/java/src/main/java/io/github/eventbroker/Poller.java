@@ -5,12 +5,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Lets any number of threads wait in Java for consumers and senders. A single daemon thread wakes them. */
+/**
+ * Lets any number of threads wait in Java for consumers and senders. A single daemon thread wakes them. It ends when it
+ * has nothing to watch, because it would keep the class loader alive.
+ */
 final class Poller {
     private static final int BATCH = 1024;
+    private static final int IDLE = 1000; // milliseconds without a wake-up, after which the thread may end
     private static final Map<Long, CountDownLatch> WAITS = new ConcurrentHashMap<>(); // handle => wakes its threads
 
-    private static long poller; // 0 before the first wait; guarded by the class
+    private static long poller; // 0 while there is no thread; guarded by the class
 
     private Poller() {}
 
@@ -19,8 +23,8 @@ final class Poller {
         if (deadline.isOver()) {
             return false;
         }
-        long started = start();
         CountDownLatch ready = WAITS.computeIfAbsent(handle, _ -> new CountDownLatch(1)); // first, to miss no wake-up
+        long started = start();
         try {
             Call.run(started, c -> c.eventPollerWatch(handle));
         } catch (IllegalStateException _) { // the handle is closed, which the next call reports
@@ -39,14 +43,19 @@ final class Poller {
         return poller;
     }
 
+    /** Returns whether the thread may end. The next wait then starts another thread. */
+    private static synchronized boolean retire() {
+        if (WAITS.isEmpty()) {
+            poller = 0;
+        }
+        return poller == 0;
+    }
+
     private static void run(long created, int eventfd) {
-        Call.Body<Void> wakeReady = c -> {
+        Call.Body<Boolean> wakeReady = c -> { // returns whether anything has happened
             long count = c.eventPollerTake(c.output(), BATCH);
             FrameReader.repeat(count, c.read()::int64).forEach(Poller::wake);
-            if (count < BATCH) {
-                Libc.await(eventfd);
-            }
-            return null;
+            return count == BATCH || Libc.await(eventfd, IDLE);
         };
         for (boolean missed = false; ; ) {
             try {
@@ -54,12 +63,16 @@ final class Poller {
                     WAITS.keySet().forEach(Poller::wake);
                     missed = false;
                 }
-                Call.run(created, wakeReady);
+                if (!Call.run(created, wakeReady) && retire()) {
+                    break;
+                }
             } catch (OutOfMemoryError _) { // without this thread no wait would end
                 missed = true;
                 Wait.forMemory();
             }
         }
+        Call.run(created, Call::eventPollerClose);
+        Call.run(0, _ -> Libc.close(eventfd));
     }
 
     private static void wake(long handle) {

@@ -78,6 +78,7 @@ public final class PubSub implements AutoCloseable {
     private final Handle handle;
     private final Subscriptions subscriptions;
     private final long blockTimeout;
+    private final boolean warns; // whether close warns about messages that are lost
     private final Map<String, Lock> turns = new ConcurrentHashMap<>(); // topic => held by the first waiting publisher
 
     /** Creates a broker in memory, whose handlers run in {@link #drain}. */
@@ -93,7 +94,8 @@ public final class PubSub implements AutoCloseable {
      */
     public PubSub(PubSubOptions options) {
         blockTimeout = Check.notNull("options", options).blockTimeout;
-        handle = Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose);
+        warns = options.dispatcher != Dispatcher.SYNCHRONOUS && options.path == null;
+        handle = Wait.offCarrier(() -> Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose));
         subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
         try {
             subscriptions.startPool();
@@ -139,19 +141,20 @@ public final class PubSub implements AutoCloseable {
      * Appends the payload and returns its offset, or -1 if the topic does not exist. It waits only if the topic is
      * full, and a subscription with {@link Policy#BLOCK} still needs the earliest message.
      *
-     * @throws TimedOutException if the topic is still full after {@link PubSubOptions#blockTimeout(Duration)}, or when
-     *     the thread is interrupted; the interrupt remains set
+     * @throws TimedOutException if the topic is still full after {@link PubSubOptions#blockTimeout(Duration)}
+     * @throws BrokerException if the thread is interrupted while it waits; the interrupt remains set
      */
     public long publish(String topic, String payload) {
         try {
             return handle.call(c -> c.pubsubPublish(topic, payload));
-        } catch (TimedOutException full) {
+        } catch (TimedOutException _) {
             try {
                 return publishInTurn(topic, payload);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                full.initCause(e);
-                throw full;
+                var interrupted = new BrokerException("interrupted: topic \"" + topic + "\" is still full");
+                interrupted.initCause(e);
+                throw interrupted;
             }
         }
     }
@@ -235,14 +238,21 @@ public final class PubSub implements AutoCloseable {
 
     /**
      * Closes the broker, and waits for the running handlers, unless they have exceeded their timeout. An interrupt ends
-     * the wait, and remains set. Waiting messages are not handled; see {@link #waitIdle}. Closing twice is allowed.
+     * the wait, and remains set. Waiting messages are not handled, so call {@link #waitIdle} first. Lanes and pools
+     * without a file log a warning about such messages. Closing twice is allowed.
      *
      * @throws StorageException from the first call, if the broker's file may lack changes
      */
     @Override
     public void close() {
         boolean first = !handle.isClosed();
-        handle.close();
+        try {
+            if (warns && !Subscriptions.isInsideHandler()) {
+                subscriptions.warnAboutWaiting();
+            }
+        } finally {
+            handle.close();
+        }
         if (Subscriptions.isInsideHandler()) {
             return;
         }

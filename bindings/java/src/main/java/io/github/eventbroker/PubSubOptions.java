@@ -13,7 +13,7 @@ public final class PubSubOptions {
     private int workers;
     private long handlerTimeout;
     private int maxAttempts;
-    private String path;
+    String path;
     private boolean sync;
 
     /** Creates the default options. */
@@ -55,7 +55,7 @@ public final class PubSubOptions {
 
     /** Sets the limits for payloads and names. */
     public PubSubOptions limits(BrokerOptions limits) {
-        this.limits = Check.notNull("limits", limits);
+        this.limits = Check.notNull("limits", limits).copy();
         return this;
     }
 

@@ -16,10 +16,10 @@ public final class SendOptions {
 
     /**
      * Sets the key. Records with the same key are in the same partition, which Kafka's producer would choose as well.
-     * With the default, "", the partitions take turns.
+     * Without a key, or with null or "", the partitions take turns.
      */
     public SendOptions key(String key) {
-        this.key = Check.notNull("key", key);
+        this.key = key == null ? "" : key;
         return this;
     }
 

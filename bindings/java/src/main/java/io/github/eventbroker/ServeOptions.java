@@ -30,7 +30,7 @@ public final class ServeOptions {
 
     /**
      * Sets how long a record rests after its first failed attempt. The default is 100 ms. The rest doubles with each
-     * further attempt, up to ten seconds.
+     * further attempt, but doubling never takes it beyond ten seconds.
      */
     public ServeOptions backoff(Duration backoff) {
         this.backoff = Check.millis("backoff", backoff);
@@ -43,7 +43,10 @@ public final class ServeOptions {
         return this;
     }
 
-    /** Sets a function that the worker calls if the handler throws. By default, the service logs a warning. */
+    /**
+     * Sets a function that the worker calls if the handler throws, before it settles the record. By default, the service
+     * logs a warning.
+     */
     public ServeOptions onError(BiConsumer<HeldRecord, Throwable> onError) {
         this.onError = Check.notNull("on_error", onError);
         return this;

@@ -1,5 +1,6 @@
 package io.github.eventbroker;
 
+import io.github.eventbroker.Consumer.Outcome;
 import io.github.eventbroker.Consumer.Rebalance;
 import io.github.eventbroker.Consumer.Settlement;
 import java.time.Duration;
@@ -14,12 +15,12 @@ import java.util.function.BiConsumer;
 
 /**
  * Platform threads that call a handler with the records of a topic, from {@link EventBroker#serve}. They share one
- * member of the group. Like the threads of an executor, they keep the JVM alive until you stop the service or close the
- * broker. A service also ends, with a warning, if its member is removed, its topic is deleted, or the heap is
- * exhausted outside the handler.
+ * member of the group, and keep the JVM alive until you stop the service or close the broker. A service also ends, with
+ * a warning, if its member is removed, its topic is deleted, or the heap is exhausted outside the handler.
  *
  * <p>Handlers and listeners may stop their own service. Then {@link #stop}, {@link #drain} and {@link #close} do not
- * wait, and the service leaves the group when its handlers have finished.
+ * wait, and the service leaves the group when its handlers have finished. Likewise, handlers of two services that stop
+ * each other's service do not wait for each other.
  */
 public final class Service implements AutoCloseable {
     /** Your code for a record. */
@@ -38,35 +39,31 @@ public final class Service implements AutoCloseable {
 
     private final Member member;
     private final Handler handler;
-    private final BiConsumer<HeldRecord, Throwable> onError;
+    private final BiConsumer<HeldRecord, Throwable> onError; // null for a warning
     private final List<Worker> workers = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>(); // of the workers and of the listeners
+    private final List<ServiceThread> threads = new ArrayList<>(); // of the workers and of the listeners
+    private final Thread listening; // null without listeners
     private final AtomicInteger working; // workers that have not ended
     private final AtomicReference<Throwable> failure = new AtomicReference<>(); // the first since the last waitIdle
 
     Service(Member member, ServeOptions options, Handler handler) {
         this.member = member;
         this.handler = handler;
-        onError = options.onError == null ? this::logFailure : options.onError;
+        onError = options.onError;
         while (workers.size() < options.workers) {
             workers.add(new Worker());
         }
         working = new AtomicInteger(workers.size());
         PartitionListener onAssigned = options.onAssigned;
         PartitionListener onRevoked = options.onRevoked;
-        if (onAssigned != null || onRevoked != null) {
-            addThread(() -> reportRebalances(onAssigned, onRevoked));
-        }
+        listening = onAssigned == null && onRevoked == null
+                ? null
+                : addThread(() -> reportRebalances(onAssigned, onRevoked));
     }
 
     Service start() {
-        try {
-            threads.forEach(Thread::start);
-            return this;
-        } catch (OutOfMemoryError e) { // the system has no thread left
-            member.leave();
-            throw e;
-        }
+        threads.forEach(Thread::start);
+        return this;
     }
 
     /**
@@ -87,10 +84,18 @@ public final class Service implements AutoCloseable {
      * @return whether the group has settled every record in time; otherwise a warning says how many are left
      */
     public boolean drain(Duration timeout) throws InterruptedException {
-        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
+        return drain(Deadline.after(Check.millis("timeout", timeout)));
+    }
+
+    /** Does the same as {@link #drain(Duration)}, without a limit of time. */
+    public boolean drain() throws InterruptedException {
+        return drain(Deadline.after(Deadline.NO_LIMIT));
+    }
+
+    private boolean drain(Deadline deadline) throws InterruptedException {
         boolean idle = true;
         try {
-            Wait.inSlices(member.broker, isOwnThread() ? Deadline.after(0) : deadline, this::waitInLibrary);
+            Wait.inSlices(member.broker, mayWait() ? deadline : Deadline.after(0), this::waitInLibrary);
         } catch (BrokerException | IllegalArgumentException | IllegalStateException e) {
             Log.warn("a service stops before " + member + " is idle: " + e.getMessage(), null);
             idle = false;
@@ -100,6 +105,7 @@ public final class Service implements AutoCloseable {
 
     /**
      * Waits until the group has settled every record. Use it in tests, before you check the work of your handler.
+     * If you expect the handler to fail, use {@link EventBroker#waitIdle} instead.
      *
      * @throws CompletionException as soon as a handler has thrown, with the first exception since the last call
      * @throws TimedOutException after the timeout; the message says how many records are left
@@ -113,8 +119,9 @@ public final class Service implements AutoCloseable {
     }
 
     /**
-     * Stops the service, and waits for its handlers without limit. An interrupt has the same effect as the timeout of
-     * {@link #stop}, and remains set. Closing twice is allowed.
+     * Stops the service, and waits for its running handlers without limit. Unlike an executor, it leaves the records that
+     * wait; see {@link #drain}. An interrupt has the same effect as the timeout of {@link #stop}, and remains set. Closing
+     * twice is allowed.
      */
     @Override
     public void close() {
@@ -130,7 +137,7 @@ public final class Service implements AutoCloseable {
         if (!awaitEnd(deadline)) {
             return giveUp();
         }
-        if (!isOwnThread()) {
+        if (mayWait()) {
             member.flush(deadline);
         }
         return List.of();
@@ -139,7 +146,7 @@ public final class Service implements AutoCloseable {
     /** Stops taking records, and waits for the threads. Returns false if the deadline comes first. */
     private boolean awaitEnd(Deadline deadline) throws InterruptedException {
         member.stop();
-        if (!isOwnThread()) {
+        if (mayWait()) {
             for (Thread thread : threads) {
                 if (!thread.join(Duration.ofMillis(deadline.millisLeft()))) {
                     return false;
@@ -151,15 +158,23 @@ public final class Service implements AutoCloseable {
 
     /** Leaves the group while handlers are running, and returns their records. */
     private List<HeldRecord> giveUp() {
+        if (listening != null) {
+            listening.interrupt(); // before the member leaves, so that the last onRevoked starts without an interrupt
+        }
         List<HeldRecord> late =
                 workers.stream().map(Worker::takeAway).filter(Objects::nonNull).toList();
         member.leave(); // first, so that an interrupted handler counts no attempt
-        threads.forEach(Thread::interrupt);
+        workers.forEach(worker -> worker.thread.interrupt());
         return late;
     }
 
-    private boolean isOwnThread() {
-        return threads.contains(Thread.currentThread());
+    /** Returns false if the caller might wait for itself, directly or through other services. */
+    private boolean mayWait() {
+        if (!(Thread.currentThread() instanceof ServiceThread caller)) {
+            return true;
+        }
+        caller.stopping = true; // first, so that of two such callers at least one sees the other
+        return threads.stream().noneMatch(thread -> thread.stopping);
     }
 
     private long waitInLibrary(long timeout) {
@@ -173,15 +188,22 @@ public final class Service implements AutoCloseable {
         }
     }
 
-    private Thread addThread(Runnable task) {
+    private ServiceThread addThread(Runnable task) {
         String name = "eventbroker-" + member.topic + "-" + member.group + "-" + threads.size();
-        threads.add(Thread.ofPlatform().name(name).daemon(false).unstarted(task));
+        threads.add(new ServiceThread(name, task));
         return threads.getLast();
     }
 
-    private void logFailure(HeldRecord record, Throwable error) {
-        String last = member.isLast(record.attempt()) ? " in the last attempt" : "";
-        Log.warn("a handler of group " + member.group + " has failed" + last + ": " + record, error);
+    /** Counts a failed attempt, and logs what becomes of the record. */
+    private void fail(HeldRecord record, Throwable error) {
+        Settlement failed = record.failure();
+        String fate = failed.outcome() == Outcome.REJECT
+                ? " is a dead letter now"
+                : " comes again after " + failed.rest().toMillis() + " ms";
+        boolean settled = member.settle(failed) == 1;
+        if (onError == null) {
+            Log.warn("a handler of group " + member.group + " has failed: " + record + (settled ? fate : ""), error);
+        }
     }
 
     /** Calls the listeners until the service stops, and once more when it has left the group. */
@@ -195,6 +217,7 @@ public final class Service implements AutoCloseable {
             // The service has stopped, or its member was removed.
         }
         member.awaitLeave();
+        Thread.interrupted();
         report(onRevoked, member.waiting.revokeRest());
     }
 
@@ -206,10 +229,20 @@ public final class Service implements AutoCloseable {
         } catch (Throwable e) {
             Log.warn("onAssigned or onRevoked of " + member + " has failed", e);
         }
+        ((ServiceThread) Thread.currentThread()).stopping = false;
+    }
+
+    private static final class ServiceThread extends Thread {
+        volatile boolean stopping; // whether its running handler or listener has begun to stop a service
+
+        ServiceThread(String name, Runnable task) {
+            super(task, name);
+            setDaemon(false);
+        }
     }
 
     private final class Worker {
-        final Thread thread = addThread(this::work);
+        final ServiceThread thread = addThread(this::work);
         private final AtomicReference<HeldRecord> handling = new AtomicReference<>(); // while the user's code runs
         private volatile boolean late; // whether giveUp has taken its record
 
@@ -236,9 +269,14 @@ public final class Service implements AutoCloseable {
             for (HeldRecord record; (record = member.next(done, Deadline.NO_LIMIT)) != null; ) {
                 Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
                 handling.set(record);
-                done = handle(record);
+                Throwable error = handle(record);
+                thread.stopping = false;
                 if (handling.getAndSet(null) == null) { // stop has reported the record as late, so it is not settled
                     return;
+                }
+                done = error == null ? record.success() : null;
+                if (error != null) {
+                    fail(record, error);
                 }
             }
         }
@@ -254,18 +292,27 @@ public final class Service implements AutoCloseable {
             }
         }
 
-        private Settlement handle(HeldRecord record) {
+        /** Calls the user's code, and returns the exception of the handler, or null. */
+        private Throwable handle(HeldRecord record) {
             try {
                 handler.handle(record);
-                return record.success();
+                return null;
             } catch (Throwable error) {
-                failure.compareAndSet(null, error);
-                try {
-                    onError.accept(record, error);
-                } catch (Throwable another) {
-                    Log.warn("onError of " + member + " has failed", another);
+                if (handling.get() != null) { // a handler that stop has interrupted has not failed
+                    failure.compareAndSet(null, error);
+                    callOnError(record, error);
                 }
-                return record.failure();
+                return error;
+            }
+        }
+
+        private void callOnError(HeldRecord record, Throwable error) {
+            try {
+                if (onError != null) {
+                    onError.accept(record, error);
+                }
+            } catch (Throwable another) {
+                Log.warn("onError of " + member + " has failed", another);
             }
         }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The handlers of a PubSub, and the threads that take deliveries from the library and call the handlers. */
 final class Subscriptions {
@@ -27,7 +28,9 @@ final class Subscriptions {
      * its subscription stands still and close waits forever. Such a thread only marks its hand as dropped.
      */
     private static final class Hand {
-        long token; // 0 after the delivery is settled
+        volatile long token; // 0 after the delivery is settled
+        long walk; // of drain, which holds the turn of a subscription until it is ended; 0 on a thread of the broker
+        boolean called; // whether the handler or its filter got the message
         int outcome;
         Throwable thrown; // by the handler, or null
         volatile boolean dropped;
@@ -45,7 +48,7 @@ final class Subscriptions {
 
     private static final long WAIT = 10_000; // milliseconds after which an idle thread lets go of ended subscriptions
 
-    // The library knows this only for platform threads.
+    // Whether the thread is in a handler. The library cannot tell that for a virtual thread.
     private static final ThreadLocal<Boolean> INSIDE_HANDLER = ThreadLocal.withInitial(() -> false);
 
     private final Handle broker;
@@ -113,29 +116,25 @@ final class Subscriptions {
 
     /** Calls the handlers on this thread. If the file fails, it goes on with the other subscriptions and throws later. */
     int drain() {
-        long walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
-        if (walk == 0) {
-            return 0;
-        }
         var hand = new Hand();
         try {
-            settleDropped();
             hands.add(hand);
-            return drain(walk, hand);
+            settleDropped();
+            hand.walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
+            return hand.walk == 0 ? 0 : drain(hand);
         } finally {
             hand.dropped = true;
             settleDropped();
-            Call.run(walk, Call::pubsubEnd);
             Reference.reachabilityFence(broker);
         }
     }
 
-    private int drain(long walk, Hand hand) {
+    private int drain(Hand hand) {
         int confirmed = 0;
         StorageException failure = null;
         while (!Thread.currentThread().isInterrupted()) { // otherwise handlers that wait would use up their attempts
             try {
-                Delivery delivery = take(walk, Call::pubsubNext, hand);
+                Delivery delivery = take(hand.walk, Call::pubsubNext, hand);
                 if (delivery == null) {
                     break;
                 }
@@ -157,21 +156,50 @@ final class Subscriptions {
         return confirmed;
     }
 
-    /** Settles the deliveries that calls of drain have left behind. */
+    /** Settles the deliveries and ends the walks that calls of drain have left behind. */
     void settleDropped() {
         for (Hand hand : hands) {
             if (hand.dropped) {
                 if (hand.token != 0) {
                     settleOrLog(hand);
                 }
+                Call.run(hand.walk, Call::pubsubEnd);
                 hands.remove(hand);
             }
         }
     }
 
-    /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
+    /** Logs a warning if there are messages that no handler has taken. */
+    void warnAboutWaiting() {
+        long taken =
+                hands.stream().filter(hand -> hand.token != 0).count(); // first, because handlers may end meanwhile
+        try {
+            broker.call(c -> c.pubsubWaitIdle(0));
+        } catch (IllegalStateException _) {
+            // An earlier close has warned.
+        } catch (TimedOutException e) {
+            // The numbers are the messages of one subscription, and how many other subscriptions have messages.
+            long left = Pattern.compile(" (\\d+) ")
+                    .matcher(e.getMessage())
+                    .results()
+                    .mapToLong(number -> Long.parseLong(number.group(1)))
+                    .sum();
+            if (left > taken) {
+                String backlog = e.getMessage().replace("timed out: ", "");
+                Log.warn("closed before handlers got all messages (" + backlog + "): call waitIdle before close", null);
+            }
+        }
+    }
+
     private void work(long worker) {
         var hand = new Hand();
+        hands.add(hand);
+        work(worker, hand);
+        hands.remove(hand);
+    }
+
+    /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
+    private void work(long worker, Hand hand) {
         while (true) {
             try {
                 if (hand.token == 0) {
@@ -203,6 +231,9 @@ final class Subscriptions {
         }
         callHandler(delivery, hand);
         Thread.interrupted(); // an interrupt that the handler has left would make the next attempt fail
+        if (hand.thrown instanceof Error error) { // drain throws it, but this thread has no caller
+            Log.warn("a handler of topic " + delivery.topic + " has failed", error);
+        }
     }
 
     /** Returns the eb_pubsub_delivery that the call writes, or null. */
@@ -210,27 +241,41 @@ final class Subscriptions {
         Ended since = lastEnded;
         hand.outcome = Abi.PUBSUB_FAILED;
         hand.thrown = null;
+        hand.called = false;
         return Call.run(source, c -> {
             if (call.apply(c) == 0) {
                 return null;
             }
             hand.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
-            FrameReader in = c.read().skip(8);
-            Subscription subscription = find(in.int64(), since);
-            long offset = in.int64();
-            int attempt = (int) in.int64();
-            boolean startWorker = in.int64() == 1;
-            FrameReader texts = in.after(16);
-            String topic = texts.text(in.int64());
-            var message = new PubSub.Message(offset, texts.text(in.int64()), attempt);
-            return new Delivery(subscription, startWorker, topic, message);
+            while (true) {
+                try {
+                    return read(c.read().skip(8), since);
+                } catch (OutOfMemoryError e) { // giving up counts as an attempt, so the threads of the broker wait
+                    if (hand.walk != 0 || broker.isClosed()) {
+                        throw e;
+                    }
+                    Wait.forMemory();
+                }
+            }
         });
+    }
+
+    private Delivery read(FrameReader in, Ended since) {
+        Subscription subscription = find(in.int64(), since);
+        long offset = in.int64();
+        int attempt = (int) in.int64();
+        boolean startWorker = in.int64() == 1;
+        FrameReader texts = in.after(16);
+        String topic = texts.text(in.int64());
+        var message = new PubSub.Message(offset, texts.text(in.int64()), attempt);
+        return new Delivery(subscription, startWorker, topic, message);
     }
 
     private static void callHandler(Delivery delivery, Hand hand) {
         Subscription subscription = delivery.subscription;
         boolean nested = isInsideHandler();
         INSIDE_HANDLER.set(true);
+        hand.called = true;
         try {
             if (subscription.filter != null && !subscription.filter.test(delivery.message)) {
                 hand.outcome = Abi.PUBSUB_FILTERED;
@@ -249,7 +294,7 @@ final class Subscriptions {
 
     /** Reports the outcome, and returns whether the library still needs this thread. */
     private static boolean settle(Hand hand) {
-        String text = hand.outcome == Abi.PUBSUB_FAILED ? describe(hand.thrown) : null;
+        String text = hand.outcome == Abi.PUBSUB_FAILED ? describeFailure(hand) : null;
         try {
             boolean needed = Call.run(hand.token, c -> c.pubsubSettle(hand.outcome, text) == 1);
             hand.token = 0;
@@ -272,9 +317,10 @@ final class Subscriptions {
     }
 
     /** Returns a valid text for any exception, because a delivery must always be settled. */
-    private static String describe(Throwable thrown) {
+    private static String describeFailure(Hand hand) {
+        Throwable thrown = hand.thrown;
         if (thrown == null) {
-            return "the handler did not return true";
+            return hand.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
         }
         try {
             return new String(thrown.toString().getBytes(UTF_8), UTF_8);

@@ -4,6 +4,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -18,6 +19,10 @@ final class Wait {
 
     private static final ExecutorService HELPERS =
             Executors.newCachedThreadPool(daemon("eventbroker-call").factory());
+
+    // Limits the helpers that wait for virtual threads in inSlices. Further virtual threads sleep between their
+    // attempts.
+    private static final Semaphore WAITING_HELPERS = new Semaphore(256);
 
     private Wait() {}
 
@@ -43,10 +48,23 @@ final class Wait {
 
     /**
      * Repeats an attempt while it returns null or throws TimedOutException. At the deadline, that is the result. The
-     * attempt gets the milliseconds that it may wait in the library.
+     * attempt gets the milliseconds that it may wait in the library. That is better than sleeping between the attempts,
+     * which misses brief states, for example an idle group.
      */
     static <T> T inSlices(Handle handle, Deadline deadline, LongFunction<T> attempt) throws InterruptedException {
-        boolean sleeps = handle.isConnected() || Thread.currentThread().isVirtual();
+        boolean virtual = Thread.currentThread().isVirtual();
+        if (!virtual || handle.isConnected() || !WAITING_HELPERS.tryAcquire()) {
+            return repeat(attempt, deadline, virtual || handle.isConnected());
+        }
+        try {
+            return repeat(slice -> offCarrier(() -> attempt.apply(slice)), deadline, false);
+        } finally {
+            WAITING_HELPERS.release();
+        }
+    }
+
+    private static <T> T repeat(LongFunction<T> attempt, Deadline deadline, boolean sleeps)
+            throws InterruptedException {
         for (long pause = 1; ; pause = Math.min(2 * pause, LONGEST_SLEEP)) {
             try {
                 T result = attempt.apply(sleeps ? 0 : Math.min(SLICE, deadline.millisLeft()));

@@ -76,7 +76,8 @@ class ApiTest {
                 Stream.concat(closeables.stream(), options.stream()).toList()) {
             for (Method method : methodsOf(target)) {
                 for (int i = 0; i < method.getParameterCount(); i++) {
-                    if (!method.getParameterTypes()[i].isPrimitive()) {
+                    if (!method.getParameterTypes()[i].isPrimitive()
+                            && !method.getName().equals("key")) {
                         Throwable thrown = thrownBy(target, method, i);
                         assertInstanceOf(IllegalArgumentException.class, thrown, method.toString());
                         assertTrue(
@@ -164,7 +165,7 @@ class ApiTest {
 
     @Test
     void absenceIsNull() {
-        broker.send("t", "a", new SendOptions().header("h", "1").header("h", "2"));
+        broker.send("t", "a", new SendOptions().key(null).header("h", "1").header("h", "2"));
         try (var records = broker.consume("t", "g")) {
             Attributes attributes = records.iterator().next().attributes();
             assertEquals("1", attributes.header("h"));
@@ -184,6 +185,18 @@ class ApiTest {
         subscription.userData().get();
         assertTrue(subscription.userData().isReadOnly());
         assertEquals(Assign.Subscription.decode(encoded), subscription);
+    }
+
+    @Test
+    void optionsCopyTheirLimits() {
+        var limits = new BrokerOptions().maxPayload(2000).binary(true).kafkaLimits(true);
+        var options = new PubSubOptions().limits(limits);
+        limits.maxPayload(1).binary(false).kafkaLimits(false);
+        try (var pubsub = new PubSub(options)) {
+            pubsub.createTopic("a.b");
+            assertEquals(
+                    0, pubsub.publish("a.b", Bytes.asString(new byte[] {-1}).repeat(2000)));
+        }
     }
 
     @Test

@@ -52,11 +52,14 @@ class ClusterTest {
 
     @AfterEach
     void stopCluster() throws Exception {
-        if (broker != null) {
-            broker.close();
-        }
-        for (Process process : processes) {
-            process.destroyForcibly().waitFor();
+        try {
+            if (broker != null) {
+                broker.close();
+            }
+        } finally {
+            for (Process process : processes) {
+                process.destroyForcibly().waitFor();
+            }
         }
     }
 
@@ -76,8 +79,11 @@ class ClusterTest {
                                 + "/task/*/status; do :; done")
                 .start()
                 .waitFor();
-        action.execute();
-        new ProcessBuilder("sh", "-c", "kill -CONT " + server).start().waitFor();
+        try {
+            action.execute();
+        } finally {
+            new ProcessBuilder("sh", "-c", "kill -CONT " + server).start().waitFor();
+        }
     }
 
     /** Repeats a call with a short timeout, because a busy machine looks like an outage. */

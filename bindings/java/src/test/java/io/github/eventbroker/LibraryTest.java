@@ -7,17 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LibraryTest {
     /** The program of a child process with a small heap. It ends with an open broker and a running poller. */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws Exception {
         var broker = new EventBroker(1, new BrokerOptions().maxPayload(1 << 20));
         broker.create("t", 64);
         broker.consume("t", "g", new ConsumeOptions().timeout(Duration.ofMillis(10)))
@@ -29,7 +33,46 @@ class LibraryTest {
         assertThrows(OutOfMemoryError.class, () -> consumer.poll(64));
         assertThrows(OutOfMemoryError.class, () -> consumer.next(List.of(), 64, Duration.ZERO));
         assertEquals(1, consumer.poll(1).size(), "records that do not fit are given back");
+        aLaneWaitsForMemory();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Log.warn("the child has ended", null)));
+    }
+
+    /** The handler of the first message fills the heap, so that the second message does not fit. */
+    static void aLaneWaitsForMemory() throws Exception {
+        var limits = new BrokerOptions().binary(true).maxPayload(1 << 20);
+        var options = new PubSubOptions()
+                .dispatcher(PubSub.Dispatcher.LANES)
+                .maxAttempts(1)
+                .limits(limits);
+        var ballast = new ConcurrentLinkedQueue<byte[]>();
+        var published = new CountDownLatch(1);
+        var lane = new CompletableFuture<Thread>();
+        try (var broker = new PubSub(options)) {
+            broker.createTopic("t");
+            broker.subscribe("t", "s", (_, message) -> {
+                published.await();
+                try {
+                    while (message.offset() == 0) {
+                        ballast.add(new byte[1 << 16]);
+                    }
+                } catch (OutOfMemoryError _) {
+                    for (int i = 0; i < 32; i++) { // leaves 2 MB, but the message needs more than 5
+                        ballast.poll();
+                    }
+                    lane.complete(Thread.currentThread());
+                }
+                return true;
+            });
+            broker.publish("t", "");
+            broker.publish("t", "\uDCFF".repeat(1 << 20));
+            published.countDown();
+            while (!lane.isDone() || lane.get().getState() != Thread.State.TIMED_WAITING) {
+                Thread.yield(); // needs no heap
+            }
+            ballast.clear();
+            broker.waitIdle(Threads.HANG_LIMIT);
+            assertEquals(0, broker.deadLetters("t", "s").size());
+        }
     }
 
     static String runChild(String library, Path temporary) throws Exception {
@@ -38,6 +81,7 @@ class LibraryTest {
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + temporary,
                 "-Xmx32m",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 LibraryTest.class.getName());
@@ -62,9 +106,42 @@ class LibraryTest {
         assertContains("set -Djava.io.tmpdir", runChild("", folder.resolve("missing")));
     }
 
+    /** A program for another class loader. Its loop waits, which starts the poller. */
+    public static final class Guest implements Runnable {
+        @Override
+        public void run() {
+            try (var broker = new EventBroker(1)) {
+                broker.create("t", 1);
+                broker.consume("t", "g", new ConsumeOptions().timeout(Duration.ofMillis(50)))
+                        .forEach(_ -> {});
+            }
+        }
+    }
+
+    static WeakReference<ClassLoader> runGuest() throws Exception {
+        try (var loader =
+                new URLClassLoader(new URL[] {locationOf(EventBroker.class), locationOf(Guest.class)}, null)) {
+            ((Runnable) loader.loadClass(Guest.class.getName()).getConstructor().newInstance()).run();
+            return new WeakReference<>(loader);
+        }
+    }
+
+    static URL locationOf(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation();
+    }
+
+    @Test
+    void aClassLoaderIsFreedAfterItsBrokers() throws Exception {
+        var loader = runGuest();
+        Threads.eventually(() -> {
+            System.gc();
+            return loader.refersTo(null);
+        });
+    }
+
     @Test
     void classLoadersShareOneLibrary() throws Exception {
-        URL[] classes = {EventBroker.class.getProtectionDomain().getCodeSource().getLocation()};
+        URL[] classes = {locationOf(EventBroker.class)};
         try (var broker = new EventBroker(1);
                 var loader = new URLClassLoader(classes, null)) {
             broker.create("t", 1);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PubSubTest {
     @AutoClose
     PubSub broker;
+
+    @AutoClose
+    final Warnings warnings = new Warnings();
 
     final BlockingQueue<Thread> called = new LinkedBlockingQueue<>();
     final Semaphore finish = new Semaphore(0);
@@ -73,12 +77,53 @@ class PubSubTest {
         open(with("LANES").blockTimeout(HANG_LIMIT));
         broker.subscribe("t", "s", new SubscribeOptions().policy(PubSub.Policy.BLOCK), this::block);
         broker.publish("t", "a");
-        var patient = start(virtual, () -> broker.publish("t", "b"));
-        assertInstanceOf(
-                TimedOutException.class,
-                start(virtual, () -> broker.publish("t", "c")).interrupt().failure());
+        var publishers =
+                List.of(start(virtual, () -> broker.publish("t", "b")), start(virtual, () -> broker.publish("t", "b")));
+        eventually(() -> publishers.stream().anyMatch(Threads.Task::isParked)); // in the queue, or for a helper
+        Throwable failure = publishers.getFirst().interrupt().failure();
+        assertInstanceOf(InterruptedException.class, failure.getCause());
+        assertEquals(BrokerException.class, failure.getClass());
         finish.release(2);
-        assertEquals(1, patient.result());
+        assertEquals(1, publishers.getLast().result());
+    }
+
+    @Test
+    void aPublisherGivesUpAfterTheBlockTimeout() {
+        open(with("LANES").blockTimeout(Duration.ofMillis(30)));
+        broker.subscribe("t", "s", new SubscribeOptions().policy(PubSub.Policy.BLOCK), this::block);
+        broker.publish("t", "a");
+        assertThrows(TimedOutException.class, () -> broker.publish("t", "b"));
+        finish.release();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void closeWarnsAboutMessagesThatNoHandlerHasTaken(int published) throws Exception {
+        open(with("POOL"));
+        broker.createTopic("all");
+        broker.subscribe("all", "s", this::block);
+        for (int i = 0; i < published; i++) {
+            broker.publish("all", "a");
+        }
+        called.take();
+        var closing = start(true, Executors.callable(broker::close)).parked();
+        finish.release(2);
+        closing.result();
+        assertEquals(
+                published - 1,
+                warnings.with("closed before handlers got all messages (all/s has")
+                        .size());
+    }
+
+    @Test
+    void aLaneLogsAnError() throws Exception {
+        open(with("LANES").maxAttempts(1));
+        broker.subscribe("t", "s", (_, _) -> {
+            throw new NoClassDefFoundError();
+        });
+        broker.publish("t", "a");
+        broker.waitIdle(HANG_LIMIT);
+        assertEquals(1, warnings.with("a handler of topic t has failed").size());
     }
 
     @Test
@@ -121,6 +166,13 @@ class PubSubTest {
         }
         broker.waitIdle(HANG_LIMIT);
         assertEquals(published, handled.get());
+    }
+
+    @Test
+    void aPathKeepsItsBytes(@TempDir Path folder) {
+        Path file = Path.of(URI.create(folder.toUri() + "%FF+%20%25"));
+        open(new PubSubOptions().path(file));
+        assertTrue(Files.exists(file));
     }
 
     @Test

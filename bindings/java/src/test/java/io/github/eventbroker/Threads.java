@@ -16,9 +16,14 @@ final class Threads {
 
     /** A thread that makes a call. */
     record Task<T>(Thread thread, Future<T> future) {
-        /** Waits until the thread waits in Java. A thread in a native call is RUNNABLE. */
+        /** Returns whether the thread waits in Java. A thread in a native call is RUNNABLE. */
+        boolean isParked() {
+            return thread.getState().name().endsWith("WAITING");
+        }
+
+        /** Waits until the thread is parked. */
         Task<T> parked() throws Exception {
-            eventually(() -> future.isDone() || thread.getState().name().endsWith("WAITING"));
+            eventually(() -> future.isDone() || isParked());
             assertFalse(future.isDone(), "the call has not waited");
             return this;
         }

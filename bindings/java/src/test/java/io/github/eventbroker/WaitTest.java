@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.eventbroker.Consumer.Outcome;
 import io.github.eventbroker.Consumer.Rebalance;
@@ -64,6 +65,21 @@ class WaitTest {
         }
         broker.seek("full", "g", 0, 1);
         assertEquals(1, broker.publish("full", 0, "c"), "the interrupted record must have left the queue");
+    }
+
+    @Test
+    void aVirtualThreadWaitsInTheLibraryInSlices() throws Exception {
+        record Attempt(boolean virtual, long millis) {}
+        Callable<Attempt> wait = () -> Wait.inSlices(
+                broker.handle,
+                Deadline.after(Deadline.NO_LIMIT),
+                millis -> new Attempt(Thread.currentThread().isVirtual(), millis));
+        for (int i = 0; i < 300; i++) { // more than there are helpers
+            Attempt attempt = start(true, wait).result();
+            assertFalse(attempt.virtual);
+            assertTrue(attempt.millis > 0, "sleeping would miss a brief state");
+            assertTrue(attempt.millis < 100, "an interrupt must end the wait within 100 ms");
+        }
     }
 
     @Test

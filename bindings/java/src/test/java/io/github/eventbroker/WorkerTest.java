@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,17 +21,23 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loops and services. The topic has the records a and b in its only partition. */
 class WorkerTest {
     @AutoClose
     final EventBroker broker = new EventBroker(10);
+
+    @AutoClose
+    final Warnings warnings = new Warnings();
 
     final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
@@ -121,6 +128,27 @@ class WorkerTest {
     }
 
     @Test
+    void aServiceLogsWhatBecomesOfARecord() throws Exception {
+        try (var small = new EventBroker(1)) {
+            small.create("small", 1);
+            var options = new ServeOptions().backoff(Duration.ofMillis(2));
+            small.serve("small", "logs", options, record -> Integer.parseInt(record.payload()));
+            small.send("small", "a");
+            small.send("small", "b", new SendOptions(), HANG_LIMIT);
+            eventually(() -> !warnings.with("logs of small has no room for another dead letter")
+                    .isEmpty());
+        }
+        assertEquals(
+                List.of(
+                        "attempt=1] comes again after 2 ms",
+                        "attempt=2] comes again after 4 ms",
+                        "attempt=3] is a dead letter now"),
+                warnings.with("small, partition=0, offset=0").stream()
+                        .map(text -> text.replaceAll(".*, ", ""))
+                        .toList());
+    }
+
+    @Test
     void anInterruptEndsABusyLoopAndAWaitingLoop() throws Exception {
         broker.consume("t", "g").forEach(_ -> Thread.currentThread().interrupt());
         assertTrue(Thread.interrupted());
@@ -134,8 +162,12 @@ class WorkerTest {
     }
 
     @Test
-    void aForgottenLoopLeaves() throws Exception {
-        broker.consume("t", "g").iterator().next();
+    void aForgottenLoopLeavesAfterItsRecord() throws Exception {
+        var held = new AtomicReference<>(broker.consume("t", "g").iterator().next());
+        var loop = new WeakReference<>(held.get().loop);
+        System.gc();
+        assertFalse(loop.refersTo(null));
+        assertFalse(held.getAndSet(null).revoked());
         eventually(() -> {
             System.gc();
             return members().isEmpty();
@@ -166,7 +198,7 @@ class WorkerTest {
                 AssertionError.class,
                 assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT))
                         .getCause());
-        assertTrue(service.drain(HANG_LIMIT));
+        assertTrue(service.drain());
         assertEquals(List.of("a1", "a2", "a3"), List.copyOf(seen));
         assertEquals("a", broker.deadLetters("t", "g").getFirst().payload());
         assertRemaining();
@@ -201,17 +233,35 @@ class WorkerTest {
         assertRemaining("b1");
     }
 
-    @Test
-    void stopInterruptsALateHandlerAndCountsNoAttempt() throws Exception {
-        Service service = broker.serve("t", "g", new ServeOptions().workers(2), record -> {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateHandlerIsInterruptedAndHasNotFailed(boolean byInterrupt) throws Exception {
+        var options = new ServeOptions()
+                .workers(2)
+                .onError((_, _) -> seen.add("failed"))
+                .onAssigned(_ -> seen.add("assigned"))
+                .onRevoked(_ -> {
+                    Wait.checkInterrupt();
+                    seen.add("revoked");
+                });
+        Service service = broker.serve("t", "g", options, record -> {
             see(record);
             Thread.sleep(HANG_LIMIT);
         });
-        seen.take();
-        assertEquals(
-                List.of("a"),
-                service.stop(Duration.ZERO).stream().map(HeldRecord::payload).toList());
+        assertEquals(Set.of("assigned", "a1"), Set.of(seen.take(), seen.take()));
+        if (byInterrupt) {
+            Thread.currentThread().interrupt();
+            service.close();
+            assertTrue(Thread.interrupted());
+        } else {
+            assertEquals(
+                    List.of("a"),
+                    service.stop(Duration.ZERO).stream()
+                            .map(HeldRecord::payload)
+                            .toList());
+        }
         service.close();
+        assertEquals(List.of("revoked"), List.copyOf(seen));
         assertFalse(service.drain(Duration.ZERO));
         assertRemaining("a1", "b1");
     }
@@ -222,6 +272,46 @@ class WorkerTest {
         service.complete(broker.serve("t", "g", _ -> service.get().drain(HANG_LIMIT)));
         eventually(() -> members().isEmpty());
         assertRemaining("b1");
+    }
+
+    @Test
+    void handlersStopTheServicesOfEachOther() throws Exception {
+        var both = new CyclicBarrier(2);
+        var services = new CompletableFuture<List<Service>>();
+        Service.Handler stopAll = _ -> {
+            both.await();
+            services.get().forEach(Service::close);
+        };
+        services.complete(List.of(broker.serve("t", "g", stopAll), broker.serve("t", "h", stopAll)));
+        eventually(() -> broker.describe("t").groups().stream()
+                .allMatch(group -> group.members().isEmpty()));
+        assertRemaining("b1");
+    }
+
+    @Test
+    void aServiceOutlastsItsListenersButNotItsTopic() throws Exception {
+        var options = new ServeOptions()
+                .maxAttempts(1)
+                .onAssigned(List::clear)
+                .onError((_, _) -> List.of().clear());
+        Service service = broker.serve("t", "g", options, record -> Integer.parseInt(record.payload()));
+        broker.waitIdle("t", "g", HANG_LIMIT);
+        eventually(() -> !warnings.with("onAssigned").isEmpty());
+        assertEquals(2, warnings.with("onError").size());
+        broker.deleteTopic("t");
+        eventually(() -> !warnings.with("a service of group g of t has ended").isEmpty());
+        service.close();
+    }
+
+    @Test
+    void closingABorrowedBrokerLeavesItsServicesAndTopicsOpen() throws Exception {
+        var borrowed = EventBroker.fromHandle(broker.handle());
+        Topic topic = borrowed.topic("t");
+        Service service = borrowed.serve("t", "g", this::see);
+        borrowed.close();
+        topic.send("c", new SendOptions(), HANG_LIMIT);
+        assertTrue(service.drain());
+        assertEquals(List.of("a1", "b1", "c1"), List.copyOf(seen));
     }
 
     @Test
