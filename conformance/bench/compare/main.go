@@ -22,12 +22,11 @@ const (
 	chartFolder = "conformance/bench"
 	fullFile    = "conformance/bench/RESULTS.md"
 	readmeFile  = "README.md"
-	guideFile   = "broker/cluster/README.md"
 	javaFolder  = "build/bench/java" // missing if ci/bench found no JDK
 )
 
-// guideGroup is the group whose table is in the guide.
-const guideGroup = "cluster"
+// pages maps a group to a page with its own table, which --only and --write together replace.
+var pages = map[string]string{"cluster": "broker/cluster/README.md", "java": "bindings/java/README.md"}
 
 type options struct {
 	rounds int
@@ -55,7 +54,7 @@ func (o options) check() error {
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
-	case o.only == guideGroup && !o.smoke: // its table says how many rounds it has
+	case pages[o.only] != "" && !o.smoke: // its table says how many rounds it has
 	case o.write && (o.only != "" || o.smoke || o.rounds < 10):
 		return errors.New("--write: documents need all groups and at least 10 rounds")
 	}
@@ -106,8 +105,8 @@ func (o options) show(r results) error {
 	if err := r.writeCharts(filepath.Dir(resultsFile)); err != nil {
 		return err
 	}
-	if o.write && o.only == guideGroup {
-		err = writeBetween(guideFile, r.markdown())
+	if o.write && o.only != "" {
+		err = writeBetween(pages[o.only], r.markdown())
 	} else if o.write {
 		err = r.writeDocuments()
 	}

@@ -37,4 +37,5 @@ func TestOptionsAreRefused(t *testing.T) {
 	assert.Error(t, options{rounds: 10, write: true, only: "go"}.check())
 	assert.Error(t, options{rounds: 10, write: true, smoke: true}.check())
 	assert.NoError(t, options{rounds: 10, write: true}.check())
+	assert.NoError(t, options{rounds: 5, write: true, only: "java"}.check())
 }
