@@ -1,6 +1,7 @@
 package shop;
 
 import io.github.eventbroker.EventBroker;
+import java.time.Duration;
 
 public class Main {
     public static void main(String[] args) throws InterruptedException {
@@ -8,7 +9,7 @@ public class Main {
             broker.create("orders", 1);
             var billing = broker.serve("orders", "billing", order -> System.out.println("billed " + order.payload()));
             broker.send("orders", "book");
-            billing.drain();
+            billing.drain(Duration.ofMinutes(1));
         }
     }
 }

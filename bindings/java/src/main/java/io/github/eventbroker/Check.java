@@ -76,7 +76,7 @@ final class Check {
         return time.toEpochMilli();
     }
 
-    /** Returns the absolute path, as {@link Bytes} does. toString would change the bytes that the locale lacks. */
+    /** Returns the exact bytes of the absolute path, as a string of {@link Bytes}. toString depends on the locale. */
     static String path(String argument, Path path) {
         if (notNull(argument, path).getFileSystem() != FileSystems.getDefault()) {
             throw invalid(argument, "is not in the default file system");

@@ -311,8 +311,8 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Returns the records that the group has given up, in the order in which they were rejected. A group keeps at most
-     * as many dead letters of a partition as the partition holds records. After that, a failing record comes again and
+     * Returns the records that the group has given up, in the order in which they were rejected. For each partition, a
+     * group keeps at most {@code capacityPerPartition} dead letters. After that, a failing record comes again and
      * again, and blocks its partition until you call {@link #discard} or {@link #redeliver}.
      */
     public List<ConsumerRecord> deadLetters(String topic, String group) {

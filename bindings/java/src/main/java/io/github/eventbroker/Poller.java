@@ -24,11 +24,13 @@ final class Poller {
             return false;
         }
         CountDownLatch ready = WAITS.computeIfAbsent(handle, _ -> new CountDownLatch(1)); // first, to miss no wake-up
-        long started = start();
         try {
-            Call.run(started, c -> c.eventPollerWatch(handle));
+            Call.run(start(), c -> c.eventPollerWatch(handle));
         } catch (IllegalStateException _) { // the handle is closed, which the next call reports
             wake(handle);
+        } catch (RuntimeException | Error e) { // the entry would keep the thread from ending
+            wake(handle);
+            throw e;
         }
         return ready.await(deadline.millisLeft(), TimeUnit.MILLISECONDS);
     }
@@ -37,7 +39,12 @@ final class Poller {
         if (poller == 0) {
             int eventfd = Call.run(0, _ -> Libc.eventfd());
             long created = Call.run(0, Handle.numberFrom(c -> c.eventPoller(eventfd, c.output())));
-            Wait.daemon("eventbroker-poller").start(() -> run(created, eventfd));
+            try {
+                Wait.daemon("eventbroker-poller").start(() -> run(created, eventfd));
+            } catch (OutOfMemoryError e) { // the system has no thread left
+                close(created, eventfd);
+                throw e;
+            }
             poller = created;
         }
         return poller;
@@ -71,6 +78,10 @@ final class Poller {
                 Wait.forMemory();
             }
         }
+        close(created, eventfd);
+    }
+
+    private static void close(long created, int eventfd) {
         Call.run(created, Call::eventPollerClose);
         Call.run(0, _ -> Libc.close(eventfd));
     }

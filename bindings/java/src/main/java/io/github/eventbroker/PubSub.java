@@ -78,7 +78,7 @@ public final class PubSub implements AutoCloseable {
     private final Handle handle;
     private final Subscriptions subscriptions;
     private final long blockTimeout;
-    private final boolean warns; // whether close warns about messages that are lost
+    private final boolean warns; // whether close warns that messages may be lost
     private final Map<String, Lock> turns = new ConcurrentHashMap<>(); // topic => held by the first waiting publisher
 
     /** Creates a broker in memory, whose handlers run in {@link #drain}. */
@@ -239,7 +239,7 @@ public final class PubSub implements AutoCloseable {
     /**
      * Closes the broker, and waits for the running handlers, unless they have exceeded their timeout. An interrupt ends
      * the wait, and remains set. Waiting messages are not handled, so call {@link #waitIdle} first. Lanes and pools
-     * without a file log a warning about such messages. Closing twice is allowed.
+     * without a file log a warning if they are not idle. Closing twice is allowed.
      *
      * @throws StorageException from the first call, if the broker's file may lack changes
      */
@@ -248,8 +248,13 @@ public final class PubSub implements AutoCloseable {
         boolean first = !handle.isClosed();
         try {
             if (warns && !Subscriptions.isInsideHandler()) {
-                subscriptions.warnAboutWaiting();
+                Call.run(handle.number, c -> c.pubsubWaitIdle(0));
             }
+        } catch (TimedOutException e) {
+            String backlog = e.getMessage().replace("timed out: ", "");
+            Log.warn("closed before it was idle (" + backlog + "), so messages may be lost: call waitIdle first", null);
+        } catch (IllegalStateException _) {
+            // An earlier close has warned.
         } finally {
             handle.close();
         }

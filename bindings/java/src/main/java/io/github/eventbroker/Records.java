@@ -21,8 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * The loop acknowledges a record when it asks for the next record. It ends, and the member leaves its group, after
  * {@link #stop}, after its timeout, when the broker is closed, or when the thread is interrupted; the interrupt remains
- * set. If you catch an InterruptedException in the body, call {@link HeldRecord#release}, otherwise the unfinished
- * record is acknowledged. The loop throws {@link IllegalArgumentException} if the member is removed or the topic deleted.
+ * set. If you catch an InterruptedException in the body, call {@link HeldRecord#release} and restore the interrupt.
+ * Otherwise the unfinished record is acknowledged. The loop throws {@link IllegalArgumentException} if the member is
+ * removed or the topic deleted.
  *
  * <p>Java does not tell an iterator about {@code break}, {@code return} or an exception. So use {@code try}: {@link
  * #close} gives the record back, and counts no attempt. Without {@code try}, the member keeps its partitions until the

@@ -5,9 +5,13 @@ import io.github.eventbroker.Consumer.Rebalance;
 import io.github.eventbroker.Consumer.Settlement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -37,11 +41,14 @@ public final class Service implements AutoCloseable {
         void accept(List<Integer> partitions) throws Exception;
     }
 
+    // A thread in stop, drain or close => the service for which it waits.
+    private static final Map<Thread, Service> AWAITED = new ConcurrentHashMap<>();
+
     private final Member member;
     private final Handler handler;
     private final BiConsumer<HeldRecord, Throwable> onError; // null for a warning
     private final List<Worker> workers = new ArrayList<>();
-    private final List<ServiceThread> threads = new ArrayList<>(); // of the workers and of the listeners
+    private final List<Thread> threads = new ArrayList<>(); // of the workers and of the listeners
     private final Thread listening; // null without listeners
     private final AtomicInteger working; // workers that have not ended
     private final AtomicReference<Throwable> failure = new AtomicReference<>(); // the first since the last waitIdle
@@ -69,7 +76,8 @@ public final class Service implements AutoCloseable {
     /**
      * Takes no more records, waits until the running handlers have finished, and leaves the group. Records that wait
      * remain in the group; see {@link #drain}. After the timeout, the service leaves nevertheless and interrupts the
-     * handlers. Other members then get their records, and no attempt counts.
+     * handlers. Other members then get their records, and no attempt counts. It also interrupts a running listener, and
+     * does not wait for the last {@code onRevoked}.
      *
      * @return the records of the handlers that were too late
      */
@@ -81,24 +89,18 @@ public final class Service implements AutoCloseable {
      * Waits until the group has settled every record, and then stops. Use it at the end of a program, after the last
      * publish, because waiting records would be lost with the process. On a cluster they remain, so use {@link #stop}.
      *
-     * @return whether the group has settled every record in time; otherwise a warning says how many are left
+     * @return whether all records were settled and all handlers finished in time; a warning counts unsettled records
      */
     public boolean drain(Duration timeout) throws InterruptedException {
-        return drain(Deadline.after(Check.millis("timeout", timeout)));
-    }
-
-    /** Does the same as {@link #drain(Duration)}, without a limit of time. */
-    public boolean drain() throws InterruptedException {
-        return drain(Deadline.after(Deadline.NO_LIMIT));
-    }
-
-    private boolean drain(Deadline deadline) throws InterruptedException {
+        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
         boolean idle = true;
         try {
             Wait.inSlices(member.broker, mayWait() ? deadline : Deadline.after(0), this::waitInLibrary);
         } catch (BrokerException | IllegalArgumentException | IllegalStateException e) {
             Log.warn("a service stops before " + member + " is idle: " + e.getMessage(), null);
             idle = false;
+        } finally {
+            AWAITED.remove(Thread.currentThread());
         }
         return stop(deadline).isEmpty() && idle;
     }
@@ -130,17 +132,23 @@ public final class Service implements AutoCloseable {
         } catch (InterruptedException _) {
             giveUp();
             Thread.currentThread().interrupt();
+        } finally {
+            AWAITED.remove(Thread.currentThread());
         }
     }
 
     private List<HeldRecord> stop(Deadline deadline) throws InterruptedException {
-        if (!awaitEnd(deadline)) {
-            return giveUp();
+        try {
+            if (!awaitEnd(deadline)) {
+                return giveUp();
+            }
+            if (mayWait()) {
+                member.flush(deadline);
+            }
+            return List.of();
+        } finally {
+            AWAITED.remove(Thread.currentThread());
         }
-        if (mayWait()) {
-            member.flush(deadline);
-        }
-        return List.of();
     }
 
     /** Stops taking records, and waits for the threads. Returns false if the deadline comes first. */
@@ -159,7 +167,7 @@ public final class Service implements AutoCloseable {
     /** Leaves the group while handlers are running, and returns their records. */
     private List<HeldRecord> giveUp() {
         if (listening != null) {
-            listening.interrupt(); // before the member leaves, so that the last onRevoked starts without an interrupt
+            listening.interrupt(); // before leave, which starts the last onRevoked
         }
         List<HeldRecord> late =
                 workers.stream().map(Worker::takeAway).filter(Objects::nonNull).toList();
@@ -168,13 +176,17 @@ public final class Service implements AutoCloseable {
         return late;
     }
 
-    /** Returns false if the caller might wait for itself, directly or through other services. */
+    /** Notes the caller in AWAITED, and returns false if it would wait for itself, also through other services. */
     private boolean mayWait() {
-        if (!(Thread.currentThread() instanceof ServiceThread caller)) {
-            return true;
-        }
-        caller.stopping = true; // first, so that of two such callers at least one sees the other
-        return threads.stream().noneMatch(thread -> thread.stopping);
+        AWAITED.put(Thread.currentThread(), this); // first, so that the last thread of a cycle sees the cycle
+        return !needsCaller(new HashSet<>());
+    }
+
+    private boolean needsCaller(Set<Service> visited) {
+        return visited.add(this)
+                && threads.stream()
+                        .anyMatch(thread -> thread == Thread.currentThread()
+                                || AWAITED.get(thread) instanceof Service other && other.needsCaller(visited));
     }
 
     private long waitInLibrary(long timeout) {
@@ -188,9 +200,9 @@ public final class Service implements AutoCloseable {
         }
     }
 
-    private ServiceThread addThread(Runnable task) {
+    private Thread addThread(Runnable task) {
         String name = "eventbroker-" + member.topic + "-" + member.group + "-" + threads.size();
-        threads.add(new ServiceThread(name, task));
+        threads.add(Thread.ofPlatform().name(name).daemon(false).unstarted(task));
         return threads.getLast();
     }
 
@@ -200,9 +212,17 @@ public final class Service implements AutoCloseable {
         String fate = failed.outcome() == Outcome.REJECT
                 ? " is a dead letter now"
                 : " comes again after " + failed.rest().toMillis() + " ms";
-        boolean settled = member.settle(failed) == 1;
+        if (member.broker.isConnected()) { // an outage must not delay the warning
+            logFailure(record.toString(), error);
+            member.settle(failed);
+        } else {
+            logFailure(record + (member.settle(failed) == 1 ? fate : ""), error);
+        }
+    }
+
+    private void logFailure(String record, Throwable error) {
         if (onError == null) {
-            Log.warn("a handler of group " + member.group + " has failed: " + record + (settled ? fate : ""), error);
+            Log.warn("a handler of group " + member.group + " has failed: " + record, error);
         }
     }
 
@@ -217,7 +237,7 @@ public final class Service implements AutoCloseable {
             // The service has stopped, or its member was removed.
         }
         member.awaitLeave();
-        Thread.interrupted();
+        Thread.interrupted(); // an interrupt from giveUp was meant for an earlier listener
         report(onRevoked, member.waiting.revokeRest());
     }
 
@@ -229,20 +249,10 @@ public final class Service implements AutoCloseable {
         } catch (Throwable e) {
             Log.warn("onAssigned or onRevoked of " + member + " has failed", e);
         }
-        ((ServiceThread) Thread.currentThread()).stopping = false;
-    }
-
-    private static final class ServiceThread extends Thread {
-        volatile boolean stopping; // whether its running handler or listener has begun to stop a service
-
-        ServiceThread(String name, Runnable task) {
-            super(task, name);
-            setDaemon(false);
-        }
     }
 
     private final class Worker {
-        final ServiceThread thread = addThread(this::work);
+        final Thread thread = addThread(this::work);
         private final AtomicReference<HeldRecord> handling = new AtomicReference<>(); // while the user's code runs
         private volatile boolean late; // whether giveUp has taken its record
 
@@ -270,7 +280,6 @@ public final class Service implements AutoCloseable {
                 Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
                 handling.set(record);
                 Throwable error = handle(record);
-                thread.stopping = false;
                 if (handling.getAndSet(null) == null) { // stop has reported the record as late, so it is not settled
                     return;
                 }

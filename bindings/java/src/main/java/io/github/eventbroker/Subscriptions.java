@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The handlers of a PubSub, and the threads that take deliveries from the library and call the handlers. */
 final class Subscriptions {
@@ -28,7 +27,7 @@ final class Subscriptions {
      * its subscription stands still and close waits forever. Such a thread only marks its hand as dropped.
      */
     private static final class Hand {
-        volatile long token; // 0 after the delivery is settled
+        long token; // 0 after the delivery is settled
         long walk; // of drain, which holds the turn of a subscription until it is ended; 0 on a thread of the broker
         boolean called; // whether the handler or its filter got the message
         int outcome;
@@ -169,37 +168,9 @@ final class Subscriptions {
         }
     }
 
-    /** Logs a warning if there are messages that no handler has taken. */
-    void warnAboutWaiting() {
-        long taken =
-                hands.stream().filter(hand -> hand.token != 0).count(); // first, because handlers may end meanwhile
-        try {
-            broker.call(c -> c.pubsubWaitIdle(0));
-        } catch (IllegalStateException _) {
-            // An earlier close has warned.
-        } catch (TimedOutException e) {
-            // The numbers are the messages of one subscription, and how many other subscriptions have messages.
-            long left = Pattern.compile(" (\\d+) ")
-                    .matcher(e.getMessage())
-                    .results()
-                    .mapToLong(number -> Long.parseLong(number.group(1)))
-                    .sum();
-            if (left > taken) {
-                String backlog = e.getMessage().replace("timed out: ", "");
-                Log.warn("closed before handlers got all messages (" + backlog + "): call waitIdle before close", null);
-            }
-        }
-    }
-
+    /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
     private void work(long worker) {
         var hand = new Hand();
-        hands.add(hand);
-        work(worker, hand);
-        hands.remove(hand);
-    }
-
-    /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
-    private void work(long worker, Hand hand) {
         while (true) {
             try {
                 if (hand.token == 0) {
@@ -247,14 +218,19 @@ final class Subscriptions {
                 return null;
             }
             hand.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
-            while (true) {
+            for (int pauses = 1; ; pauses = Math.min(2 * pauses, 32)) { // each try collects the garbage
                 try {
                     return read(c.read().skip(8), since);
                 } catch (OutOfMemoryError e) { // giving up counts as an attempt, so the threads of the broker wait
                     if (hand.walk != 0 || broker.isClosed()) {
                         throw e;
                     }
-                    Wait.forMemory();
+                    if (pauses == 1) {
+                        Log.warn("a message does not fit into the heap, so its subscription waits", null);
+                    }
+                    for (int i = 0; i < pauses && !broker.isClosed(); i++) {
+                        Wait.forMemory();
+                    }
                 }
             }
         });

@@ -20,8 +20,7 @@ final class Wait {
     private static final ExecutorService HELPERS =
             Executors.newCachedThreadPool(daemon("eventbroker-call").factory());
 
-    // Limits the helpers that wait for virtual threads in inSlices. Further virtual threads sleep between their
-    // attempts.
+    // Limits the helpers of inSlices. Further virtual threads sleep between their attempts.
     private static final Semaphore WAITING_HELPERS = new Semaphore(256);
 
     private Wait() {}

@@ -96,23 +96,22 @@ class PubSubTest {
         finish.release();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void closeWarnsAboutMessagesThatNoHandlerHasTaken(int published) throws Exception {
+    @Test
+    void closeWarnsOnceIfTheBrokerIsNotIdle() throws Exception {
         open(with("POOL"));
-        broker.createTopic("all");
-        broker.subscribe("all", "s", this::block);
-        for (int i = 0; i < published; i++) {
-            broker.publish("all", "a");
-        }
+        broker.close();
+        open(with("POOL"));
+        broker.subscribe("t", "slow", this::block);
+        broker.publish("t", "a");
         called.take();
         var closing = start(true, Executors.callable(broker::close)).parked();
-        finish.release(2);
+        finish.release();
         closing.result();
+        broker.close();
         assertEquals(
-                published - 1,
-                warnings.with("closed before handlers got all messages (all/s has")
-                        .size());
+                List.of(
+                        "closed before it was idle (t/slow has 1 message), so messages may be lost: call waitIdle first"),
+                warnings.with("closed before"));
     }
 
     @Test

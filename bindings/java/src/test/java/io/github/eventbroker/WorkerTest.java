@@ -198,7 +198,7 @@ class WorkerTest {
                 AssertionError.class,
                 assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT))
                         .getCause());
-        assertTrue(service.drain());
+        assertTrue(service.drain(HANG_LIMIT));
         assertEquals(List.of("a1", "a2", "a3"), List.copyOf(seen));
         assertEquals("a", broker.deadLetters("t", "g").getFirst().payload());
         assertRemaining();
@@ -289,6 +289,35 @@ class WorkerTest {
     }
 
     @Test
+    void aHandlerWaitsForAServiceThatWaitsForAThird() throws Exception {
+        var busy = new CompletableFuture<Thread>();
+        Service third = broker.serve("t", "h", record -> {
+            see(record);
+            Thread.sleep(HANG_LIMIT);
+        });
+        seen.take();
+        Service second = broker.serve("t", "g", _ -> {
+            busy.complete(Thread.currentThread());
+            third.close();
+        });
+        eventually(() -> busy.get().getState() == Thread.State.TIMED_WAITING);
+        var late = new CompletableFuture<List<HeldRecord>>();
+        broker.serve("t", "f", _ -> late.complete(second.stop(Duration.ofMillis(1))));
+        assertEquals(1, late.get().size());
+    }
+
+    @Test
+    void aClosedServiceIsFreed() throws Exception {
+        var service = new AtomicReference<>(broker.serve("t", "g", _ -> {}));
+        var weak = new WeakReference<>(service.get());
+        service.getAndSet(null).close();
+        eventually(() -> {
+            System.gc();
+            return weak.refersTo(null);
+        });
+    }
+
+    @Test
     void aServiceOutlastsItsListenersButNotItsTopic() throws Exception {
         var options = new ServeOptions()
                 .maxAttempts(1)
@@ -310,7 +339,7 @@ class WorkerTest {
         Service service = borrowed.serve("t", "g", this::see);
         borrowed.close();
         topic.send("c", new SendOptions(), HANG_LIMIT);
-        assertTrue(service.drain());
+        assertTrue(service.drain(HANG_LIMIT));
         assertEquals(List.of("a1", "b1", "c1"), List.copyOf(seen));
     }
 
