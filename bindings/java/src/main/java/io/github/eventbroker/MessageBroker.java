@@ -22,7 +22,10 @@ public final class MessageBroker implements AutoCloseable {
 
     private final Handle handle;
 
-    /** Creates a broker without topics, which delivers a message to a group at most {@code maxAttempts} times, from 1. */
+    /**
+     * Creates a broker without topics. It delivers a message to a group at most {@code maxAttempts} times, which must be
+     * at least 1.
+     */
     public MessageBroker(int maxAttempts) {
         this(maxAttempts, new BrokerOptions());
     }

@@ -8,10 +8,11 @@
  *   <li>{@link Assign}: Kafka's range assignment
  * </ul>
  *
- * <p><b>Errors.</b> Methods throw {@link IllegalArgumentException} if an argument is null, malformed or out of range.
- * Brokers, topics and consumers throw {@link IllegalStateException} after {@code close}. Other failures are a {@link
- * BrokerException}. A call that throws one of these exceptions has changed nothing, except for an {@link
- * UnknownOutcomeException}, and a {@link StorageException} from {@link PubSub#drain} or {@link PubSub#close}.
+ * <p><b>Errors.</b> Methods throw {@link IllegalArgumentException} if an argument is malformed or out of range, or if it
+ * is null and its description does not allow that. Brokers, topics and consumers throw {@link IllegalStateException}
+ * after {@code close}. Other failures are a {@link BrokerException}. A call that throws one of these exceptions has
+ * changed nothing, except for an {@link UnknownOutcomeException}, and a {@link StorageException} from {@link
+ * PubSub#drain} or {@link PubSub#close}.
  *
  * <p><b>Values.</b> Names of topics, groups, members and subscriptions have 1 to 64 characters: letters A-Z and a-z,
  * digits, _ and -. Payloads have up to 1,024 bytes in UTF-8. {@link BrokerOptions} lift these limits. Durations are
