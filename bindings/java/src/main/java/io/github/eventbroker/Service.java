@@ -283,8 +283,10 @@ public final class Service implements AutoCloseable {
                 if (handling.getAndSet(null) == null) { // stop has reported the record as late, so it is not settled
                     return;
                 }
-                done = error == null ? record.success() : null;
-                if (error != null) {
+                if (error == null) {
+                    done = record.success();
+                } else {
+                    done = null;
                     fail(record, error);
                 }
             }

@@ -218,22 +218,27 @@ final class Subscriptions {
                 return null;
             }
             hand.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
-            for (int pauses = 1; ; pauses = Math.min(2 * pauses, 32)) { // each try collects the garbage
-                try {
-                    return read(c.read().skip(8), since);
-                } catch (OutOfMemoryError e) { // giving up counts as an attempt, so the threads of the broker wait
-                    if (hand.walk != 0 || broker.isClosed()) {
-                        throw e;
-                    }
-                    if (pauses == 1) {
-                        Log.warn("a message does not fit into the heap, so its subscription waits", null);
-                    }
-                    for (int i = 0; i < pauses && !broker.isClosed(); i++) {
-                        Wait.forMemory();
-                    }
+            return readOrWaitForMemory(c, since, hand);
+        });
+    }
+
+    /** Reads the delivery. If the heap is full, a thread of the broker waits, because giving up counts as an attempt. */
+    private Delivery readOrWaitForMemory(Call c, Ended since, Hand hand) {
+        for (int pauses = 1; ; pauses = Math.min(2 * pauses, 32)) { // each try collects the garbage
+            try {
+                return read(c.read().skip(8), since);
+            } catch (OutOfMemoryError e) {
+                if (hand.walk != 0 || broker.isClosed()) {
+                    throw e;
                 }
             }
-        });
+            if (pauses == 1) {
+                Log.warn("a message does not fit into the heap, so its subscription waits", null);
+            }
+            for (int i = 0; i < pauses && !broker.isClosed(); i++) {
+                Wait.forMemory();
+            }
+        }
     }
 
     private Delivery read(FrameReader in, Ended since) {

@@ -10,9 +10,9 @@
  *
  * <p><b>Errors.</b> Methods throw {@link IllegalArgumentException} if an argument is malformed or out of range, or if it
  * is null and its description does not allow that. Brokers, topics and consumers throw {@link IllegalStateException}
- * after {@code close}. Other failures are a {@link BrokerException}. A call that throws one of these exceptions has
- * changed nothing, except for an {@link UnknownOutcomeException}, and a {@link StorageException} from {@link
- * PubSub#drain} or {@link PubSub#close}.
+ * after {@code close}. Other failures are a {@link BrokerException}. A failed call changes nothing, except in two
+ * cases: a call with an {@link UnknownOutcomeException} may still take effect, and {@link PubSub#drain}
+ * and {@link PubSub#close} do their work before they throw a {@link StorageException}.
  *
  * <p><b>Values.</b> Names of topics, groups, members and subscriptions have 1 to 64 characters: letters A-Z and a-z,
  * digits, _ and -. Payloads have up to 1,024 bytes in UTF-8. {@link BrokerOptions} lift these limits. Durations are
