@@ -3,7 +3,7 @@
     <modelVersion>4.0.0</modelVersion>
     <groupId>io.github.eventbroker</groupId>
     <artifactId>eventbroker</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
 
     <name>EventBroker</name>
     <description>An in-process event broker: bounded partitioned logs with consumer groups</description>

@@ -124,7 +124,7 @@ def test_wrong_files(run_python: RunPython, tmp_path: Path) -> None:
         tmp_path: "which is not a file",
         text: "is not a shared library",
         foreign: "is built for another processor",
-        older: "has interface version 0.9, and 1.0 or a later 1.x is needed",
+        older: "has interface version 0.9, and 1.1 or a later 1.x is needed",
     }.items():
         assert message in import_error(run_python, file)
 

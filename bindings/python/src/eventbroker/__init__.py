@@ -93,7 +93,7 @@ __all__ = [
     "accelerated",
     "assign",
 ]
-__version__ = "0.1.0"
+__version__ = "0.2.0"
 
 # Tracebacks, pickles and help() show the name that users import.
 for _name in __all__:
