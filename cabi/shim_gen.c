@@ -455,3 +455,19 @@ int64_t eb_assign_range(const void *frame, int64_t frame_len, void *buf, int64_t
     SHIM_CHECK_ARGUMENT("cap", shim_check_size(cap));
     return shim_go_assign_range(SHIM_STRING(frame), (void *)buf, cap);
 }
+
+int64_t eb_event_topic_publish_many(uint64_t topic, const void *messages, int64_t messages_len, int64_t count, int64_t *offsets) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "messages", shim_check_string(messages, messages_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "offsets", shim_check_pointer(offsets, 8));
+    return shim_go_event_topic_publish_many(topic, SHIM_STRING(messages), count, (int64_t *)offsets);
+}
+
+int64_t eb_event_consumer_ack_many(uint64_t consumer, const eb_event_position *positions, int64_t count, uint8_t *acked) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "positions", shim_check_pointer(positions, 8));
+    SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_consumer_check, consumer, "acked", shim_check_pointer(acked, 1));
+    return shim_go_event_consumer_ack_many(consumer, (eb_event_position *)positions, count, (uint8_t *)acked);
+}

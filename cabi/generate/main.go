@@ -9,7 +9,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 )
+
+// deprecatedSection begins the last section of the header.
+const deprecatedSection = "/* Deprecated:"
 
 func main() {
 	dir := "." // cabi, where `go generate` runs the command
@@ -32,8 +36,13 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	code := comment.ReplaceAllString(string(header), "")
-	functions, err := parseFunctions(code)
+	functions, err := parseFunctions(comment.ReplaceAllString(string(header), ""))
+	if err != nil {
+		return nil, fmt.Errorf("eventbroker.h: %w", err)
+	}
+	current, _, _ := strings.Cut(string(header), deprecatedSection) // Java calls nothing in that section
+	current = comment.ReplaceAllString(current, "")
+	currentFunctions, err := parseFunctions(current)
 	if err != nil {
 		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
@@ -45,6 +54,6 @@ func generate(dir string) (map[string]string, error) {
 		"shim_gen.c":  shims(functions, handwritten),
 		"symbols.txt": symbols(functions),
 		"../bindings/python/src/eventbroker/_abi.py":                    pythonSignatures(functions),
-		"../bindings/java/src/main/java/io/github/eventbroker/Abi.java": javaClass(code, functions),
+		"../bindings/java/src/main/java/io/github/eventbroker/Abi.java": javaClass(current, currentFunctions),
 	}, nil
 }

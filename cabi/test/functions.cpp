@@ -89,7 +89,7 @@ int main(int, char **arguments) {
     const uint64_t closed = broker_with_topic(1, 1);
     CHECK_EQ(eb_event_close(closed), EB_OK);
     for (const Function &f : functions)
-        if (!f.closes())
+        if (!f.closes() && f.parameters[0].name != "call") /* see deprecated.c */
             check_pointers(f, open[f.kind()]);
     open.erase("");
     for (const Function &f : functions)
