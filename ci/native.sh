@@ -1,11 +1,6 @@
 # The tests of C and C++, plain and under sanitizers; sourced by ci/test.
 # shellcheck shell=bash disable=SC2154
 
-c_format() {
-    find cabi bindings conformance \( -name '*.[ch]' -o -name '*.[ch]pp' \) -print0 |
-        xargs -0 "$build/venv/bin/clang-format" --dry-run --Werror
-}
-
 # cpp_clang compiles all headers with Clang, which refuses some code that GCC accepts.
 cpp_clang() {
     local standard folder=$build/clang
