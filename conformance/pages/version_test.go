@@ -15,6 +15,7 @@ func TestVersion(t *testing.T) {
 	require.Len(t, version, 2)
 	for name, line := range map[string]string{
 		"bindings/python/src/eventbroker/__init__.py": `__version__ = "` + version[1] + `"`,
+		"broker/internal/version/version.go":          `const Number = "` + version[1] + `"`,
 		"conformance/cmd/conform/main.go":             `const version = "` + version[1] + `"`,
 		"bindings/java/pom.xml":                       "    <version>" + version[1] + "</version>",
 		"CHANGELOG.md":                                "## [" + version[1] + "]",
