@@ -111,7 +111,7 @@ func connect(ctx context.Context, t Transport, system string, limit int, o Optio
 	_, err := systems[system].newMachine(limit, o.Options)
 	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour), checkDuration("lease", lease, 2*maxStep, time.Hour))
 	limits, _ := broker.NewLimits(o.Options) // newMachine has validated them
-	c := &courier{transport: t, hello: hello{system, settings{limit, limits}, lease}}
+	c := &courier{transport: t, level: clientLevel, hello: hello{system, settings{limit, limits}, lease}}
 	if err == nil {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
@@ -137,7 +137,7 @@ func Reset(ctx context.Context, t Transport) error {
 	defer t.Close()
 	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
 	defer cancel()
-	c := &courier{transport: t, hello: hello{Lease: defaultLease}}
+	c := &courier{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
 	if err := c.open(ctx); err != nil {
 		return err
 	}

@@ -22,9 +22,13 @@ var (
 	errForgotten = fmt.Errorf("%w: the cluster has forgotten this connection, because it was reset or did not hear from it for an hour", broker.ErrUnknownOutcome)
 )
 
+// clientLevel is the level of new connections. Tests replace it.
+var clientLevel = codec.Latest
+
 // A courier carries the requests of a client. One goroutine sends; any may call watch and timeoutError.
 type courier struct {
 	transport Transport
+	level     codec.Level
 	hello     hello
 	number    uint64 // of the last request that was answered
 
@@ -38,7 +42,7 @@ type courier struct {
 // open opens a session.
 func (c *courier) open(ctx context.Context) error {
 	client := newID()
-	a, err := c.repeat(ctx, request{Kind: openRequest, Client: client, Data: codec.Append(nil, c.hello)}, false)
+	a, err := c.repeat(ctx, request{Kind: openRequest, Client: client, Data: c.level.Append(nil, c.hello)}, false)
 	if err != nil && ctx.Err() != nil {
 		return withCancel(ctx, c.timeoutError())
 	}
@@ -75,8 +79,8 @@ func (c *courier) end(ctx context.Context, k kind) error {
 // send returns the results of the first calls; the other calls were not made. After errNotSent, it
 // is as if send had not been called. After any other error, the session is over.
 func (c *courier) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
-	data, err := c.exchange(ctx, codec.Append(nil, calls))
-	if err == nil && (codec.Decode(data, &results) != nil || len(results) > len(calls)) {
+	data, err := c.exchange(ctx, c.level.Append(nil, calls))
+	if err == nil && (c.level.Decode(data, &results) != nil || len(results) > len(calls)) {
 		err = fmt.Errorf("%w: the answer is malformed", broker.ErrUnknownOutcome)
 	}
 	if err != nil && !errors.Is(err, errNotSent) {
@@ -115,13 +119,15 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 	}
 	enough := attemptTime + attemptTime*time.Duration(size)/smallPart
 	limit := min(enough, c.hello.Lease/2) // so that the lease outlasts one lost attempt
-	for data := encode(r); ctx.Err() == nil; mayWithdraw, limit = false, enough {
+	for data := encode(c.level, r); ctx.Err() == nil; mayWithdraw, limit = false, enough {
 		a, err := c.attempt(ctx, data, limit)
 		c.note(ctx, a, err)
 		switch {
 		case mayWithdraw && errors.Is(err, broker.ErrUnreachable):
 			return a, errNotSent
-		case err != nil:
+		case errors.Is(err, ErrFormat) && r.Kind == openRequest:
+			return a, fmt.Errorf("%w: %w", broker.ErrUnreachable, err)
+		case err != nil: // also ErrFormat, because a newer replica may have got the same request
 			sleep(ctx, retryPause)
 		case a.Forgotten:
 			return a, errForgotten
@@ -144,8 +150,9 @@ func (c *courier) attempt(ctx context.Context, request []byte, limit time.Durati
 	if err != nil {
 		return a, err
 	}
-	if err = decode(data, &a); errors.Is(err, ErrFormat) { // then the replica could not read the request either
-		err = fmt.Errorf("%w: the replica answers in the %w", broker.ErrUnreachable, err)
+	level, err := decode(c.level, data, &a)
+	if err == nil && level < c.level {
+		err = fmt.Errorf("%w: this client needs level %d, but the replica knows only up to level %d; upgrade every eventbroker-replica before the clients", ErrFormat, c.level, level)
 	}
 	return a, err
 }
@@ -169,6 +176,9 @@ func (c *courier) timeoutError() error {
 	if errors.Is(c.trouble, broker.ErrUnreachable) {
 		return c.trouble
 	}
+	if errors.Is(c.trouble, ErrFormat) {
+		return fmt.Errorf("%w: %w", broker.ErrUnreachable, c.trouble)
+	}
 	return fmt.Errorf("%w: the cluster does not answer", broker.ErrTimedOut)
 }
 
@@ -180,9 +190,9 @@ func (c *courier) watch(ctx context.Context, data []byte) bool {
 			wait = min(wait, time.Until(deadline))
 		}
 		c.mu.Lock()
-		r := request{Kind: watchRequest, Client: c.client, Session: c.session, Data: codec.Append(nil, condition{c.position, wait, data})}
+		r := request{Kind: watchRequest, Client: c.client, Session: c.session, Data: c.level.Append(nil, condition{c.position, wait, data})}
 		c.mu.Unlock()
-		if a, err := c.attempt(ctx, encode(r), wait+attemptTime); err != nil {
+		if a, err := c.attempt(ctx, encode(c.level, r), wait+attemptTime); err != nil {
 			sleep(ctx, retryPause)
 		} else if !a.More {
 			return true

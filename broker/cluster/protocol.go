@@ -12,34 +12,40 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// format is the first byte of every request, answer, entry and snapshot. It stands for their
-// layout, which TestFormat pins, and for the behaviour of the brokers: a log must give the same state
-// in every version that reads it.
-const format = 1
+// Every request, answer, entry and snapshot begins with its [codec.Level]:
+//
+//   - A client sends requests of its latest level, and gets answers of the same level.
+//   - A replica refuses a request of an unknown level by answering at a lower one.
+//   - An entry has requests of one level. A replica stops at an entry of an unknown level.
+//   - A snapshot has the highest level of the entries so far.
+//
+// So a new replica writes only what an old one can read, until the first new client connects.
 
-// ErrFormat means that data comes from a version of this library with another format.
+// ErrFormat means that data comes from a version of this library with a newer format.
 var ErrFormat = errors.New("unknown format")
 
-func encode(value any) []byte { return codec.Append([]byte{format}, value) }
+func encode(level codec.Level, value any) []byte { return level.Append([]byte{byte(level)}, value) }
 
-func decode(data []byte, pointer any) error {
+// decode returns the level of the data, which must not be above latest.
+func decode(latest codec.Level, data []byte, pointer any) (codec.Level, error) {
 	if len(data) == 0 {
-		return io.ErrUnexpectedEOF
+		return 0, io.ErrUnexpectedEOF
 	}
-	if err := checkFormat(data[0]); err != nil {
-		return err
+	level := codec.Level(data[0])
+	if err := checkLevel(latest, level); err != nil {
+		return 0, err
 	}
-	return codec.Decode(data[1:], pointer)
+	return level, level.Decode(data[1:], pointer)
 }
 
-func checkFormat(found byte) error {
-	if found == format {
+func checkLevel(latest, found codec.Level) error {
+	if codec.First <= found && found <= latest {
 		return nil
 	}
-	return fmt.Errorf("%w %d: this version of eventbroker reads only format %d", ErrFormat, found, format)
+	return fmt.Errorf("%w: it has level %d, but this version knows only up to level %d; upgrade eventbroker-replica", ErrFormat, found, latest)
 }
 
-// newID returns the ID of a client or a replica. TestFormat replaces it.
+// newID returns the ID of a client or a replica. Tests replace it.
 var newID = rand.Uint64
 
 const (
@@ -101,16 +107,19 @@ type batch struct {
 	Requests []request
 }
 
-// probe replaces the format in an entry with which a replica only tests the log. Such an entry is
-// the same in all formats, so that starting another version harms no running replica.
+// probe replaces the level in an entry with which a replica only tests the log. The rest of the
+// entry has the first level, so that starting another version harms no running replica.
 const probe = 0
 
 // decodeBatch decodes the data of an entry.
-func decodeBatch(data []byte) (b batch, err error) {
+func decodeBatch(latest codec.Level, data []byte) (b batch, err error) {
 	if len(data) > 0 && data[0] == probe {
-		err = codec.Decode(data[1:], &b)
+		err = codec.First.Decode(data[1:], &b)
 	} else {
-		err = decode(data, &b)
+		_, err = decode(latest, data, &b)
 	}
 	return b, err
 }
+
+// level returns the level of an entry that is not empty.
+func (e Entry) level() codec.Level { return max(codec.Level(e.Data[0]), codec.First) }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -42,6 +43,7 @@ type Replica struct {
 	log     Log
 	options ReplicaOptions
 	id      uint64
+	latest  codec.Level // the highest level that it knows
 	healthy atomic.Bool
 	ready   chan struct{}
 	queued  signal
@@ -65,8 +67,11 @@ type Replica struct {
 // A pending is a request that waits for its answer.
 type pending struct {
 	request request
+	level   codec.Level
 	reply   func([]byte)
 }
+
+func (p *pending) answer(a *answer) { p.reply(encode(p.level, a)) }
 
 type flight struct {
 	requests []pending
@@ -76,7 +81,7 @@ type flight struct {
 // NewReplica returns a replica. Start it with [Replica.Run].
 func NewReplica(log Log, o ReplicaOptions) *Replica {
 	o.SnapshotBytes, o.Logger = cmp.Or(o.SnapshotBytes, 16<<20), cmp.Or(o.Logger, slog.Default())
-	return &Replica{log: log, options: o, id: newID(), ready: make(chan struct{}), queued: newSignal(),
+	return &Replica{log: log, options: o, id: newID(), latest: codec.Latest, ready: make(chan struct{}), queued: newSignal(),
 		state: newState(), flights: map[uint64]*flight{}, watches: map[*watch]bool{}, tick: time.NewTimer(0)}
 }
 
@@ -158,8 +163,10 @@ func (r *Replica) position() uint64 {
 // perhaps later; reply must neither block nor call the replica.
 func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 	p := pending{reply: reply}
-	if decode(request, &p.request) != nil || len(p.request.Data) > maxPart {
-		reply(encode(answer{Error: remote.NewError(remote.ErrMalformed)}))
+	level, err := decode(r.latest, request, &p.request)
+	p.level = cmp.Or(level, r.latest)
+	if err != nil || len(p.request.Data) > maxPart {
+		p.answer(&answer{Error: remote.NewError(remote.ErrMalformed)})
 		return
 	}
 	r.mu.Lock()
@@ -167,7 +174,7 @@ func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 	if p.request.Kind == watchRequest {
 		r.addWatch(p)
 	} else if known := r.state.recall(&p.request); known != nil && !r.state.needsRenewal(&p.request) {
-		reply(encode(known))
+		p.answer(known)
 	} else {
 		r.queue = append(slices.DeleteFunc(r.queue, func(old pending) bool { return old.request.Client == p.request.Client }), p)
 		r.queued.raise()
@@ -209,20 +216,30 @@ func (r *Replica) waitForWork(ctx context.Context) bool {
 	return false
 }
 
+// nextBatch takes the oldest request from the queue, and later ones of the same level.
 func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	b, f, size := batch{Replica: r.id, Serial: serial}, &flight{landed: make(chan struct{})}, overhead
-	for _, p := range r.queue {
-		if size += overhead + len(p.request.Data); size > MaxMessage {
-			break
-		}
-		b.Requests, f.requests = append(b.Requests, p.request), append(f.requests, p)
+	level, left := codec.First, r.queue[:0]
+	if len(r.queue) > 0 {
+		level = r.queue[0].level
 	}
-	r.queue = slices.Delete(r.queue, 0, len(f.requests))
+	for _, p := range r.queue {
+		if p.level == level {
+			size += overhead + len(p.request.Data)
+		}
+		if p.level == level && size <= MaxMessage {
+			b.Requests, f.requests = append(b.Requests, p.request), append(f.requests, p)
+		} else {
+			left = append(left, p)
+		}
+	}
+	clear(r.queue[len(left):])
+	r.queue = left
 	r.flights[serial] = f
 	delete(r.flights, serial-keptBatches)
-	if data = encode(b); len(b.Requests) == 0 && !r.Healthy() {
+	if data = encode(level, b); len(b.Requests) == 0 && !r.Healthy() {
 		data[0] = probe
 	}
 	return data, f.landed
@@ -248,7 +265,7 @@ func (r *Replica) follow(ctx context.Context) error {
 
 // apply applies the next entry. The caller holds r.mu, also for land, setTick and save.
 func (r *Replica) apply(ctx context.Context, e Entry) error {
-	b, err := decodeBatch(e.Data)
+	b, err := decodeBatch(r.latest, e.Data)
 	if errors.Is(err, ErrFormat) {
 		return fmt.Errorf("entry %d: %w", e.Position, err)
 	} else if err != nil {
@@ -276,7 +293,7 @@ func (r *Replica) land(f *flight, answers []*answer) {
 	defer close(f.landed)
 	for i, p := range f.requests {
 		if answers[i] != nil {
-			p.reply(encode(answers[i]))
+			p.answer(answers[i])
 		}
 	}
 	if r.healthy.Swap(true) {
@@ -318,7 +335,7 @@ func (r *Replica) save(ctx context.Context) {
 func (r *Replica) load(ctx context.Context) error {
 	return r.log.Load(ctx, func(from io.Reader) error {
 		var size byteCount
-		loaded, err := readState(io.TeeReader(from, &size))
+		loaded, err := readState(r.latest, io.TeeReader(from, &size))
 		if err != nil {
 			r.options.Logger.Warn("cannot read a snapshot", "error", err)
 			return err

@@ -15,8 +15,11 @@ import (
 
 // A snapshot is a copy of the state: the ledger, and the images of the machines in the order of
 // their names. It shares the payloads with the state, so making it takes little time. Stored, it
-// begins with the format and ends with a CRC-32.
-type snapshot []any
+// begins with its level and ends with a CRC-32.
+type snapshot struct {
+	level codec.Level
+	parts []any
+}
 
 // residue is the CRC-32 of any data that ends with its own CRC-32.
 const residue = 0x2144df1c
@@ -28,21 +31,21 @@ func (s *state) snapshot() snapshot {
 		copied := *c
 		l.Sessions[client] = &copied
 	}
-	parts := snapshot{l}
+	parts := []any{l}
 	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
 		parts = append(parts, s.machines[name].Image())
 	}
-	return parts
+	return snapshot{s.level, parts}
 }
 
 func (s snapshot) write(w io.Writer) error {
 	sum := crc32.NewIEEE()
 	w = io.MultiWriter(w, sum)
-	if _, err := w.Write([]byte{format}); err != nil {
+	if _, err := w.Write([]byte{byte(s.level)}); err != nil {
 		return err
 	}
-	for _, part := range s {
-		if err := codec.Write(w, part); err != nil {
+	for _, part := range s.parts {
+		if err := s.level.Write(w, part); err != nil {
 			return err
 		}
 	}
@@ -51,11 +54,14 @@ func (s snapshot) write(w io.Writer) error {
 
 // readState reads a snapshot. It fails with the reader's error, [ErrFormat] or
 // [broker.ErrDamaged].
-func readState(from io.Reader) (*state, error) {
+func readState(latest codec.Level, from io.Reader) (*state, error) {
 	sum, watched := crc32.NewIEEE(), &source{Reader: from}
 	r, s := bufio.NewReader(io.TeeReader(watched, sum)), newState()
-	if found, err := r.ReadByte(); err == nil && found != format {
-		return nil, checkFormat(found)
+	if found, err := r.ReadByte(); err == nil {
+		s.level = codec.Level(found)
+	}
+	if err := checkLevel(latest, s.level); err != nil {
+		return nil, err
 	}
 	images, err := s.readParts(r)
 	rest, _ := io.Copy(io.Discard, r)
@@ -73,7 +79,7 @@ func readState(from io.Reader) (*state, error) {
 
 // readParts reads the ledger, creates empty machines, and returns their images.
 func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
-	if err := codec.Read(r, &s.ledger); err != nil {
+	if err := s.level.Read(r, &s.ledger); err != nil {
 		return nil, err
 	}
 	images := map[string]any{}
@@ -82,7 +88,7 @@ func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
 			return nil, err
 		}
 		images[name] = s.machines[name].Image()
-		if err := codec.Read(r, images[name]); err != nil {
+		if err := s.level.Read(r, images[name]); err != nil {
 			return nil, err
 		}
 	}

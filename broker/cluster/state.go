@@ -28,6 +28,7 @@ const (
 type state struct {
 	ledger
 	machines map[string]remote.Machine // by system
+	level    codec.Level               // the highest of all entries
 }
 
 // A ledger is the state without the brokers.
@@ -55,13 +56,13 @@ type session struct {
 }
 
 func newState() *state {
-	return &state{ledger{Settings: map[string]settings{}, Sessions: map[uint64]*session{}}, map[string]remote.Machine{}}
+	return &state{ledger{Settings: map[string]settings{}, Sessions: map[uint64]*session{}}, map[string]remote.Machine{}, codec.First}
 }
 
 // apply applies an entry. It returns an answer for each request, or nil if the request is obsolete.
 func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
-	s.Position, s.Time = e.Position, e.Time.Round(0)
+	s.Position, s.Time, s.level = e.Position, e.Time.Round(0), max(s.level, e.level())
 	if e.Data[0] != probe { // a probe does not show that clients can renew their leases
 		step := max(s.Time.Sub(s.Counted), 0)
 		if step <= maxStep || s.Slow {
@@ -71,7 +72,7 @@ func (s *state) apply(e Entry, requests []request) []*answer {
 	}
 	answers := make([]*answer, len(requests))
 	for i := range requests {
-		answers[i] = s.applyRequest(&requests[i])
+		answers[i] = s.applyRequest(e.level(), &requests[i])
 	}
 	if s.Clock/leaseCheck != before/leaseCheck {
 		s.checkLeases()
@@ -79,14 +80,14 @@ func (s *state) apply(e Entry, requests []request) []*answer {
 	return answers
 }
 
-func (s *state) applyRequest(r *request) *answer {
+func (s *state) applyRequest(level codec.Level, r *request) *answer {
 	if r.Kind == openRequest && s.Sessions[r.Client] == nil {
-		if err := s.open(r); err != nil {
+		if err := s.open(level, r); err != nil {
 			return &answer{Error: remote.NewError(err), Position: s.Position}
 		}
 	}
 	if c := s.find(r); c != nil && r.Number == c.Number+1 {
-		s.advance(c, r)
+		s.advance(c, level, r)
 	} else if c != nil && r.Number == c.Number {
 		c.Renewed = s.Clock
 	}
@@ -124,9 +125,9 @@ func (s *state) needsRenewal(r *request) bool {
 	return s.Clock-c.Renewed > c.Lease/4
 }
 
-func (s *state) open(r *request) error {
+func (s *state) open(level codec.Level, r *request) error {
 	var h hello
-	if codec.Decode(r.Data, &h) != nil {
+	if level.Decode(r.Data, &h) != nil {
 		return remote.ErrMalformed
 	}
 	if h.System != "" {
@@ -174,7 +175,7 @@ func (s settings) compare(has settings, limit string) error {
 }
 
 // advance applies the next request of a session.
-func (s *state) advance(c *session, r *request) {
+func (s *state) advance(c *session, level codec.Level, r *request) {
 	c.Number, c.Renewed, c.Results = r.Number, s.Clock, nil
 	if c.Absent && r.Kind != closeRequest {
 		s.setPresence(r.Client, remote.Present)
@@ -183,7 +184,7 @@ func (s *state) advance(c *session, r *request) {
 	case partRequest:
 		c.Parts = append(c.Parts, r.Data...)
 	case callsRequest:
-		c.Results, c.Parts = s.call(c, append(c.Parts, r.Data...)), nil
+		c.Results, c.Parts = s.call(c, level, append(c.Parts, r.Data...)), nil
 	case closeRequest:
 		s.setPresence(r.Client, remote.Gone)
 	case resetRequest:
@@ -196,18 +197,18 @@ func (s *state) advance(c *session, r *request) {
 // call returns the results of a list of calls, or nil if the list is malformed. It leaves out the
 // remaining calls when the results are long; otherwise one short entry could exhaust the memory of
 // every replica that ever reads it.
-func (s *state) call(c *session, data []byte) []byte {
+func (s *state) call(c *session, level codec.Level, data []byte) []byte {
 	var calls [][]byte
 	m := s.machines[c.System]
-	if m == nil || codec.Decode(data, &calls) != nil {
+	if m == nil || level.Decode(data, &calls) != nil {
 		return nil
 	}
 	results := make([]remote.Result, 0, len(calls))
 	for i, size := 0, 0; i < len(calls) && size < longResults; i++ {
-		results = append(results, m.Apply(c.ID, s.Time, calls[i]))
+		results = append(results, m.Apply(c.ID, s.Time, level, calls[i]))
 		size += len(results[i].Value)
 	}
-	return codec.Append(nil, results)
+	return level.Append(nil, results)
 }
 
 func (s *state) checkLeases() {

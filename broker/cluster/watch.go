@@ -1,10 +1,6 @@
 package cluster
 
-import (
-	"time"
-
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
-)
+import "time"
 
 // longestWatch is how long a replica keeps a watch. The client then asks again; otherwise it
 // would not notice that the replica has died.
@@ -25,7 +21,7 @@ type watch struct {
 
 func (r *Replica) addWatch(p pending) {
 	w := &watch{pending: p}
-	if codec.Decode(p.request.Data, &w.condition) != nil {
+	if p.level.Decode(p.request.Data, &w.condition) != nil {
 		return
 	}
 	r.watches[w] = true
@@ -49,7 +45,7 @@ func (r *Replica) checkWatch(w *watch) {
 		return
 	}
 	if w.state != r.state {
-		w.state, w.due = r.state, r.state.machines[c.System].Watch(w.condition.Data)
+		w.state, w.due = r.state, r.state.machines[c.System].Watch(w.level, w.condition.Data)
 	}
 	if left := w.due() - max(r.state.Time.UnixMilli(), 0); left <= 0 {
 		r.endWatch(w, answer{})
@@ -62,6 +58,6 @@ func (r *Replica) endWatch(w *watch, a answer) {
 	if r.watches[w] {
 		delete(r.watches, w)
 		w.timer.Stop()
-		w.reply(encode(a))
+		w.answer(&a)
 	}
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/stretchr/testify/assert"
 )
 
@@ -29,6 +30,7 @@ type world struct {
 	down     atomic.Bool // the log stores nothing
 	loadTime atomic.Int64
 	skew     atomic.Int64
+	ahead    codec.Level // levels that new replicas know beyond the latest
 
 	mu        sync.Mutex
 	entries   []Entry
@@ -57,6 +59,7 @@ func inWorld(t *testing.T, test func(*testing.T, *world)) {
 
 func (w *world) start() *process {
 	r := NewReplica(w, ReplicaOptions{SnapshotBytes: 4 << 10, Logger: slog.New(slog.DiscardHandler)})
+	r.latest += w.ahead
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- r.Run(ctx) }()
@@ -77,7 +80,7 @@ func (w *world) reload() (err error) {
 		r := w.replicas[i].Load()
 		r.mu.Lock()
 		_ = r.state.snapshot().write(&data)
-		r.state, err = readState(&data)
+		r.state, err = readState(r.latest, &data)
 		r.mu.Unlock()
 	}
 	return err

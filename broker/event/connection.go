@@ -109,7 +109,7 @@ func (c *call) checkLengths(b *Broker) error {
 
 // watch waits until the call is worth making.
 func (n *connection) watch(ctx context.Context, c call) error {
-	return n.client.Watch(ctx, codec.Append(nil, &c))
+	return n.client.Watch(ctx, codec.Latest.Append(nil, &c))
 }
 
 // close stops the senders first, because their results end with the session.

@@ -50,22 +50,33 @@ type partitionClaim struct {
 	Moved   int64          // stamp of the last change of the owner
 }
 
+// operations are the values of [call.Op].
+var operations = codec.Operations{
+	1: {"create", "topic", "topics", "groups", "describe", "delete_topic", "delete_group", "publish", "publish_many",
+		"ack_many", "dead_letters", "redeliver", "discard", "seek", "join", "join_new", "give_back", "backlog",
+		"send", "start_send", "stop_send", "ack", "retry", "leave", "poll", "next", "ownership"},
+}
+
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
 func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
 	b, err := New(capacityPerPartition, options)
 	return &machine{broker: b, senders: map[int64]ownedSender{}}, err
 }
 
-func (m *machine) Apply(from remote.Session, now time.Time, data []byte) remote.Result {
+func (m *machine) Apply(from remote.Session, now time.Time, level codec.Level, data []byte) remote.Result {
 	var c call
-	if codec.Decode(data, &c) != nil {
-		return remote.NewResult(nil, remote.ErrMalformed)
+	if level.Decode(data, &c) != nil {
+		return remote.NewResult(level, nil, remote.ErrMalformed)
+	}
+	if !level.Has(operations, c.Op) {
+		c.Op = "" // is refused, but takes a stamp like every call
 	}
 	m.stamp++
 	m.session, m.now, m.undo = from, time.UnixMilli(min(max(now.UnixMilli(), 0), 1000*latest)), nil
-	result := remote.NewResult(m.apply(&c))
+	value, err := m.apply(&c)
+	result := remote.NewResult(level, value, err)
 	if m.undo != nil {
-		result.Undo = codec.Append(nil, m.undo)
+		result.Undo = level.Append(nil, m.undo)
 	}
 	return result
 }
@@ -339,9 +350,9 @@ func (m *machine) stopSend(stamp int64) (Position, error) {
 	return s.Stop()
 }
 
-func (m *machine) Watch(condition []byte) func() int64 {
+func (m *machine) Watch(level codec.Level, condition []byte) func() int64 {
 	var c call
-	_ = codec.Decode(condition, &c) // any condition is harmless
+	_ = level.Decode(condition, &c) // any condition is harmless
 	return func() int64 { return m.due(&c) }
 }
 

@@ -18,6 +18,11 @@ type call struct {
 	Attempt, Room             int
 }
 
+// operations are the values of [call.Op].
+var operations = codec.Operations{
+	1: {"create_topic", "publish", "poll", "ack", "nack", "dead_letters"},
+}
+
 type polled struct {
 	Delivery Delivery
 	Waits    bool
@@ -52,16 +57,17 @@ func NewMachine(maxAttempts int, options Options) (remote.Machine, error) {
 	return machine{b}, err
 }
 
-func (machine) Watch([]byte) func() int64 { return func() int64 { return remote.Never } }
+func (machine) Watch(codec.Level, []byte) func() int64 { return func() int64 { return remote.Never } }
 
 func (machine) SetPresence(remote.Session, remote.Presence) {}
 
-func (m machine) Apply(_ remote.Session, _ time.Time, data []byte) remote.Result {
+func (m machine) Apply(_ remote.Session, _ time.Time, level codec.Level, data []byte) remote.Result {
 	var c call
-	if codec.Decode(data, &c) != nil {
-		return remote.NewResult(nil, remote.ErrMalformed)
+	if level.Decode(data, &c) != nil || !level.Has(operations, c.Op) {
+		return remote.NewResult(level, nil, remote.ErrMalformed)
 	}
-	return remote.NewResult(c.apply(m.broker))
+	value, err := c.apply(m.broker)
+	return remote.NewResult(level, value, err)
 }
 
 func (c *call) apply(b *Broker) (any, error) {

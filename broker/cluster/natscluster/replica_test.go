@@ -80,7 +80,7 @@ func TestReplica_RefusesUnreadableSnapshots(t *testing.T) {
 	save(t, l, 1, "\x01damaged")
 	_, err := tryReplica(t, url, ReplicaOptions{})
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	save(t, l, 2, "\x02from the future")
+	save(t, l, 2, "\xfffrom the future")
 	_, err = tryReplica(t, url, ReplicaOptions{})
 	require.ErrorIs(t, err, cluster.ErrFormat)
 }

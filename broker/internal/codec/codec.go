@@ -2,12 +2,14 @@
 // Unlike with encoding/gob, equal values give equal bytes, and a value need not fit into a buffer.
 //
 // Numbers are varints. Strings, slices, maps and pointers begin with their number of elements.
-// Structs are their fields in order, without names; all fields must be exported.
+// Structs are their fields in order, without names; all fields must be exported. The bytes do not
+// contain their [Level], so the reader must know it.
 package codec
 
 import (
 	"bytes"
 	"encoding/binary"
+	"fmt"
 	"io"
 	"reflect"
 	"slices"
@@ -19,22 +21,24 @@ const block = 64 << 10
 
 var timeType = reflect.TypeFor[time.Time]()
 
-// Append appends the value, or the value that it points to.
-func Append(dst []byte, value any) []byte {
-	e := encoder{bytes: dst}
+// Append appends the value, or the value that it points to. It leaves out fields of higher levels.
+func (l Level) Append(dst []byte, value any) []byte {
+	e := encoder{level: l, bytes: dst}
 	e.encode(reflect.Indirect(reflect.ValueOf(value)))
 	return e.bytes
 }
 
-// Write writes the same bytes as [Append].
-func Write(w io.Writer, value any) error {
-	e := encoder{w: w}
+// Write writes the same bytes as [Level.Append], but fails if a field of a higher level is set,
+// because its value would be lost.
+func (l Level) Write(w io.Writer, value any) error {
+	e := encoder{level: l, w: w}
 	e.encode(reflect.Indirect(reflect.ValueOf(value)))
 	e.flush()
 	return e.err
 }
 
 type encoder struct {
+	level Level
 	bytes []byte
 	w     io.Writer // nil to keep all bytes
 	err   error
@@ -96,7 +100,7 @@ func (e *encoder) encodeMap(v reflect.Value) {
 	}
 	var pairs []pair
 	for key, value := range v.Seq2() {
-		pairs = append(pairs, pair{Append(nil, key.Interface()), value})
+		pairs = append(pairs, pair{e.level.Append(nil, key.Interface()), value})
 	}
 	slices.SortFunc(pairs, func(a, b pair) int { return bytes.Compare(a.key, b.key) })
 	e.number(int64(len(pairs)))
@@ -113,7 +117,18 @@ func (e *encoder) encodeStruct(v reflect.Value) {
 		e.number(int64(t.Nanosecond()))
 		return
 	}
-	for i := range v.NumField() {
-		e.encode(v.Field(i))
+	for i, level := range FieldLevels(v.Type()) {
+		if level <= e.level {
+			e.encode(v.Field(i))
+		} else if e.w != nil && e.err == nil && !isEmpty(v.Field(i)) {
+			e.err = fmt.Errorf("level %d lacks the field %s.%s, which is set", e.level, v.Type(), v.Type().Field(i).Name)
+		}
 	}
+}
+
+func isEmpty(v reflect.Value) bool {
+	if v.Kind() == reflect.Map || v.Kind() == reflect.Slice {
+		return v.Len() == 0
+	}
+	return v.IsZero()
 }

@@ -16,25 +16,27 @@ type Reader interface {
 	io.ByteReader
 }
 
-// Decode is [Read] for data that holds exactly one value.
-func Decode(data []byte, pointer any) error {
+// Decode is [Level.Read] for data that holds exactly one value.
+func (l Level) Decode(data []byte, pointer any) error {
 	r := bytes.NewReader(data)
-	if err := Read(r, pointer); err != nil || r.Len() == 0 {
+	if err := l.Read(r, pointer); err != nil || r.Len() == 0 {
 		return err
 	}
 	return errors.New("bytes after the end")
 }
 
-// Read sets the value that the pointer points to. Empty slices become nil. Read does not trust
-// lengths: the memory that it takes grows only with the bytes that it has read.
-func Read(r Reader, pointer any) error {
-	d, v := decoder{r: r}, reflect.ValueOf(pointer).Elem()
+// Read sets the value that the pointer points to. Empty slices become nil, and fields of higher
+// levels zero. Read does not trust lengths: the memory that it takes grows only with the bytes that
+// it has read.
+func (l Level) Read(r Reader, pointer any) error {
+	d, v := decoder{level: l, r: r}, reflect.ValueOf(pointer).Elem()
 	v.SetZero()
 	d.decode(v)
 	return d.err
 }
 
 type decoder struct {
+	level  Level
 	r      Reader
 	buffer []byte
 	err    error // the first one; afterwards all numbers are 0
@@ -111,7 +113,9 @@ func (d *decoder) decodeStruct(v reflect.Value) {
 		}
 		return
 	}
-	for i := range v.NumField() {
-		d.decode(v.Field(i))
+	for i, level := range FieldLevels(v.Type()) {
+		if level <= d.level {
+			d.decode(v.Field(i))
+		}
 	}
 }

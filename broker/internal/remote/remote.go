@@ -18,7 +18,7 @@ import (
 // context makes an outcome unknown only if the cluster is in trouble.
 const Grace = 2 * time.Second
 
-// A Client is a connection to a cluster. Any number of goroutines may use it.
+// A Client is a connection to a cluster, at the level [codec.Latest]. Any number of goroutines may use it.
 type Client interface {
 	// Call returns the value or the error of [Machine.Apply], or an error of the connection. With
 	// keepTrying, the client goes on trying after Call has given up.
@@ -32,11 +32,11 @@ type Client interface {
 
 // Call encodes a call, makes it, and decodes its value.
 func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (value Value, err error) {
-	data, err := c.Call(ctx, codec.Append(nil, call), keepTrying)
+	data, err := c.Call(ctx, codec.Latest.Append(nil, call), keepTrying)
 	if err != nil {
 		return value, err
 	}
-	if err := codec.Decode(data, &value); err != nil {
+	if err := codec.Latest.Decode(data, &value); err != nil {
 		return value, fmt.Errorf("%w: the answer is malformed: %w", broker.ErrUnknownOutcome, err)
 	}
 	return value, nil
@@ -48,11 +48,12 @@ type Session = uint64
 // A Machine is the broker of a replica. Its results depend only on the calls of its methods: it
 // reads no clock, and the order of maps never shows. It is not safe for concurrent use.
 type Machine interface {
-	// Apply carries out a call at the log's time. The call may be malformed.
-	Apply(from Session, now time.Time, call []byte) Result
+	// Apply carries out a call at the log's time. The call may be malformed. The call and the
+	// result have the level of the client.
+	Apply(from Session, now time.Time, level codec.Level, call []byte) Result
 	// Watch returns a function that tells from when a condition holds if no more calls come, in
 	// milliseconds since 1970: 0, the end of a rest, or [Never]. It changes nothing.
-	Watch(condition []byte) (due func() int64)
+	Watch(level codec.Level, condition []byte) (due func() int64)
 	// SetPresence tells that the presence of a client has changed.
 	SetPresence(Session, Presence)
 	// Image returns a pointer to a copy of the whole state, for package codec.
@@ -82,11 +83,11 @@ type Result struct {
 }
 
 // NewResult encodes the error, or else the value.
-func NewResult(value any, err error) Result {
+func NewResult(level codec.Level, value any, err error) Result {
 	if err != nil {
 		return Result{Error: NewError(err)}
 	}
-	return Result{Value: codec.Append(nil, value)}
+	return Result{Value: level.Append(nil, value)}
 }
 
 // An Error is an error of a broker that package codec can encode.
@@ -116,7 +117,7 @@ func (e *Error) Unwrap() error {
 	return broker.ErrUnknownOutcome
 }
 
-// ErrMalformed is the result of a call that no client of this version makes.
+// ErrMalformed is the result of a call that no client of its level makes.
 var ErrMalformed = &broker.ArgumentError{Argument: "call", Reason: "is malformed"}
 
 // IsOutage reports whether a call failed because the cluster did not answer.

@@ -1,0 +1,228 @@
+package cluster
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"os"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The constants decide what an entry does.
+func TestReleasedLayout(t *testing.T) {
+	codectest.Pin(t, "cluster", map[string]any{
+		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{}, "ledger": ledger{},
+		"kinds":   fmt.Sprint(openRequest, partRequest, callsRequest, closeRequest, resetRequest, watchRequest),
+		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention, "longResults": longResults, "maxPart": maxPart,
+	})
+}
+
+// Today's replica gives the answers and writes the snapshots of the release that wrote the log,
+// whether it starts from nothing or from any snapshot. Only the wording of errors may change.
+func TestReleasedLog(t *testing.T) {
+	for _, path := range codectest.Samples(t, sampleName) {
+		replayFromEverySnapshot(t, readSample(t, path))
+	}
+}
+
+func replayFromEverySnapshot(t *testing.T, steps []step) {
+	replay(t, newState(), steps)
+	for i, s := range steps {
+		if s.Snapshot != nil {
+			replay(t, must(readState(codec.Latest, bytes.NewReader(s.Snapshot))), steps[i+1:min(i+101, len(steps))])
+		}
+	}
+}
+
+func readSample(t *testing.T, path string) (steps []step) {
+	for lines := json.NewDecoder(must(gzip.NewReader(bytes.NewReader(must(os.ReadFile(path)))))); lines.More(); {
+		var next step
+		require.NoError(t, lines.Decode(&next))
+		steps = append(steps, next)
+	}
+	require.NotEmpty(t, steps)
+	return steps
+}
+
+func replay(t *testing.T, s *state, steps []step) {
+	for _, recorded := range steps {
+		b, err := decodeBatch(codec.Latest, recorded.Data)
+		require.NoError(t, err, "entry %d", recorded.Position)
+		var want []*answer
+		level := must(decode(codec.Latest, recorded.Answers, &want))
+		got := s.apply(recorded.Entry, b.Requests)
+		require.Equal(t, answersWithoutWording(level, want), answersWithoutWording(level, got), "entry %d: %.200q", recorded.Position, recorded.Data)
+		if recorded.Snapshot != nil {
+			stored, err := readState(codec.Latest, bytes.NewReader(recorded.Snapshot))
+			require.NoError(t, err, "snapshot %d", recorded.Position)
+			require.Equal(t, recorded.Snapshot, written(t, stored.snapshot()), "snapshot %d, read and written", recorded.Position)
+			require.Equal(t, stateWithoutWording(t, stored), stateWithoutWording(t, s), "snapshot %d", recorded.Position)
+		}
+	}
+}
+
+func written(t *testing.T, s snapshot) []byte {
+	var data bytes.Buffer
+	require.NoError(t, s.write(&data))
+	return data.Bytes()
+}
+
+func stateWithoutWording(t *testing.T, s *state) []byte {
+	copied := s.snapshot()
+	for _, c := range copied.parts[0].(ledger).Sessions {
+		c.Results = resultsWithoutWording(s.level, c.Results)
+	}
+	return written(t, copied)
+}
+
+func answersWithoutWording(level codec.Level, answers []*answer) []byte {
+	for _, a := range answers {
+		if a != nil {
+			a.Data = resultsWithoutWording(level, a.Data)
+			dropWording(a.Error)
+		}
+	}
+	return encode(level, answers)
+}
+
+// resultsWithoutWording returns the data unchanged if it is only a part of a list.
+func resultsWithoutWording(level codec.Level, data []byte) []byte {
+	var results []remote.Result
+	if level.Decode(data, &results) != nil {
+		return data
+	}
+	for _, r := range results {
+		dropWording(r.Error)
+	}
+	return level.Append(nil, results)
+}
+
+func dropWording(e *remote.Error) {
+	if e != nil {
+		if e.Text = ""; e.Argument != nil {
+			e.Argument.Reason = ""
+		}
+	}
+}
+
+// connectAhead connects like a client of the next level.
+func (w *world) connectAhead(o Options) (*event.Broker, error) {
+	defer func(level codec.Level) { clientLevel = level }(clientLevel)
+	clientLevel++
+	b, err := Connect(w.t.Context(), &cable{world: w}, 2, o)
+	if err == nil {
+		w.t.Cleanup(func() { _ = b.Close() })
+	}
+	return b, err
+}
+
+// upgrade replaces a replica by a replica of the next level.
+func (w *world) upgrade(i int) {
+	w.ahead = 1
+	w.restart(i)
+	w.ahead = 0
+	<-w.replicas[i].Load().Ready()
+}
+
+func TestLevels_ANewerClientIsRefusedBeforeTheLog(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		synctest.Wait()
+		before, began := len(w.entries), time.Now()
+		_, err := w.connectAhead(Options{})
+		require.ErrorIs(t, err, ErrFormat)
+		require.ErrorIs(t, err, broker.ErrUnreachable)
+		require.ErrorContains(t, err, "upgrade every eventbroker-replica")
+		synctest.Wait()
+		assert.Len(t, w.entries, before)
+		assert.Zero(t, time.Since(began))
+	})
+}
+
+func TestLevels_AnOlderReplicaStopsAtTheFirstNewerClient(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.upgrade(0)
+		b, _ := w.connect(Options{})
+		for i := range 200 {
+			must(b.Create(fmt.Sprint(i), 1))
+			synctest.Wait() // for a snapshot
+		}
+		require.Positive(t, w.dropped)
+		w.restart(1)
+		<-w.replicas[1].Load().Ready()
+		synctest.Wait()
+		old := w.replicas[1].Load()
+		require.Equal(t, w.replicas[0].Load().Status(), old.Status())
+
+		before := old.position()
+		must(w.connectAhead(Options{}))
+		require.ErrorIs(t, old.wait(), ErrFormat)
+		require.ErrorContains(t, old.wait(), "upgrade eventbroker-replica")
+		assert.Equal(t, before, old.position())
+	})
+}
+
+// A refusal proves nothing once a client is connected, because two replicas may get one request.
+func TestLevels_ARefusedRequestIsRepeated(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.upgrade(0)
+		b := must(w.connectAhead(Options{Timeout: time.Second, Lease: time.Hour}))
+		newer := w.replicas[0].Swap(w.replicas[1].Load())
+		_, err := b.Create("t", 1)
+		require.ErrorIs(t, err, broker.ErrUnknownOutcome)
+		require.ErrorContains(t, err, "upgrade every eventbroker-replica")
+		w.replicas[0].Store(newer)
+		assert.Equal(t, []string{"t"}, must(b.Topics()))
+	})
+}
+
+func TestLevels_ClientsOfTwoLevelsShareABroker(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.upgrade(0)
+		w.upgrade(1)
+		patient := Options{Timeout: time.Hour, Lease: time.Hour}
+		var brokers []*event.Broker
+		for range 3 {
+			b, _ := w.connect(patient)
+			brokers = append(brokers, b, must(w.connectAhead(patient)))
+		}
+		w.unruly.Store(true)
+		var threads sync.WaitGroup
+		for i, b := range brokers {
+			threads.Go(func() {
+				for k := range 40 {
+					assert.True(t, must(b.Create(fmt.Sprint(i, "-", k), 1)))
+				}
+			})
+		}
+		threads.Wait()
+		w.unruly.Store(false)
+		assert.Len(t, must(brokers[0].Topics()), 1+len(brokers)*40)
+
+		time.Sleep(time.Minute) // for all delayed messages
+		w.upgrade(0)
+		synctest.Wait()
+		assert.Equal(t, w.replicas[0].Load().Status(), w.replicas[1].Load().Status())
+		levels := map[uint64]codec.Level{} // by client
+		for _, e := range w.entries {
+			for _, r := range must(decodeBatch(codec.Latest+1, e.Data)).Requests {
+				if r.Kind == openRequest {
+					levels[r.Client] = e.level()
+				}
+				require.Equal(t, levels[r.Client], e.level(), "entry %d", e.Position)
+			}
+		}
+		require.ErrorIs(t, w.start().wait(), ErrFormat, "an older replica reads no snapshot")
+	})
+}

@@ -1,0 +1,207 @@
+package cluster
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/stretchr/testify/require"
+)
+
+const sampleName = "log.json.gz"
+
+// A step of a sample is an entry, with what the version that wrote it made of it.
+type step struct {
+	Entry
+	Answers  []byte
+	Snapshot []byte `json:",omitempty"` // of the state after the entry
+}
+
+// With -record, this test writes the sample of a release.
+func TestReleasedLog_OfThisVersion(t *testing.T) {
+	var steps []step
+	s := newState()
+	for i, e := range record(t, everyOperation, randomCalls, longCalls) {
+		next := step{Entry: e, Answers: encode(e.level(), s.apply(e, must(decodeBatch(codec.Latest, e.Data)).Requests))}
+		if i < 100 || i%100 == 0 {
+			next.Snapshot = written(t, s.snapshot())
+		}
+		steps = append(steps, next)
+	}
+	replayFromEverySnapshot(t, steps)
+	if *codectest.Record != "" {
+		var data bytes.Buffer
+		packed := gzip.NewWriter(&data)
+		for _, next := range steps {
+			require.NoError(t, json.NewEncoder(packed).Encode(next))
+		}
+		require.NoError(t, packed.Close())
+		codectest.WriteSample(t, sampleName, data.Bytes())
+	}
+}
+
+// record returns the log of the scenes, with a reset between them.
+func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) {
+	defer func(random func() uint64) { newID = random }(newID)
+	last := uint64(0)
+	newID = func() uint64 { last++; return last }
+	inWorld(t, func(t *testing.T, w *world) {
+		for i, scene := range scenes {
+			if i > 0 {
+				require.NoError(t, Reset(t.Context(), &cable{world: w}))
+			}
+			scene(t, w)
+		}
+		synctest.Wait()
+		entries = w.entries
+	})
+	return entries
+}
+
+// everyOperation uses every operation and every field, and makes calls that are refused.
+func everyOperation(t *testing.T, w *world) {
+	ctx := t.Context()
+	m := must(ConnectMessage(ctx, &cable{world: w}, 2, Options{}))
+	must(m.CreateTopic("t"))
+	must(m.Publish("t", "a"))
+	must(m.Publish("t", "b"))
+	for attempt := range 2 {
+		_, _, _ = m.Poll("t", "g")
+		must(m.Nack("t", "g", 0, attempt+1))
+	}
+	_, _, _ = m.PollWithin("t", "g", 9)
+	must(m.Ack("t", "g", 1, 1))
+	must(m.DeadLetters("t", "g"))
+	require.Error(t, errorOf(m.Publish("unknown", "a")))
+	require.NoError(t, m.Close())
+	require.Error(t, errorOf(ConnectMessage(ctx, &cable{world: w}, 3, Options{})))
+
+	b, _ := w.connect(Options{})
+	c, options := join(b, "m"), event.SendOptions{Key: "k", Headers: []event.Header{{Name: "n", Value: "v"}}, Partition: new(int)}
+	must(b.Send(ctx, "t", "a", options))
+	must(b.PublishMany("t", []event.Message{{Payload: "b"}, {Partition: 1, Payload: "c"}}))
+	require.ErrorIs(t, errorOf(b.Send(ctx, "t", "full", options)), broker.ErrFull)
+	sender := must(must(b.Topic("t")).StartSend("d", options))
+	r := must(c.Next(ctx, nil, 1)).Records[0]
+	for _, unknown := range []event.Outcome{"", "fail", "timeout", "crash"} {
+		require.Error(t, errorOf(c.Next(ctx, []event.Settlement{r.Settle(unknown)}, 0)))
+	}
+	must(c.Next(ctx, []event.Settlement{r.Settle(event.Reject)}, 0))
+	must(b.DeadLetters("t", "g"))
+	must(sender.Stop())
+	must(c.Poll(2))
+	must(c.Retry(0, 1))
+	must(b.AckMany("t", "g", "m", []event.Position{{Partition: 1}}))
+	must(b.Redeliver("t", "g", []int64{r.Delivery}))
+	r = must(c.Next(ctx, nil, 1)).Records[0]
+	must(c.Next(ctx, []event.Settlement{{Delivery: r.Delivery, Outcome: event.Retry, Rest: time.Second}}, 0))
+	group(b)
+	r = must(c.Next(ctx, nil, 1)).Records[0]
+	must(c.Next(ctx, []event.Settlement{r.Settle(event.Reject)}, 0))
+	must(b.Discard("t", "g", []int64{r.Delivery}))
+	must(c.NextRebalance(ctx))
+	must(c.Leave())
+
+	// A poll is abandoned and given back, and then its client loses the lease and returns.
+	other, link := w.connect(Options{Timeout: time.Second, Lease: 4 * time.Second})
+	c = must(must(other.Topic("t")).JoinNew("g", "n"))
+	require.Error(t, errorOf(must(b.Topic("t")).JoinNew("g", "n")))
+	link.deaf.Store(true)
+	require.ErrorIs(t, errorOf(c.Poll(1)), broker.ErrUnknownOutcome)
+	link.deaf.Store(false)
+	time.Sleep(time.Second)
+	require.NotEmpty(t, must(c.Poll(1)))
+	link.cut.Store(true)
+	time.Sleep(6 * time.Second)
+	require.Empty(t, group(b).Members)
+	link.cut.Store(false)
+	time.Sleep(time.Second)
+	must(c.Ack(0, must(c.Poll(1))[0].Offset))
+	require.NoError(t, other.Close())
+
+	must(b.Seek("t", "g", 0, 3))
+	require.NoError(t, b.WaitIdle(ctx, "t", "g"))
+	must(b.Groups("t"))
+	must(b.DeleteGroup("t", "g"))
+	must(b.Publish("t", 1, "e"))
+	must(b.Topics())
+	must(b.DeleteTopic("t"))
+	require.NoError(t, b.Close())
+}
+
+// randomCalls lets two clients make calls whose arguments are often right.
+func randomCalls(t *testing.T, w *world) {
+	first, _ := w.connect(Options{})
+	second, link := w.connect(Options{Timeout: time.Second, Lease: 2 * time.Second})
+	random := rand.New(rand.NewPCG(1, 2))
+	outcomes := []event.Outcome{event.Ack, event.Retry, event.Release, event.Reject, event.Keep}
+	held := map[string][]event.ConsumerRecord{}
+	for n := range 1500 {
+		b, name := first, fmt.Sprint(random.IntN(3))
+		if name == "0" {
+			b = second
+		}
+		g, partition := []string{"g", "h"}[random.IntN(2)], random.IntN(2)
+		switch choice := random.IntN(40); {
+		case choice < 4:
+			_, _ = b.Join("t", g, name)
+		case choice < 5:
+			_, _ = b.Leave("t", g, name)
+		case choice < 12:
+			_, _ = b.Send(t.Context(), "t", fmt.Sprint(n), event.SendOptions{Key: name[:random.IntN(2)]})
+		case choice < 31:
+			var settlements []event.Settlement
+			for _, r := range held[g+name] {
+				s := r.Settle(outcomes[random.IntN(len(outcomes))])
+				s.Rest = time.Duration(random.IntN(5)/4) * 300 * time.Millisecond
+				settlements = append(settlements, s)
+			}
+			taken, _ := b.NextAt("t", g, name, settlements, 1+partition, time.Now())
+			held[g+name] = taken.Records
+		case choice < 33:
+			records, _ := b.Poll("t", g, name, 2)
+			for _, r := range records {
+				_, _ = b.Ack("t", g, name, r.Partition, r.Offset)
+			}
+		case choice < 35:
+			if letters, _ := b.DeadLetters("t", g); len(letters) > 0 {
+				_, _ = b.Redeliver("t", g, []int64{letters[0].Delivery})
+			}
+		case choice < 36:
+			_, _ = b.Seek("t", g, partition, must(b.Describe("t")).Partitions[partition].Next-int64(random.IntN(3)))
+		case choice < 38:
+			must(b.Describe("t"))
+		case n%8 == 0:
+			link.cut.Store(true)
+			time.Sleep(3 * time.Second)
+			link.cut.Store(false)
+		default:
+			time.Sleep(200 * time.Millisecond)
+		}
+	}
+	require.NoError(t, first.Close())
+	require.NoError(t, second.Close())
+}
+
+// longCalls makes requests and answers that are cut into parts, on brokers with all options.
+func longCalls(t *testing.T, w *world) {
+	o := Options{Options: broker.Options{MaxPayload: 1 << 20, Binary: true, KafkaLimits: true}}
+	b, _ := w.connect(o)
+	must(b.Publish("t", 0, strings.Repeat("\xff\x00", maxPart/2+1)))
+	must(join(b, "a.b").Poll(1))
+	require.NoError(t, b.Close())
+	m := must(ConnectMessage(t.Context(), &cable{world: w}, 1, o))
+	must(m.CreateTopic("a.b"))
+	must(m.Publish("a.b", "\xff"))
+	require.NoError(t, m.Close())
+}

@@ -1,0 +1,105 @@
+// Package codectest compares the layout of types with the layout that each release recorded.
+package codectest
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// Record is the folder for the samples of a new release, or "".
+var Record = flag.String("record", "", "write the samples of a new release into this folder")
+
+// Samples returns the paths of the file with this name in all releases. The test must run in a
+// folder directly below broker.
+func Samples(t *testing.T, name string) []string {
+	paths, err := filepath.Glob("../../conformance/released/testdata/*/cluster/" + name)
+	require.NoError(t, err)
+	require.NotEmpty(t, paths, "no release has the sample %s", name)
+	return paths
+}
+
+// WriteSample writes a file into the folder [Record]. It never replaces a file.
+func WriteSample(t *testing.T, name string, data []byte) {
+	file, err := os.OpenFile(filepath.Join(*Record, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	require.NoError(t, err)
+	_, err = file.Write(data)
+	require.NoError(t, err)
+	require.NoError(t, file.Close())
+}
+
+// Pin fails unless each part is, at the level of each release, as that release recorded it. A part is
+// a struct or a map for its layout, [codec.Operations], or a constant. Parts may be added.
+func Pin(t *testing.T, name string, parts map[string]any) {
+	name += "-layout.txt"
+	if *Record != "" {
+		WriteSample(t, name, fmt.Appendf(nil, "level %d\n%s", codec.Latest, describe(codec.Latest, parts, nil)))
+	}
+	for _, path := range Samples(t, name) {
+		data, err := os.ReadFile(path)
+		require.NoError(t, err)
+		head, recorded, _ := strings.Cut(string(data), "\n")
+		var level codec.Level
+		_, err = fmt.Sscanf(head, "level %d", &level)
+		require.NoError(t, err)
+		isNew := func(part string) bool { return !strings.Contains(recorded, "\n"+part+":\n") }
+		assert.Equal(t, recorded, describe(level, parts, isNew), "level %d is released and must not change; see codec.Level", level)
+	}
+}
+
+func describe(level codec.Level, parts map[string]any, skip func(part string) bool) string {
+	var texts []string
+	for name, part := range parts {
+		if skip == nil || !skip(name) {
+			texts = append(texts, "\n"+name+":\n"+strings.Join(lines(level, part), "\n")+"\n")
+		}
+	}
+	slices.Sort(texts)
+	return strings.Join(texts, "")
+}
+
+func lines(level codec.Level, part any) (all []string) {
+	if operations, ok := part.(codec.Operations); ok {
+		for l := codec.First; l <= level; l++ {
+			all = append(all, operations[l]...)
+		}
+		return slices.Sorted(slices.Values(all))
+	}
+	if t := reflect.TypeOf(part); t.Kind() == reflect.Struct || t.Kind() == reflect.Map {
+		return layout(level, "", t)
+	}
+	return []string{fmt.Sprint(part)}
+}
+
+// layout returns a line for each number or string in a value, in the order of the bytes.
+func layout(level codec.Level, path string, t reflect.Type) (all []string) {
+	switch kind := t.Kind(); {
+	case t == reflect.TypeFor[time.Time]():
+		return []string{path + " time"}
+	case kind == reflect.Pointer:
+		return layout(level, path+"?", t.Elem())
+	case kind == reflect.Slice:
+		return layout(level, path+"[]", t.Elem())
+	case kind == reflect.Map:
+		return append(layout(level, path+"{key}", t.Key()), layout(level, path+"{}", t.Elem())...)
+	case kind != reflect.Struct:
+		return []string{path + " " + kind.String()}
+	}
+	for i, added := range codec.FieldLevels(t) {
+		if added <= level {
+			all = append(all, layout(level, path+"."+t.Field(i).Name, t.Field(i).Type)...)
+		}
+	}
+	return all
+}
