@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 type ReplicaStatus struct {
 	ID      string // begins with the time of its start
 	Host    string
-	Version string // of its program, as the Go toolchain has recorded it
+	Version string // of EventBroker, such as 0.2.0; replicas of 0.1.0 report the module version of their program
 	Healthy bool   // it can write to the log and read from it
 	Serving bool   // it answers the clients
 	cluster.Status
@@ -90,11 +90,7 @@ func collect(ctx context.Context, answers *nats.Subscription) (all []ReplicaStat
 func (r *Replica) handleStatus(m *nats.Msg) {
 	r.reply(m, nil)
 	host, _ := os.Hostname() // empty if unknown
-	version := ""
-	if build, found := debug.ReadBuildInfo(); found {
-		version = build.Main.Version
-	}
-	status := ReplicaStatus{r.id, host, version, r.core.Healthy(), r.calls.Load() != nil, r.core.Status()}
+	status := ReplicaStatus{r.id, host, version.Number, r.core.Healthy(), r.calls.Load() != nil, r.core.Status()}
 	data, _ := json.Marshal(status) // numbers and strings never fail
 	r.reply(m, data)
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/assign"
+	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
 // Exit codes. After an error, nothing was printed on standard output, unless
@@ -55,6 +56,7 @@ func newCommand() *cobra.Command {
 		Short:         "divide partitions like Kafka's range assignor",
 		Long:          long,
 		Example:       example,
+		Version:       version.Number,
 		Args:          cobra.MaximumNArgs(1),
 		SilenceErrors: true,
 		SilenceUsage:  true,

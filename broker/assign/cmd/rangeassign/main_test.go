@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
 // Subscriptions of version 0.
@@ -135,6 +137,16 @@ func TestUsage(t *testing.T) {
 		assert.Empty(t, stdout, args)
 		assert.Contains(t, stderr, "See rangeassign --help", args)
 	}
+}
+
+func TestVersion(t *testing.T) {
+	code, stdout, stderr := rangeassign("not read", "--version")
+	assert.Equal(t, 0, code)
+	assert.Equal(t, "rangeassign version "+version.Number+"\n", stdout)
+	assert.Empty(t, stderr)
+
+	_, stdout, _ = rangeassign("", "--help")
+	assert.Contains(t, stdout, "--version")
 }
 
 // Running the example of the help prints what the help shows.

@@ -19,6 +19,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
 const help = `Holds the brokers of a cluster in memory, and answers their clients.
@@ -78,6 +79,7 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
 	flags.StringVar(&o.Security.Key, "key", "", "PEM `FILE` with the key of that certificate")
+	printVersion := flags.BoolP("version", "v", false, "print the version and exit")
 	flags.Usage = func() { fmt.Fprintf(out, help, flags.FlagUsagesWrapped(84)) }
 	err := flags.Parse(arguments)
 	url := cmp.Or(*server, os.Getenv("NATS_URL"), "nats://127.0.0.1:4222")
@@ -87,6 +89,8 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	case err != nil:
 		option, _, _ := strings.Cut(err.Error(), "=") // the value may be a password
 		return fmt.Errorf("%s; %w", option, errUsage)
+	case *printVersion:
+		_, err = fmt.Fprintln(out, "eventbroker-replica version", version.Number)
 	case flags.NArg() > 0:
 		return fmt.Errorf("every argument must belong to an option, such as --name; %w", errUsage)
 	case *name == "":

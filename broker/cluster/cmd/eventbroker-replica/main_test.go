@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/internal/version"
 	"github.com/eventbroker/eventbroker/conformance/natstest"
 )
 
@@ -39,7 +40,16 @@ func TestHelp(t *testing.T) {
 	var out strings.Builder
 	require.NoError(t, run(t.Context(), []string{"--help"}, &out))
 	assert.Contains(t, out.String(), "--server URL")
+	assert.Contains(t, out.String(), "--version")
 	assert.NotContains(t, out.String(), "secret")
+}
+
+func TestVersion(t *testing.T) {
+	for _, option := range []string{"--version", "-v"} {
+		var out strings.Builder
+		require.NoError(t, run(t.Context(), []string{option}, &out))
+		assert.Equal(t, "eventbroker-replica version "+version.Number+"\n", out.String())
+	}
 }
 
 func TestRunsUntilSIGTERM(t *testing.T) {
@@ -53,6 +63,7 @@ func TestRunsUntilSIGTERM(t *testing.T) {
 	require.NoError(t, replica.Start())
 	require.Eventually(t, func() bool { return exit("--status") == 0 && strings.Contains(out.String(), "serving") },
 		2*time.Minute, 10*time.Millisecond)
+	assert.Contains(t, out.String(), "  "+version.Number+"  ", "the column VERSION")
 	require.NoError(t, replica.Process.Signal(syscall.SIGTERM))
 	require.NoError(t, replica.Wait())
 }
