@@ -7,6 +7,8 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # ci/released takes the releases from the history
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
