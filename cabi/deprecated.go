@@ -30,7 +30,7 @@ func shim_go_event_consumer_ack_many(handle C.uint64_t, positions *C.eb_event_po
 		if err != nil {
 			return 0, err
 		}
-		_, err = c.AppendAckMany(bools(acked, count), copies) //nolint:staticcheck // deprecated, too
+		_, err = c.AppendAckMany(bools(acked, count)[:0], copies) //nolint:staticcheck // deprecated, too
 		return C.EB_OK, err
 	})
 }

@@ -26,6 +26,9 @@ static void test_batches(void) {
     eb_event_position positions[3] = {{0, 0}, {0, -1}, {1, 0}};
     CHECK_REFUSES(eb_event_consumer_ack_many(consumer, positions, 3, acked), "positions");
     positions[1].offset = 0;
+    acked[0] = 7;
+    CHECK_REFUSES(eb_event_ack_many(broker, S("t"), S(""), S("m"), positions, 3, acked), "group");
+    CHECK_EQ(acked[0], 7);
     CHECK_EQ(eb_event_consumer_ack_many(consumer, positions, 3, acked), EB_OK);
     CHECK(acked[0] == 1 && acked[1] == 0 && acked[2] == 1);
     CHECK_EQ(eb_event_close(broker), EB_OK);
