@@ -9,11 +9,16 @@ set(EVENTBROKER_LIBRARY_DIR "" CACHE PATH "folder of a built libeventbroker.so.1
 
 # find_package(eventbroker) provides the same target.
 add_library(eventbroker::eventbroker SHARED IMPORTED GLOBAL)
-if(NOT EVENTBROKER_LIBRARY_DIR AND CMAKE_CROSSCOMPILING)
-  message(FATAL_ERROR "set EVENTBROKER_LIBRARY_DIR to the lib folder of a release for ${CMAKE_SYSTEM_PROCESSOR}, "
-                      "because Go builds the library only for this machine")
-elseif(NOT EVENTBROKER_LIBRARY_DIR)
-  set(EVENTBROKER_LIBRARY_DIR "${PROJECT_BINARY_DIR}/lib")
+if(NOT EVENTBROKER_LIBRARY_DIR OR NOT EXISTS "${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.1")
+  if(CMAKE_CROSSCOMPILING)
+    message(FATAL_ERROR "set EVENTBROKER_LIBRARY_DIR to the lib folder of a release for ${CMAKE_SYSTEM_PROCESSOR}, "
+                        "because Go builds the library only for this machine")
+  elseif(EVENTBROKER_LIBRARY_DIR)
+    message(NOTICE "EVENTBROKER_LIBRARY_DIR is ${EVENTBROKER_LIBRARY_DIR}, which has no libeventbroker.so.1; "
+                   "Go will build it there")
+  else()
+    set(EVENTBROKER_LIBRARY_DIR "${PROJECT_BINARY_DIR}/lib")
+  endif()
   file(GLOB_RECURSE sources "${repository}/broker/*" "${repository}/cabi/*")
   add_custom_command(
     OUTPUT "${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.1"
@@ -23,8 +28,6 @@ elseif(NOT EVENTBROKER_LIBRARY_DIR)
     VERBATIM)
   add_custom_target(eventbroker_library ALL DEPENDS "${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.1")
   add_dependencies(eventbroker::eventbroker eventbroker_library)
-elseif(NOT EXISTS "${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.1")
-  message(FATAL_ERROR "EVENTBROKER_LIBRARY_DIR is ${EVENTBROKER_LIBRARY_DIR}, which has no libeventbroker.so.1")
 endif()
 set_target_properties(
   eventbroker::eventbroker
@@ -52,9 +55,15 @@ set(pkgconfig_dir "${CMAKE_INSTALL_LIBDIR}/pkgconfig")
 file(RELATIVE_PATH pkgconfig_to_prefix "/${pkgconfig_dir}" "/")
 configure_package_config_file(cmake/eventbrokerConfig.cmake.in eventbrokerConfig.cmake INSTALL_DESTINATION
                               "${config_dir}" PATH_VARS CMAKE_INSTALL_LIBDIR CMAKE_INSTALL_INCLUDEDIR)
-write_basic_package_version_file(eventbrokerConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(eventbrokerConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 configure_file(cmake/eventbroker.pc.in eventbroker.pc @ONLY)
 
+if(TARGET eventbroker_library) # so that `cmake --install` works without `cmake --build`
+  install(CODE "if(NOT EXISTS [[${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.1]])
+                  execute_process(COMMAND [[${CMAKE_COMMAND}]] --build [[${PROJECT_BINARY_DIR}]]
+                                          --target eventbroker_library COMMAND_ERROR_IS_FATAL ANY)
+                endif()")
+endif()
 install(FILES "${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.1"
               "${EVENTBROKER_LIBRARY_DIR}/libeventbroker${CMAKE_SHARED_LIBRARY_SUFFIX}" TYPE LIB)
 install(FILES "${repository}/cabi/eventbroker.h" TYPE INCLUDE)

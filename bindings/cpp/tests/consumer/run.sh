@@ -43,6 +43,14 @@ with_cmake() {
     [[ $files == './bin/consumer ./lib/libeventbroker.so.1 ' ]] || { echo "run.sh: installed $files" >&2; exit 1; }
 }
 
+# Installing builds the library if its folder has none.
+install_without_library() {
+    cmake -S "$binding" -B "$work/unbuilt" -DEVENTBROKER_TESTS=OFF -DEVENTBROKER_LIBRARY_DIR="$work/no library" \
+        -DCMAKE_INSTALL_LIBDIR=lib
+    cmake --install "$work/unbuilt" --prefix "$work/unbuilt/installed"
+    cmp "$work/no library/libeventbroker.so.1" "$work/unbuilt/installed/lib/libeventbroker.so.1"
+}
+
 # with_compiler [FLAG]...
 with_compiler() {
     c++ -std=c++17 "$here/cpp/main.cpp" "$@" "-Wl,-rpath,$moved/lib" -o "$work/program"
@@ -64,6 +72,7 @@ main() {
     moved="$work/moved to/another folder"
     mkdir "$work/moved to"
     install_and_move
+    install_without_library
     with_find_package
     with_cmake package -DCMAKE_PREFIX_PATH="$moved"
     with_cmake archive -DSOURCE="$moved"
