@@ -40,7 +40,7 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
-	current, _, _ := strings.Cut(string(header), deprecatedSection) // Java calls nothing in that section
+	current, _, _ := strings.Cut(string(header), deprecatedSection) // Python and Java call nothing in that section
 	current = comment.ReplaceAllString(current, "")
 	currentFunctions, err := parseFunctions(current)
 	if err != nil {
@@ -53,7 +53,7 @@ func generate(dir string) (map[string]string, error) {
 	return map[string]string{
 		"shim_gen.c":  shims(functions, handwritten),
 		"symbols.txt": symbols(functions),
-		"../bindings/python/src/eventbroker/_abi.py":                    pythonSignatures(functions),
+		"../bindings/python/src/eventbroker/_abi.py":                    pythonSignatures(currentFunctions),
 		"../bindings/java/src/main/java/io/github/eventbroker/Abi.java": javaClass(current, currentFunctions),
 	}, nil
 }

@@ -25,6 +25,7 @@ set(threads
     pubsub_thread_test.cpp)
 set(others
     argument_test.cpp
+    deprecated_test.cpp
     topic_test.cpp
     value_test.cpp
     pubsub_test.cpp

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/error.hpp>
 #include <eventbroker/record.hpp>
 
+#include <array>
 #include <cstdint>
 #include <cstring>
 #include <memory>
@@ -52,6 +54,32 @@ template <typename Value>
 Value *data_of(std::vector<Value> &list) {
     list.reserve(1);
     return list.data();
+}
+
+/// Returns the offsets that publish(frame, size, count, offsets) writes.
+template <typename Publish>
+std::vector<std::int64_t> publish_many(const std::vector<BrokerMessage> &messages, Publish publish) {
+    const MessageFrame frame(messages);
+    std::vector<std::int64_t> offsets(messages.size());
+    check(publish(frame.data(), frame.size(), static_cast<std::int64_t>(messages.size()), data_of(offsets)));
+    return offsets;
+}
+
+/// Returns the results that ack(positions, count, acked) writes.
+template <typename Ack>
+std::vector<bool> ack_many(const std::vector<BrokerPosition> &positions, Ack ack) {
+    std::vector<eb_event_position> list;
+    list.reserve(positions.size());
+    for (const BrokerPosition &position : positions) {
+        list.push_back({position.partition, position.offset});
+    }
+    std::vector<bool> results(positions.size()); // allocates before the call, whose results must not get lost
+    std::array<std::uint8_t, EB_EVENT_MAX_BATCH> acked;
+    check(ack(data_of(list), static_cast<std::int64_t>(list.size()), acked.data()));
+    for (std::size_t i = 0; i < results.size(); ++i) {
+        results[i] = acked[i] == 1;
+    }
+    return results;
 }
 
 } // namespace eventbroker::detail

@@ -15,9 +15,9 @@
 #include <eventbroker.h>
 #include <eventbroker/argument.hpp>
 #include <eventbroker/consumer_record.hpp>
+#include <eventbroker/deprecated.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/frame.hpp>
-#include <eventbroker/handle.hpp>
 #include <eventbroker/record.hpp>
 
 #include <algorithm>
@@ -56,7 +56,7 @@ struct MovableNumber : std::atomic<std::int64_t> {
 ///
 /// If you close a Consumer, the member does not leave the group. The Consumer keeps its topic in memory until you
 /// close it, even if the broker is closed. Any number of threads may use it.
-class Consumer : public detail::Handle<eb_event_consumer_close> {
+class Consumer : public detail::DeprecatedConsumer {
   public:
     /// Adds the member to the group and returns its partitions, like EventBroker::join.
     std::vector<std::int32_t> join() {
@@ -129,7 +129,8 @@ class Consumer : public detail::Handle<eb_event_consumer_close> {
     friend Topic;
     friend detail::Member;
 
-    Consumer(std::uint64_t handle, std::string topic) noexcept : Handle(handle, true), topic_(std::move(topic)) {}
+    Consumer(std::uint64_t handle, std::string topic) noexcept
+        : DeprecatedConsumer(handle, true), topic_(std::move(topic)) {}
 
     Rebalance wait_for_rebalance(std::int64_t timeout) {
         std::uint64_t revoked = 0, assigned = 0;

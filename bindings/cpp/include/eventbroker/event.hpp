@@ -28,7 +28,6 @@
 #include <eventbroker/topic.hpp>
 #include <eventbroker/words.hpp>
 
-#include <array>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -170,11 +169,9 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     /// Publishes up to 1,024 messages and returns what publish() would return for each of them. The batch is
     /// validated as a whole, and then published atomically.
     [[nodiscard]] std::vector<std::int64_t> publish_many(Text topic, const std::vector<BrokerMessage> &messages) {
-        const detail::MessageFrame frame(messages);
-        std::vector<std::int64_t> offsets(messages.size());
-        detail::check(eb_event_publish_many(handle(), topic.data(), topic.size(), frame.data(), frame.size(),
-                                            static_cast<std::int64_t>(messages.size()), detail::data_of(offsets)));
-        return offsets;
+        return detail::publish_many(messages, [&](auto... rest) {
+            return eb_event_publish_many(handle(), topic.data(), topic.size(), rest...);
+        });
     }
 
     /// Publishes a record with a key, headers and a time, and returns its position:
@@ -235,20 +232,10 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     /// Acknowledges up to 1,024 records and returns what ack() would return for each of them. The batch is
     /// validated as a whole, and then acknowledged atomically.
     std::vector<bool> ack_many(Text topic, Text group, Text member, const std::vector<BrokerPosition> &positions) {
-        std::vector<eb_event_position> list;
-        list.reserve(positions.size());
-        for (const BrokerPosition &position : positions) {
-            list.push_back({position.partition, position.offset});
-        }
-        std::vector<bool> results(positions.size()); // allocates before the call, whose results must not get lost
-        std::array<std::uint8_t, EB_EVENT_MAX_BATCH> acked;
-        detail::check(eb_event_ack_many(handle(), topic.data(), topic.size(), group.data(), group.size(), member.data(),
-                                        member.size(), detail::data_of(list), static_cast<std::int64_t>(list.size()),
-                                        acked.data()));
-        for (std::size_t i = 0; i < results.size(); ++i) {
-            results[i] = acked[i] == 1;
-        }
-        return results;
+        return detail::ack_many(positions, [&](auto... rest) {
+            return eb_event_ack_many(handle(), topic.data(), topic.size(), group.data(), group.size(), member.data(),
+                                     member.size(), rest...);
+        });
     }
 
     /// Gives back a record that poll() returned to the member, and returns true. The next poll delivers the

@@ -15,6 +15,7 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/dead_letter.hpp>
 #include <eventbroker/delivery.hpp>
+#include <eventbroker/deprecated.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/frame.hpp>
 #include <eventbroker/handler.hpp>

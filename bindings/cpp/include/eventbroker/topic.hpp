@@ -8,8 +8,8 @@
 #include <eventbroker.h>
 #include <eventbroker/argument.hpp>
 #include <eventbroker/consumer.hpp>
+#include <eventbroker/deprecated.hpp>
 #include <eventbroker/error.hpp>
-#include <eventbroker/handle.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/send_options.hpp>
 
@@ -26,7 +26,7 @@ class EventBroker;
 ///
 /// Closing a Topic does not change the broker or the consumers of the Topic. The Topic keeps its topic in memory
 /// until you close it, even if the broker is closed. Any number of threads may use it.
-class Topic : public detail::Handle<eb_event_topic_close> {
+class Topic : public detail::DeprecatedTopic {
   public:
     /// Returns the name of the topic.
     [[nodiscard]] const std::string &name() const noexcept { return name_; }
@@ -63,7 +63,7 @@ class Topic : public detail::Handle<eb_event_topic_close> {
   private:
     friend EventBroker;
 
-    Topic(std::uint64_t handle, std::string name) noexcept : Handle(handle, true), name_(std::move(name)) {}
+    Topic(std::uint64_t handle, std::string name) noexcept : DeprecatedTopic(handle, true), name_(std::move(name)) {}
 
     std::string name_;
 };

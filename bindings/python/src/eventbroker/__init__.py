@@ -25,6 +25,7 @@ True
 from . import assign
 from ._accelerate import accelerated
 from ._consumer_record import ConsumerRecord, Rebalance, Settlement, Taken
+from ._deprecated import Letter
 from ._description import (
     GroupDescription,
     GroupPartition,
@@ -73,6 +74,7 @@ __all__ = [
     "HeldRecord",
     "InUseError",
     "InternalError",
+    "Letter",
     "Message",
     "MessageBroker",
     "PartitionDescription",
