@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"syscall"
 )
 
 // A Process is a child process that never outlives its parent, even if the parent is
@@ -53,6 +54,15 @@ func (p *Process) Kill() {
 		_ = p.cmd.Process.Kill()
 		<-p.exited
 	}
+}
+
+// Terminate sends SIGTERM, and does not wait.
+func (p *Process) Terminate() error { return p.cmd.Process.Signal(syscall.SIGTERM) }
+
+// ExitCode waits for the end of the process, and returns -1 if a signal has ended it.
+func (p *Process) ExitCode() int {
+	<-p.exited
+	return p.cmd.ProcessState.ExitCode()
 }
 
 // Pause stops the process until Resume. Its connections stay open.
