@@ -54,6 +54,12 @@ type DeadLetter struct {
 	Payload  string
 	Attempts int    // failed attempts before it became a dead letter
 	Error    string // of the last attempt
+
+	// Again marks a letter that is being redelivered. The engine sets it only for a journal
+	// that [MarkLetters] adapts.
+	//
+	// Deprecated: Use Again and Retries of [Progress].
+	Again bool
 }
 
 // A KeptTopic is a topic returned by [Journal.Load].

@@ -14,6 +14,7 @@ func (e *Engine) load() error {
 	if err != nil {
 		return err
 	}
+	e.journal, kept = adaptIfMarked(e.journal, kept)
 	for _, k := range kept {
 		if err := e.checkLimits(&k); err != nil {
 			return err
