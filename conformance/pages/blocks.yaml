@@ -380,6 +380,23 @@ bindings/TROUBLESHOOTING.md:
       open("orders.db", "w").write("no broker's")
       PubSub(path="orders.db")
       END
+  - starts: 'ValueError: invalid argument: path: "orders.db" was written by a newer'
+    fails: |
+      py - <<'END'
+      from pathlib import Path
+      from eventbroker import PubSub
+      def version(layout):  # the record, with the CRC-32C of its key and body
+          body, crc = b"eventbroker pubsub %d" % layout, 0xFFFFFFFF
+          for byte in b"version" + body:
+              crc ^= byte
+              for _ in range(8):
+                  crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
+          return (crc ^ 0xFFFFFFFF).to_bytes(4, "big") + body
+      PubSub(path="orders.db").close()
+      file = Path("orders.db")
+      file.write_bytes(file.read_bytes().replace(version(2), version(9)))
+      PubSub(path="orders.db")
+      END
   - starts: 'eventbroker.DiskFullError: disk full: orders.db: …'
     fails: |
       ulimit -f 60

@@ -20,7 +20,7 @@ import (
 // It fails with
 //   - [broker.ErrClosed] if the broker is closed;
 //   - [broker.ErrInvalidArgument] if no file can be created at path, or if the file there is
-//     damaged or does not belong to a broker;
+//     damaged, does not belong to a broker, or was written by a newer version;
 //   - [broker.ErrInUse] if a broker has the file at path open;
 //   - [broker.ErrDiskFull] if there is no room, and [broker.ErrStorage] if the system fails to
 //     write. Then an earlier backup remains.
@@ -41,7 +41,11 @@ func backup(topics []engine.KeptTopic, path string) error {
 	}
 	defer l.release()
 	if l.info.Size() > 0 {
-		if _, _, err := l.findState(); err != nil {
+		_, _, err := l.findState()
+		if errors.As(err, new(newerError)) {
+			return readError(path, err)
+		}
+		if err != nil {
 			return invalidPath(path, "is not the file of a broker, or it is damaged")
 		}
 	}
@@ -160,7 +164,7 @@ func (w *writer) format() {
 			_, w.err = w.tx.CreateBucket(name)
 		}
 	}
-	w.put(formatBucket, versionKey, version)
+	w.put(formatBucket, versionKey, versionBody())
 }
 
 func (w *writer) topic(number uint64, t engine.KeptTopic) {

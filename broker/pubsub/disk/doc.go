@@ -24,6 +24,14 @@
 // last call is missing or damaged, it undoes that call. Otherwise it refuses a damaged file
 // with [broker.ErrDamaged] and does not change it.
 //
+// # Versions
+//
+// [Open] reads the files of all earlier versions, and converts an older layout. If the process
+// dies, the power fails or the disk is full meanwhile, the file is complete in the old or the
+// new layout, even without [Options.Sync]. The conversion needs about as much free space as
+// the dead letters take. Open refuses a newer layout with [broker.ErrInvalidArgument] and does
+// not change the file.
+//
 // # Copies
 //
 // Use [Backup]. Copies that other programs make of an open file are usually damaged. If the

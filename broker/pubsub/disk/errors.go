@@ -19,8 +19,11 @@ func damagedError(path string, reason error) error {
 }
 
 // readError returns the error for a file whose check failed: a
-// [broker.ErrDamaged], unless the file could not be read.
+// [broker.ErrDamaged], unless the file has a newer layout or could not be read.
 func readError(path string, err error) error {
+	if errors.As(err, new(newerError)) {
+		return invalidPath(path, err.Error())
+	}
 	if pathError := (*fs.PathError)(nil); errors.As(err, &pathError) {
 		return openError(path, err)
 	}

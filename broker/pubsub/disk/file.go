@@ -14,11 +14,15 @@ import (
 // creates a journal there. The folder must exist, and the process must be allowed to
 // create files in it.
 //
-// It fails, and does not change the file, with
-//   - [broker.ErrInvalidArgument] if no file can be opened or created at path;
+// If the file has an older layout, Open converts it atomically. The version that wrote the
+// file cannot open it afterwards.
+//
+// It fails, and does not change what the file stores, with
+//   - [broker.ErrInvalidArgument] if no file can be opened or created at path, or if the
+//     file was written by a newer version;
 //   - [broker.ErrInUse] if the file is open, in this process or another;
 //   - [broker.ErrDamaged] if the file is damaged or not a journal;
-//   - [broker.ErrDiskFull] if there is no room for a new file;
+//   - [broker.ErrDiskFull] if there is no room for a new file or for the conversion;
 //   - [broker.ErrStorage] if the system fails to read or write.
 func Open(path string, options Options) (journal *Journal, err error) {
 	err = untilInPlace(path, func() (err error) {
@@ -65,14 +69,22 @@ func (l *lock) open(options Options) (*Journal, error) {
 		return nil, err
 	}
 	j := &Journal{path: l.path, lock: l, options: options, db: db, transaction: state.transaction, total: state.total, topics: map[string]uint64{}}
-	err = j.run(func(db *bbolt.DB) error { return db.View(j.checkFormat) })
-	if err != nil && j.db != nil {
-		_ = db.Close()
-	}
+	err = j.run(func(db *bbolt.DB) error {
+		return db.View(func(tx *bbolt.Tx) error { return j.checkFormat(tx, state.layout) })
+	})
 	if err != nil && !errors.Is(err, errReplaced) {
-		return nil, damagedError(l.path, err)
+		err = damagedError(l.path, err)
 	}
-	return j, err
+	if err == nil && state.layout == firstLayout {
+		err = j.migrate()
+	}
+	if err != nil {
+		if j.db != nil {
+			_ = db.Close()
+		}
+		return nil, err
+	}
+	return j, nil
 }
 
 func (l *lock) findState() (state meta, undone bool, err error) {
@@ -131,20 +143,15 @@ func openBolt(file *os.File) (db *bbolt.DB, err error) {
 	return db, nil
 }
 
-// checkFormat fails if the file is a bbolt database of another program, or a journal with
-// another layout, or if it was changed since it was checked.
-func (j *Journal) checkFormat(tx *bbolt.Tx) error {
-	if !j.lock.isInPlace() || j.checkUnchanged(tx) != nil {
+// checkFormat fails if the file lacks a bucket, or if it was changed since it was checked.
+func (j *Journal) checkFormat(tx *bbolt.Tx, layout int) error {
+	if !j.lock.isInPlace() || uint64(tx.ID()) != j.transaction || layout != firstLayout && j.checkUnchanged(tx) != nil {
 		return errReplaced
 	}
 	for _, name := range buckets {
 		if tx.Bucket(name) == nil {
 			return errForeign
 		}
-	}
-	found, err := unseal(versionKey, tx.Bucket(formatBucket).Get(versionKey))
-	if err != nil || string(found) != string(version) {
-		return errForeign
 	}
 	return nil
 }

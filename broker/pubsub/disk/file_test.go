@@ -185,7 +185,7 @@ func otherFiles(t *testing.T) map[string][]byte {
 		"without free pages": boltFile(t, bbolt.Options{NoFreelistSync: true}, "theirs", "key"),
 		"another page size":  boltFile(t, bbolt.Options{PageSize: 8192}, "theirs", "key"),
 		"an empty one":       boltFile(t, bbolt.Options{}),
-		"a later layout":     boltFile(t, bbolt.Options{}, "format", "topics", "messages", "cursors", "letters"),
+		"no checksums":       boltFile(t, bbolt.Options{}, "format", "topics", "messages", "cursors", "letters"),
 	}
 }
 

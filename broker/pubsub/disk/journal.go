@@ -93,6 +93,7 @@ func (j *Journal) Save(topic string, cursor engine.CursorID, progress engine.Pro
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	key := cursorKey(j.number(topic), cursor)
+	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark letters
 	return j.update(func(c *change) error {
 		for _, letter := range add {
 			if err := c.put(letterBucket, letterKey(key, letter.ID), letterBody(letter)); err != nil {

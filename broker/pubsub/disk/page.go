@@ -22,9 +22,10 @@ const (
 	metaVersion = 2
 	noFreelist  = 1<<64 - 1
 
-	branchFlag = 0x01
-	leafFlag   = 0x02
-	bucketFlag = 0x01 // of an element on a leaf
+	branchFlag   = 0x01
+	leafFlag     = 0x02
+	freelistFlag = 0x10
+	bucketFlag   = 0x01 // of an element on a leaf
 
 	// bbolt splits a page only if it has more than four records. Each has at most a payload
 	// and an error text.
@@ -35,7 +36,7 @@ var order = binary.NativeEndian
 
 var (
 	errNoMeta  = errors.New("it is no journal, or both of its first two pages are damaged")
-	errForeign = errors.New("it belongs to another program, or to another version of this one")
+	errForeign = errors.New("it belongs to another program")
 	errSparse  = errors.New("it has much less data than its size")
 	errTotal   = errors.New("its records are not all of the same moment")
 )
@@ -47,6 +48,9 @@ var (
 //
 // It runs before bbolt opens the file, because bbolt would panic or silently lose records.
 // It finds every page that is damaged, used twice, or as old as another state.
+//
+// It never undoes a change in a newer layout, which it cannot check. It never goes back to a
+// state in layout 1, which has no total that would show pages of another state.
 func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, err error) {
 	found, err := metas(file)
 	if err != nil {
@@ -55,7 +59,10 @@ func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, e
 	err = errNoMeta
 	for i, m := range found {
 		damage := m.check(file, size, onDisk)
-		if damage == nil {
+		if errors.As(damage, new(newerError)) {
+			return meta{}, false, damage
+		}
+		if damage == nil && (i == 0 || m.layout != firstLayout) {
 			return m, i > 0, nil
 		}
 		if i == 0 {
@@ -70,6 +77,7 @@ func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, e
 type meta struct {
 	root, freelist, end, transaction uint64
 	total                            uint64 // of the records; set by check
+	layout                           int    // set by check
 }
 
 // page returns the number of the meta page.
@@ -103,24 +111,32 @@ func parseMeta(b []byte) (m meta, ok bool) {
 	}, ok
 }
 
-// check returns an error if a page of the state is damaged.
-func (m *meta) check(file io.ReaderAt, size, onDisk int64) error {
+// check returns an error if a page of the state is damaged, or if its layout is unknown.
+func (m *meta) check(file io.ReaderAt, size, onDisk int64) (err error) {
 	switch {
-	case m.freelist != noFreelist:
-		return errForeign
 	case m.end > uint64(size)/pageSize:
 		return fmt.Errorf("it was cut off: it has %d bytes of %d pages", size, m.end)
 	case size >= 1<<30 && size/1024 > onDisk: // bbolt needs memory for every page, even if it is in a hole
 		return errSparse
 	}
+	if m.layout, err = m.readLayout(file); err != nil {
+		return err
+	}
 	c := checker{file: file, used: make([]bool, m.end)}
 	if err := c.markUsed(0, 2); err != nil {
 		return err
 	}
+	if m.layout == firstLayout {
+		if err := c.freelist(m.freelist); err != nil {
+			return err
+		}
+	} else if m.freelist != noFreelist {
+		return errForeign
+	}
 	if err := c.tree(m.root, nil, nil); err != nil {
 		return err
 	}
-	if string(c.stored) != string(totalBody(m.transaction, c.total)) {
+	if m.layout != firstLayout && string(c.stored) != string(totalBody(m.transaction, c.total)) {
 		return errTotal
 	}
 	m.total = c.total
@@ -158,8 +174,8 @@ type page struct {
 	bytes []byte
 }
 
-// read reads a page and marks it as used.
-func (c *checker) read(id uint64) (page, error) {
+// read reads a page with at most limit overflow pages, and marks them as used.
+func (c *checker) read(id, limit uint64) (page, error) {
 	if err := c.markUsed(id, 1); err != nil {
 		return page{}, err
 	}
@@ -172,7 +188,7 @@ func (c *checker) read(id uint64) (page, error) {
 		return page{}, fmt.Errorf("page %d: it says it is page %d", id, p.id)
 	}
 	overflow := uint64(order.Uint32(first[12:]))
-	if overflow > maxOverflow {
+	if overflow > limit {
 		return page{}, fmt.Errorf("page %d: it is too long", id)
 	}
 	if err := c.markUsed(id+1, overflow); err != nil || overflow == 0 {
@@ -190,7 +206,7 @@ func parsePage(b []byte) page {
 // tree checks a page and all pages below it. Their keys must be at least low and
 // less than high. There are no cycles, because no page may be used twice.
 func (c *checker) tree(id uint64, low, high []byte) error {
-	p, err := c.read(id)
+	p, err := c.read(id, maxOverflow)
 	if err != nil {
 		return err
 	}

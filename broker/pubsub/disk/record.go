@@ -11,7 +11,7 @@ import (
 // The buckets of a file, each of which maps keys to sealed records. Numbers are
 // big-endian, so that keys are in numeric order.
 //
-// The bucket "format" has two records: "version" => version of this layout, and
+// The bucket "format" has two records: "version" => the layout (see layout.go), and
 // "total" => number of the transaction, sum of the weights of all other records.
 var (
 	formatBucket  = []byte("format")
@@ -25,7 +25,6 @@ var buckets = [][]byte{formatBucket, topicBucket, messageBucket, cursorBucket, l
 
 var (
 	versionKey = []byte("version")
-	version    = []byte("eventbroker pubsub 2")
 	totalKey   = []byte("total")
 )
 

@@ -1,0 +1,264 @@
+package disk_test
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/fnv"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"go.etcd.io/bbolt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
+	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
+)
+
+// These tests write layout 1 themselves. conformance/released opens files that a release wrote.
+
+func numbers(values ...int64) []byte { return must(binary.Append(nil, binary.BigEndian, values)) }
+
+func flag(yes bool) []byte { return must(binary.Append(nil, binary.BigEndian, yes)) }
+
+func oldCursorKey(topic int64, id engine.CursorID) []byte {
+	return slices.Concat(numbers(topic), flag(id.Group), []byte{byte(len(id.Name))}, []byte(id.Name))
+}
+
+func putOldLetter(tx *bbolt.Tx, cursor []byte, l engine.DeadLetter, again bool) {
+	putSealed(tx, "letters", slices.Concat(cursor, numbers(l.ID)), slices.Concat(
+		numbers(l.Offset, int64(l.Attempts)), flag(again), numbers(int64(len(l.Payload))), []byte(l.Payload+l.Error)))
+}
+
+// writeOld writes the topics to a new file in layout 1.
+func writeOld(path string, topics []engine.KeptTopic) {
+	editFile(path, bbolt.Options{}, func(tx *bbolt.Tx) {
+		for _, name := range []string{"topics", "messages", "cursors", "letters"} {
+			must(tx.CreateBucket([]byte(name)))
+		}
+		putSealed(tx, "format", []byte("version"), []byte("eventbroker pubsub 1"))
+	})
+	editFile(path, bbolt.Options{NoGrowSync: true}, func(tx *bbolt.Tx) {
+		for i, t := range topics {
+			number := int64(i + 1)
+			putSealed(tx, "topics", numbers(number), append(numbers(int64(t.Options.Retain)), t.Name...))
+			for k, payload := range t.Payloads {
+				putSealed(tx, "messages", numbers(number, t.Earliest+int64(k)), []byte(payload))
+			}
+			for _, c := range t.Cursors {
+				key, p := oldCursorKey(number, c.ID), c.Progress
+				putSealed(tx, "cursors", key, numbers(p.Next, int64(p.Attempts), p.Lost))
+				for _, l := range c.Letters {
+					putOldLetter(tx, key, l, l.ID <= p.Again)
+				}
+			}
+		}
+	})
+}
+
+// oldState returns a state whose three cursors each have this number of letters. None, half
+// and all of them are being redelivered.
+func oldState(letters int) []engine.KeptTopic {
+	topic := engine.KeptTopic{Name: "t", Options: engine.TopicOptions{Retain: 9}, Earliest: 4, Payloads: []string{"a", "", "c"}}
+	for i := range 3 {
+		c := engine.KeptCursor{
+			ID:       engine.CursorID{Name: fmt.Sprint("c", i), Group: i == 2},
+			Progress: engine.Progress{Next: 5, Attempts: 1, Lost: 3, Again: int64(i * letters / 2), Retries: 2 * i},
+		}
+		for id := int64(1); id <= int64(letters); id++ {
+			l := engine.DeadLetter{ID: id, Offset: id % 4, Attempts: 7, Payload: strings.Repeat("ü", int(id%100)), Error: "no"}
+			if id <= c.Progress.Again {
+				l.Attempts = 0
+			}
+			if id == 1 && i > 0 {
+				l.Attempts = c.Progress.Retries
+			}
+			c.Letters = append(c.Letters, l)
+		}
+		topic.Cursors = append(topic.Cursors, c)
+	}
+	return []engine.KeptTopic{topic, {Name: "empty"}}
+}
+
+func newOldFile(t testing.TB, letters int) (path string, state []engine.KeptTopic) {
+	path, state = newPath(t), oldState(letters)
+	writeOld(path, state)
+	return path, state
+}
+
+// versionOf returns the record "version" as bbolt finds it, and checks all pages with bbolt.
+func versionOf(t testing.TB, path string) (version string) {
+	db := must(bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true}))
+	require.NoError(t, db.View(func(tx *bbolt.Tx) (err error) {
+		version = string(tx.Bucket([]byte("format")).Get([]byte("version"))[4:])
+		for damage := range tx.Check() {
+			err = errors.Join(err, damage)
+		}
+		return err
+	}))
+	require.NoError(t, db.Close())
+	return version
+}
+
+// A file in layout 1 opens with all its content, and can then be changed (PS-15).
+func TestMigrate(t *testing.T) {
+	for _, letters := range []int{2, 600} {
+		path, state := newOldFile(t, letters)
+		j := open(t, path, disk.Options{})
+		same(t, state, must(j.Load()))
+		_, err := disk.Open(path, disk.Options{})
+		require.ErrorIs(t, err, broker.ErrInUse)
+		require.NoError(t, j.Append("empty", 0, "new", 0))
+		state[1].Payloads = []string{"new"}
+		j, kept := reopen(t, j, path)
+		same(t, state, kept)
+		require.NoError(t, j.Close())
+		require.Equal(t, "eventbroker pubsub 2", versionOf(t, path))
+	}
+}
+
+// The file stays the same one, so it keeps its permissions and all its names.
+func TestMigrate_Links(t *testing.T) {
+	path, state := newOldFile(t, 2)
+	hard, symbolic := newPath(t), newPath(t)
+	require.NoError(t, errors.Join(os.Chmod(path, 0o640), os.Link(path, hard), os.Symlink(path, symbolic)))
+	j, kept := reopen(t, open(t, symbolic, disk.Options{}), symbolic)
+	same(t, state, kept)
+	require.NoError(t, j.Close())
+	require.Equal(t, "eventbroker pubsub 2", versionOf(t, hard))
+	require.Equal(t, path, must(os.Readlink(symbolic)))
+	require.Equal(t, os.FileMode(0o640), must(os.Stat(path)).Mode())
+}
+
+// Of several goroutines that open an old file at the same time, only one converts it.
+func TestMigrate_Race(t *testing.T) {
+	for range rounds(t, 4) {
+		path, state := newOldFile(t, 2)
+		var wait sync.WaitGroup
+		for range 4 {
+			wait.Go(func() {
+				j, err := disk.Open(path, disk.Options{})
+				for errors.Is(err, broker.ErrInUse) {
+					j, err = disk.Open(path, disk.Options{})
+				}
+				if assert.NoError(t, err) {
+					assert.Empty(t, difference(state, must(j.Load())))
+					assert.NoError(t, j.Close())
+				}
+			})
+		}
+		wait.Wait()
+	}
+}
+
+// The header of a page can count only 65,534 free pages.
+func TestMigrate_LongFreelist(t *testing.T) {
+	const free = 70_000
+	path, state := newOldFile(t, 2)
+	editFile(path, bbolt.Options{}, func(*bbolt.Tx) {})
+	content := must(os.ReadFile(path))
+	meta := content[4096*newestMeta(content)+16:][:64]
+	order := binary.NativeEndian
+	end := order.Uint64(meta[40:])
+	overflow := uint64(free * 8 / 4096)
+	list := order.AppendUint64(order.AppendUint32(order.AppendUint16(order.AppendUint16(order.AppendUint64(nil, end), 0x10), 0xFFFF),
+		uint32(overflow)), free)
+	for i := range uint64(free) {
+		list = order.AppendUint64(list, end+overflow+1+i)
+	}
+	order.PutUint64(meta[32:], end)
+	order.PutUint64(meta[40:], end+overflow+1+free)
+	sum := fnv.New64a()
+	must(sum.Write(meta[:56]))
+	order.PutUint64(meta[56:], sum.Sum64())
+	require.NoError(t, os.WriteFile(path, append(content[:4096*end], list...), 0o600))
+	require.NoError(t, os.Truncate(path, int64(4096*(end+overflow+1+free)))) // the free pages are a hole
+	j, kept := reopen(t, open(t, path, disk.Options{}), path)
+	same(t, state, kept)
+	require.NoError(t, j.Close())
+}
+
+// newestMeta returns the number of the meta page with the later transaction.
+func newestMeta(content []byte) int {
+	if binary.NativeEndian.Uint64(content[64:]) > binary.NativeEndian.Uint64(content[4096+64:]) {
+		return 0
+	}
+	return 1
+}
+
+// An old file with a flipped bit, or without its end, is refused and not changed, or has its
+// state. If the last meta page is damaged, that is the state before.
+func TestMigrate_Damaged(t *testing.T) {
+	original, state := newOldFile(t, 20)
+	v, path := sample{content: must(os.ReadFile(original)), now: state}, newPath(t)
+	flip := func(at int) {
+		damaged, bit := slices.Clone(v.content), rand.IntN(8)
+		damaged[at] ^= 1 << bit
+		if at/4096 == newestMeta(v.content) {
+			require.NoError(t, v.checkDamaged(path, damaged), "bit %d of byte %d", bit, at)
+		} else {
+			require.NoError(t, sample{now: state, earlier: state}.checkDamaged(path, damaged), "bit %d of byte %d", bit, at)
+		}
+	}
+	for page := range pagesOf(v.content) {
+		for _, at := range []int{0, 8, 10, 12, 16, 24, 32} { // the header, and the first records or free pages
+			flip(4096*page + at)
+		}
+		require.NoError(t, sample{now: state, earlier: state}.checkDamaged(path, v.content[:4096*page+1]), "%d pages", page)
+	}
+	for range rounds(t, 20) {
+		flip(rand.IntN(len(v.content)))
+	}
+}
+
+// Records with correct checksums that no broker can have written are found before the file is changed.
+func TestMigrate_WrongRecords(t *testing.T) {
+	cursor := oldCursorKey(1, engine.CursorID{Name: "c0"})
+	for why, edit := range map[string]func(*bbolt.Tx){
+		"a gap between messages": func(tx *bbolt.Tx) { putSealed(tx, "messages", numbers(1, 99), nil) },
+		"a short cursor":         func(tx *bbolt.Tx) { putSealed(tx, "cursors", cursor, numbers(5, 0)) },
+		"a short letter":         func(tx *bbolt.Tx) { putSealed(tx, "letters", slices.Concat(cursor, numbers(1)), numbers(0, 1)) },
+		"a short key":            func(tx *bbolt.Tx) { putSealed(tx, "letters", []byte{1}, make([]byte, 25)) },
+		"a redelivery too late":  func(tx *bbolt.Tx) { putOldLetter(tx, cursor, engine.DeadLetter{ID: 9}, true) },
+		"a missing bucket":       func(tx *bbolt.Tx) { check(tx.DeleteBucket([]byte("letters"))) },
+	} {
+		path, _ := newOldFile(t, 2)
+		editFile(path, bbolt.Options{}, edit)
+		requireRefused(t, path, why)
+	}
+}
+
+// A list of free pages that names a page with records would make the conversion overwrite them.
+func TestMigrate_WrongFreelist(t *testing.T) {
+	path, _ := newOldFile(t, 2)
+	content := must(os.ReadFile(path))
+	meta := pageOf(content, newestMeta(content))[16:]
+	root, list := meta[16:24], binary.NativeEndian.Uint64(meta[32:])
+	copy(pageOf(content, int(list))[16:], root)
+	require.NoError(t, os.WriteFile(path, content, 0o600))
+	requireRefused(t, path, "the root is free")
+}
+
+func TestBackup_ReplacesOldLayout(t *testing.T) {
+	path, _ := newOldFile(t, 2)
+	require.NoError(t, disk.Backup(newScript(1), path))
+	j := open(t, path, disk.Options{})
+	require.Empty(t, must(j.Load()))
+	require.NoError(t, j.Close())
+}
+
+// A program that copies its own journal to a file may mark the letters instead of the progress.
+func TestSave_MarkedLetters(t *testing.T) {
+	j := open(t, newPath(t), disk.Options{})
+	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
+	letters := []engine.DeadLetter{{ID: 3, Attempts: 2, Again: true}, {ID: 4, Again: true}, {ID: 5, Attempts: 3}} //nolint:staticcheck // the deprecated field is the subject
+	require.NoError(t, j.Save("t", engine.CursorID{Name: "c"}, engine.Progress{}, letters, nil))
+	require.Equal(t, engine.Progress{Again: 4, Retries: 2}, must(j.Load())[0].Cursors[0].Progress)
+	require.NoError(t, j.Close())
+}
