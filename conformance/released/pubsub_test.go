@@ -1,0 +1,147 @@
+package released_test
+
+import (
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/pubsub"
+	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
+	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
+)
+
+// The pub-sub files of each release open with all their content. The text file beside a sample
+// has calls on it, among them several restarts, and the answers of the release.
+func TestPubSubFiles(t *testing.T) {
+	for commit, options := range map[string]pubsub.Options{"cb97c13": {}, "377815b": {Binary: true, KafkaLimits: true}} {
+		options.MaxAttempts, options.MaxPayload = 5, 8192 // as in sample.go
+		for _, name := range []string{"closed", "killed"} {
+			t.Run(commit+"/"+name, func(t *testing.T) {
+				sample := filepath.Join("testdata", commit, "pubsub", name)
+				r := pubsubReplay{t: t, path: unpackPubSubFile(t, sample+".db.gz"), options: options}
+				text, err := os.ReadFile(sample + ".txt")
+				require.NoError(t, err)
+				for i, line := range strings.Split(strings.TrimSpace(string(text)), "\n") {
+					call, answer, _ := strings.Cut(line, " => ")
+					require.Equal(t, answer, strconv.Quote(r.call(strings.Fields(call))), "line %d: %s", i+1, call)
+				}
+				require.NoError(t, r.broker.Close())
+			})
+		}
+	}
+}
+
+func unpackPubSubFile(t *testing.T, sample string) (path string) {
+	packed, err := os.Open(sample)
+	require.NoError(t, err)
+	defer func() { require.NoError(t, packed.Close()) }()
+	reader, err := gzip.NewReader(packed)
+	require.NoError(t, err)
+	content, err := io.ReadAll(reader)
+	require.NoError(t, err)
+	path = filepath.Join(t.TempDir(), "sample.db")
+	require.NoError(t, os.WriteFile(path, content, 0o600))
+	return path
+}
+
+// A pubsubReplay makes the calls of a sample, and words the answers as sample.go does.
+type pubsubReplay struct {
+	t       *testing.T
+	path    string
+	options pubsub.Options
+
+	broker     *pubsub.Broker
+	payloads   map[string][]string // topic => its payloads when the file was opened
+	result     error               // of all handlers
+	deliveries []string            // of the current drain
+}
+
+func (r *pubsubReplay) call(words []string) string {
+	switch words[0] {
+	case "open":
+		return r.open()
+	case "payloads":
+		return strings.Join(r.payloads[words[1]], "|")
+	case "show":
+		return r.show(words[1], words[2])
+	case "subscribe":
+		return fmt.Sprint(r.subscribe(words[1], words[2]))
+	case "redeliver":
+		return r.answer(r.broker.Redeliver(words[1], words[2]))
+	case "publish":
+		return r.answer(r.broker.Publish(words[1], words[2]))
+	case "confirm":
+		return r.drain(nil)
+	case "fail":
+		return r.drain(errors.New("failed"))
+	}
+	return "unknown call"
+}
+
+func (r *pubsubReplay) answer(value any, err error) string {
+	require.NoError(r.t, err)
+	return fmt.Sprint(value)
+}
+
+func (r *pubsubReplay) open() string {
+	if r.broker != nil {
+		require.NoError(r.t, r.broker.Close())
+	}
+	journal, err := disk.Open(r.path, disk.Options{})
+	require.NoError(r.t, err)
+	kept, err := journal.Load()
+	require.NoError(r.t, err)
+	r.options.Journal = journal
+	r.broker, err = pubsub.New(r.options)
+	require.NoError(r.t, err)
+	var topics []string
+	r.payloads = map[string][]string{}
+	for _, t := range kept {
+		var cursors []engine.CursorID
+		for _, c := range t.Cursors {
+			cursors = append(cursors, c.ID)
+		}
+		topics = append(topics, fmt.Sprintf("%s retain %d from %d has %d %v", t.Name, t.Options.Retain, t.Earliest, len(t.Payloads), cursors))
+		r.payloads[t.Name] = t.Payloads
+	}
+	return fmt.Sprint(topics)
+}
+
+func (r *pubsubReplay) show(topic, name string) string {
+	status, err := r.broker.Status(topic, name)
+	require.NoError(r.t, err)
+	letters, err := r.broker.DeadLetters(topic, name)
+	require.NoError(r.t, err)
+	text := fmt.Sprintf("next %d attempts %d lost %d", status.Offset, status.Attempts, status.Lost)
+	for _, l := range letters {
+		text += fmt.Sprintf("; dead %d (%s) attempts %d (%s)", l.Offset, l.Payload, l.Attempts, l.Error)
+	}
+	return text
+}
+
+// subscribe adds a subscription. The name GROUP_NUMBER stands for a member of a group.
+func (r *pubsubReplay) subscribe(topic, name string) error {
+	var options []pubsub.SubscribeOption
+	if group, _, member := strings.Cut(name, "_"); member {
+		options = append(options, pubsub.InGroup(group))
+	}
+	return r.broker.Subscribe(topic, name, func(_ context.Context, m pubsub.Message) error {
+		r.deliveries = append(r.deliveries, fmt.Sprintf("%s %s %d (%s) attempt %d", name, m.Topic, m.Offset, m.Payload, m.Attempt))
+		return r.result
+	}, options...)
+}
+
+func (r *pubsubReplay) drain(result error) string {
+	r.result, r.deliveries = result, nil
+	confirmed := r.answer(r.broker.Drain())
+	return fmt.Sprintf("%s %v", confirmed, r.deliveries)
+}
