@@ -236,13 +236,13 @@ func TestMigrate_WrongRecords(t *testing.T) {
 
 // A list of free pages that names a page with records would make the conversion overwrite them.
 func TestMigrate_WrongFreelist(t *testing.T) {
-	path, _ := newOldFile(t, 2)
+	path, payload := newPath(t), strings.Repeat("payload ", 300)
+	writeOld(path, []engine.KeptTopic{{Name: "t", Payloads: []string{payload}}})
 	content := must(os.ReadFile(path))
-	meta := pageOf(content, newestMeta(content))[16:]
-	root, list := meta[16:24], binary.NativeEndian.Uint64(meta[32:])
-	copy(pageOf(content, int(list))[16:], root)
+	list := binary.NativeEndian.Uint64(pageOf(content, newestMeta(content))[48:])
+	binary.NativeEndian.PutUint64(pageOf(content, int(list))[16:], uint64(strings.Index(string(content), payload)/4096))
 	require.NoError(t, os.WriteFile(path, content, 0o600))
-	requireRefused(t, path, "the root is free")
+	requireRefused(t, path, "the page of a message is free")
 }
 
 func TestBackup_ReplacesOldLayout(t *testing.T) {
