@@ -55,6 +55,12 @@ readme() {
         wanted' "$root/README.md"
 }
 
+# A step exits with this code if the machine cannot run it. Its last line says why.
+exit_skipped=177
+
+# The time and the title of each step so far.
+durations=()
+
 # step TITLE COMMAND...: runs the command and prints one line. The command's output
 # goes to a log and is printed if it fails.
 # The command runs in a subshell of its own, because Bash ignores errexit inside
@@ -73,7 +79,11 @@ step() {
     status=$?
     { kill "$progress" && wait "$progress"; } 2>/dev/null
     [[ ! $terminal ]] || printf '\r\033[K' >&2
-    if [[ $status -ne 0 ]]; then
+    durations+=("$(printf '%5d s  %s' $((SECONDS - began)) "$title")")
+    if [[ $status -eq $exit_skipped ]]; then
+        echo "SKIP $title: $(tail -n 1 "$log")"
+        return $status
+    elif [[ $status -ne 0 ]]; then
         cat "$log" >&2
         echo "FAIL $title: exit code $status, after $((SECONDS - began)) s (log: ${log#"$root/"})" >&2
         return $status

@@ -48,12 +48,35 @@ a_good_step_prints_one_line() {
     ! grep -q hidden "$work/out" || fail 'a good step is not quiet'
 }
 
+the_run_ends_with_the_slowest_steps() {
+    : >"$work/ci/packages.txt"
+    cat >"$work/ci/prove" <<'END'
+#!/usr/bin/env bash
+source "${0%/*}/lib.sh"
+source "$root/ci/steps.sh"
+unable() { echo no tool && exit $exit_skipped; }
+steps() {
+    for n in {1..11}; do "$1" always "" "step $n" true; done
+    "$1" always "" unable unable
+    "$1" all "" long false
+}
+durations=("  999 s  an earlier step")
+run_steps "$@"
+END
+    copied prove || fail 'a run fails though no step failed'
+    prints 'SKIP unable: no tool'
+    prints '11 passed, 0 failed, 1 skipped'
+    [[ $(grep -cE '^ +[0-9]+ s  ' "$work/out") -eq 10 ]] || fail 'it does not list ten steps'
+    grep -A1 '^The slowest' "$work/out" | grep -q 'an earlier step' || fail 'the slowest step is not the first'
+    ! copied prove --all || fail '--all leaves out a step'
+}
+
 # A mistyped argument or --help must not start a long command.
 mistyped_arguments_start_nothing() {
     local name
     ! copied test 'Pyhton' || fail 'a step that does not exist passes'
     prints 'no step is called "Pyhton"'
-    for name in test prove bare bazel bench kafka; do
+    for name in test prove released bare bazel bench kafka; do
         copied "$name" --help || fail "ci/$name has no help"
         [[ -s $work/out ]] || fail "the help of ci/$name is empty"
     done
@@ -94,6 +117,7 @@ main() {
     mistyped_arguments_start_nothing
     missing_packages_are_named_at_once
     an_old_jdk_is_passed_over
+    the_run_ends_with_the_slowest_steps # last, because it replaces ci/prove
 }
 
 main "$@"
