@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import pickle
+from typing import Any
+
 import pytest
 
 from eventbroker import ClosedError, EventBroker, Letter, PubSub
@@ -30,6 +33,20 @@ def test_batches_of_closed_handles(broker: EventBroker) -> None:
         consumer.ack_many([(0, 0)])
 
 
+def test_a_subclass_may_define_its_batches_through_handles() -> None:
+    class Mine(EventBroker):
+        def publish_many(self, topic: str, messages: Any) -> list[int]:
+            return self.topic(topic).publish_many(messages)
+
+        def ack_many(self, topic: str, group: str, member: str, positions: Any) -> list[bool]:
+            return self.topic(topic).consumer(group, member).ack_many(positions)
+
+    with Mine(1) as broker:
+        broker.create("t", 1)
+        assert broker.publish_many("t", [(0, "a")]) == [0]
+        assert broker.ack_many("t", "g", "m", [(0, 0)]) == [False]
+
+
 def test_a_batch_of_bytes() -> None:
     with EventBroker(1, binary=True) as broker:
         broker.create("t", 1)
@@ -46,4 +63,8 @@ def test_a_dead_letter_is_a_letter() -> None:
         broker.drain()
         letters: list[Letter] = broker.dead_letters("t", "s")
     assert isinstance(letters[0], Letter)
-    assert (letters[0].offset, letters[0].payload, letters[0].attempts) == (0, "a", 1)
+    make: Any = Letter  # type checkers know only the fields of DeadLetter
+    expected = make(0, "a", attempts=1, error="the handler returned False, not True")
+    assert letters == [expected] == [pickle.loads(pickle.dumps(expected))]
+    assert not letters[0] != expected  # noqa: SIM202 - tuple has its own __ne__
+    assert letters != [expected._replace(offset=1)]

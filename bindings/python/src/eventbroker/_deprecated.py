@@ -2,18 +2,59 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from ._payload import Generic, Payload
-from ._record import DeadLetter as Letter
+from ._record import DeadLetter
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
     from typing import NoReturn
 
+    from typing_extensions import Self
+
     from ._event_broker import EventBroker
 
 __all__ = ["DeprecatedConsumer", "DeprecatedTopic", "Letter"]
+
+if TYPE_CHECKING:
+    from ._record import DeadLetter as Letter  # so that it annotates what dead_letters returns
+else:
+
+    class _LetterType(type):
+        def __instancecheck__(cls, value: object) -> bool:
+            return isinstance(value, DeadLetter)
+
+    class Letter(DeadLetter, metaclass=_LetterType):
+        """Deprecated: use DeadLetter.
+
+        A Letter has no topic, and equals every DeadLetter with the same other fields.
+        """
+
+        __slots__ = ()
+        __match_args__ = DeadLetter._fields[1:]
+
+        def __new__(cls, offset: int, payload: str, attempts: int, error: str) -> Self:
+            return super().__new__(cls, "", offset, payload, attempts, error)
+
+        def __getnewargs__(self) -> tuple[object, ...]:
+            return self[1:]
+
+        def __eq__(self, other: object) -> bool:
+            return self[1:] == (other[1:] if isinstance(other, DeadLetter) else other)
+
+        def __ne__(self, other: object) -> bool:
+            return not self == other
+
+        def __hash__(self) -> int:
+            return hash(self[1:])
+
+
+def _broker_class() -> type[EventBroker[Any]]:
+    """Return EventBroker. A subclass may define its batches through the methods below."""
+    from ._event_broker import EventBroker  # noqa: PLC0415 - it imports this module
+
+    return EventBroker
 
 
 class _Child(Generic[Payload]):
@@ -32,7 +73,7 @@ class DeprecatedTopic(_Child[Payload]):
         """Deprecated: use EventBroker.publish_many, which does the same."""
         if not self._handle:
             self._raise_closed()
-        return self._broker.publish_many(self._name, messages)
+        return _broker_class().publish_many(self._broker, self._name, messages)
 
 
 class DeprecatedConsumer(_Child[Payload]):
@@ -44,4 +85,4 @@ class DeprecatedConsumer(_Child[Payload]):
         """Deprecated: use EventBroker.ack_many, which does the same."""
         if not self._handle:
             self._raise_closed()
-        return self._broker.ack_many(self._name, *self._names, positions)
+        return _broker_class().ack_many(self._broker, self._name, *self._names, positions)
