@@ -12,7 +12,7 @@ kit_programs() {
     cd "$root"
     go build -o "$build/bin/" ./conformance/cmd/conform
     go build -o "$build/bin/adapter-go" ./conformance/adapters/go
-    bindings/python/accel/build.sh bindings/python/src/eventbroker
+    CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh bindings/python/src/eventbroker
     cmake -S conformance/adapters -B "$build/adapters" -G Ninja -DCMAKE_BUILD_TYPE=Release
     cmake --build "$build/adapters"
     java_adapter

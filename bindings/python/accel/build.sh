@@ -30,7 +30,7 @@ main() {
     [[ $(uname) != Darwin ]] || linker='-undefined dynamic_lookup' # Python has these functions
     # CC may contain options. The file is replaced in one step, because a running program may use it.
     # shellcheck disable=SC2086
-    ${CC:-gcc} -std=gnu11 -O2 -g0 -Wall -Wextra -Werror -fPIC -shared -fvisibility=hidden -isystem "$include" \
+    ${CC:-gcc} -std=gnu11 -O2 -g0 -Wall -Wextra -fPIC -shared -fvisibility=hidden -isystem "$include" \
         -I "$headers" "$here"/*.c $linker -o "$work/_accel.abi3.so"
     mv -f "$work/_accel.abi3.so" "$1"
 }
