@@ -46,7 +46,7 @@ func (j *Journal) Load() ([]engine.KeptTopic, error) {
 	var kept []engine.KeptTopic
 	err := j.run(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) (err error) {
-			kept, err = load(tx)
+			kept, err = new(loader).load(tx)
 			return err
 		})
 	})

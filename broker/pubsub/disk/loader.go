@@ -20,14 +20,16 @@ type loader struct {
 	topics  []engine.KeptTopic // topic number minus 1 => topic
 	names   map[string]bool    // of topics
 	cursors map[string]int     // key of a cursor => index in Cursors of its topic
+
+	checkOnly bool // whether messages get empty payloads, to save memory
 }
 
 // maxLetter is the largest ID of a letter that a file may have, so that there are always
 // larger ones.
 const maxLetter = 1 << 62
 
-func load(tx *bbolt.Tx) ([]engine.KeptTopic, error) {
-	l := loader{names: map[string]bool{}, cursors: map[string]int{}}
+func (l *loader) load(tx *bbolt.Tx) ([]engine.KeptTopic, error) {
+	l.names, l.cursors = map[string]bool{}, map[string]int{}
 	for _, step := range []struct {
 		bucket []byte
 		take   func(key, body *reader) error
@@ -88,6 +90,9 @@ func (l *loader) message(key, body *reader) error {
 	}
 	if len(topic.Payloads) == 0 {
 		topic.Earliest = offset
+	}
+	if l.checkOnly {
+		body.rest = nil
 	}
 	topic.Payloads = append(topic.Payloads, string(body.rest))
 	return nil

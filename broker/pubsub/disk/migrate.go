@@ -80,7 +80,7 @@ func (c *change) convert() error {
 	if err != nil {
 		return err
 	}
-	if _, err := load(c.tx); err != nil { // so that a file that Load refuses remains unchanged
+	if _, err := (&loader{checkOnly: true}).load(c.tx); err != nil { // so that a file that Load refuses remains unchanged
 		return err
 	}
 	return cmp.Or(c.put(formatBucket, versionKey, versionBody()), c.finish())
