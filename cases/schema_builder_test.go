@@ -321,6 +321,9 @@ func stepOf(s surface.System) object {
 			results = append(results, value(op.Returns, returned))
 		}
 		seen[op.Returns] = true
+		if op.Name == "calls_of" {
+			results = append(results, describe(array(ref("string"), nil), "Deprecated: only the payloads of calls_of."))
+		}
 	}
 	step := closed([]string{"call"}, object{
 		"call":    describe(ref(s.Name+"_call"), "The operation and its arguments, by position."),
@@ -359,7 +362,7 @@ func caseOf(s surface.System) object {
 		}),
 		"why": object{"type": "string", "minLength": 1, "description": "The reason for the behaviour, or the mistake that the case finds."},
 		"needs": array(object{"enum": surface.Features}, object{
-			"minItems": 1, "uniqueItems": true, "description": "Features that a surface needs to run the case.",
+			"minItems": 1, "uniqueItems": true, "description": "Features that a surface needs to run the case. The kit adds those that are missing.",
 		}),
 		"new":        describe(constructorOf(s), "The arguments of the constructor. A map of options can follow."),
 		"new_raises": object{"enum": surface.Kinds, "description": "The kind of error that the constructor must return. Then there are no steps."},

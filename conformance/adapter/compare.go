@@ -72,7 +72,11 @@ func (a *Adapter) compare(ctx context.Context, r Request) (Response, error) {
 	for thread, calls := range r.lists() {
 		for i, call := range calls {
 			value, err := m.Call(call.Op, call.Args)
-			if err := differ(r.System+": "+call.Op, resultOf(value, err, native), response.Results[thread][i], native); err != nil {
+			got := response.Results[thread][i]
+			if (corpus.Step{Call: call, Returns: got.Value}).HasShortForm() {
+				value = corpus.ShortForm(call.Op, value)
+			}
+			if err := differ(r.System+": "+call.Op, resultOf(value, err, native), got, native); err != nil {
 				return response, err
 			}
 		}

@@ -25,6 +25,8 @@ type Hello struct {
 	Features       []string          `json:"features"`
 	Errors         map[string]string `json:"errors"` // kind of error => full name of the native type
 	Serial         bool              `json:"serial"` // it cannot make calls at the same time
+
+	ShortForm bool `json:"-"` // calls_of returns only payloads; [Adapter.Probe] finds this out
 }
 
 func parseHello(line []byte) (Hello, error) {

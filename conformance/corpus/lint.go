@@ -17,7 +17,8 @@ type Proof struct {
 
 // Lint loads a corpus and compares it with its contract. All clauses of the cases must
 // exist, and each clause must have a case, or a test if it has a dagger. If tree is not
-// nil, it must contain these tests. A corpus without a contract of its own is compared with
+// nil, the corpus is that of this checkout: tree must contain these tests, and the cases for wrong
+// arguments must call every operation. A corpus without a contract of its own is compared with
 // the parameter contract, and need not have cases for all of its clauses.
 func Lint(fsys, contract, tree fs.FS) ([]Proof, error) {
 	cases, err := Load(fsys)
@@ -35,7 +36,10 @@ func Lint(fsys, contract, tree fs.FS) ([]Proof, error) {
 	}
 	proofs, err := prove(clauses, cases)
 	if own {
-		err = errors.Join(err, checkProofs(proofs, tree), checkOperations(cases))
+		err = errors.Join(err, checkProofs(proofs, tree))
+	}
+	if own && tree != nil { // otherwise a new operation would make the corpora of users invalid
+		err = errors.Join(err, checkOperations(cases))
 	}
 	return proofs, err
 }

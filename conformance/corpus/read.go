@@ -60,7 +60,7 @@ func (r *reader) system(n *yaml.Node) (surface.System, bool) {
 var keysOfCase = []string{"id", "spec", "why", "needs", "new", "new_raises", "steps", "before", "threads", "rounds", "check"}
 
 func (r *reader) readCase(n *yaml.Node, system surface.System) Case {
-	r.needed, r.binary = map[string]int{}, false
+	r.needed, r.binary = map[string]bool{}, false
 	fields := r.fields(n, keysOfCase...)
 	c := Case{System: system.Name, File: r.file, Line: n.Line}
 	if !r.required(n, fields, "id", "spec", "why") {
@@ -78,7 +78,7 @@ func (r *reader) readCase(n *yaml.Node, system surface.System) Case {
 		r.absent(fields, "a case without threads", "before", "rounds", "check")
 		r.sequential(&c, n, fields, system)
 	}
-	r.checkNeeds(c, fields["needs"])
+	r.deriveNeeds(&c, fields["needs"])
 	return c
 }
 

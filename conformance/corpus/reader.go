@@ -28,9 +28,9 @@ type reader struct {
 	problems []error
 	expanded int // length of all strings with repeat
 
-	needed map[string]int // feature that the current case uses => line
-	fails  bool           // the current call must fail
-	binary bool           // the current case has the option binary
+	needed map[string]bool // the features that the current case uses
+	fails  bool            // the current call must fail
+	binary bool            // the current case has the option binary
 }
 
 // maxProblems is the maximum number of problems for one file.

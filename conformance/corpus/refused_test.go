@@ -188,17 +188,6 @@ func TestReadFile_RefusesStepsThatTheSchemaAccepts(t *testing.T) {
 		{"event", `{call: [publish, t, 0, {repeat: x, times: 16777217}], returns: 0}`, `times: the strings of a file may not be longer`},
 		{"event", `{call: [publish, t, 0, {repeat: xxxx, times: 4611686018427387904}], returns: 0}`, `times: the strings of a file`},
 
-		{"event", `{call: [publish, t, 0, null], raises: invalid_argument}`, `null for a string: add needs: [null_strings]`},
-		{"event", `{call: [publish, t, 0, {hex: ff00}], raises: invalid_argument}`, `a string that is not UTF-8: add needs: [raw_bytes]`},
-		{"event", `{call: [ack, t, g, m, 2147483648, 0], raises: invalid_argument}`, `an integer outside signed 32 bits for an int32: add needs: [long_integers]`},
-		{"event", `{call: [ack, t, g, m, 0, 9223372036854775808], raises: invalid_argument}`, `an integer outside signed 64 bits: add needs: [wide_integers]`},
-		{"event", `{call: [publish_many, t, []], returns: []}`, `an operation of the feature batch: add needs: [batch]`},
-		{"pubsub", `{call: [redeliver, t, a], returns: 0}`, `an operation of the feature redeliver: add needs: [redeliver]`},
-		{"pubsub", `{call: [subscribe, t, a, [{do: [[redeliver, t, a]]}]], returns: null}`, `an operation of the feature redeliver: add needs: [redeliver]`},
-		{"pubsub", `{call: [subscribe, t, a, [{do: [[publish, t, null]]}]], returns: null}`, `null for a string: add needs: [null_strings]`},
-		{"assign", `{call: [range_assign, {a: 9223372036854775808}, []], returns: {}}`, `an integer outside signed 64 bits: add needs: [wide_integers]`},
-		{"assign", `{call: [encode_assignment, {version: 0, partitions: [{topic: {hex: ff}, partitions: []}]}], raises: invalid_argument}`, `a string that is not UTF-8: add needs: [raw_bytes]`},
-
 		{"message", `{call: [dead_letters, t, g], returns: null}`, `list expected, not null`},
 		{"message", `{call: [ack, t, g, 0, 1], returns: null}`, `true or false expected, not null`},
 		{"pubsub", `{call: [subscribe, t, a, []], returns: false}`, `null expected, not false`},

@@ -86,10 +86,10 @@ func (r *reader) within(n *yaml.Node, bits uint) any {
 func (r *reader) anyInteger(n *yaml.Node, t surface.Scalar) any {
 	v := r.integer(n)
 	if _, wide := v.(*big.Int); wide {
-		r.need(surface.WideIntegers, n)
+		r.need(surface.WideIntegers)
 	}
 	if surface.IsLong(t, v) {
-		r.need(surface.LongIntegers, n)
+		r.need(surface.LongIntegers)
 	}
 	return v
 }
@@ -163,7 +163,7 @@ func (r *reader) spelled(n *yaml.Node) any {
 		if utf8.Valid(b) {
 			return string(b)
 		}
-		r.need(surface.RawBytes, n)
+		r.need(surface.RawBytes)
 		return b
 	case digits == nil && unit != nil && times != nil:
 		return r.repeat(unit, times)
@@ -174,7 +174,7 @@ func (r *reader) spelled(n *yaml.Node) any {
 
 // payload reads a string. With the option binary, every surface can pass one that is not UTF-8.
 func (r *reader) payload(n *yaml.Node) any {
-	_, before := r.needed[surface.RawBytes]
+	before := r.needed[surface.RawBytes]
 	s := r.text(n)
 	if r.binary && !before {
 		delete(r.needed, surface.RawBytes)

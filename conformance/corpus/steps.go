@@ -58,8 +58,8 @@ func (r *reader) options(n *yaml.Node, what string, known []surface.Param) map[s
 	for _, p := range known {
 		if field := fields[p.Name]; field != nil {
 			options[p.Name] = r.value(field, p.Type, given)
-			if p.Type == surface.Flag {
-				r.need(p.Name, field)
+			if p.IsFeature() {
+				r.need(p.Name)
 			}
 		}
 	}
@@ -106,7 +106,7 @@ func (r *reader) step(n *yaml.Node, system surface.System) Step {
 	case kind != nil:
 		step.Raises = r.kind(kind)
 	case op != nil:
-		step.Returns = r.result(result, op.Returns)
+		step.Returns = r.result(result, resultType(op, result))
 	}
 	return step
 }
@@ -124,7 +124,7 @@ func (r *reader) call(n *yaml.Node, system surface.System) (Call, *surface.Opera
 		return Call{}, nil
 	}
 	if op.Feature != "" {
-		r.need(op.Feature, nodes[0])
+		r.need(op.Feature)
 	}
 	given, options := splitOptions(nodes[1:], op.Params, op.Options)
 	args := r.arguments(n.Line, name, given, op.Params)

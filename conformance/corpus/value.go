@@ -18,7 +18,7 @@ const (
 // argument reads an argument. Strings can be null.
 func (r *reader) argument(n *yaml.Node, t surface.Type) any {
 	if s, ok := t.(surface.Scalar); ok && s.IsString() && isNull(n) {
-		r.need(surface.NullStrings, n)
+		r.need(surface.NullStrings)
 		return nil
 	}
 	return r.value(n, t, given)
@@ -58,11 +58,7 @@ func (r *reader) value(n *yaml.Node, t surface.Type, side side) any {
 }
 
 // need notes that the current case uses a feature.
-func (r *reader) need(feature string, n *yaml.Node) {
-	if _, ok := r.needed[feature]; !ok {
-		r.needed[feature] = n.Line
-	}
-}
+func (r *reader) need(feature string) { r.needed[feature] = true }
 
 func (r *reader) list(n *yaml.Node, of surface.Type, side side) any {
 	if n.Kind != yaml.SequenceNode {

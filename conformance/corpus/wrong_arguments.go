@@ -116,6 +116,12 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 	if op.Feature != "" {
 		c.Needs = append(c.Needs, op.Feature)
 	}
+	system, _ := surface.FindSystem(c.System)
+	for _, option := range system.Options {
+		if _, given := c.Options[option.Name]; given && option.IsFeature() {
+			c.Needs = append(c.Needs, option.Name)
+		}
+	}
 	return c
 }
 

@@ -47,7 +47,10 @@ func TestLoad_AddsCasesWithWrongArguments(t *testing.T) {
 }
 
 func TestLint_OperationWithoutWrongArguments(t *testing.T) {
-	_, err := corpus.Lint(files("CONTRACT.md", "EB-04 a\n", "a.yaml", wrongArguments), nil, nil)
+	folder := files("CONTRACT.md", "EB-04 a\nEB-02 b\nEB-05 c\nEB-17 d\nEB-01 e\n", "a.yaml", wrongArguments)
+	_, err := corpus.Lint(folder, nil, nil)
+	require.NoError(t, err, "the corpus of a user may be older than an operation")
+	_, err = corpus.Lint(folder, nil, files())
 	assert.ErrorContains(t, err, "a.yaml:3: case wrong-arguments: add a step that calls ack with good arguments")
 	assert.NotContains(t, err.Error(), "calls publish with")
 }

@@ -67,7 +67,7 @@ func needAll(needed map[string]bool, params []surface.Param, args []any) {
 func needOptions(needed map[string]bool, params []surface.Param, options map[string]any) {
 	for _, p := range params {
 		if value, given := options[p.Name]; given {
-			needed[p.Name] = needed[p.Name] || p.Type == surface.Flag
+			needed[p.Name] = needed[p.Name] || p.IsFeature()
 			need(needed, p.Type, value)
 		}
 	}

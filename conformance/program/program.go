@@ -75,8 +75,12 @@ func Write(c *corpus.Case, name string) (string, error) {
 	if err := writable(c, self); err != nil {
 		return "", err
 	}
+	long, ok := c.InLongForm()
+	if !ok {
+		return "", fmt.Errorf("%s expects other payloads from calls_of than the model returns: write each as [offset, payload, attempt]", c.ID)
+	}
 	system, _ := surface.FindSystem(c.System)
-	p := &page{Case: c, System: system, language: language}
+	p := &page{Case: long, System: system, language: language}
 	for _, kind := range surface.Kinds {
 		p.Errors = append(p.Errors, self.Errors[kind])
 	}

@@ -15,7 +15,7 @@ const mostProgram = 64 << 10
 
 // NewDocument returns the report of a run. The contract may be nil.
 func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
-	d := &Document{Format: format, Exit: run.Exit, Summary: Sum(run), Origin: origin, Seed: run.Seed}
+	d := &Document{Format: format, Exit: run.Exit, Summary: Sum(run), Origin: origin, Seed: run.Seed, Stale: []string{}}
 	var outcomes []runner.Outcome
 	for _, r := range run.Reports {
 		d.Surfaces = append(d.Surfaces, surfaceOf(run, r))
@@ -23,6 +23,9 @@ func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
 	}
 	for _, s := range run.Stale {
 		d.Stale = append(d.Stale, s.String())
+	}
+	for _, s := range run.Retired {
+		d.Retired = append(d.Retired, s.String())
 	}
 	d.Clue = clue(outcomes)
 	d.Cases = casesOf(outcomes)
@@ -129,7 +132,8 @@ func surfaceOf(run Run, r runner.Report) Surface {
 }
 
 func resultOf(o runner.Outcome) Result {
-	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(Sentence(o)), Micros: o.Took.Microseconds()}
+	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Sentence: timeline.Clip(Sentence(o)), Micros: new(o.Took.Microseconds())}
+	r.OldFields = OldFields{o.Case.Spec, timeline.Clip(Printable(o.Detail))}
 	r.Stderr = printableText(o.Stderr)
 	if known(o) {
 		r.Known = o.Known.Reason

@@ -26,7 +26,8 @@ type Document struct {
 	Summary string `json:"summary,omitempty" jsonschema:"The last line of the text report."`
 	Origin
 	Seed     *uint64   `json:"seed,omitempty" jsonschema:"The seed of a random order of the cases."`
-	Stale    []string  `json:"stale,omitempty" jsonschema:"Wrong entries in the list of known failures."`
+	Stale    []string  `json:"stale,omitzero" jsonschema:"Wrong entries in the list of known failures."`
+	Retired  []string  `json:"retired,omitempty" jsonschema:"Entries in the list of known failures whose case no longer exists. They do not fail the run."`
 	Diff     *Diff     `json:"diff,omitempty" jsonschema:"What changed since an older report. Only from conform diff."`
 	Clue     string    `json:"clue,omitempty" jsonschema:"What most failing cases have in common, except known failures."`
 	Groups   []Group   `json:"groups,omitempty" jsonschema:"The cases that failed, except known failures. The group that explains the most comes first."`
@@ -106,8 +107,9 @@ type Result struct {
 	Histories string         `json:"histories,omitempty" jsonschema:"How many histories of a concurrent case were checked."`
 	Step      *int           `json:"step,omitempty" jsonschema:"The number of the step that failed, crashed or hung; in the history if there is one."`
 	Again     string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
-	Micros    int64          `json:"microseconds,omitempty"`
+	Micros    *int64         `json:"microseconds,omitempty"`
 	Evidence
+	OldFields
 }
 
 // Evidence is the large part of a result.
@@ -150,10 +152,16 @@ func (d *Document) JSON(w io.Writer) error {
 
 // Read reads the JSON report of a run.
 func Read(data []byte) (*Document, error) {
+	var head struct{ Format int } // the other fields of a newer format may have any type
+	if json.Unmarshal(data, &head) == nil && head.Format > format {
+		return nil, fmt.Errorf("the report has format %d, and needs a newer conform", head.Format)
+	}
 	var d Document
-	switch err := json.Unmarshal(data, &d); {
-	case d.Format > format:
-		return nil, fmt.Errorf("the report has format %d, and needs a newer conform", d.Format)
+	err := json.Unmarshal(data, &d)
+	if d.Format == 0 && isUnnumbered(data) {
+		d.complete()
+	}
+	switch {
 	case err != nil:
 		return nil, fmt.Errorf("not a report from --json: %w", err)
 	case d.Format != format || len(d.Surfaces) == 0 || slices.ContainsFunc(d.Surfaces, func(s Surface) bool { return s.Cases == nil }):

@@ -290,7 +290,7 @@ func TestRead_RefusesOtherFiles(t *testing.T) {
 	good := written(t, document(verdicts("pf")).JSON)
 	for reason, text := range map[string]string{
 		"not a report":       good[:100],
-		`no "spec"`:          strings.Replace(good, `"spec"`, `"other"`, 1),
+		`no "spec"`:          strings.ReplaceAll(good, `"spec"`, `"other"`),
 		"no results":         "{}",
 		"a newer conform":    strings.Replace(good, `"format": 1`, `"format": 2`, 1),
 		"unknown verdict":    strings.Replace(good, `"fail"`, `"failed"`, 1),

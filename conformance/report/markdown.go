@@ -50,7 +50,10 @@ func (d *Document) Markdown(w io.Writer) error {
 			writeList(&b, capital(string(kind)), d.items(d.Diff.of(kind)))
 		}
 	}
-	fmt.Fprintf(&b, "\n%s, %s", code("conform "+d.Version), d.Date.UTC().Format("2006-01-02 15:04 MST"))
+	fmt.Fprintf(&b, "\n%s", code("conform "+d.Version))
+	if !d.Date.IsZero() { // an unnumbered report has no date
+		fmt.Fprintf(&b, ", %s", d.Date.UTC().Format("2006-01-02 15:04 MST"))
+	}
 	if d.Commit != "" {
 		fmt.Fprintf(&b, ", commit %s", code(d.Commit))
 	}

@@ -16,6 +16,7 @@ import (
 type Run struct {
 	Reports []runner.Report
 	Stale   []runner.Stale
+	Retired []runner.Stale // known failures whose case no longer exists
 	Exit    int
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
 
@@ -48,6 +49,9 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	}
 	for _, s := range run.Stale {
 		fmt.Fprintf(&b, "STALE  list of known failures, %s\n", s)
+	}
+	for _, s := range run.Retired {
+		fmt.Fprintf(&b, "WARNING  list of known failures, %s\n", s)
 	}
 	if said := b.String(); said != "" && !strings.HasSuffix(said, "\n\n") {
 		b.WriteByte('\n')

@@ -33,7 +33,11 @@ func Judge(c *corpus.Case, r adapter.Response, errors map[string]string) *Diverg
 	}
 	for i, step := range c.Steps {
 		want := adapter.Result{Value: step.Returns, Error: native(step.Raises, errors)}
-		if got := r.Results[0][i]; !same(want, got) {
+		got := r.Results[0][i]
+		if step.HasShortForm() {
+			got.Value = corpus.ShortForm(step.Call.Op, got.Value)
+		}
+		if !same(want, got) {
 			return &Divergence{i, want, got}
 		}
 	}

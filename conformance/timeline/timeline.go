@@ -79,6 +79,9 @@ func UpTo(marks ...int) Keep {
 
 // OfCase returns the timeline of a case. The threads of a concurrent case take turns.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
+	if long, ok := c.InLongForm(); ok { // otherwise the model would seem to contradict the case
+		c = long
+	}
 	r := newRecorder(c, keep)
 	for _, s := range c.Sequence() {
 		r.call(s.Call, Step{Expected: answer(s.Returns, s.Raises), ExpectedGist: Gist(s.Returns, s.Raises)})

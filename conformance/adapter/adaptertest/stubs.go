@@ -28,6 +28,14 @@ func jsonList(names []string) string { return strings.ReplaceAll(fmt.Sprintf("%q
 // recording is a hello without "serial".
 var recording = strings.Replace(Hello, `"serial":true,`, "", 1)
 
+var (
+	released = strings.Replace(Hello, `,"block_timeout"`, "", 1)
+	received = regexp.MustCompile(`\[\d+,("[^"]*"),\d+\]`)
+)
+
+// shortForm answers calls_of with the payloads only.
+func shortForm(r request) string { return received.ReplaceAllString(faithful(r), "$1") }
+
 // remake answers as if each list of calls had a new broker.
 func remake(r request) string { return strings.ReplaceAll(timed("[1,1]")(r), "false", "true") }
 
@@ -41,6 +49,11 @@ var stubs = map[string]stub{
 	"message":  {hello: hello("message"), answer: faithful},
 	"pubsub":   {hello: hello("pubsub"), answer: faithful},
 	"assign":   {hello: hello("assign"), answer: faithful},
+
+	// These do not name block_timeout, like the released adapters.
+	"long-form":  {hello: released, answer: faithful},
+	"short-form": {hello: released, answer: shortForm},
+	"no-form":    {hello: released, answer: func(r request) string { return received.ReplaceAllString(faithful(r), "garbage") }},
 
 	// These have no broker.
 	"true":   {hello: Hello, answer: all(isTrue)},

@@ -42,6 +42,7 @@ type mutateFlags struct {
 	jobs    int
 	timeout time.Duration
 	verbose bool
+	page    scorePage
 }
 
 // mutated has the package of each system. The pub-sub broker is missing, because most of it
@@ -68,6 +69,7 @@ func mutateCommand() *cobra.Command {
 	flags.Uint64Var(&f.seed, "seed", 0, "the `SEED` of the sample; 0 for a random one")
 	flags.IntVar(&f.jobs, "jobs", runtime.NumCPU(), "number of changes that are tested at the same time")
 	flags.DurationVar(&f.timeout, "timeout", 30*time.Second, "time limit for a case")
+	f.page.addFlag(flags)
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "print every change")
 	return cmd
 }
@@ -89,7 +91,7 @@ func (f *mutateFlags) check() error {
 	case f.timeout <= 0:
 		return fmt.Errorf("--timeout: %s is not above 0", f.timeout)
 	}
-	return nil
+	return f.page.check(f)
 }
 
 func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
@@ -115,7 +117,10 @@ func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
 			code = runner.ExitFailed
 		}
 	}
-	return exitWith(code)
+	if code != runner.ExitOK {
+		return exit(code)
+	}
+	return f.page.write()
 }
 
 // system tests the mutants of one system. It returns nil if [mutation.Judge.Control] fails,
@@ -146,6 +151,7 @@ func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root, system
 	}
 	score := mutation.NewScore(system, results, len(chosen) == len(mutants))
 	score.Text(stdout)
+	f.page.add(score, results)
 	return &score, nil
 }
 

@@ -56,7 +56,7 @@ The list of known failures has four columns, separated by blanks:
 
 The verdict is fail, crash or timeout. These cases still run. The exit code is 5
 if one of them passes or fails in another way, or if an entry matches no case or
-appears twice.
+appears twice. An entry for a case of an earlier version only gets a warning.
 
 Exit codes. If several apply, the first in the order 2, 4, 1, 5, 3 wins:
 
@@ -138,7 +138,8 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	run.Stale = runner.Compare(p.options.Known, run.Reports, p.ids, f.targets.names())
+	known, retired := runner.SplitRetired(p.options.Known, p.ids)
+	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.ids, f.targets.names()), retired
 	run.Exit = runner.Exit(run.Reports, run.Stale)
 	// The files come first, because a closed pipe on standard output ends the program.
 	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {
