@@ -51,6 +51,18 @@ func TestEveryFaultIsCaught(t *testing.T) {
 	}
 }
 
+// A case that needs more features than the operation does not count, because some surfaces skip it.
+func TestEveryFaultInAListIsCaught(t *testing.T) {
+	cases := sequentialCases(t)
+	for _, fault := range slices.Concat(faults.ShortLists(256), faults.WrongItems()) {
+		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
+			t.Parallel()
+			assert.True(t, slices.ContainsFunc(cases, func(c corpus.Case) bool { return fault.Runs(&c) && isCaught(fault.Broken, &c) }),
+				"No case fails with this fault. Add a case to long-lists.yaml or wrong-items.yaml.")
+		})
+	}
+}
+
 var findImplied = flag.Bool("implied", false, "run TestImpliedFaults, which takes some minutes")
 
 // A fault is superfluous if every case that catches another fault also catches this one.

@@ -1,0 +1,1495 @@
+# yaml-language-server: $schema=../case.schema.json
+# Long results. A list without a limit has 257 items, and a list with a limit is full.
+system: event
+cases:
+  - id: long-list-of-polled-records
+    spec: [EB-12]
+    why: one poll can return a record of each of 64 partitions
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [publish, t, 1, x], returns: 0}
+      - {call: [publish, t, 2, x], returns: 0}
+      - {call: [publish, t, 3, x], returns: 0}
+      - {call: [publish, t, 4, x], returns: 0}
+      - {call: [publish, t, 5, x], returns: 0}
+      - {call: [publish, t, 6, x], returns: 0}
+      - {call: [publish, t, 7, x], returns: 0}
+      - {call: [publish, t, 8, x], returns: 0}
+      - {call: [publish, t, 9, x], returns: 0}
+      - {call: [publish, t, 10, x], returns: 0}
+      - {call: [publish, t, 11, x], returns: 0}
+      - {call: [publish, t, 12, x], returns: 0}
+      - {call: [publish, t, 13, x], returns: 0}
+      - {call: [publish, t, 14, x], returns: 0}
+      - {call: [publish, t, 15, x], returns: 0}
+      - {call: [publish, t, 16, x], returns: 0}
+      - {call: [publish, t, 17, x], returns: 0}
+      - {call: [publish, t, 18, x], returns: 0}
+      - {call: [publish, t, 19, x], returns: 0}
+      - {call: [publish, t, 20, x], returns: 0}
+      - {call: [publish, t, 21, x], returns: 0}
+      - {call: [publish, t, 22, x], returns: 0}
+      - {call: [publish, t, 23, x], returns: 0}
+      - {call: [publish, t, 24, x], returns: 0}
+      - {call: [publish, t, 25, x], returns: 0}
+      - {call: [publish, t, 26, x], returns: 0}
+      - {call: [publish, t, 27, x], returns: 0}
+      - {call: [publish, t, 28, x], returns: 0}
+      - {call: [publish, t, 29, x], returns: 0}
+      - {call: [publish, t, 30, x], returns: 0}
+      - {call: [publish, t, 31, x], returns: 0}
+      - {call: [publish, t, 32, x], returns: 0}
+      - {call: [publish, t, 33, x], returns: 0}
+      - {call: [publish, t, 34, x], returns: 0}
+      - {call: [publish, t, 35, x], returns: 0}
+      - {call: [publish, t, 36, x], returns: 0}
+      - {call: [publish, t, 37, x], returns: 0}
+      - {call: [publish, t, 38, x], returns: 0}
+      - {call: [publish, t, 39, x], returns: 0}
+      - {call: [publish, t, 40, x], returns: 0}
+      - {call: [publish, t, 41, x], returns: 0}
+      - {call: [publish, t, 42, x], returns: 0}
+      - {call: [publish, t, 43, x], returns: 0}
+      - {call: [publish, t, 44, x], returns: 0}
+      - {call: [publish, t, 45, x], returns: 0}
+      - {call: [publish, t, 46, x], returns: 0}
+      - {call: [publish, t, 47, x], returns: 0}
+      - {call: [publish, t, 48, x], returns: 0}
+      - {call: [publish, t, 49, x], returns: 0}
+      - {call: [publish, t, 50, x], returns: 0}
+      - {call: [publish, t, 51, x], returns: 0}
+      - {call: [publish, t, 52, x], returns: 0}
+      - {call: [publish, t, 53, x], returns: 0}
+      - {call: [publish, t, 54, x], returns: 0}
+      - {call: [publish, t, 55, x], returns: 0}
+      - {call: [publish, t, 56, x], returns: 0}
+      - {call: [publish, t, 57, x], returns: 0}
+      - {call: [publish, t, 58, x], returns: 0}
+      - {call: [publish, t, 59, x], returns: 0}
+      - {call: [publish, t, 60, x], returns: 0}
+      - {call: [publish, t, 61, x], returns: 0}
+      - {call: [publish, t, 62, x], returns: 0}
+      - {call: [publish, t, 63, x], returns: 0}
+      - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 0, payload: x}, {topic: t, partition: 1, offset: 0, payload: x}, {topic: t, partition: 2, offset: 0, payload: x}, {topic: t, partition: 3, offset: 0, payload: x}, {topic: t, partition: 4, offset: 0, payload: x}, {topic: t, partition: 5, offset: 0, payload: x}, {topic: t, partition: 6, offset: 0, payload: x}, {topic: t, partition: 7, offset: 0, payload: x}, {topic: t, partition: 8, offset: 0, payload: x}, {topic: t, partition: 9, offset: 0, payload: x}, {topic: t, partition: 10, offset: 0, payload: x}, {topic: t, partition: 11, offset: 0, payload: x}, {topic: t, partition: 12, offset: 0, payload: x}, {topic: t, partition: 13, offset: 0, payload: x}, {topic: t, partition: 14, offset: 0, payload: x}, {topic: t, partition: 15, offset: 0, payload: x}, {topic: t, partition: 16, offset: 0, payload: x}, {topic: t, partition: 17, offset: 0, payload: x}, {topic: t, partition: 18, offset: 0, payload: x}, {topic: t, partition: 19, offset: 0, payload: x}, {topic: t, partition: 20, offset: 0, payload: x}, {topic: t, partition: 21, offset: 0, payload: x}, {topic: t, partition: 22, offset: 0, payload: x}, {topic: t, partition: 23, offset: 0, payload: x}, {topic: t, partition: 24, offset: 0, payload: x}, {topic: t, partition: 25, offset: 0, payload: x}, {topic: t, partition: 26, offset: 0, payload: x}, {topic: t, partition: 27, offset: 0, payload: x}, {topic: t, partition: 28, offset: 0, payload: x}, {topic: t, partition: 29, offset: 0, payload: x}, {topic: t, partition: 30, offset: 0, payload: x}, {topic: t, partition: 31, offset: 0, payload: x}, {topic: t, partition: 32, offset: 0, payload: x}, {topic: t, partition: 33, offset: 0, payload: x}, {topic: t, partition: 34, offset: 0, payload: x}, {topic: t, partition: 35, offset: 0, payload: x}, {topic: t, partition: 36, offset: 0, payload: x}, {topic: t, partition: 37, offset: 0, payload: x}, {topic: t, partition: 38, offset: 0, payload: x}, {topic: t, partition: 39, offset: 0, payload: x}, {topic: t, partition: 40, offset: 0, payload: x}, {topic: t, partition: 41, offset: 0, payload: x}, {topic: t, partition: 42, offset: 0, payload: x}, {topic: t, partition: 43, offset: 0, payload: x}, {topic: t, partition: 44, offset: 0, payload: x}, {topic: t, partition: 45, offset: 0, payload: x}, {topic: t, partition: 46, offset: 0, payload: x}, {topic: t, partition: 47, offset: 0, payload: x}, {topic: t, partition: 48, offset: 0, payload: x}, {topic: t, partition: 49, offset: 0, payload: x}, {topic: t, partition: 50, offset: 0, payload: x}, {topic: t, partition: 51, offset: 0, payload: x}, {topic: t, partition: 52, offset: 0, payload: x}, {topic: t, partition: 53, offset: 0, payload: x}, {topic: t, partition: 54, offset: 0, payload: x}, {topic: t, partition: 55, offset: 0, payload: x}, {topic: t, partition: 56, offset: 0, payload: x}, {topic: t, partition: 57, offset: 0, payload: x}, {topic: t, partition: 58, offset: 0, payload: x}, {topic: t, partition: 59, offset: 0, payload: x}, {topic: t, partition: 60, offset: 0, payload: x}, {topic: t, partition: 61, offset: 0, payload: x}, {topic: t, partition: 62, offset: 0, payload: x}, {topic: t, partition: 63, offset: 0, payload: x}]}
+
+  - id: long-lists-of-settlements-and-records
+    spec: [EX-01, EX-04, EX-12]
+    why: one call can carry out 1,024 settlements and take 64 records
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [publish, t, 1, x], returns: 0}
+      - {call: [publish, t, 2, x], returns: 0}
+      - {call: [publish, t, 3, x], returns: 0}
+      - {call: [publish, t, 4, x], returns: 0}
+      - {call: [publish, t, 5, x], returns: 0}
+      - {call: [publish, t, 6, x], returns: 0}
+      - {call: [publish, t, 7, x], returns: 0}
+      - {call: [publish, t, 8, x], returns: 0}
+      - {call: [publish, t, 9, x], returns: 0}
+      - {call: [publish, t, 10, x], returns: 0}
+      - {call: [publish, t, 11, x], returns: 0}
+      - {call: [publish, t, 12, x], returns: 0}
+      - {call: [publish, t, 13, x], returns: 0}
+      - {call: [publish, t, 14, x], returns: 0}
+      - {call: [publish, t, 15, x], returns: 0}
+      - {call: [publish, t, 16, x], returns: 0}
+      - {call: [publish, t, 17, x], returns: 0}
+      - {call: [publish, t, 18, x], returns: 0}
+      - {call: [publish, t, 19, x], returns: 0}
+      - {call: [publish, t, 20, x], returns: 0}
+      - {call: [publish, t, 21, x], returns: 0}
+      - {call: [publish, t, 22, x], returns: 0}
+      - {call: [publish, t, 23, x], returns: 0}
+      - {call: [publish, t, 24, x], returns: 0}
+      - {call: [publish, t, 25, x], returns: 0}
+      - {call: [publish, t, 26, x], returns: 0}
+      - {call: [publish, t, 27, x], returns: 0}
+      - {call: [publish, t, 28, x], returns: 0}
+      - {call: [publish, t, 29, x], returns: 0}
+      - {call: [publish, t, 30, x], returns: 0}
+      - {call: [publish, t, 31, x], returns: 0}
+      - {call: [publish, t, 32, x], returns: 0}
+      - {call: [publish, t, 33, x], returns: 0}
+      - {call: [publish, t, 34, x], returns: 0}
+      - {call: [publish, t, 35, x], returns: 0}
+      - {call: [publish, t, 36, x], returns: 0}
+      - {call: [publish, t, 37, x], returns: 0}
+      - {call: [publish, t, 38, x], returns: 0}
+      - {call: [publish, t, 39, x], returns: 0}
+      - {call: [publish, t, 40, x], returns: 0}
+      - {call: [publish, t, 41, x], returns: 0}
+      - {call: [publish, t, 42, x], returns: 0}
+      - {call: [publish, t, 43, x], returns: 0}
+      - {call: [publish, t, 44, x], returns: 0}
+      - {call: [publish, t, 45, x], returns: 0}
+      - {call: [publish, t, 46, x], returns: 0}
+      - {call: [publish, t, 47, x], returns: 0}
+      - {call: [publish, t, 48, x], returns: 0}
+      - {call: [publish, t, 49, x], returns: 0}
+      - {call: [publish, t, 50, x], returns: 0}
+      - {call: [publish, t, 51, x], returns: 0}
+      - {call: [publish, t, 52, x], returns: 0}
+      - {call: [publish, t, 53, x], returns: 0}
+      - {call: [publish, t, 54, x], returns: 0}
+      - {call: [publish, t, 55, x], returns: 0}
+      - {call: [publish, t, 56, x], returns: 0}
+      - {call: [publish, t, 57, x], returns: 0}
+      - {call: [publish, t, 58, x], returns: 0}
+      - {call: [publish, t, 59, x], returns: 0}
+      - {call: [publish, t, 60, x], returns: 0}
+      - {call: [publish, t, 61, x], returns: 0}
+      - {call: [publish, t, 62, x], returns: 0}
+      - {call: [publish, t, 63, x], returns: 0}
+      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: x, attempt: 1, delivery: 2}, {topic: t, partition: 2, offset: 0, payload: x, attempt: 1, delivery: 3}, {topic: t, partition: 3, offset: 0, payload: x, attempt: 1, delivery: 4}, {topic: t, partition: 4, offset: 0, payload: x, attempt: 1, delivery: 5}, {topic: t, partition: 5, offset: 0, payload: x, attempt: 1, delivery: 6}, {topic: t, partition: 6, offset: 0, payload: x, attempt: 1, delivery: 7}, {topic: t, partition: 7, offset: 0, payload: x, attempt: 1, delivery: 8}, {topic: t, partition: 8, offset: 0, payload: x, attempt: 1, delivery: 9}, {topic: t, partition: 9, offset: 0, payload: x, attempt: 1, delivery: 10}, {topic: t, partition: 10, offset: 0, payload: x, attempt: 1, delivery: 11}, {topic: t, partition: 11, offset: 0, payload: x, attempt: 1, delivery: 12}, {topic: t, partition: 12, offset: 0, payload: x, attempt: 1, delivery: 13}, {topic: t, partition: 13, offset: 0, payload: x, attempt: 1, delivery: 14}, {topic: t, partition: 14, offset: 0, payload: x, attempt: 1, delivery: 15}, {topic: t, partition: 15, offset: 0, payload: x, attempt: 1, delivery: 16}, {topic: t, partition: 16, offset: 0, payload: x, attempt: 1, delivery: 17}, {topic: t, partition: 17, offset: 0, payload: x, attempt: 1, delivery: 18}, {topic: t, partition: 18, offset: 0, payload: x, attempt: 1, delivery: 19}, {topic: t, partition: 19, offset: 0, payload: x, attempt: 1, delivery: 20}, {topic: t, partition: 20, offset: 0, payload: x, attempt: 1, delivery: 21}, {topic: t, partition: 21, offset: 0, payload: x, attempt: 1, delivery: 22}, {topic: t, partition: 22, offset: 0, payload: x, attempt: 1, delivery: 23}, {topic: t, partition: 23, offset: 0, payload: x, attempt: 1, delivery: 24}, {topic: t, partition: 24, offset: 0, payload: x, attempt: 1, delivery: 25}, {topic: t, partition: 25, offset: 0, payload: x, attempt: 1, delivery: 26}, {topic: t, partition: 26, offset: 0, payload: x, attempt: 1, delivery: 27}, {topic: t, partition: 27, offset: 0, payload: x, attempt: 1, delivery: 28}, {topic: t, partition: 28, offset: 0, payload: x, attempt: 1, delivery: 29}, {topic: t, partition: 29, offset: 0, payload: x, attempt: 1, delivery: 30}, {topic: t, partition: 30, offset: 0, payload: x, attempt: 1, delivery: 31}, {topic: t, partition: 31, offset: 0, payload: x, attempt: 1, delivery: 32}, {topic: t, partition: 32, offset: 0, payload: x, attempt: 1, delivery: 33}, {topic: t, partition: 33, offset: 0, payload: x, attempt: 1, delivery: 34}, {topic: t, partition: 34, offset: 0, payload: x, attempt: 1, delivery: 35}, {topic: t, partition: 35, offset: 0, payload: x, attempt: 1, delivery: 36}, {topic: t, partition: 36, offset: 0, payload: x, attempt: 1, delivery: 37}, {topic: t, partition: 37, offset: 0, payload: x, attempt: 1, delivery: 38}, {topic: t, partition: 38, offset: 0, payload: x, attempt: 1, delivery: 39}, {topic: t, partition: 39, offset: 0, payload: x, attempt: 1, delivery: 40}, {topic: t, partition: 40, offset: 0, payload: x, attempt: 1, delivery: 41}, {topic: t, partition: 41, offset: 0, payload: x, attempt: 1, delivery: 42}, {topic: t, partition: 42, offset: 0, payload: x, attempt: 1, delivery: 43}, {topic: t, partition: 43, offset: 0, payload: x, attempt: 1, delivery: 44}, {topic: t, partition: 44, offset: 0, payload: x, attempt: 1, delivery: 45}, {topic: t, partition: 45, offset: 0, payload: x, attempt: 1, delivery: 46}, {topic: t, partition: 46, offset: 0, payload: x, attempt: 1, delivery: 47}, {topic: t, partition: 47, offset: 0, payload: x, attempt: 1, delivery: 48}, {topic: t, partition: 48, offset: 0, payload: x, attempt: 1, delivery: 49}, {topic: t, partition: 49, offset: 0, payload: x, attempt: 1, delivery: 50}, {topic: t, partition: 50, offset: 0, payload: x, attempt: 1, delivery: 51}, {topic: t, partition: 51, offset: 0, payload: x, attempt: 1, delivery: 52}, {topic: t, partition: 52, offset: 0, payload: x, attempt: 1, delivery: 53}, {topic: t, partition: 53, offset: 0, payload: x, attempt: 1, delivery: 54}, {topic: t, partition: 54, offset: 0, payload: x, attempt: 1, delivery: 55}, {topic: t, partition: 55, offset: 0, payload: x, attempt: 1, delivery: 56}, {topic: t, partition: 56, offset: 0, payload: x, attempt: 1, delivery: 57}, {topic: t, partition: 57, offset: 0, payload: x, attempt: 1, delivery: 58}, {topic: t, partition: 58, offset: 0, payload: x, attempt: 1, delivery: 59}, {topic: t, partition: 59, offset: 0, payload: x, attempt: 1, delivery: 60}, {topic: t, partition: 60, offset: 0, payload: x, attempt: 1, delivery: 61}, {topic: t, partition: 61, offset: 0, payload: x, attempt: 1, delivery: 62}, {topic: t, partition: 62, offset: 0, payload: x, attempt: 1, delivery: 63}, {topic: t, partition: 63, offset: 0, payload: x, attempt: 1, delivery: 64}]}}
+      - {call: [next_at, t, g, m, [[0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, release, 0], [1, 2, release, 0], [2, 3, release, 0], [3, 4, release, 0], [4, 5, release, 0], [5, 6, release, 0], [6, 7, release, 0], [7, 8, release, 0], [8, 9, release, 0], [9, 10, release, 0], [10, 11, release, 0], [11, 12, release, 0], [12, 13, release, 0], [13, 14, release, 0], [14, 15, release, 0], [15, 16, release, 0], [16, 17, release, 0], [17, 18, release, 0], [18, 19, release, 0], [19, 20, release, 0], [20, 21, release, 0], [21, 22, release, 0], [22, 23, release, 0], [23, 24, release, 0], [24, 25, release, 0], [25, 26, release, 0], [26, 27, release, 0], [27, 28, release, 0], [28, 29, release, 0], [29, 30, release, 0], [30, 31, release, 0], [31, 32, release, 0], [32, 33, release, 0], [33, 34, release, 0], [34, 35, release, 0], [35, 36, release, 0], [36, 37, release, 0], [37, 38, release, 0], [38, 39, release, 0], [39, 40, release, 0], [40, 41, release, 0], [41, 42, release, 0], [42, 43, release, 0], [43, 44, release, 0], [44, 45, release, 0], [45, 46, release, 0], [46, 47, release, 0], [47, 48, release, 0], [48, 49, release, 0], [49, 50, release, 0], [50, 51, release, 0], [51, 52, release, 0], [52, 53, release, 0], [53, 54, release, 0], [54, 55, release, 0], [55, 56, release, 0], [56, 57, release, 0], [57, 58, release, 0], [58, 59, release, 0], [59, 60, release, 0], [60, 61, release, 0], [61, 62, release, 0], [62, 63, release, 0], [63, 64, release, 0]], 64, 0], returns: {settled: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 65}, {topic: t, partition: 1, offset: 0, payload: x, attempt: 1, delivery: 66}, {topic: t, partition: 2, offset: 0, payload: x, attempt: 1, delivery: 67}, {topic: t, partition: 3, offset: 0, payload: x, attempt: 1, delivery: 68}, {topic: t, partition: 4, offset: 0, payload: x, attempt: 1, delivery: 69}, {topic: t, partition: 5, offset: 0, payload: x, attempt: 1, delivery: 70}, {topic: t, partition: 6, offset: 0, payload: x, attempt: 1, delivery: 71}, {topic: t, partition: 7, offset: 0, payload: x, attempt: 1, delivery: 72}, {topic: t, partition: 8, offset: 0, payload: x, attempt: 1, delivery: 73}, {topic: t, partition: 9, offset: 0, payload: x, attempt: 1, delivery: 74}, {topic: t, partition: 10, offset: 0, payload: x, attempt: 1, delivery: 75}, {topic: t, partition: 11, offset: 0, payload: x, attempt: 1, delivery: 76}, {topic: t, partition: 12, offset: 0, payload: x, attempt: 1, delivery: 77}, {topic: t, partition: 13, offset: 0, payload: x, attempt: 1, delivery: 78}, {topic: t, partition: 14, offset: 0, payload: x, attempt: 1, delivery: 79}, {topic: t, partition: 15, offset: 0, payload: x, attempt: 1, delivery: 80}, {topic: t, partition: 16, offset: 0, payload: x, attempt: 1, delivery: 81}, {topic: t, partition: 17, offset: 0, payload: x, attempt: 1, delivery: 82}, {topic: t, partition: 18, offset: 0, payload: x, attempt: 1, delivery: 83}, {topic: t, partition: 19, offset: 0, payload: x, attempt: 1, delivery: 84}, {topic: t, partition: 20, offset: 0, payload: x, attempt: 1, delivery: 85}, {topic: t, partition: 21, offset: 0, payload: x, attempt: 1, delivery: 86}, {topic: t, partition: 22, offset: 0, payload: x, attempt: 1, delivery: 87}, {topic: t, partition: 23, offset: 0, payload: x, attempt: 1, delivery: 88}, {topic: t, partition: 24, offset: 0, payload: x, attempt: 1, delivery: 89}, {topic: t, partition: 25, offset: 0, payload: x, attempt: 1, delivery: 90}, {topic: t, partition: 26, offset: 0, payload: x, attempt: 1, delivery: 91}, {topic: t, partition: 27, offset: 0, payload: x, attempt: 1, delivery: 92}, {topic: t, partition: 28, offset: 0, payload: x, attempt: 1, delivery: 93}, {topic: t, partition: 29, offset: 0, payload: x, attempt: 1, delivery: 94}, {topic: t, partition: 30, offset: 0, payload: x, attempt: 1, delivery: 95}, {topic: t, partition: 31, offset: 0, payload: x, attempt: 1, delivery: 96}, {topic: t, partition: 32, offset: 0, payload: x, attempt: 1, delivery: 97}, {topic: t, partition: 33, offset: 0, payload: x, attempt: 1, delivery: 98}, {topic: t, partition: 34, offset: 0, payload: x, attempt: 1, delivery: 99}, {topic: t, partition: 35, offset: 0, payload: x, attempt: 1, delivery: 100}, {topic: t, partition: 36, offset: 0, payload: x, attempt: 1, delivery: 101}, {topic: t, partition: 37, offset: 0, payload: x, attempt: 1, delivery: 102}, {topic: t, partition: 38, offset: 0, payload: x, attempt: 1, delivery: 103}, {topic: t, partition: 39, offset: 0, payload: x, attempt: 1, delivery: 104}, {topic: t, partition: 40, offset: 0, payload: x, attempt: 1, delivery: 105}, {topic: t, partition: 41, offset: 0, payload: x, attempt: 1, delivery: 106}, {topic: t, partition: 42, offset: 0, payload: x, attempt: 1, delivery: 107}, {topic: t, partition: 43, offset: 0, payload: x, attempt: 1, delivery: 108}, {topic: t, partition: 44, offset: 0, payload: x, attempt: 1, delivery: 109}, {topic: t, partition: 45, offset: 0, payload: x, attempt: 1, delivery: 110}, {topic: t, partition: 46, offset: 0, payload: x, attempt: 1, delivery: 111}, {topic: t, partition: 47, offset: 0, payload: x, attempt: 1, delivery: 112}, {topic: t, partition: 48, offset: 0, payload: x, attempt: 1, delivery: 113}, {topic: t, partition: 49, offset: 0, payload: x, attempt: 1, delivery: 114}, {topic: t, partition: 50, offset: 0, payload: x, attempt: 1, delivery: 115}, {topic: t, partition: 51, offset: 0, payload: x, attempt: 1, delivery: 116}, {topic: t, partition: 52, offset: 0, payload: x, attempt: 1, delivery: 117}, {topic: t, partition: 53, offset: 0, payload: x, attempt: 1, delivery: 118}, {topic: t, partition: 54, offset: 0, payload: x, attempt: 1, delivery: 119}, {topic: t, partition: 55, offset: 0, payload: x, attempt: 1, delivery: 120}, {topic: t, partition: 56, offset: 0, payload: x, attempt: 1, delivery: 121}, {topic: t, partition: 57, offset: 0, payload: x, attempt: 1, delivery: 122}, {topic: t, partition: 58, offset: 0, payload: x, attempt: 1, delivery: 123}, {topic: t, partition: 59, offset: 0, payload: x, attempt: 1, delivery: 124}, {topic: t, partition: 60, offset: 0, payload: x, attempt: 1, delivery: 125}, {topic: t, partition: 61, offset: 0, payload: x, attempt: 1, delivery: 126}, {topic: t, partition: 62, offset: 0, payload: x, attempt: 1, delivery: 127}, {topic: t, partition: 63, offset: 0, payload: x, attempt: 1, delivery: 128}]}}
+      - {call: [next, t, g, m, [[0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 1, keep, 0], [0, 65, release, 0], [1, 66, release, 0], [2, 67, release, 0], [3, 68, release, 0], [4, 69, release, 0], [5, 70, release, 0], [6, 71, release, 0], [7, 72, release, 0], [8, 73, release, 0], [9, 74, release, 0], [10, 75, release, 0], [11, 76, release, 0], [12, 77, release, 0], [13, 78, release, 0], [14, 79, release, 0], [15, 80, release, 0], [16, 81, release, 0], [17, 82, release, 0], [18, 83, release, 0], [19, 84, release, 0], [20, 85, release, 0], [21, 86, release, 0], [22, 87, release, 0], [23, 88, release, 0], [24, 89, release, 0], [25, 90, release, 0], [26, 91, release, 0], [27, 92, release, 0], [28, 93, release, 0], [29, 94, release, 0], [30, 95, release, 0], [31, 96, release, 0], [32, 97, release, 0], [33, 98, release, 0], [34, 99, release, 0], [35, 100, release, 0], [36, 101, release, 0], [37, 102, release, 0], [38, 103, release, 0], [39, 104, release, 0], [40, 105, release, 0], [41, 106, release, 0], [42, 107, release, 0], [43, 108, release, 0], [44, 109, release, 0], [45, 110, release, 0], [46, 111, release, 0], [47, 112, release, 0], [48, 113, release, 0], [49, 114, release, 0], [50, 115, release, 0], [51, 116, release, 0], [52, 117, release, 0], [53, 118, release, 0], [54, 119, release, 0], [55, 120, release, 0], [56, 121, release, 0], [57, 122, release, 0], [58, 123, release, 0], [59, 124, release, 0], [60, 125, release, 0], [61, 126, release, 0], [62, 127, release, 0], [63, 128, release, 0]], 64, 0], returns: {settled: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 129}, {topic: t, partition: 1, offset: 0, payload: x, attempt: 1, delivery: 130}, {topic: t, partition: 2, offset: 0, payload: x, attempt: 1, delivery: 131}, {topic: t, partition: 3, offset: 0, payload: x, attempt: 1, delivery: 132}, {topic: t, partition: 4, offset: 0, payload: x, attempt: 1, delivery: 133}, {topic: t, partition: 5, offset: 0, payload: x, attempt: 1, delivery: 134}, {topic: t, partition: 6, offset: 0, payload: x, attempt: 1, delivery: 135}, {topic: t, partition: 7, offset: 0, payload: x, attempt: 1, delivery: 136}, {topic: t, partition: 8, offset: 0, payload: x, attempt: 1, delivery: 137}, {topic: t, partition: 9, offset: 0, payload: x, attempt: 1, delivery: 138}, {topic: t, partition: 10, offset: 0, payload: x, attempt: 1, delivery: 139}, {topic: t, partition: 11, offset: 0, payload: x, attempt: 1, delivery: 140}, {topic: t, partition: 12, offset: 0, payload: x, attempt: 1, delivery: 141}, {topic: t, partition: 13, offset: 0, payload: x, attempt: 1, delivery: 142}, {topic: t, partition: 14, offset: 0, payload: x, attempt: 1, delivery: 143}, {topic: t, partition: 15, offset: 0, payload: x, attempt: 1, delivery: 144}, {topic: t, partition: 16, offset: 0, payload: x, attempt: 1, delivery: 145}, {topic: t, partition: 17, offset: 0, payload: x, attempt: 1, delivery: 146}, {topic: t, partition: 18, offset: 0, payload: x, attempt: 1, delivery: 147}, {topic: t, partition: 19, offset: 0, payload: x, attempt: 1, delivery: 148}, {topic: t, partition: 20, offset: 0, payload: x, attempt: 1, delivery: 149}, {topic: t, partition: 21, offset: 0, payload: x, attempt: 1, delivery: 150}, {topic: t, partition: 22, offset: 0, payload: x, attempt: 1, delivery: 151}, {topic: t, partition: 23, offset: 0, payload: x, attempt: 1, delivery: 152}, {topic: t, partition: 24, offset: 0, payload: x, attempt: 1, delivery: 153}, {topic: t, partition: 25, offset: 0, payload: x, attempt: 1, delivery: 154}, {topic: t, partition: 26, offset: 0, payload: x, attempt: 1, delivery: 155}, {topic: t, partition: 27, offset: 0, payload: x, attempt: 1, delivery: 156}, {topic: t, partition: 28, offset: 0, payload: x, attempt: 1, delivery: 157}, {topic: t, partition: 29, offset: 0, payload: x, attempt: 1, delivery: 158}, {topic: t, partition: 30, offset: 0, payload: x, attempt: 1, delivery: 159}, {topic: t, partition: 31, offset: 0, payload: x, attempt: 1, delivery: 160}, {topic: t, partition: 32, offset: 0, payload: x, attempt: 1, delivery: 161}, {topic: t, partition: 33, offset: 0, payload: x, attempt: 1, delivery: 162}, {topic: t, partition: 34, offset: 0, payload: x, attempt: 1, delivery: 163}, {topic: t, partition: 35, offset: 0, payload: x, attempt: 1, delivery: 164}, {topic: t, partition: 36, offset: 0, payload: x, attempt: 1, delivery: 165}, {topic: t, partition: 37, offset: 0, payload: x, attempt: 1, delivery: 166}, {topic: t, partition: 38, offset: 0, payload: x, attempt: 1, delivery: 167}, {topic: t, partition: 39, offset: 0, payload: x, attempt: 1, delivery: 168}, {topic: t, partition: 40, offset: 0, payload: x, attempt: 1, delivery: 169}, {topic: t, partition: 41, offset: 0, payload: x, attempt: 1, delivery: 170}, {topic: t, partition: 42, offset: 0, payload: x, attempt: 1, delivery: 171}, {topic: t, partition: 43, offset: 0, payload: x, attempt: 1, delivery: 172}, {topic: t, partition: 44, offset: 0, payload: x, attempt: 1, delivery: 173}, {topic: t, partition: 45, offset: 0, payload: x, attempt: 1, delivery: 174}, {topic: t, partition: 46, offset: 0, payload: x, attempt: 1, delivery: 175}, {topic: t, partition: 47, offset: 0, payload: x, attempt: 1, delivery: 176}, {topic: t, partition: 48, offset: 0, payload: x, attempt: 1, delivery: 177}, {topic: t, partition: 49, offset: 0, payload: x, attempt: 1, delivery: 178}, {topic: t, partition: 50, offset: 0, payload: x, attempt: 1, delivery: 179}, {topic: t, partition: 51, offset: 0, payload: x, attempt: 1, delivery: 180}, {topic: t, partition: 52, offset: 0, payload: x, attempt: 1, delivery: 181}, {topic: t, partition: 53, offset: 0, payload: x, attempt: 1, delivery: 182}, {topic: t, partition: 54, offset: 0, payload: x, attempt: 1, delivery: 183}, {topic: t, partition: 55, offset: 0, payload: x, attempt: 1, delivery: 184}, {topic: t, partition: 56, offset: 0, payload: x, attempt: 1, delivery: 185}, {topic: t, partition: 57, offset: 0, payload: x, attempt: 1, delivery: 186}, {topic: t, partition: 58, offset: 0, payload: x, attempt: 1, delivery: 187}, {topic: t, partition: 59, offset: 0, payload: x, attempt: 1, delivery: 188}, {topic: t, partition: 60, offset: 0, payload: x, attempt: 1, delivery: 189}, {topic: t, partition: 61, offset: 0, payload: x, attempt: 1, delivery: 190}, {topic: t, partition: 62, offset: 0, payload: x, attempt: 1, delivery: 191}, {topic: t, partition: 63, offset: 0, payload: x, attempt: 1, delivery: 192}]}}
+
+  - id: long-list-of-event-dead-letters
+    spec: [EX-07, EX-08]
+    why: a group keeps and returns all dead letters for which it has room
+    new: [257]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [publish, t, 0, x], returns: 1}
+      - {call: [publish, t, 0, x], returns: 2}
+      - {call: [publish, t, 0, x], returns: 3}
+      - {call: [publish, t, 0, x], returns: 4}
+      - {call: [publish, t, 0, x], returns: 5}
+      - {call: [publish, t, 0, x], returns: 6}
+      - {call: [publish, t, 0, x], returns: 7}
+      - {call: [publish, t, 0, x], returns: 8}
+      - {call: [publish, t, 0, x], returns: 9}
+      - {call: [publish, t, 0, x], returns: 10}
+      - {call: [publish, t, 0, x], returns: 11}
+      - {call: [publish, t, 0, x], returns: 12}
+      - {call: [publish, t, 0, x], returns: 13}
+      - {call: [publish, t, 0, x], returns: 14}
+      - {call: [publish, t, 0, x], returns: 15}
+      - {call: [publish, t, 0, x], returns: 16}
+      - {call: [publish, t, 0, x], returns: 17}
+      - {call: [publish, t, 0, x], returns: 18}
+      - {call: [publish, t, 0, x], returns: 19}
+      - {call: [publish, t, 0, x], returns: 20}
+      - {call: [publish, t, 0, x], returns: 21}
+      - {call: [publish, t, 0, x], returns: 22}
+      - {call: [publish, t, 0, x], returns: 23}
+      - {call: [publish, t, 0, x], returns: 24}
+      - {call: [publish, t, 0, x], returns: 25}
+      - {call: [publish, t, 0, x], returns: 26}
+      - {call: [publish, t, 0, x], returns: 27}
+      - {call: [publish, t, 0, x], returns: 28}
+      - {call: [publish, t, 0, x], returns: 29}
+      - {call: [publish, t, 0, x], returns: 30}
+      - {call: [publish, t, 0, x], returns: 31}
+      - {call: [publish, t, 0, x], returns: 32}
+      - {call: [publish, t, 0, x], returns: 33}
+      - {call: [publish, t, 0, x], returns: 34}
+      - {call: [publish, t, 0, x], returns: 35}
+      - {call: [publish, t, 0, x], returns: 36}
+      - {call: [publish, t, 0, x], returns: 37}
+      - {call: [publish, t, 0, x], returns: 38}
+      - {call: [publish, t, 0, x], returns: 39}
+      - {call: [publish, t, 0, x], returns: 40}
+      - {call: [publish, t, 0, x], returns: 41}
+      - {call: [publish, t, 0, x], returns: 42}
+      - {call: [publish, t, 0, x], returns: 43}
+      - {call: [publish, t, 0, x], returns: 44}
+      - {call: [publish, t, 0, x], returns: 45}
+      - {call: [publish, t, 0, x], returns: 46}
+      - {call: [publish, t, 0, x], returns: 47}
+      - {call: [publish, t, 0, x], returns: 48}
+      - {call: [publish, t, 0, x], returns: 49}
+      - {call: [publish, t, 0, x], returns: 50}
+      - {call: [publish, t, 0, x], returns: 51}
+      - {call: [publish, t, 0, x], returns: 52}
+      - {call: [publish, t, 0, x], returns: 53}
+      - {call: [publish, t, 0, x], returns: 54}
+      - {call: [publish, t, 0, x], returns: 55}
+      - {call: [publish, t, 0, x], returns: 56}
+      - {call: [publish, t, 0, x], returns: 57}
+      - {call: [publish, t, 0, x], returns: 58}
+      - {call: [publish, t, 0, x], returns: 59}
+      - {call: [publish, t, 0, x], returns: 60}
+      - {call: [publish, t, 0, x], returns: 61}
+      - {call: [publish, t, 0, x], returns: 62}
+      - {call: [publish, t, 0, x], returns: 63}
+      - {call: [publish, t, 0, x], returns: 64}
+      - {call: [publish, t, 0, x], returns: 65}
+      - {call: [publish, t, 0, x], returns: 66}
+      - {call: [publish, t, 0, x], returns: 67}
+      - {call: [publish, t, 0, x], returns: 68}
+      - {call: [publish, t, 0, x], returns: 69}
+      - {call: [publish, t, 0, x], returns: 70}
+      - {call: [publish, t, 0, x], returns: 71}
+      - {call: [publish, t, 0, x], returns: 72}
+      - {call: [publish, t, 0, x], returns: 73}
+      - {call: [publish, t, 0, x], returns: 74}
+      - {call: [publish, t, 0, x], returns: 75}
+      - {call: [publish, t, 0, x], returns: 76}
+      - {call: [publish, t, 0, x], returns: 77}
+      - {call: [publish, t, 0, x], returns: 78}
+      - {call: [publish, t, 0, x], returns: 79}
+      - {call: [publish, t, 0, x], returns: 80}
+      - {call: [publish, t, 0, x], returns: 81}
+      - {call: [publish, t, 0, x], returns: 82}
+      - {call: [publish, t, 0, x], returns: 83}
+      - {call: [publish, t, 0, x], returns: 84}
+      - {call: [publish, t, 0, x], returns: 85}
+      - {call: [publish, t, 0, x], returns: 86}
+      - {call: [publish, t, 0, x], returns: 87}
+      - {call: [publish, t, 0, x], returns: 88}
+      - {call: [publish, t, 0, x], returns: 89}
+      - {call: [publish, t, 0, x], returns: 90}
+      - {call: [publish, t, 0, x], returns: 91}
+      - {call: [publish, t, 0, x], returns: 92}
+      - {call: [publish, t, 0, x], returns: 93}
+      - {call: [publish, t, 0, x], returns: 94}
+      - {call: [publish, t, 0, x], returns: 95}
+      - {call: [publish, t, 0, x], returns: 96}
+      - {call: [publish, t, 0, x], returns: 97}
+      - {call: [publish, t, 0, x], returns: 98}
+      - {call: [publish, t, 0, x], returns: 99}
+      - {call: [publish, t, 0, x], returns: 100}
+      - {call: [publish, t, 0, x], returns: 101}
+      - {call: [publish, t, 0, x], returns: 102}
+      - {call: [publish, t, 0, x], returns: 103}
+      - {call: [publish, t, 0, x], returns: 104}
+      - {call: [publish, t, 0, x], returns: 105}
+      - {call: [publish, t, 0, x], returns: 106}
+      - {call: [publish, t, 0, x], returns: 107}
+      - {call: [publish, t, 0, x], returns: 108}
+      - {call: [publish, t, 0, x], returns: 109}
+      - {call: [publish, t, 0, x], returns: 110}
+      - {call: [publish, t, 0, x], returns: 111}
+      - {call: [publish, t, 0, x], returns: 112}
+      - {call: [publish, t, 0, x], returns: 113}
+      - {call: [publish, t, 0, x], returns: 114}
+      - {call: [publish, t, 0, x], returns: 115}
+      - {call: [publish, t, 0, x], returns: 116}
+      - {call: [publish, t, 0, x], returns: 117}
+      - {call: [publish, t, 0, x], returns: 118}
+      - {call: [publish, t, 0, x], returns: 119}
+      - {call: [publish, t, 0, x], returns: 120}
+      - {call: [publish, t, 0, x], returns: 121}
+      - {call: [publish, t, 0, x], returns: 122}
+      - {call: [publish, t, 0, x], returns: 123}
+      - {call: [publish, t, 0, x], returns: 124}
+      - {call: [publish, t, 0, x], returns: 125}
+      - {call: [publish, t, 0, x], returns: 126}
+      - {call: [publish, t, 0, x], returns: 127}
+      - {call: [publish, t, 0, x], returns: 128}
+      - {call: [publish, t, 0, x], returns: 129}
+      - {call: [publish, t, 0, x], returns: 130}
+      - {call: [publish, t, 0, x], returns: 131}
+      - {call: [publish, t, 0, x], returns: 132}
+      - {call: [publish, t, 0, x], returns: 133}
+      - {call: [publish, t, 0, x], returns: 134}
+      - {call: [publish, t, 0, x], returns: 135}
+      - {call: [publish, t, 0, x], returns: 136}
+      - {call: [publish, t, 0, x], returns: 137}
+      - {call: [publish, t, 0, x], returns: 138}
+      - {call: [publish, t, 0, x], returns: 139}
+      - {call: [publish, t, 0, x], returns: 140}
+      - {call: [publish, t, 0, x], returns: 141}
+      - {call: [publish, t, 0, x], returns: 142}
+      - {call: [publish, t, 0, x], returns: 143}
+      - {call: [publish, t, 0, x], returns: 144}
+      - {call: [publish, t, 0, x], returns: 145}
+      - {call: [publish, t, 0, x], returns: 146}
+      - {call: [publish, t, 0, x], returns: 147}
+      - {call: [publish, t, 0, x], returns: 148}
+      - {call: [publish, t, 0, x], returns: 149}
+      - {call: [publish, t, 0, x], returns: 150}
+      - {call: [publish, t, 0, x], returns: 151}
+      - {call: [publish, t, 0, x], returns: 152}
+      - {call: [publish, t, 0, x], returns: 153}
+      - {call: [publish, t, 0, x], returns: 154}
+      - {call: [publish, t, 0, x], returns: 155}
+      - {call: [publish, t, 0, x], returns: 156}
+      - {call: [publish, t, 0, x], returns: 157}
+      - {call: [publish, t, 0, x], returns: 158}
+      - {call: [publish, t, 0, x], returns: 159}
+      - {call: [publish, t, 0, x], returns: 160}
+      - {call: [publish, t, 0, x], returns: 161}
+      - {call: [publish, t, 0, x], returns: 162}
+      - {call: [publish, t, 0, x], returns: 163}
+      - {call: [publish, t, 0, x], returns: 164}
+      - {call: [publish, t, 0, x], returns: 165}
+      - {call: [publish, t, 0, x], returns: 166}
+      - {call: [publish, t, 0, x], returns: 167}
+      - {call: [publish, t, 0, x], returns: 168}
+      - {call: [publish, t, 0, x], returns: 169}
+      - {call: [publish, t, 0, x], returns: 170}
+      - {call: [publish, t, 0, x], returns: 171}
+      - {call: [publish, t, 0, x], returns: 172}
+      - {call: [publish, t, 0, x], returns: 173}
+      - {call: [publish, t, 0, x], returns: 174}
+      - {call: [publish, t, 0, x], returns: 175}
+      - {call: [publish, t, 0, x], returns: 176}
+      - {call: [publish, t, 0, x], returns: 177}
+      - {call: [publish, t, 0, x], returns: 178}
+      - {call: [publish, t, 0, x], returns: 179}
+      - {call: [publish, t, 0, x], returns: 180}
+      - {call: [publish, t, 0, x], returns: 181}
+      - {call: [publish, t, 0, x], returns: 182}
+      - {call: [publish, t, 0, x], returns: 183}
+      - {call: [publish, t, 0, x], returns: 184}
+      - {call: [publish, t, 0, x], returns: 185}
+      - {call: [publish, t, 0, x], returns: 186}
+      - {call: [publish, t, 0, x], returns: 187}
+      - {call: [publish, t, 0, x], returns: 188}
+      - {call: [publish, t, 0, x], returns: 189}
+      - {call: [publish, t, 0, x], returns: 190}
+      - {call: [publish, t, 0, x], returns: 191}
+      - {call: [publish, t, 0, x], returns: 192}
+      - {call: [publish, t, 0, x], returns: 193}
+      - {call: [publish, t, 0, x], returns: 194}
+      - {call: [publish, t, 0, x], returns: 195}
+      - {call: [publish, t, 0, x], returns: 196}
+      - {call: [publish, t, 0, x], returns: 197}
+      - {call: [publish, t, 0, x], returns: 198}
+      - {call: [publish, t, 0, x], returns: 199}
+      - {call: [publish, t, 0, x], returns: 200}
+      - {call: [publish, t, 0, x], returns: 201}
+      - {call: [publish, t, 0, x], returns: 202}
+      - {call: [publish, t, 0, x], returns: 203}
+      - {call: [publish, t, 0, x], returns: 204}
+      - {call: [publish, t, 0, x], returns: 205}
+      - {call: [publish, t, 0, x], returns: 206}
+      - {call: [publish, t, 0, x], returns: 207}
+      - {call: [publish, t, 0, x], returns: 208}
+      - {call: [publish, t, 0, x], returns: 209}
+      - {call: [publish, t, 0, x], returns: 210}
+      - {call: [publish, t, 0, x], returns: 211}
+      - {call: [publish, t, 0, x], returns: 212}
+      - {call: [publish, t, 0, x], returns: 213}
+      - {call: [publish, t, 0, x], returns: 214}
+      - {call: [publish, t, 0, x], returns: 215}
+      - {call: [publish, t, 0, x], returns: 216}
+      - {call: [publish, t, 0, x], returns: 217}
+      - {call: [publish, t, 0, x], returns: 218}
+      - {call: [publish, t, 0, x], returns: 219}
+      - {call: [publish, t, 0, x], returns: 220}
+      - {call: [publish, t, 0, x], returns: 221}
+      - {call: [publish, t, 0, x], returns: 222}
+      - {call: [publish, t, 0, x], returns: 223}
+      - {call: [publish, t, 0, x], returns: 224}
+      - {call: [publish, t, 0, x], returns: 225}
+      - {call: [publish, t, 0, x], returns: 226}
+      - {call: [publish, t, 0, x], returns: 227}
+      - {call: [publish, t, 0, x], returns: 228}
+      - {call: [publish, t, 0, x], returns: 229}
+      - {call: [publish, t, 0, x], returns: 230}
+      - {call: [publish, t, 0, x], returns: 231}
+      - {call: [publish, t, 0, x], returns: 232}
+      - {call: [publish, t, 0, x], returns: 233}
+      - {call: [publish, t, 0, x], returns: 234}
+      - {call: [publish, t, 0, x], returns: 235}
+      - {call: [publish, t, 0, x], returns: 236}
+      - {call: [publish, t, 0, x], returns: 237}
+      - {call: [publish, t, 0, x], returns: 238}
+      - {call: [publish, t, 0, x], returns: 239}
+      - {call: [publish, t, 0, x], returns: 240}
+      - {call: [publish, t, 0, x], returns: 241}
+      - {call: [publish, t, 0, x], returns: 242}
+      - {call: [publish, t, 0, x], returns: 243}
+      - {call: [publish, t, 0, x], returns: 244}
+      - {call: [publish, t, 0, x], returns: 245}
+      - {call: [publish, t, 0, x], returns: 246}
+      - {call: [publish, t, 0, x], returns: 247}
+      - {call: [publish, t, 0, x], returns: 248}
+      - {call: [publish, t, 0, x], returns: 249}
+      - {call: [publish, t, 0, x], returns: 250}
+      - {call: [publish, t, 0, x], returns: 251}
+      - {call: [publish, t, 0, x], returns: 252}
+      - {call: [publish, t, 0, x], returns: 253}
+      - {call: [publish, t, 0, x], returns: 254}
+      - {call: [publish, t, 0, x], returns: 255}
+      - {call: [publish, t, 0, x], returns: 256}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: x, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: x, attempt: 1, delivery: 3}]}}
+      - {call: [next_at, t, g, m, [[0, 3, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 3, payload: x, attempt: 1, delivery: 4}]}}
+      - {call: [next_at, t, g, m, [[0, 4, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 4, payload: x, attempt: 1, delivery: 5}]}}
+      - {call: [next_at, t, g, m, [[0, 5, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 5, payload: x, attempt: 1, delivery: 6}]}}
+      - {call: [next_at, t, g, m, [[0, 6, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 6, payload: x, attempt: 1, delivery: 7}]}}
+      - {call: [next_at, t, g, m, [[0, 7, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 7, payload: x, attempt: 1, delivery: 8}]}}
+      - {call: [next_at, t, g, m, [[0, 8, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 8, payload: x, attempt: 1, delivery: 9}]}}
+      - {call: [next_at, t, g, m, [[0, 9, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 9, payload: x, attempt: 1, delivery: 10}]}}
+      - {call: [next_at, t, g, m, [[0, 10, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 10, payload: x, attempt: 1, delivery: 11}]}}
+      - {call: [next_at, t, g, m, [[0, 11, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 11, payload: x, attempt: 1, delivery: 12}]}}
+      - {call: [next_at, t, g, m, [[0, 12, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 12, payload: x, attempt: 1, delivery: 13}]}}
+      - {call: [next_at, t, g, m, [[0, 13, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 13, payload: x, attempt: 1, delivery: 14}]}}
+      - {call: [next_at, t, g, m, [[0, 14, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 14, payload: x, attempt: 1, delivery: 15}]}}
+      - {call: [next_at, t, g, m, [[0, 15, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 15, payload: x, attempt: 1, delivery: 16}]}}
+      - {call: [next_at, t, g, m, [[0, 16, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 16, payload: x, attempt: 1, delivery: 17}]}}
+      - {call: [next_at, t, g, m, [[0, 17, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 17, payload: x, attempt: 1, delivery: 18}]}}
+      - {call: [next_at, t, g, m, [[0, 18, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 18, payload: x, attempt: 1, delivery: 19}]}}
+      - {call: [next_at, t, g, m, [[0, 19, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 19, payload: x, attempt: 1, delivery: 20}]}}
+      - {call: [next_at, t, g, m, [[0, 20, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 20, payload: x, attempt: 1, delivery: 21}]}}
+      - {call: [next_at, t, g, m, [[0, 21, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 21, payload: x, attempt: 1, delivery: 22}]}}
+      - {call: [next_at, t, g, m, [[0, 22, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 22, payload: x, attempt: 1, delivery: 23}]}}
+      - {call: [next_at, t, g, m, [[0, 23, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 23, payload: x, attempt: 1, delivery: 24}]}}
+      - {call: [next_at, t, g, m, [[0, 24, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 24, payload: x, attempt: 1, delivery: 25}]}}
+      - {call: [next_at, t, g, m, [[0, 25, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 25, payload: x, attempt: 1, delivery: 26}]}}
+      - {call: [next_at, t, g, m, [[0, 26, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 26, payload: x, attempt: 1, delivery: 27}]}}
+      - {call: [next_at, t, g, m, [[0, 27, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 27, payload: x, attempt: 1, delivery: 28}]}}
+      - {call: [next_at, t, g, m, [[0, 28, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 28, payload: x, attempt: 1, delivery: 29}]}}
+      - {call: [next_at, t, g, m, [[0, 29, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 29, payload: x, attempt: 1, delivery: 30}]}}
+      - {call: [next_at, t, g, m, [[0, 30, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 30, payload: x, attempt: 1, delivery: 31}]}}
+      - {call: [next_at, t, g, m, [[0, 31, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 31, payload: x, attempt: 1, delivery: 32}]}}
+      - {call: [next_at, t, g, m, [[0, 32, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 32, payload: x, attempt: 1, delivery: 33}]}}
+      - {call: [next_at, t, g, m, [[0, 33, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 33, payload: x, attempt: 1, delivery: 34}]}}
+      - {call: [next_at, t, g, m, [[0, 34, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 34, payload: x, attempt: 1, delivery: 35}]}}
+      - {call: [next_at, t, g, m, [[0, 35, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 35, payload: x, attempt: 1, delivery: 36}]}}
+      - {call: [next_at, t, g, m, [[0, 36, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 36, payload: x, attempt: 1, delivery: 37}]}}
+      - {call: [next_at, t, g, m, [[0, 37, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 37, payload: x, attempt: 1, delivery: 38}]}}
+      - {call: [next_at, t, g, m, [[0, 38, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 38, payload: x, attempt: 1, delivery: 39}]}}
+      - {call: [next_at, t, g, m, [[0, 39, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 39, payload: x, attempt: 1, delivery: 40}]}}
+      - {call: [next_at, t, g, m, [[0, 40, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 40, payload: x, attempt: 1, delivery: 41}]}}
+      - {call: [next_at, t, g, m, [[0, 41, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 41, payload: x, attempt: 1, delivery: 42}]}}
+      - {call: [next_at, t, g, m, [[0, 42, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 42, payload: x, attempt: 1, delivery: 43}]}}
+      - {call: [next_at, t, g, m, [[0, 43, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 43, payload: x, attempt: 1, delivery: 44}]}}
+      - {call: [next_at, t, g, m, [[0, 44, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 44, payload: x, attempt: 1, delivery: 45}]}}
+      - {call: [next_at, t, g, m, [[0, 45, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 45, payload: x, attempt: 1, delivery: 46}]}}
+      - {call: [next_at, t, g, m, [[0, 46, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 46, payload: x, attempt: 1, delivery: 47}]}}
+      - {call: [next_at, t, g, m, [[0, 47, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 47, payload: x, attempt: 1, delivery: 48}]}}
+      - {call: [next_at, t, g, m, [[0, 48, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 48, payload: x, attempt: 1, delivery: 49}]}}
+      - {call: [next_at, t, g, m, [[0, 49, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 49, payload: x, attempt: 1, delivery: 50}]}}
+      - {call: [next_at, t, g, m, [[0, 50, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 50, payload: x, attempt: 1, delivery: 51}]}}
+      - {call: [next_at, t, g, m, [[0, 51, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 51, payload: x, attempt: 1, delivery: 52}]}}
+      - {call: [next_at, t, g, m, [[0, 52, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 52, payload: x, attempt: 1, delivery: 53}]}}
+      - {call: [next_at, t, g, m, [[0, 53, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 53, payload: x, attempt: 1, delivery: 54}]}}
+      - {call: [next_at, t, g, m, [[0, 54, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 54, payload: x, attempt: 1, delivery: 55}]}}
+      - {call: [next_at, t, g, m, [[0, 55, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 55, payload: x, attempt: 1, delivery: 56}]}}
+      - {call: [next_at, t, g, m, [[0, 56, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 56, payload: x, attempt: 1, delivery: 57}]}}
+      - {call: [next_at, t, g, m, [[0, 57, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 57, payload: x, attempt: 1, delivery: 58}]}}
+      - {call: [next_at, t, g, m, [[0, 58, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 58, payload: x, attempt: 1, delivery: 59}]}}
+      - {call: [next_at, t, g, m, [[0, 59, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 59, payload: x, attempt: 1, delivery: 60}]}}
+      - {call: [next_at, t, g, m, [[0, 60, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 60, payload: x, attempt: 1, delivery: 61}]}}
+      - {call: [next_at, t, g, m, [[0, 61, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 61, payload: x, attempt: 1, delivery: 62}]}}
+      - {call: [next_at, t, g, m, [[0, 62, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 62, payload: x, attempt: 1, delivery: 63}]}}
+      - {call: [next_at, t, g, m, [[0, 63, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 63, payload: x, attempt: 1, delivery: 64}]}}
+      - {call: [next_at, t, g, m, [[0, 64, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 64, payload: x, attempt: 1, delivery: 65}]}}
+      - {call: [next_at, t, g, m, [[0, 65, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 65, payload: x, attempt: 1, delivery: 66}]}}
+      - {call: [next_at, t, g, m, [[0, 66, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 66, payload: x, attempt: 1, delivery: 67}]}}
+      - {call: [next_at, t, g, m, [[0, 67, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 67, payload: x, attempt: 1, delivery: 68}]}}
+      - {call: [next_at, t, g, m, [[0, 68, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 68, payload: x, attempt: 1, delivery: 69}]}}
+      - {call: [next_at, t, g, m, [[0, 69, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 69, payload: x, attempt: 1, delivery: 70}]}}
+      - {call: [next_at, t, g, m, [[0, 70, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 70, payload: x, attempt: 1, delivery: 71}]}}
+      - {call: [next_at, t, g, m, [[0, 71, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 71, payload: x, attempt: 1, delivery: 72}]}}
+      - {call: [next_at, t, g, m, [[0, 72, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 72, payload: x, attempt: 1, delivery: 73}]}}
+      - {call: [next_at, t, g, m, [[0, 73, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 73, payload: x, attempt: 1, delivery: 74}]}}
+      - {call: [next_at, t, g, m, [[0, 74, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 74, payload: x, attempt: 1, delivery: 75}]}}
+      - {call: [next_at, t, g, m, [[0, 75, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 75, payload: x, attempt: 1, delivery: 76}]}}
+      - {call: [next_at, t, g, m, [[0, 76, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 76, payload: x, attempt: 1, delivery: 77}]}}
+      - {call: [next_at, t, g, m, [[0, 77, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 77, payload: x, attempt: 1, delivery: 78}]}}
+      - {call: [next_at, t, g, m, [[0, 78, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 78, payload: x, attempt: 1, delivery: 79}]}}
+      - {call: [next_at, t, g, m, [[0, 79, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 79, payload: x, attempt: 1, delivery: 80}]}}
+      - {call: [next_at, t, g, m, [[0, 80, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 80, payload: x, attempt: 1, delivery: 81}]}}
+      - {call: [next_at, t, g, m, [[0, 81, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 81, payload: x, attempt: 1, delivery: 82}]}}
+      - {call: [next_at, t, g, m, [[0, 82, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 82, payload: x, attempt: 1, delivery: 83}]}}
+      - {call: [next_at, t, g, m, [[0, 83, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 83, payload: x, attempt: 1, delivery: 84}]}}
+      - {call: [next_at, t, g, m, [[0, 84, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 84, payload: x, attempt: 1, delivery: 85}]}}
+      - {call: [next_at, t, g, m, [[0, 85, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 85, payload: x, attempt: 1, delivery: 86}]}}
+      - {call: [next_at, t, g, m, [[0, 86, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 86, payload: x, attempt: 1, delivery: 87}]}}
+      - {call: [next_at, t, g, m, [[0, 87, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 87, payload: x, attempt: 1, delivery: 88}]}}
+      - {call: [next_at, t, g, m, [[0, 88, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 88, payload: x, attempt: 1, delivery: 89}]}}
+      - {call: [next_at, t, g, m, [[0, 89, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 89, payload: x, attempt: 1, delivery: 90}]}}
+      - {call: [next_at, t, g, m, [[0, 90, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 90, payload: x, attempt: 1, delivery: 91}]}}
+      - {call: [next_at, t, g, m, [[0, 91, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 91, payload: x, attempt: 1, delivery: 92}]}}
+      - {call: [next_at, t, g, m, [[0, 92, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 92, payload: x, attempt: 1, delivery: 93}]}}
+      - {call: [next_at, t, g, m, [[0, 93, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 93, payload: x, attempt: 1, delivery: 94}]}}
+      - {call: [next_at, t, g, m, [[0, 94, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 94, payload: x, attempt: 1, delivery: 95}]}}
+      - {call: [next_at, t, g, m, [[0, 95, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 95, payload: x, attempt: 1, delivery: 96}]}}
+      - {call: [next_at, t, g, m, [[0, 96, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 96, payload: x, attempt: 1, delivery: 97}]}}
+      - {call: [next_at, t, g, m, [[0, 97, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 97, payload: x, attempt: 1, delivery: 98}]}}
+      - {call: [next_at, t, g, m, [[0, 98, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 98, payload: x, attempt: 1, delivery: 99}]}}
+      - {call: [next_at, t, g, m, [[0, 99, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 99, payload: x, attempt: 1, delivery: 100}]}}
+      - {call: [next_at, t, g, m, [[0, 100, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 100, payload: x, attempt: 1, delivery: 101}]}}
+      - {call: [next_at, t, g, m, [[0, 101, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 101, payload: x, attempt: 1, delivery: 102}]}}
+      - {call: [next_at, t, g, m, [[0, 102, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 102, payload: x, attempt: 1, delivery: 103}]}}
+      - {call: [next_at, t, g, m, [[0, 103, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 103, payload: x, attempt: 1, delivery: 104}]}}
+      - {call: [next_at, t, g, m, [[0, 104, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 104, payload: x, attempt: 1, delivery: 105}]}}
+      - {call: [next_at, t, g, m, [[0, 105, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 105, payload: x, attempt: 1, delivery: 106}]}}
+      - {call: [next_at, t, g, m, [[0, 106, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 106, payload: x, attempt: 1, delivery: 107}]}}
+      - {call: [next_at, t, g, m, [[0, 107, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 107, payload: x, attempt: 1, delivery: 108}]}}
+      - {call: [next_at, t, g, m, [[0, 108, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 108, payload: x, attempt: 1, delivery: 109}]}}
+      - {call: [next_at, t, g, m, [[0, 109, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 109, payload: x, attempt: 1, delivery: 110}]}}
+      - {call: [next_at, t, g, m, [[0, 110, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 110, payload: x, attempt: 1, delivery: 111}]}}
+      - {call: [next_at, t, g, m, [[0, 111, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 111, payload: x, attempt: 1, delivery: 112}]}}
+      - {call: [next_at, t, g, m, [[0, 112, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 112, payload: x, attempt: 1, delivery: 113}]}}
+      - {call: [next_at, t, g, m, [[0, 113, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 113, payload: x, attempt: 1, delivery: 114}]}}
+      - {call: [next_at, t, g, m, [[0, 114, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 114, payload: x, attempt: 1, delivery: 115}]}}
+      - {call: [next_at, t, g, m, [[0, 115, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 115, payload: x, attempt: 1, delivery: 116}]}}
+      - {call: [next_at, t, g, m, [[0, 116, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 116, payload: x, attempt: 1, delivery: 117}]}}
+      - {call: [next_at, t, g, m, [[0, 117, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 117, payload: x, attempt: 1, delivery: 118}]}}
+      - {call: [next_at, t, g, m, [[0, 118, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 118, payload: x, attempt: 1, delivery: 119}]}}
+      - {call: [next_at, t, g, m, [[0, 119, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 119, payload: x, attempt: 1, delivery: 120}]}}
+      - {call: [next_at, t, g, m, [[0, 120, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 120, payload: x, attempt: 1, delivery: 121}]}}
+      - {call: [next_at, t, g, m, [[0, 121, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 121, payload: x, attempt: 1, delivery: 122}]}}
+      - {call: [next_at, t, g, m, [[0, 122, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 122, payload: x, attempt: 1, delivery: 123}]}}
+      - {call: [next_at, t, g, m, [[0, 123, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 123, payload: x, attempt: 1, delivery: 124}]}}
+      - {call: [next_at, t, g, m, [[0, 124, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 124, payload: x, attempt: 1, delivery: 125}]}}
+      - {call: [next_at, t, g, m, [[0, 125, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 125, payload: x, attempt: 1, delivery: 126}]}}
+      - {call: [next_at, t, g, m, [[0, 126, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 126, payload: x, attempt: 1, delivery: 127}]}}
+      - {call: [next_at, t, g, m, [[0, 127, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 127, payload: x, attempt: 1, delivery: 128}]}}
+      - {call: [next_at, t, g, m, [[0, 128, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 128, payload: x, attempt: 1, delivery: 129}]}}
+      - {call: [next_at, t, g, m, [[0, 129, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 129, payload: x, attempt: 1, delivery: 130}]}}
+      - {call: [next_at, t, g, m, [[0, 130, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 130, payload: x, attempt: 1, delivery: 131}]}}
+      - {call: [next_at, t, g, m, [[0, 131, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 131, payload: x, attempt: 1, delivery: 132}]}}
+      - {call: [next_at, t, g, m, [[0, 132, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 132, payload: x, attempt: 1, delivery: 133}]}}
+      - {call: [next_at, t, g, m, [[0, 133, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 133, payload: x, attempt: 1, delivery: 134}]}}
+      - {call: [next_at, t, g, m, [[0, 134, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 134, payload: x, attempt: 1, delivery: 135}]}}
+      - {call: [next_at, t, g, m, [[0, 135, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 135, payload: x, attempt: 1, delivery: 136}]}}
+      - {call: [next_at, t, g, m, [[0, 136, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 136, payload: x, attempt: 1, delivery: 137}]}}
+      - {call: [next_at, t, g, m, [[0, 137, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 137, payload: x, attempt: 1, delivery: 138}]}}
+      - {call: [next_at, t, g, m, [[0, 138, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 138, payload: x, attempt: 1, delivery: 139}]}}
+      - {call: [next_at, t, g, m, [[0, 139, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 139, payload: x, attempt: 1, delivery: 140}]}}
+      - {call: [next_at, t, g, m, [[0, 140, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 140, payload: x, attempt: 1, delivery: 141}]}}
+      - {call: [next_at, t, g, m, [[0, 141, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 141, payload: x, attempt: 1, delivery: 142}]}}
+      - {call: [next_at, t, g, m, [[0, 142, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 142, payload: x, attempt: 1, delivery: 143}]}}
+      - {call: [next_at, t, g, m, [[0, 143, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 143, payload: x, attempt: 1, delivery: 144}]}}
+      - {call: [next_at, t, g, m, [[0, 144, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 144, payload: x, attempt: 1, delivery: 145}]}}
+      - {call: [next_at, t, g, m, [[0, 145, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 145, payload: x, attempt: 1, delivery: 146}]}}
+      - {call: [next_at, t, g, m, [[0, 146, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 146, payload: x, attempt: 1, delivery: 147}]}}
+      - {call: [next_at, t, g, m, [[0, 147, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 147, payload: x, attempt: 1, delivery: 148}]}}
+      - {call: [next_at, t, g, m, [[0, 148, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 148, payload: x, attempt: 1, delivery: 149}]}}
+      - {call: [next_at, t, g, m, [[0, 149, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 149, payload: x, attempt: 1, delivery: 150}]}}
+      - {call: [next_at, t, g, m, [[0, 150, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 150, payload: x, attempt: 1, delivery: 151}]}}
+      - {call: [next_at, t, g, m, [[0, 151, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 151, payload: x, attempt: 1, delivery: 152}]}}
+      - {call: [next_at, t, g, m, [[0, 152, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 152, payload: x, attempt: 1, delivery: 153}]}}
+      - {call: [next_at, t, g, m, [[0, 153, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 153, payload: x, attempt: 1, delivery: 154}]}}
+      - {call: [next_at, t, g, m, [[0, 154, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 154, payload: x, attempt: 1, delivery: 155}]}}
+      - {call: [next_at, t, g, m, [[0, 155, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 155, payload: x, attempt: 1, delivery: 156}]}}
+      - {call: [next_at, t, g, m, [[0, 156, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 156, payload: x, attempt: 1, delivery: 157}]}}
+      - {call: [next_at, t, g, m, [[0, 157, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 157, payload: x, attempt: 1, delivery: 158}]}}
+      - {call: [next_at, t, g, m, [[0, 158, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 158, payload: x, attempt: 1, delivery: 159}]}}
+      - {call: [next_at, t, g, m, [[0, 159, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 159, payload: x, attempt: 1, delivery: 160}]}}
+      - {call: [next_at, t, g, m, [[0, 160, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 160, payload: x, attempt: 1, delivery: 161}]}}
+      - {call: [next_at, t, g, m, [[0, 161, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 161, payload: x, attempt: 1, delivery: 162}]}}
+      - {call: [next_at, t, g, m, [[0, 162, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 162, payload: x, attempt: 1, delivery: 163}]}}
+      - {call: [next_at, t, g, m, [[0, 163, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 163, payload: x, attempt: 1, delivery: 164}]}}
+      - {call: [next_at, t, g, m, [[0, 164, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 164, payload: x, attempt: 1, delivery: 165}]}}
+      - {call: [next_at, t, g, m, [[0, 165, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 165, payload: x, attempt: 1, delivery: 166}]}}
+      - {call: [next_at, t, g, m, [[0, 166, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 166, payload: x, attempt: 1, delivery: 167}]}}
+      - {call: [next_at, t, g, m, [[0, 167, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 167, payload: x, attempt: 1, delivery: 168}]}}
+      - {call: [next_at, t, g, m, [[0, 168, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 168, payload: x, attempt: 1, delivery: 169}]}}
+      - {call: [next_at, t, g, m, [[0, 169, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 169, payload: x, attempt: 1, delivery: 170}]}}
+      - {call: [next_at, t, g, m, [[0, 170, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 170, payload: x, attempt: 1, delivery: 171}]}}
+      - {call: [next_at, t, g, m, [[0, 171, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 171, payload: x, attempt: 1, delivery: 172}]}}
+      - {call: [next_at, t, g, m, [[0, 172, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 172, payload: x, attempt: 1, delivery: 173}]}}
+      - {call: [next_at, t, g, m, [[0, 173, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 173, payload: x, attempt: 1, delivery: 174}]}}
+      - {call: [next_at, t, g, m, [[0, 174, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 174, payload: x, attempt: 1, delivery: 175}]}}
+      - {call: [next_at, t, g, m, [[0, 175, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 175, payload: x, attempt: 1, delivery: 176}]}}
+      - {call: [next_at, t, g, m, [[0, 176, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 176, payload: x, attempt: 1, delivery: 177}]}}
+      - {call: [next_at, t, g, m, [[0, 177, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 177, payload: x, attempt: 1, delivery: 178}]}}
+      - {call: [next_at, t, g, m, [[0, 178, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 178, payload: x, attempt: 1, delivery: 179}]}}
+      - {call: [next_at, t, g, m, [[0, 179, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 179, payload: x, attempt: 1, delivery: 180}]}}
+      - {call: [next_at, t, g, m, [[0, 180, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 180, payload: x, attempt: 1, delivery: 181}]}}
+      - {call: [next_at, t, g, m, [[0, 181, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 181, payload: x, attempt: 1, delivery: 182}]}}
+      - {call: [next_at, t, g, m, [[0, 182, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 182, payload: x, attempt: 1, delivery: 183}]}}
+      - {call: [next_at, t, g, m, [[0, 183, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 183, payload: x, attempt: 1, delivery: 184}]}}
+      - {call: [next_at, t, g, m, [[0, 184, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 184, payload: x, attempt: 1, delivery: 185}]}}
+      - {call: [next_at, t, g, m, [[0, 185, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 185, payload: x, attempt: 1, delivery: 186}]}}
+      - {call: [next_at, t, g, m, [[0, 186, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 186, payload: x, attempt: 1, delivery: 187}]}}
+      - {call: [next_at, t, g, m, [[0, 187, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 187, payload: x, attempt: 1, delivery: 188}]}}
+      - {call: [next_at, t, g, m, [[0, 188, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 188, payload: x, attempt: 1, delivery: 189}]}}
+      - {call: [next_at, t, g, m, [[0, 189, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 189, payload: x, attempt: 1, delivery: 190}]}}
+      - {call: [next_at, t, g, m, [[0, 190, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 190, payload: x, attempt: 1, delivery: 191}]}}
+      - {call: [next_at, t, g, m, [[0, 191, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 191, payload: x, attempt: 1, delivery: 192}]}}
+      - {call: [next_at, t, g, m, [[0, 192, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 192, payload: x, attempt: 1, delivery: 193}]}}
+      - {call: [next_at, t, g, m, [[0, 193, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 193, payload: x, attempt: 1, delivery: 194}]}}
+      - {call: [next_at, t, g, m, [[0, 194, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 194, payload: x, attempt: 1, delivery: 195}]}}
+      - {call: [next_at, t, g, m, [[0, 195, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 195, payload: x, attempt: 1, delivery: 196}]}}
+      - {call: [next_at, t, g, m, [[0, 196, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 196, payload: x, attempt: 1, delivery: 197}]}}
+      - {call: [next_at, t, g, m, [[0, 197, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 197, payload: x, attempt: 1, delivery: 198}]}}
+      - {call: [next_at, t, g, m, [[0, 198, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 198, payload: x, attempt: 1, delivery: 199}]}}
+      - {call: [next_at, t, g, m, [[0, 199, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 199, payload: x, attempt: 1, delivery: 200}]}}
+      - {call: [next_at, t, g, m, [[0, 200, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 200, payload: x, attempt: 1, delivery: 201}]}}
+      - {call: [next_at, t, g, m, [[0, 201, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 201, payload: x, attempt: 1, delivery: 202}]}}
+      - {call: [next_at, t, g, m, [[0, 202, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 202, payload: x, attempt: 1, delivery: 203}]}}
+      - {call: [next_at, t, g, m, [[0, 203, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 203, payload: x, attempt: 1, delivery: 204}]}}
+      - {call: [next_at, t, g, m, [[0, 204, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 204, payload: x, attempt: 1, delivery: 205}]}}
+      - {call: [next_at, t, g, m, [[0, 205, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 205, payload: x, attempt: 1, delivery: 206}]}}
+      - {call: [next_at, t, g, m, [[0, 206, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 206, payload: x, attempt: 1, delivery: 207}]}}
+      - {call: [next_at, t, g, m, [[0, 207, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 207, payload: x, attempt: 1, delivery: 208}]}}
+      - {call: [next_at, t, g, m, [[0, 208, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 208, payload: x, attempt: 1, delivery: 209}]}}
+      - {call: [next_at, t, g, m, [[0, 209, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 209, payload: x, attempt: 1, delivery: 210}]}}
+      - {call: [next_at, t, g, m, [[0, 210, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 210, payload: x, attempt: 1, delivery: 211}]}}
+      - {call: [next_at, t, g, m, [[0, 211, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 211, payload: x, attempt: 1, delivery: 212}]}}
+      - {call: [next_at, t, g, m, [[0, 212, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 212, payload: x, attempt: 1, delivery: 213}]}}
+      - {call: [next_at, t, g, m, [[0, 213, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 213, payload: x, attempt: 1, delivery: 214}]}}
+      - {call: [next_at, t, g, m, [[0, 214, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 214, payload: x, attempt: 1, delivery: 215}]}}
+      - {call: [next_at, t, g, m, [[0, 215, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 215, payload: x, attempt: 1, delivery: 216}]}}
+      - {call: [next_at, t, g, m, [[0, 216, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 216, payload: x, attempt: 1, delivery: 217}]}}
+      - {call: [next_at, t, g, m, [[0, 217, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 217, payload: x, attempt: 1, delivery: 218}]}}
+      - {call: [next_at, t, g, m, [[0, 218, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 218, payload: x, attempt: 1, delivery: 219}]}}
+      - {call: [next_at, t, g, m, [[0, 219, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 219, payload: x, attempt: 1, delivery: 220}]}}
+      - {call: [next_at, t, g, m, [[0, 220, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 220, payload: x, attempt: 1, delivery: 221}]}}
+      - {call: [next_at, t, g, m, [[0, 221, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 221, payload: x, attempt: 1, delivery: 222}]}}
+      - {call: [next_at, t, g, m, [[0, 222, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 222, payload: x, attempt: 1, delivery: 223}]}}
+      - {call: [next_at, t, g, m, [[0, 223, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 223, payload: x, attempt: 1, delivery: 224}]}}
+      - {call: [next_at, t, g, m, [[0, 224, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 224, payload: x, attempt: 1, delivery: 225}]}}
+      - {call: [next_at, t, g, m, [[0, 225, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 225, payload: x, attempt: 1, delivery: 226}]}}
+      - {call: [next_at, t, g, m, [[0, 226, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 226, payload: x, attempt: 1, delivery: 227}]}}
+      - {call: [next_at, t, g, m, [[0, 227, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 227, payload: x, attempt: 1, delivery: 228}]}}
+      - {call: [next_at, t, g, m, [[0, 228, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 228, payload: x, attempt: 1, delivery: 229}]}}
+      - {call: [next_at, t, g, m, [[0, 229, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 229, payload: x, attempt: 1, delivery: 230}]}}
+      - {call: [next_at, t, g, m, [[0, 230, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 230, payload: x, attempt: 1, delivery: 231}]}}
+      - {call: [next_at, t, g, m, [[0, 231, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 231, payload: x, attempt: 1, delivery: 232}]}}
+      - {call: [next_at, t, g, m, [[0, 232, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 232, payload: x, attempt: 1, delivery: 233}]}}
+      - {call: [next_at, t, g, m, [[0, 233, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 233, payload: x, attempt: 1, delivery: 234}]}}
+      - {call: [next_at, t, g, m, [[0, 234, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 234, payload: x, attempt: 1, delivery: 235}]}}
+      - {call: [next_at, t, g, m, [[0, 235, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 235, payload: x, attempt: 1, delivery: 236}]}}
+      - {call: [next_at, t, g, m, [[0, 236, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 236, payload: x, attempt: 1, delivery: 237}]}}
+      - {call: [next_at, t, g, m, [[0, 237, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 237, payload: x, attempt: 1, delivery: 238}]}}
+      - {call: [next_at, t, g, m, [[0, 238, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 238, payload: x, attempt: 1, delivery: 239}]}}
+      - {call: [next_at, t, g, m, [[0, 239, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 239, payload: x, attempt: 1, delivery: 240}]}}
+      - {call: [next_at, t, g, m, [[0, 240, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 240, payload: x, attempt: 1, delivery: 241}]}}
+      - {call: [next_at, t, g, m, [[0, 241, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 241, payload: x, attempt: 1, delivery: 242}]}}
+      - {call: [next_at, t, g, m, [[0, 242, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 242, payload: x, attempt: 1, delivery: 243}]}}
+      - {call: [next_at, t, g, m, [[0, 243, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 243, payload: x, attempt: 1, delivery: 244}]}}
+      - {call: [next_at, t, g, m, [[0, 244, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 244, payload: x, attempt: 1, delivery: 245}]}}
+      - {call: [next_at, t, g, m, [[0, 245, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 245, payload: x, attempt: 1, delivery: 246}]}}
+      - {call: [next_at, t, g, m, [[0, 246, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 246, payload: x, attempt: 1, delivery: 247}]}}
+      - {call: [next_at, t, g, m, [[0, 247, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 247, payload: x, attempt: 1, delivery: 248}]}}
+      - {call: [next_at, t, g, m, [[0, 248, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 248, payload: x, attempt: 1, delivery: 249}]}}
+      - {call: [next_at, t, g, m, [[0, 249, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 249, payload: x, attempt: 1, delivery: 250}]}}
+      - {call: [next_at, t, g, m, [[0, 250, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 250, payload: x, attempt: 1, delivery: 251}]}}
+      - {call: [next_at, t, g, m, [[0, 251, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 251, payload: x, attempt: 1, delivery: 252}]}}
+      - {call: [next_at, t, g, m, [[0, 252, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 252, payload: x, attempt: 1, delivery: 253}]}}
+      - {call: [next_at, t, g, m, [[0, 253, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 253, payload: x, attempt: 1, delivery: 254}]}}
+      - {call: [next_at, t, g, m, [[0, 254, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 254, payload: x, attempt: 1, delivery: 255}]}}
+      - {call: [next_at, t, g, m, [[0, 255, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 255, payload: x, attempt: 1, delivery: 256}]}}
+      - {call: [next_at, t, g, m, [[0, 256, reject, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 256, payload: x, attempt: 1, delivery: 257}]}}
+      - {call: [next_at, t, g, m, [[0, 257, reject, 0]], 1, 0], returns: {settled: [1], records: []}}
+      - {call: [dead_letters, t, g], returns: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}, {topic: t, partition: 0, offset: 1, payload: x, attempt: 1, delivery: 2}, {topic: t, partition: 0, offset: 2, payload: x, attempt: 1, delivery: 3}, {topic: t, partition: 0, offset: 3, payload: x, attempt: 1, delivery: 4}, {topic: t, partition: 0, offset: 4, payload: x, attempt: 1, delivery: 5}, {topic: t, partition: 0, offset: 5, payload: x, attempt: 1, delivery: 6}, {topic: t, partition: 0, offset: 6, payload: x, attempt: 1, delivery: 7}, {topic: t, partition: 0, offset: 7, payload: x, attempt: 1, delivery: 8}, {topic: t, partition: 0, offset: 8, payload: x, attempt: 1, delivery: 9}, {topic: t, partition: 0, offset: 9, payload: x, attempt: 1, delivery: 10}, {topic: t, partition: 0, offset: 10, payload: x, attempt: 1, delivery: 11}, {topic: t, partition: 0, offset: 11, payload: x, attempt: 1, delivery: 12}, {topic: t, partition: 0, offset: 12, payload: x, attempt: 1, delivery: 13}, {topic: t, partition: 0, offset: 13, payload: x, attempt: 1, delivery: 14}, {topic: t, partition: 0, offset: 14, payload: x, attempt: 1, delivery: 15}, {topic: t, partition: 0, offset: 15, payload: x, attempt: 1, delivery: 16}, {topic: t, partition: 0, offset: 16, payload: x, attempt: 1, delivery: 17}, {topic: t, partition: 0, offset: 17, payload: x, attempt: 1, delivery: 18}, {topic: t, partition: 0, offset: 18, payload: x, attempt: 1, delivery: 19}, {topic: t, partition: 0, offset: 19, payload: x, attempt: 1, delivery: 20}, {topic: t, partition: 0, offset: 20, payload: x, attempt: 1, delivery: 21}, {topic: t, partition: 0, offset: 21, payload: x, attempt: 1, delivery: 22}, {topic: t, partition: 0, offset: 22, payload: x, attempt: 1, delivery: 23}, {topic: t, partition: 0, offset: 23, payload: x, attempt: 1, delivery: 24}, {topic: t, partition: 0, offset: 24, payload: x, attempt: 1, delivery: 25}, {topic: t, partition: 0, offset: 25, payload: x, attempt: 1, delivery: 26}, {topic: t, partition: 0, offset: 26, payload: x, attempt: 1, delivery: 27}, {topic: t, partition: 0, offset: 27, payload: x, attempt: 1, delivery: 28}, {topic: t, partition: 0, offset: 28, payload: x, attempt: 1, delivery: 29}, {topic: t, partition: 0, offset: 29, payload: x, attempt: 1, delivery: 30}, {topic: t, partition: 0, offset: 30, payload: x, attempt: 1, delivery: 31}, {topic: t, partition: 0, offset: 31, payload: x, attempt: 1, delivery: 32}, {topic: t, partition: 0, offset: 32, payload: x, attempt: 1, delivery: 33}, {topic: t, partition: 0, offset: 33, payload: x, attempt: 1, delivery: 34}, {topic: t, partition: 0, offset: 34, payload: x, attempt: 1, delivery: 35}, {topic: t, partition: 0, offset: 35, payload: x, attempt: 1, delivery: 36}, {topic: t, partition: 0, offset: 36, payload: x, attempt: 1, delivery: 37}, {topic: t, partition: 0, offset: 37, payload: x, attempt: 1, delivery: 38}, {topic: t, partition: 0, offset: 38, payload: x, attempt: 1, delivery: 39}, {topic: t, partition: 0, offset: 39, payload: x, attempt: 1, delivery: 40}, {topic: t, partition: 0, offset: 40, payload: x, attempt: 1, delivery: 41}, {topic: t, partition: 0, offset: 41, payload: x, attempt: 1, delivery: 42}, {topic: t, partition: 0, offset: 42, payload: x, attempt: 1, delivery: 43}, {topic: t, partition: 0, offset: 43, payload: x, attempt: 1, delivery: 44}, {topic: t, partition: 0, offset: 44, payload: x, attempt: 1, delivery: 45}, {topic: t, partition: 0, offset: 45, payload: x, attempt: 1, delivery: 46}, {topic: t, partition: 0, offset: 46, payload: x, attempt: 1, delivery: 47}, {topic: t, partition: 0, offset: 47, payload: x, attempt: 1, delivery: 48}, {topic: t, partition: 0, offset: 48, payload: x, attempt: 1, delivery: 49}, {topic: t, partition: 0, offset: 49, payload: x, attempt: 1, delivery: 50}, {topic: t, partition: 0, offset: 50, payload: x, attempt: 1, delivery: 51}, {topic: t, partition: 0, offset: 51, payload: x, attempt: 1, delivery: 52}, {topic: t, partition: 0, offset: 52, payload: x, attempt: 1, delivery: 53}, {topic: t, partition: 0, offset: 53, payload: x, attempt: 1, delivery: 54}, {topic: t, partition: 0, offset: 54, payload: x, attempt: 1, delivery: 55}, {topic: t, partition: 0, offset: 55, payload: x, attempt: 1, delivery: 56}, {topic: t, partition: 0, offset: 56, payload: x, attempt: 1, delivery: 57}, {topic: t, partition: 0, offset: 57, payload: x, attempt: 1, delivery: 58}, {topic: t, partition: 0, offset: 58, payload: x, attempt: 1, delivery: 59}, {topic: t, partition: 0, offset: 59, payload: x, attempt: 1, delivery: 60}, {topic: t, partition: 0, offset: 60, payload: x, attempt: 1, delivery: 61}, {topic: t, partition: 0, offset: 61, payload: x, attempt: 1, delivery: 62}, {topic: t, partition: 0, offset: 62, payload: x, attempt: 1, delivery: 63}, {topic: t, partition: 0, offset: 63, payload: x, attempt: 1, delivery: 64}, {topic: t, partition: 0, offset: 64, payload: x, attempt: 1, delivery: 65}, {topic: t, partition: 0, offset: 65, payload: x, attempt: 1, delivery: 66}, {topic: t, partition: 0, offset: 66, payload: x, attempt: 1, delivery: 67}, {topic: t, partition: 0, offset: 67, payload: x, attempt: 1, delivery: 68}, {topic: t, partition: 0, offset: 68, payload: x, attempt: 1, delivery: 69}, {topic: t, partition: 0, offset: 69, payload: x, attempt: 1, delivery: 70}, {topic: t, partition: 0, offset: 70, payload: x, attempt: 1, delivery: 71}, {topic: t, partition: 0, offset: 71, payload: x, attempt: 1, delivery: 72}, {topic: t, partition: 0, offset: 72, payload: x, attempt: 1, delivery: 73}, {topic: t, partition: 0, offset: 73, payload: x, attempt: 1, delivery: 74}, {topic: t, partition: 0, offset: 74, payload: x, attempt: 1, delivery: 75}, {topic: t, partition: 0, offset: 75, payload: x, attempt: 1, delivery: 76}, {topic: t, partition: 0, offset: 76, payload: x, attempt: 1, delivery: 77}, {topic: t, partition: 0, offset: 77, payload: x, attempt: 1, delivery: 78}, {topic: t, partition: 0, offset: 78, payload: x, attempt: 1, delivery: 79}, {topic: t, partition: 0, offset: 79, payload: x, attempt: 1, delivery: 80}, {topic: t, partition: 0, offset: 80, payload: x, attempt: 1, delivery: 81}, {topic: t, partition: 0, offset: 81, payload: x, attempt: 1, delivery: 82}, {topic: t, partition: 0, offset: 82, payload: x, attempt: 1, delivery: 83}, {topic: t, partition: 0, offset: 83, payload: x, attempt: 1, delivery: 84}, {topic: t, partition: 0, offset: 84, payload: x, attempt: 1, delivery: 85}, {topic: t, partition: 0, offset: 85, payload: x, attempt: 1, delivery: 86}, {topic: t, partition: 0, offset: 86, payload: x, attempt: 1, delivery: 87}, {topic: t, partition: 0, offset: 87, payload: x, attempt: 1, delivery: 88}, {topic: t, partition: 0, offset: 88, payload: x, attempt: 1, delivery: 89}, {topic: t, partition: 0, offset: 89, payload: x, attempt: 1, delivery: 90}, {topic: t, partition: 0, offset: 90, payload: x, attempt: 1, delivery: 91}, {topic: t, partition: 0, offset: 91, payload: x, attempt: 1, delivery: 92}, {topic: t, partition: 0, offset: 92, payload: x, attempt: 1, delivery: 93}, {topic: t, partition: 0, offset: 93, payload: x, attempt: 1, delivery: 94}, {topic: t, partition: 0, offset: 94, payload: x, attempt: 1, delivery: 95}, {topic: t, partition: 0, offset: 95, payload: x, attempt: 1, delivery: 96}, {topic: t, partition: 0, offset: 96, payload: x, attempt: 1, delivery: 97}, {topic: t, partition: 0, offset: 97, payload: x, attempt: 1, delivery: 98}, {topic: t, partition: 0, offset: 98, payload: x, attempt: 1, delivery: 99}, {topic: t, partition: 0, offset: 99, payload: x, attempt: 1, delivery: 100}, {topic: t, partition: 0, offset: 100, payload: x, attempt: 1, delivery: 101}, {topic: t, partition: 0, offset: 101, payload: x, attempt: 1, delivery: 102}, {topic: t, partition: 0, offset: 102, payload: x, attempt: 1, delivery: 103}, {topic: t, partition: 0, offset: 103, payload: x, attempt: 1, delivery: 104}, {topic: t, partition: 0, offset: 104, payload: x, attempt: 1, delivery: 105}, {topic: t, partition: 0, offset: 105, payload: x, attempt: 1, delivery: 106}, {topic: t, partition: 0, offset: 106, payload: x, attempt: 1, delivery: 107}, {topic: t, partition: 0, offset: 107, payload: x, attempt: 1, delivery: 108}, {topic: t, partition: 0, offset: 108, payload: x, attempt: 1, delivery: 109}, {topic: t, partition: 0, offset: 109, payload: x, attempt: 1, delivery: 110}, {topic: t, partition: 0, offset: 110, payload: x, attempt: 1, delivery: 111}, {topic: t, partition: 0, offset: 111, payload: x, attempt: 1, delivery: 112}, {topic: t, partition: 0, offset: 112, payload: x, attempt: 1, delivery: 113}, {topic: t, partition: 0, offset: 113, payload: x, attempt: 1, delivery: 114}, {topic: t, partition: 0, offset: 114, payload: x, attempt: 1, delivery: 115}, {topic: t, partition: 0, offset: 115, payload: x, attempt: 1, delivery: 116}, {topic: t, partition: 0, offset: 116, payload: x, attempt: 1, delivery: 117}, {topic: t, partition: 0, offset: 117, payload: x, attempt: 1, delivery: 118}, {topic: t, partition: 0, offset: 118, payload: x, attempt: 1, delivery: 119}, {topic: t, partition: 0, offset: 119, payload: x, attempt: 1, delivery: 120}, {topic: t, partition: 0, offset: 120, payload: x, attempt: 1, delivery: 121}, {topic: t, partition: 0, offset: 121, payload: x, attempt: 1, delivery: 122}, {topic: t, partition: 0, offset: 122, payload: x, attempt: 1, delivery: 123}, {topic: t, partition: 0, offset: 123, payload: x, attempt: 1, delivery: 124}, {topic: t, partition: 0, offset: 124, payload: x, attempt: 1, delivery: 125}, {topic: t, partition: 0, offset: 125, payload: x, attempt: 1, delivery: 126}, {topic: t, partition: 0, offset: 126, payload: x, attempt: 1, delivery: 127}, {topic: t, partition: 0, offset: 127, payload: x, attempt: 1, delivery: 128}, {topic: t, partition: 0, offset: 128, payload: x, attempt: 1, delivery: 129}, {topic: t, partition: 0, offset: 129, payload: x, attempt: 1, delivery: 130}, {topic: t, partition: 0, offset: 130, payload: x, attempt: 1, delivery: 131}, {topic: t, partition: 0, offset: 131, payload: x, attempt: 1, delivery: 132}, {topic: t, partition: 0, offset: 132, payload: x, attempt: 1, delivery: 133}, {topic: t, partition: 0, offset: 133, payload: x, attempt: 1, delivery: 134}, {topic: t, partition: 0, offset: 134, payload: x, attempt: 1, delivery: 135}, {topic: t, partition: 0, offset: 135, payload: x, attempt: 1, delivery: 136}, {topic: t, partition: 0, offset: 136, payload: x, attempt: 1, delivery: 137}, {topic: t, partition: 0, offset: 137, payload: x, attempt: 1, delivery: 138}, {topic: t, partition: 0, offset: 138, payload: x, attempt: 1, delivery: 139}, {topic: t, partition: 0, offset: 139, payload: x, attempt: 1, delivery: 140}, {topic: t, partition: 0, offset: 140, payload: x, attempt: 1, delivery: 141}, {topic: t, partition: 0, offset: 141, payload: x, attempt: 1, delivery: 142}, {topic: t, partition: 0, offset: 142, payload: x, attempt: 1, delivery: 143}, {topic: t, partition: 0, offset: 143, payload: x, attempt: 1, delivery: 144}, {topic: t, partition: 0, offset: 144, payload: x, attempt: 1, delivery: 145}, {topic: t, partition: 0, offset: 145, payload: x, attempt: 1, delivery: 146}, {topic: t, partition: 0, offset: 146, payload: x, attempt: 1, delivery: 147}, {topic: t, partition: 0, offset: 147, payload: x, attempt: 1, delivery: 148}, {topic: t, partition: 0, offset: 148, payload: x, attempt: 1, delivery: 149}, {topic: t, partition: 0, offset: 149, payload: x, attempt: 1, delivery: 150}, {topic: t, partition: 0, offset: 150, payload: x, attempt: 1, delivery: 151}, {topic: t, partition: 0, offset: 151, payload: x, attempt: 1, delivery: 152}, {topic: t, partition: 0, offset: 152, payload: x, attempt: 1, delivery: 153}, {topic: t, partition: 0, offset: 153, payload: x, attempt: 1, delivery: 154}, {topic: t, partition: 0, offset: 154, payload: x, attempt: 1, delivery: 155}, {topic: t, partition: 0, offset: 155, payload: x, attempt: 1, delivery: 156}, {topic: t, partition: 0, offset: 156, payload: x, attempt: 1, delivery: 157}, {topic: t, partition: 0, offset: 157, payload: x, attempt: 1, delivery: 158}, {topic: t, partition: 0, offset: 158, payload: x, attempt: 1, delivery: 159}, {topic: t, partition: 0, offset: 159, payload: x, attempt: 1, delivery: 160}, {topic: t, partition: 0, offset: 160, payload: x, attempt: 1, delivery: 161}, {topic: t, partition: 0, offset: 161, payload: x, attempt: 1, delivery: 162}, {topic: t, partition: 0, offset: 162, payload: x, attempt: 1, delivery: 163}, {topic: t, partition: 0, offset: 163, payload: x, attempt: 1, delivery: 164}, {topic: t, partition: 0, offset: 164, payload: x, attempt: 1, delivery: 165}, {topic: t, partition: 0, offset: 165, payload: x, attempt: 1, delivery: 166}, {topic: t, partition: 0, offset: 166, payload: x, attempt: 1, delivery: 167}, {topic: t, partition: 0, offset: 167, payload: x, attempt: 1, delivery: 168}, {topic: t, partition: 0, offset: 168, payload: x, attempt: 1, delivery: 169}, {topic: t, partition: 0, offset: 169, payload: x, attempt: 1, delivery: 170}, {topic: t, partition: 0, offset: 170, payload: x, attempt: 1, delivery: 171}, {topic: t, partition: 0, offset: 171, payload: x, attempt: 1, delivery: 172}, {topic: t, partition: 0, offset: 172, payload: x, attempt: 1, delivery: 173}, {topic: t, partition: 0, offset: 173, payload: x, attempt: 1, delivery: 174}, {topic: t, partition: 0, offset: 174, payload: x, attempt: 1, delivery: 175}, {topic: t, partition: 0, offset: 175, payload: x, attempt: 1, delivery: 176}, {topic: t, partition: 0, offset: 176, payload: x, attempt: 1, delivery: 177}, {topic: t, partition: 0, offset: 177, payload: x, attempt: 1, delivery: 178}, {topic: t, partition: 0, offset: 178, payload: x, attempt: 1, delivery: 179}, {topic: t, partition: 0, offset: 179, payload: x, attempt: 1, delivery: 180}, {topic: t, partition: 0, offset: 180, payload: x, attempt: 1, delivery: 181}, {topic: t, partition: 0, offset: 181, payload: x, attempt: 1, delivery: 182}, {topic: t, partition: 0, offset: 182, payload: x, attempt: 1, delivery: 183}, {topic: t, partition: 0, offset: 183, payload: x, attempt: 1, delivery: 184}, {topic: t, partition: 0, offset: 184, payload: x, attempt: 1, delivery: 185}, {topic: t, partition: 0, offset: 185, payload: x, attempt: 1, delivery: 186}, {topic: t, partition: 0, offset: 186, payload: x, attempt: 1, delivery: 187}, {topic: t, partition: 0, offset: 187, payload: x, attempt: 1, delivery: 188}, {topic: t, partition: 0, offset: 188, payload: x, attempt: 1, delivery: 189}, {topic: t, partition: 0, offset: 189, payload: x, attempt: 1, delivery: 190}, {topic: t, partition: 0, offset: 190, payload: x, attempt: 1, delivery: 191}, {topic: t, partition: 0, offset: 191, payload: x, attempt: 1, delivery: 192}, {topic: t, partition: 0, offset: 192, payload: x, attempt: 1, delivery: 193}, {topic: t, partition: 0, offset: 193, payload: x, attempt: 1, delivery: 194}, {topic: t, partition: 0, offset: 194, payload: x, attempt: 1, delivery: 195}, {topic: t, partition: 0, offset: 195, payload: x, attempt: 1, delivery: 196}, {topic: t, partition: 0, offset: 196, payload: x, attempt: 1, delivery: 197}, {topic: t, partition: 0, offset: 197, payload: x, attempt: 1, delivery: 198}, {topic: t, partition: 0, offset: 198, payload: x, attempt: 1, delivery: 199}, {topic: t, partition: 0, offset: 199, payload: x, attempt: 1, delivery: 200}, {topic: t, partition: 0, offset: 200, payload: x, attempt: 1, delivery: 201}, {topic: t, partition: 0, offset: 201, payload: x, attempt: 1, delivery: 202}, {topic: t, partition: 0, offset: 202, payload: x, attempt: 1, delivery: 203}, {topic: t, partition: 0, offset: 203, payload: x, attempt: 1, delivery: 204}, {topic: t, partition: 0, offset: 204, payload: x, attempt: 1, delivery: 205}, {topic: t, partition: 0, offset: 205, payload: x, attempt: 1, delivery: 206}, {topic: t, partition: 0, offset: 206, payload: x, attempt: 1, delivery: 207}, {topic: t, partition: 0, offset: 207, payload: x, attempt: 1, delivery: 208}, {topic: t, partition: 0, offset: 208, payload: x, attempt: 1, delivery: 209}, {topic: t, partition: 0, offset: 209, payload: x, attempt: 1, delivery: 210}, {topic: t, partition: 0, offset: 210, payload: x, attempt: 1, delivery: 211}, {topic: t, partition: 0, offset: 211, payload: x, attempt: 1, delivery: 212}, {topic: t, partition: 0, offset: 212, payload: x, attempt: 1, delivery: 213}, {topic: t, partition: 0, offset: 213, payload: x, attempt: 1, delivery: 214}, {topic: t, partition: 0, offset: 214, payload: x, attempt: 1, delivery: 215}, {topic: t, partition: 0, offset: 215, payload: x, attempt: 1, delivery: 216}, {topic: t, partition: 0, offset: 216, payload: x, attempt: 1, delivery: 217}, {topic: t, partition: 0, offset: 217, payload: x, attempt: 1, delivery: 218}, {topic: t, partition: 0, offset: 218, payload: x, attempt: 1, delivery: 219}, {topic: t, partition: 0, offset: 219, payload: x, attempt: 1, delivery: 220}, {topic: t, partition: 0, offset: 220, payload: x, attempt: 1, delivery: 221}, {topic: t, partition: 0, offset: 221, payload: x, attempt: 1, delivery: 222}, {topic: t, partition: 0, offset: 222, payload: x, attempt: 1, delivery: 223}, {topic: t, partition: 0, offset: 223, payload: x, attempt: 1, delivery: 224}, {topic: t, partition: 0, offset: 224, payload: x, attempt: 1, delivery: 225}, {topic: t, partition: 0, offset: 225, payload: x, attempt: 1, delivery: 226}, {topic: t, partition: 0, offset: 226, payload: x, attempt: 1, delivery: 227}, {topic: t, partition: 0, offset: 227, payload: x, attempt: 1, delivery: 228}, {topic: t, partition: 0, offset: 228, payload: x, attempt: 1, delivery: 229}, {topic: t, partition: 0, offset: 229, payload: x, attempt: 1, delivery: 230}, {topic: t, partition: 0, offset: 230, payload: x, attempt: 1, delivery: 231}, {topic: t, partition: 0, offset: 231, payload: x, attempt: 1, delivery: 232}, {topic: t, partition: 0, offset: 232, payload: x, attempt: 1, delivery: 233}, {topic: t, partition: 0, offset: 233, payload: x, attempt: 1, delivery: 234}, {topic: t, partition: 0, offset: 234, payload: x, attempt: 1, delivery: 235}, {topic: t, partition: 0, offset: 235, payload: x, attempt: 1, delivery: 236}, {topic: t, partition: 0, offset: 236, payload: x, attempt: 1, delivery: 237}, {topic: t, partition: 0, offset: 237, payload: x, attempt: 1, delivery: 238}, {topic: t, partition: 0, offset: 238, payload: x, attempt: 1, delivery: 239}, {topic: t, partition: 0, offset: 239, payload: x, attempt: 1, delivery: 240}, {topic: t, partition: 0, offset: 240, payload: x, attempt: 1, delivery: 241}, {topic: t, partition: 0, offset: 241, payload: x, attempt: 1, delivery: 242}, {topic: t, partition: 0, offset: 242, payload: x, attempt: 1, delivery: 243}, {topic: t, partition: 0, offset: 243, payload: x, attempt: 1, delivery: 244}, {topic: t, partition: 0, offset: 244, payload: x, attempt: 1, delivery: 245}, {topic: t, partition: 0, offset: 245, payload: x, attempt: 1, delivery: 246}, {topic: t, partition: 0, offset: 246, payload: x, attempt: 1, delivery: 247}, {topic: t, partition: 0, offset: 247, payload: x, attempt: 1, delivery: 248}, {topic: t, partition: 0, offset: 248, payload: x, attempt: 1, delivery: 249}, {topic: t, partition: 0, offset: 249, payload: x, attempt: 1, delivery: 250}, {topic: t, partition: 0, offset: 250, payload: x, attempt: 1, delivery: 251}, {topic: t, partition: 0, offset: 251, payload: x, attempt: 1, delivery: 252}, {topic: t, partition: 0, offset: 252, payload: x, attempt: 1, delivery: 253}, {topic: t, partition: 0, offset: 253, payload: x, attempt: 1, delivery: 254}, {topic: t, partition: 0, offset: 254, payload: x, attempt: 1, delivery: 255}, {topic: t, partition: 0, offset: 255, payload: x, attempt: 1, delivery: 256}, {topic: t, partition: 0, offset: 256, payload: x, attempt: 1, delivery: 257}]}
+      - {call: [discard, t, g, [513, 512, 511, 510, 509, 508, 507, 506, 505, 504, 503, 502, 501, 500, 499, 498, 497, 496, 495, 494, 493, 492, 491, 490, 489, 488, 487, 486, 485, 484, 483, 482, 481, 480, 479, 478, 477, 476, 475, 474, 473, 472, 471, 470, 469, 468, 467, 466, 465, 464, 463, 462, 461, 460, 459, 458, 457, 456, 455, 454, 453, 452, 451, 450, 449, 448, 447, 446, 445, 444, 443, 442, 441, 440, 439, 438, 437, 436, 435, 434, 433, 432, 431, 430, 429, 428, 427, 426, 425, 424, 423, 422, 421, 420, 419, 418, 417, 416, 415, 414, 413, 412, 411, 410, 409, 408, 407, 406, 405, 404, 403, 402, 401, 400, 399, 398, 397, 396, 395, 394, 393, 392, 391, 390, 389, 388, 387, 386, 385, 384, 383, 382, 381, 380, 379, 378, 377, 376, 375, 374, 373, 372, 371, 370, 369, 368, 367, 366, 365, 364, 363, 362, 361, 360, 359, 358, 357, 356, 355, 354, 353, 352, 351, 350, 349, 348, 347, 346, 345, 344, 343, 342, 341, 340, 339, 338, 337, 336, 335, 334, 333, 332, 331, 330, 329, 328, 327, 326, 325, 324, 323, 322, 321, 320, 319, 318, 317, 316, 315, 314, 313, 312, 311, 310, 309, 308, 307, 306, 305, 304, 303, 302, 301, 300, 299, 298, 297, 296, 295, 294, 293, 292, 291, 290, 289, 288, 287, 286, 285, 284, 283, 282, 281, 280, 279, 278, 277, 276, 275, 274, 273, 272, 271, 270, 269, 268, 267, 266, 265, 264, 263, 262, 261, 260, 259, 258, 257]], returns: 1}
+      - {call: [redeliver, t, g, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 131, 132, 133, 134, 135, 136, 137, 138, 139, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195, 196, 197, 198, 199, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215, 216, 217, 218, 219, 220, 221, 222, 223, 224, 225, 226, 227, 228, 229, 230, 231, 232, 233, 234, 235, 236, 237, 238, 239, 240, 241, 242, 243, 244, 245, 246, 247, 248, 249, 250, 251, 252, 253, 254, 255, 256, 257]], returns: 256}
+      - {call: [dead_letters, t, g], returns: []}
+
+  - id: long-list-of-headers
+    spec: [EX-15]
+    why: a record keeps all its headers, in their order
+    new: [1, {max_payload: 16384}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, x, {time: 5, key: k, headers: [[h, v0], [h, v1], [h, v2], [h, v3], [h, v4], [h, v5], [h, v6], [h, v7], [h, v8], [h, v9], [h, v10], [h, v11], [h, v12], [h, v13], [h, v14], [h, v15], [h, v16], [h, v17], [h, v18], [h, v19], [h, v20], [h, v21], [h, v22], [h, v23], [h, v24], [h, v25], [h, v26], [h, v27], [h, v28], [h, v29], [h, v30], [h, v31], [h, v32], [h, v33], [h, v34], [h, v35], [h, v36], [h, v37], [h, v38], [h, v39], [h, v40], [h, v41], [h, v42], [h, v43], [h, v44], [h, v45], [h, v46], [h, v47], [h, v48], [h, v49], [h, v50], [h, v51], [h, v52], [h, v53], [h, v54], [h, v55], [h, v56], [h, v57], [h, v58], [h, v59], [h, v60], [h, v61], [h, v62], [h, v63], [h, v64], [h, v65], [h, v66], [h, v67], [h, v68], [h, v69], [h, v70], [h, v71], [h, v72], [h, v73], [h, v74], [h, v75], [h, v76], [h, v77], [h, v78], [h, v79], [h, v80], [h, v81], [h, v82], [h, v83], [h, v84], [h, v85], [h, v86], [h, v87], [h, v88], [h, v89], [h, v90], [h, v91], [h, v92], [h, v93], [h, v94], [h, v95], [h, v96], [h, v97], [h, v98], [h, v99], [h, v100], [h, v101], [h, v102], [h, v103], [h, v104], [h, v105], [h, v106], [h, v107], [h, v108], [h, v109], [h, v110], [h, v111], [h, v112], [h, v113], [h, v114], [h, v115], [h, v116], [h, v117], [h, v118], [h, v119], [h, v120], [h, v121], [h, v122], [h, v123], [h, v124], [h, v125], [h, v126], [h, v127], [h, v128], [h, v129], [h, v130], [h, v131], [h, v132], [h, v133], [h, v134], [h, v135], [h, v136], [h, v137], [h, v138], [h, v139], [h, v140], [h, v141], [h, v142], [h, v143], [h, v144], [h, v145], [h, v146], [h, v147], [h, v148], [h, v149], [h, v150], [h, v151], [h, v152], [h, v153], [h, v154], [h, v155], [h, v156], [h, v157], [h, v158], [h, v159], [h, v160], [h, v161], [h, v162], [h, v163], [h, v164], [h, v165], [h, v166], [h, v167], [h, v168], [h, v169], [h, v170], [h, v171], [h, v172], [h, v173], [h, v174], [h, v175], [h, v176], [h, v177], [h, v178], [h, v179], [h, v180], [h, v181], [h, v182], [h, v183], [h, v184], [h, v185], [h, v186], [h, v187], [h, v188], [h, v189], [h, v190], [h, v191], [h, v192], [h, v193], [h, v194], [h, v195], [h, v196], [h, v197], [h, v198], [h, v199], [h, v200], [h, v201], [h, v202], [h, v203], [h, v204], [h, v205], [h, v206], [h, v207], [h, v208], [h, v209], [h, v210], [h, v211], [h, v212], [h, v213], [h, v214], [h, v215], [h, v216], [h, v217], [h, v218], [h, v219], [h, v220], [h, v221], [h, v222], [h, v223], [h, v224], [h, v225], [h, v226], [h, v227], [h, v228], [h, v229], [h, v230], [h, v231], [h, v232], [h, v233], [h, v234], [h, v235], [h, v236], [h, v237], [h, v238], [h, v239], [h, v240], [h, v241], [h, v242], [h, v243], [h, v244], [h, v245], [h, v246], [h, v247], [h, v248], [h, v249], [h, v250], [h, v251], [h, v252], [h, v253], [h, v254], [h, v255], [h, v256]]}], returns: {partition: 0, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1, attributes: {time: 5, key: k, headers: [[h, v0], [h, v1], [h, v2], [h, v3], [h, v4], [h, v5], [h, v6], [h, v7], [h, v8], [h, v9], [h, v10], [h, v11], [h, v12], [h, v13], [h, v14], [h, v15], [h, v16], [h, v17], [h, v18], [h, v19], [h, v20], [h, v21], [h, v22], [h, v23], [h, v24], [h, v25], [h, v26], [h, v27], [h, v28], [h, v29], [h, v30], [h, v31], [h, v32], [h, v33], [h, v34], [h, v35], [h, v36], [h, v37], [h, v38], [h, v39], [h, v40], [h, v41], [h, v42], [h, v43], [h, v44], [h, v45], [h, v46], [h, v47], [h, v48], [h, v49], [h, v50], [h, v51], [h, v52], [h, v53], [h, v54], [h, v55], [h, v56], [h, v57], [h, v58], [h, v59], [h, v60], [h, v61], [h, v62], [h, v63], [h, v64], [h, v65], [h, v66], [h, v67], [h, v68], [h, v69], [h, v70], [h, v71], [h, v72], [h, v73], [h, v74], [h, v75], [h, v76], [h, v77], [h, v78], [h, v79], [h, v80], [h, v81], [h, v82], [h, v83], [h, v84], [h, v85], [h, v86], [h, v87], [h, v88], [h, v89], [h, v90], [h, v91], [h, v92], [h, v93], [h, v94], [h, v95], [h, v96], [h, v97], [h, v98], [h, v99], [h, v100], [h, v101], [h, v102], [h, v103], [h, v104], [h, v105], [h, v106], [h, v107], [h, v108], [h, v109], [h, v110], [h, v111], [h, v112], [h, v113], [h, v114], [h, v115], [h, v116], [h, v117], [h, v118], [h, v119], [h, v120], [h, v121], [h, v122], [h, v123], [h, v124], [h, v125], [h, v126], [h, v127], [h, v128], [h, v129], [h, v130], [h, v131], [h, v132], [h, v133], [h, v134], [h, v135], [h, v136], [h, v137], [h, v138], [h, v139], [h, v140], [h, v141], [h, v142], [h, v143], [h, v144], [h, v145], [h, v146], [h, v147], [h, v148], [h, v149], [h, v150], [h, v151], [h, v152], [h, v153], [h, v154], [h, v155], [h, v156], [h, v157], [h, v158], [h, v159], [h, v160], [h, v161], [h, v162], [h, v163], [h, v164], [h, v165], [h, v166], [h, v167], [h, v168], [h, v169], [h, v170], [h, v171], [h, v172], [h, v173], [h, v174], [h, v175], [h, v176], [h, v177], [h, v178], [h, v179], [h, v180], [h, v181], [h, v182], [h, v183], [h, v184], [h, v185], [h, v186], [h, v187], [h, v188], [h, v189], [h, v190], [h, v191], [h, v192], [h, v193], [h, v194], [h, v195], [h, v196], [h, v197], [h, v198], [h, v199], [h, v200], [h, v201], [h, v202], [h, v203], [h, v204], [h, v205], [h, v206], [h, v207], [h, v208], [h, v209], [h, v210], [h, v211], [h, v212], [h, v213], [h, v214], [h, v215], [h, v216], [h, v217], [h, v218], [h, v219], [h, v220], [h, v221], [h, v222], [h, v223], [h, v224], [h, v225], [h, v226], [h, v227], [h, v228], [h, v229], [h, v230], [h, v231], [h, v232], [h, v233], [h, v234], [h, v235], [h, v236], [h, v237], [h, v238], [h, v239], [h, v240], [h, v241], [h, v242], [h, v243], [h, v244], [h, v245], [h, v246], [h, v247], [h, v248], [h, v249], [h, v250], [h, v251], [h, v252], [h, v253], [h, v254], [h, v255], [h, v256]]}}]}}
+      - {call: [next, t, g, m, [[0, 1, release, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: [[h, v0], [h, v1], [h, v2], [h, v3], [h, v4], [h, v5], [h, v6], [h, v7], [h, v8], [h, v9], [h, v10], [h, v11], [h, v12], [h, v13], [h, v14], [h, v15], [h, v16], [h, v17], [h, v18], [h, v19], [h, v20], [h, v21], [h, v22], [h, v23], [h, v24], [h, v25], [h, v26], [h, v27], [h, v28], [h, v29], [h, v30], [h, v31], [h, v32], [h, v33], [h, v34], [h, v35], [h, v36], [h, v37], [h, v38], [h, v39], [h, v40], [h, v41], [h, v42], [h, v43], [h, v44], [h, v45], [h, v46], [h, v47], [h, v48], [h, v49], [h, v50], [h, v51], [h, v52], [h, v53], [h, v54], [h, v55], [h, v56], [h, v57], [h, v58], [h, v59], [h, v60], [h, v61], [h, v62], [h, v63], [h, v64], [h, v65], [h, v66], [h, v67], [h, v68], [h, v69], [h, v70], [h, v71], [h, v72], [h, v73], [h, v74], [h, v75], [h, v76], [h, v77], [h, v78], [h, v79], [h, v80], [h, v81], [h, v82], [h, v83], [h, v84], [h, v85], [h, v86], [h, v87], [h, v88], [h, v89], [h, v90], [h, v91], [h, v92], [h, v93], [h, v94], [h, v95], [h, v96], [h, v97], [h, v98], [h, v99], [h, v100], [h, v101], [h, v102], [h, v103], [h, v104], [h, v105], [h, v106], [h, v107], [h, v108], [h, v109], [h, v110], [h, v111], [h, v112], [h, v113], [h, v114], [h, v115], [h, v116], [h, v117], [h, v118], [h, v119], [h, v120], [h, v121], [h, v122], [h, v123], [h, v124], [h, v125], [h, v126], [h, v127], [h, v128], [h, v129], [h, v130], [h, v131], [h, v132], [h, v133], [h, v134], [h, v135], [h, v136], [h, v137], [h, v138], [h, v139], [h, v140], [h, v141], [h, v142], [h, v143], [h, v144], [h, v145], [h, v146], [h, v147], [h, v148], [h, v149], [h, v150], [h, v151], [h, v152], [h, v153], [h, v154], [h, v155], [h, v156], [h, v157], [h, v158], [h, v159], [h, v160], [h, v161], [h, v162], [h, v163], [h, v164], [h, v165], [h, v166], [h, v167], [h, v168], [h, v169], [h, v170], [h, v171], [h, v172], [h, v173], [h, v174], [h, v175], [h, v176], [h, v177], [h, v178], [h, v179], [h, v180], [h, v181], [h, v182], [h, v183], [h, v184], [h, v185], [h, v186], [h, v187], [h, v188], [h, v189], [h, v190], [h, v191], [h, v192], [h, v193], [h, v194], [h, v195], [h, v196], [h, v197], [h, v198], [h, v199], [h, v200], [h, v201], [h, v202], [h, v203], [h, v204], [h, v205], [h, v206], [h, v207], [h, v208], [h, v209], [h, v210], [h, v211], [h, v212], [h, v213], [h, v214], [h, v215], [h, v216], [h, v217], [h, v218], [h, v219], [h, v220], [h, v221], [h, v222], [h, v223], [h, v224], [h, v225], [h, v226], [h, v227], [h, v228], [h, v229], [h, v230], [h, v231], [h, v232], [h, v233], [h, v234], [h, v235], [h, v236], [h, v237], [h, v238], [h, v239], [h, v240], [h, v241], [h, v242], [h, v243], [h, v244], [h, v245], [h, v246], [h, v247], [h, v248], [h, v249], [h, v250], [h, v251], [h, v252], [h, v253], [h, v254], [h, v255], [h, v256]]}}]}}
+      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [dead_letters, t, g], returns: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: [[h, v0], [h, v1], [h, v2], [h, v3], [h, v4], [h, v5], [h, v6], [h, v7], [h, v8], [h, v9], [h, v10], [h, v11], [h, v12], [h, v13], [h, v14], [h, v15], [h, v16], [h, v17], [h, v18], [h, v19], [h, v20], [h, v21], [h, v22], [h, v23], [h, v24], [h, v25], [h, v26], [h, v27], [h, v28], [h, v29], [h, v30], [h, v31], [h, v32], [h, v33], [h, v34], [h, v35], [h, v36], [h, v37], [h, v38], [h, v39], [h, v40], [h, v41], [h, v42], [h, v43], [h, v44], [h, v45], [h, v46], [h, v47], [h, v48], [h, v49], [h, v50], [h, v51], [h, v52], [h, v53], [h, v54], [h, v55], [h, v56], [h, v57], [h, v58], [h, v59], [h, v60], [h, v61], [h, v62], [h, v63], [h, v64], [h, v65], [h, v66], [h, v67], [h, v68], [h, v69], [h, v70], [h, v71], [h, v72], [h, v73], [h, v74], [h, v75], [h, v76], [h, v77], [h, v78], [h, v79], [h, v80], [h, v81], [h, v82], [h, v83], [h, v84], [h, v85], [h, v86], [h, v87], [h, v88], [h, v89], [h, v90], [h, v91], [h, v92], [h, v93], [h, v94], [h, v95], [h, v96], [h, v97], [h, v98], [h, v99], [h, v100], [h, v101], [h, v102], [h, v103], [h, v104], [h, v105], [h, v106], [h, v107], [h, v108], [h, v109], [h, v110], [h, v111], [h, v112], [h, v113], [h, v114], [h, v115], [h, v116], [h, v117], [h, v118], [h, v119], [h, v120], [h, v121], [h, v122], [h, v123], [h, v124], [h, v125], [h, v126], [h, v127], [h, v128], [h, v129], [h, v130], [h, v131], [h, v132], [h, v133], [h, v134], [h, v135], [h, v136], [h, v137], [h, v138], [h, v139], [h, v140], [h, v141], [h, v142], [h, v143], [h, v144], [h, v145], [h, v146], [h, v147], [h, v148], [h, v149], [h, v150], [h, v151], [h, v152], [h, v153], [h, v154], [h, v155], [h, v156], [h, v157], [h, v158], [h, v159], [h, v160], [h, v161], [h, v162], [h, v163], [h, v164], [h, v165], [h, v166], [h, v167], [h, v168], [h, v169], [h, v170], [h, v171], [h, v172], [h, v173], [h, v174], [h, v175], [h, v176], [h, v177], [h, v178], [h, v179], [h, v180], [h, v181], [h, v182], [h, v183], [h, v184], [h, v185], [h, v186], [h, v187], [h, v188], [h, v189], [h, v190], [h, v191], [h, v192], [h, v193], [h, v194], [h, v195], [h, v196], [h, v197], [h, v198], [h, v199], [h, v200], [h, v201], [h, v202], [h, v203], [h, v204], [h, v205], [h, v206], [h, v207], [h, v208], [h, v209], [h, v210], [h, v211], [h, v212], [h, v213], [h, v214], [h, v215], [h, v216], [h, v217], [h, v218], [h, v219], [h, v220], [h, v221], [h, v222], [h, v223], [h, v224], [h, v225], [h, v226], [h, v227], [h, v228], [h, v229], [h, v230], [h, v231], [h, v232], [h, v233], [h, v234], [h, v235], [h, v236], [h, v237], [h, v238], [h, v239], [h, v240], [h, v241], [h, v242], [h, v243], [h, v244], [h, v245], [h, v246], [h, v247], [h, v248], [h, v249], [h, v250], [h, v251], [h, v252], [h, v253], [h, v254], [h, v255], [h, v256]]}}]}
+
+  - id: long-list-of-topics
+    spec: [EX-11]
+    why: topics returns all names, sorted
+    new: [1]
+    steps:
+      - {call: [create, t256, 1], returns: true}
+      - {call: [create, t255, 1], returns: true}
+      - {call: [create, t254, 1], returns: true}
+      - {call: [create, t253, 1], returns: true}
+      - {call: [create, t252, 1], returns: true}
+      - {call: [create, t251, 1], returns: true}
+      - {call: [create, t250, 1], returns: true}
+      - {call: [create, t249, 1], returns: true}
+      - {call: [create, t248, 1], returns: true}
+      - {call: [create, t247, 1], returns: true}
+      - {call: [create, t246, 1], returns: true}
+      - {call: [create, t245, 1], returns: true}
+      - {call: [create, t244, 1], returns: true}
+      - {call: [create, t243, 1], returns: true}
+      - {call: [create, t242, 1], returns: true}
+      - {call: [create, t241, 1], returns: true}
+      - {call: [create, t240, 1], returns: true}
+      - {call: [create, t239, 1], returns: true}
+      - {call: [create, t238, 1], returns: true}
+      - {call: [create, t237, 1], returns: true}
+      - {call: [create, t236, 1], returns: true}
+      - {call: [create, t235, 1], returns: true}
+      - {call: [create, t234, 1], returns: true}
+      - {call: [create, t233, 1], returns: true}
+      - {call: [create, t232, 1], returns: true}
+      - {call: [create, t231, 1], returns: true}
+      - {call: [create, t230, 1], returns: true}
+      - {call: [create, t229, 1], returns: true}
+      - {call: [create, t228, 1], returns: true}
+      - {call: [create, t227, 1], returns: true}
+      - {call: [create, t226, 1], returns: true}
+      - {call: [create, t225, 1], returns: true}
+      - {call: [create, t224, 1], returns: true}
+      - {call: [create, t223, 1], returns: true}
+      - {call: [create, t222, 1], returns: true}
+      - {call: [create, t221, 1], returns: true}
+      - {call: [create, t220, 1], returns: true}
+      - {call: [create, t219, 1], returns: true}
+      - {call: [create, t218, 1], returns: true}
+      - {call: [create, t217, 1], returns: true}
+      - {call: [create, t216, 1], returns: true}
+      - {call: [create, t215, 1], returns: true}
+      - {call: [create, t214, 1], returns: true}
+      - {call: [create, t213, 1], returns: true}
+      - {call: [create, t212, 1], returns: true}
+      - {call: [create, t211, 1], returns: true}
+      - {call: [create, t210, 1], returns: true}
+      - {call: [create, t209, 1], returns: true}
+      - {call: [create, t208, 1], returns: true}
+      - {call: [create, t207, 1], returns: true}
+      - {call: [create, t206, 1], returns: true}
+      - {call: [create, t205, 1], returns: true}
+      - {call: [create, t204, 1], returns: true}
+      - {call: [create, t203, 1], returns: true}
+      - {call: [create, t202, 1], returns: true}
+      - {call: [create, t201, 1], returns: true}
+      - {call: [create, t200, 1], returns: true}
+      - {call: [create, t199, 1], returns: true}
+      - {call: [create, t198, 1], returns: true}
+      - {call: [create, t197, 1], returns: true}
+      - {call: [create, t196, 1], returns: true}
+      - {call: [create, t195, 1], returns: true}
+      - {call: [create, t194, 1], returns: true}
+      - {call: [create, t193, 1], returns: true}
+      - {call: [create, t192, 1], returns: true}
+      - {call: [create, t191, 1], returns: true}
+      - {call: [create, t190, 1], returns: true}
+      - {call: [create, t189, 1], returns: true}
+      - {call: [create, t188, 1], returns: true}
+      - {call: [create, t187, 1], returns: true}
+      - {call: [create, t186, 1], returns: true}
+      - {call: [create, t185, 1], returns: true}
+      - {call: [create, t184, 1], returns: true}
+      - {call: [create, t183, 1], returns: true}
+      - {call: [create, t182, 1], returns: true}
+      - {call: [create, t181, 1], returns: true}
+      - {call: [create, t180, 1], returns: true}
+      - {call: [create, t179, 1], returns: true}
+      - {call: [create, t178, 1], returns: true}
+      - {call: [create, t177, 1], returns: true}
+      - {call: [create, t176, 1], returns: true}
+      - {call: [create, t175, 1], returns: true}
+      - {call: [create, t174, 1], returns: true}
+      - {call: [create, t173, 1], returns: true}
+      - {call: [create, t172, 1], returns: true}
+      - {call: [create, t171, 1], returns: true}
+      - {call: [create, t170, 1], returns: true}
+      - {call: [create, t169, 1], returns: true}
+      - {call: [create, t168, 1], returns: true}
+      - {call: [create, t167, 1], returns: true}
+      - {call: [create, t166, 1], returns: true}
+      - {call: [create, t165, 1], returns: true}
+      - {call: [create, t164, 1], returns: true}
+      - {call: [create, t163, 1], returns: true}
+      - {call: [create, t162, 1], returns: true}
+      - {call: [create, t161, 1], returns: true}
+      - {call: [create, t160, 1], returns: true}
+      - {call: [create, t159, 1], returns: true}
+      - {call: [create, t158, 1], returns: true}
+      - {call: [create, t157, 1], returns: true}
+      - {call: [create, t156, 1], returns: true}
+      - {call: [create, t155, 1], returns: true}
+      - {call: [create, t154, 1], returns: true}
+      - {call: [create, t153, 1], returns: true}
+      - {call: [create, t152, 1], returns: true}
+      - {call: [create, t151, 1], returns: true}
+      - {call: [create, t150, 1], returns: true}
+      - {call: [create, t149, 1], returns: true}
+      - {call: [create, t148, 1], returns: true}
+      - {call: [create, t147, 1], returns: true}
+      - {call: [create, t146, 1], returns: true}
+      - {call: [create, t145, 1], returns: true}
+      - {call: [create, t144, 1], returns: true}
+      - {call: [create, t143, 1], returns: true}
+      - {call: [create, t142, 1], returns: true}
+      - {call: [create, t141, 1], returns: true}
+      - {call: [create, t140, 1], returns: true}
+      - {call: [create, t139, 1], returns: true}
+      - {call: [create, t138, 1], returns: true}
+      - {call: [create, t137, 1], returns: true}
+      - {call: [create, t136, 1], returns: true}
+      - {call: [create, t135, 1], returns: true}
+      - {call: [create, t134, 1], returns: true}
+      - {call: [create, t133, 1], returns: true}
+      - {call: [create, t132, 1], returns: true}
+      - {call: [create, t131, 1], returns: true}
+      - {call: [create, t130, 1], returns: true}
+      - {call: [create, t129, 1], returns: true}
+      - {call: [create, t128, 1], returns: true}
+      - {call: [create, t127, 1], returns: true}
+      - {call: [create, t126, 1], returns: true}
+      - {call: [create, t125, 1], returns: true}
+      - {call: [create, t124, 1], returns: true}
+      - {call: [create, t123, 1], returns: true}
+      - {call: [create, t122, 1], returns: true}
+      - {call: [create, t121, 1], returns: true}
+      - {call: [create, t120, 1], returns: true}
+      - {call: [create, t119, 1], returns: true}
+      - {call: [create, t118, 1], returns: true}
+      - {call: [create, t117, 1], returns: true}
+      - {call: [create, t116, 1], returns: true}
+      - {call: [create, t115, 1], returns: true}
+      - {call: [create, t114, 1], returns: true}
+      - {call: [create, t113, 1], returns: true}
+      - {call: [create, t112, 1], returns: true}
+      - {call: [create, t111, 1], returns: true}
+      - {call: [create, t110, 1], returns: true}
+      - {call: [create, t109, 1], returns: true}
+      - {call: [create, t108, 1], returns: true}
+      - {call: [create, t107, 1], returns: true}
+      - {call: [create, t106, 1], returns: true}
+      - {call: [create, t105, 1], returns: true}
+      - {call: [create, t104, 1], returns: true}
+      - {call: [create, t103, 1], returns: true}
+      - {call: [create, t102, 1], returns: true}
+      - {call: [create, t101, 1], returns: true}
+      - {call: [create, t100, 1], returns: true}
+      - {call: [create, t099, 1], returns: true}
+      - {call: [create, t098, 1], returns: true}
+      - {call: [create, t097, 1], returns: true}
+      - {call: [create, t096, 1], returns: true}
+      - {call: [create, t095, 1], returns: true}
+      - {call: [create, t094, 1], returns: true}
+      - {call: [create, t093, 1], returns: true}
+      - {call: [create, t092, 1], returns: true}
+      - {call: [create, t091, 1], returns: true}
+      - {call: [create, t090, 1], returns: true}
+      - {call: [create, t089, 1], returns: true}
+      - {call: [create, t088, 1], returns: true}
+      - {call: [create, t087, 1], returns: true}
+      - {call: [create, t086, 1], returns: true}
+      - {call: [create, t085, 1], returns: true}
+      - {call: [create, t084, 1], returns: true}
+      - {call: [create, t083, 1], returns: true}
+      - {call: [create, t082, 1], returns: true}
+      - {call: [create, t081, 1], returns: true}
+      - {call: [create, t080, 1], returns: true}
+      - {call: [create, t079, 1], returns: true}
+      - {call: [create, t078, 1], returns: true}
+      - {call: [create, t077, 1], returns: true}
+      - {call: [create, t076, 1], returns: true}
+      - {call: [create, t075, 1], returns: true}
+      - {call: [create, t074, 1], returns: true}
+      - {call: [create, t073, 1], returns: true}
+      - {call: [create, t072, 1], returns: true}
+      - {call: [create, t071, 1], returns: true}
+      - {call: [create, t070, 1], returns: true}
+      - {call: [create, t069, 1], returns: true}
+      - {call: [create, t068, 1], returns: true}
+      - {call: [create, t067, 1], returns: true}
+      - {call: [create, t066, 1], returns: true}
+      - {call: [create, t065, 1], returns: true}
+      - {call: [create, t064, 1], returns: true}
+      - {call: [create, t063, 1], returns: true}
+      - {call: [create, t062, 1], returns: true}
+      - {call: [create, t061, 1], returns: true}
+      - {call: [create, t060, 1], returns: true}
+      - {call: [create, t059, 1], returns: true}
+      - {call: [create, t058, 1], returns: true}
+      - {call: [create, t057, 1], returns: true}
+      - {call: [create, t056, 1], returns: true}
+      - {call: [create, t055, 1], returns: true}
+      - {call: [create, t054, 1], returns: true}
+      - {call: [create, t053, 1], returns: true}
+      - {call: [create, t052, 1], returns: true}
+      - {call: [create, t051, 1], returns: true}
+      - {call: [create, t050, 1], returns: true}
+      - {call: [create, t049, 1], returns: true}
+      - {call: [create, t048, 1], returns: true}
+      - {call: [create, t047, 1], returns: true}
+      - {call: [create, t046, 1], returns: true}
+      - {call: [create, t045, 1], returns: true}
+      - {call: [create, t044, 1], returns: true}
+      - {call: [create, t043, 1], returns: true}
+      - {call: [create, t042, 1], returns: true}
+      - {call: [create, t041, 1], returns: true}
+      - {call: [create, t040, 1], returns: true}
+      - {call: [create, t039, 1], returns: true}
+      - {call: [create, t038, 1], returns: true}
+      - {call: [create, t037, 1], returns: true}
+      - {call: [create, t036, 1], returns: true}
+      - {call: [create, t035, 1], returns: true}
+      - {call: [create, t034, 1], returns: true}
+      - {call: [create, t033, 1], returns: true}
+      - {call: [create, t032, 1], returns: true}
+      - {call: [create, t031, 1], returns: true}
+      - {call: [create, t030, 1], returns: true}
+      - {call: [create, t029, 1], returns: true}
+      - {call: [create, t028, 1], returns: true}
+      - {call: [create, t027, 1], returns: true}
+      - {call: [create, t026, 1], returns: true}
+      - {call: [create, t025, 1], returns: true}
+      - {call: [create, t024, 1], returns: true}
+      - {call: [create, t023, 1], returns: true}
+      - {call: [create, t022, 1], returns: true}
+      - {call: [create, t021, 1], returns: true}
+      - {call: [create, t020, 1], returns: true}
+      - {call: [create, t019, 1], returns: true}
+      - {call: [create, t018, 1], returns: true}
+      - {call: [create, t017, 1], returns: true}
+      - {call: [create, t016, 1], returns: true}
+      - {call: [create, t015, 1], returns: true}
+      - {call: [create, t014, 1], returns: true}
+      - {call: [create, t013, 1], returns: true}
+      - {call: [create, t012, 1], returns: true}
+      - {call: [create, t011, 1], returns: true}
+      - {call: [create, t010, 1], returns: true}
+      - {call: [create, t009, 1], returns: true}
+      - {call: [create, t008, 1], returns: true}
+      - {call: [create, t007, 1], returns: true}
+      - {call: [create, t006, 1], returns: true}
+      - {call: [create, t005, 1], returns: true}
+      - {call: [create, t004, 1], returns: true}
+      - {call: [create, t003, 1], returns: true}
+      - {call: [create, t002, 1], returns: true}
+      - {call: [create, t001, 1], returns: true}
+      - {call: [create, t000, 1], returns: true}
+      - {call: [topics], returns: [t000, t001, t002, t003, t004, t005, t006, t007, t008, t009, t010, t011, t012, t013, t014, t015, t016, t017, t018, t019, t020, t021, t022, t023, t024, t025, t026, t027, t028, t029, t030, t031, t032, t033, t034, t035, t036, t037, t038, t039, t040, t041, t042, t043, t044, t045, t046, t047, t048, t049, t050, t051, t052, t053, t054, t055, t056, t057, t058, t059, t060, t061, t062, t063, t064, t065, t066, t067, t068, t069, t070, t071, t072, t073, t074, t075, t076, t077, t078, t079, t080, t081, t082, t083, t084, t085, t086, t087, t088, t089, t090, t091, t092, t093, t094, t095, t096, t097, t098, t099, t100, t101, t102, t103, t104, t105, t106, t107, t108, t109, t110, t111, t112, t113, t114, t115, t116, t117, t118, t119, t120, t121, t122, t123, t124, t125, t126, t127, t128, t129, t130, t131, t132, t133, t134, t135, t136, t137, t138, t139, t140, t141, t142, t143, t144, t145, t146, t147, t148, t149, t150, t151, t152, t153, t154, t155, t156, t157, t158, t159, t160, t161, t162, t163, t164, t165, t166, t167, t168, t169, t170, t171, t172, t173, t174, t175, t176, t177, t178, t179, t180, t181, t182, t183, t184, t185, t186, t187, t188, t189, t190, t191, t192, t193, t194, t195, t196, t197, t198, t199, t200, t201, t202, t203, t204, t205, t206, t207, t208, t209, t210, t211, t212, t213, t214, t215, t216, t217, t218, t219, t220, t221, t222, t223, t224, t225, t226, t227, t228, t229, t230, t231, t232, t233, t234, t235, t236, t237, t238, t239, t240, t241, t242, t243, t244, t245, t246, t247, t248, t249, t250, t251, t252, t253, t254, t255, t256]}
+
+  - id: long-list-of-groups
+    spec: [EX-11]
+    why: groups and describe return all groups, sorted
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g256, m], returns: [0]}
+      - {call: [join, t, g255, m], returns: [0]}
+      - {call: [join, t, g254, m], returns: [0]}
+      - {call: [join, t, g253, m], returns: [0]}
+      - {call: [join, t, g252, m], returns: [0]}
+      - {call: [join, t, g251, m], returns: [0]}
+      - {call: [join, t, g250, m], returns: [0]}
+      - {call: [join, t, g249, m], returns: [0]}
+      - {call: [join, t, g248, m], returns: [0]}
+      - {call: [join, t, g247, m], returns: [0]}
+      - {call: [join, t, g246, m], returns: [0]}
+      - {call: [join, t, g245, m], returns: [0]}
+      - {call: [join, t, g244, m], returns: [0]}
+      - {call: [join, t, g243, m], returns: [0]}
+      - {call: [join, t, g242, m], returns: [0]}
+      - {call: [join, t, g241, m], returns: [0]}
+      - {call: [join, t, g240, m], returns: [0]}
+      - {call: [join, t, g239, m], returns: [0]}
+      - {call: [join, t, g238, m], returns: [0]}
+      - {call: [join, t, g237, m], returns: [0]}
+      - {call: [join, t, g236, m], returns: [0]}
+      - {call: [join, t, g235, m], returns: [0]}
+      - {call: [join, t, g234, m], returns: [0]}
+      - {call: [join, t, g233, m], returns: [0]}
+      - {call: [join, t, g232, m], returns: [0]}
+      - {call: [join, t, g231, m], returns: [0]}
+      - {call: [join, t, g230, m], returns: [0]}
+      - {call: [join, t, g229, m], returns: [0]}
+      - {call: [join, t, g228, m], returns: [0]}
+      - {call: [join, t, g227, m], returns: [0]}
+      - {call: [join, t, g226, m], returns: [0]}
+      - {call: [join, t, g225, m], returns: [0]}
+      - {call: [join, t, g224, m], returns: [0]}
+      - {call: [join, t, g223, m], returns: [0]}
+      - {call: [join, t, g222, m], returns: [0]}
+      - {call: [join, t, g221, m], returns: [0]}
+      - {call: [join, t, g220, m], returns: [0]}
+      - {call: [join, t, g219, m], returns: [0]}
+      - {call: [join, t, g218, m], returns: [0]}
+      - {call: [join, t, g217, m], returns: [0]}
+      - {call: [join, t, g216, m], returns: [0]}
+      - {call: [join, t, g215, m], returns: [0]}
+      - {call: [join, t, g214, m], returns: [0]}
+      - {call: [join, t, g213, m], returns: [0]}
+      - {call: [join, t, g212, m], returns: [0]}
+      - {call: [join, t, g211, m], returns: [0]}
+      - {call: [join, t, g210, m], returns: [0]}
+      - {call: [join, t, g209, m], returns: [0]}
+      - {call: [join, t, g208, m], returns: [0]}
+      - {call: [join, t, g207, m], returns: [0]}
+      - {call: [join, t, g206, m], returns: [0]}
+      - {call: [join, t, g205, m], returns: [0]}
+      - {call: [join, t, g204, m], returns: [0]}
+      - {call: [join, t, g203, m], returns: [0]}
+      - {call: [join, t, g202, m], returns: [0]}
+      - {call: [join, t, g201, m], returns: [0]}
+      - {call: [join, t, g200, m], returns: [0]}
+      - {call: [join, t, g199, m], returns: [0]}
+      - {call: [join, t, g198, m], returns: [0]}
+      - {call: [join, t, g197, m], returns: [0]}
+      - {call: [join, t, g196, m], returns: [0]}
+      - {call: [join, t, g195, m], returns: [0]}
+      - {call: [join, t, g194, m], returns: [0]}
+      - {call: [join, t, g193, m], returns: [0]}
+      - {call: [join, t, g192, m], returns: [0]}
+      - {call: [join, t, g191, m], returns: [0]}
+      - {call: [join, t, g190, m], returns: [0]}
+      - {call: [join, t, g189, m], returns: [0]}
+      - {call: [join, t, g188, m], returns: [0]}
+      - {call: [join, t, g187, m], returns: [0]}
+      - {call: [join, t, g186, m], returns: [0]}
+      - {call: [join, t, g185, m], returns: [0]}
+      - {call: [join, t, g184, m], returns: [0]}
+      - {call: [join, t, g183, m], returns: [0]}
+      - {call: [join, t, g182, m], returns: [0]}
+      - {call: [join, t, g181, m], returns: [0]}
+      - {call: [join, t, g180, m], returns: [0]}
+      - {call: [join, t, g179, m], returns: [0]}
+      - {call: [join, t, g178, m], returns: [0]}
+      - {call: [join, t, g177, m], returns: [0]}
+      - {call: [join, t, g176, m], returns: [0]}
+      - {call: [join, t, g175, m], returns: [0]}
+      - {call: [join, t, g174, m], returns: [0]}
+      - {call: [join, t, g173, m], returns: [0]}
+      - {call: [join, t, g172, m], returns: [0]}
+      - {call: [join, t, g171, m], returns: [0]}
+      - {call: [join, t, g170, m], returns: [0]}
+      - {call: [join, t, g169, m], returns: [0]}
+      - {call: [join, t, g168, m], returns: [0]}
+      - {call: [join, t, g167, m], returns: [0]}
+      - {call: [join, t, g166, m], returns: [0]}
+      - {call: [join, t, g165, m], returns: [0]}
+      - {call: [join, t, g164, m], returns: [0]}
+      - {call: [join, t, g163, m], returns: [0]}
+      - {call: [join, t, g162, m], returns: [0]}
+      - {call: [join, t, g161, m], returns: [0]}
+      - {call: [join, t, g160, m], returns: [0]}
+      - {call: [join, t, g159, m], returns: [0]}
+      - {call: [join, t, g158, m], returns: [0]}
+      - {call: [join, t, g157, m], returns: [0]}
+      - {call: [join, t, g156, m], returns: [0]}
+      - {call: [join, t, g155, m], returns: [0]}
+      - {call: [join, t, g154, m], returns: [0]}
+      - {call: [join, t, g153, m], returns: [0]}
+      - {call: [join, t, g152, m], returns: [0]}
+      - {call: [join, t, g151, m], returns: [0]}
+      - {call: [join, t, g150, m], returns: [0]}
+      - {call: [join, t, g149, m], returns: [0]}
+      - {call: [join, t, g148, m], returns: [0]}
+      - {call: [join, t, g147, m], returns: [0]}
+      - {call: [join, t, g146, m], returns: [0]}
+      - {call: [join, t, g145, m], returns: [0]}
+      - {call: [join, t, g144, m], returns: [0]}
+      - {call: [join, t, g143, m], returns: [0]}
+      - {call: [join, t, g142, m], returns: [0]}
+      - {call: [join, t, g141, m], returns: [0]}
+      - {call: [join, t, g140, m], returns: [0]}
+      - {call: [join, t, g139, m], returns: [0]}
+      - {call: [join, t, g138, m], returns: [0]}
+      - {call: [join, t, g137, m], returns: [0]}
+      - {call: [join, t, g136, m], returns: [0]}
+      - {call: [join, t, g135, m], returns: [0]}
+      - {call: [join, t, g134, m], returns: [0]}
+      - {call: [join, t, g133, m], returns: [0]}
+      - {call: [join, t, g132, m], returns: [0]}
+      - {call: [join, t, g131, m], returns: [0]}
+      - {call: [join, t, g130, m], returns: [0]}
+      - {call: [join, t, g129, m], returns: [0]}
+      - {call: [join, t, g128, m], returns: [0]}
+      - {call: [join, t, g127, m], returns: [0]}
+      - {call: [join, t, g126, m], returns: [0]}
+      - {call: [join, t, g125, m], returns: [0]}
+      - {call: [join, t, g124, m], returns: [0]}
+      - {call: [join, t, g123, m], returns: [0]}
+      - {call: [join, t, g122, m], returns: [0]}
+      - {call: [join, t, g121, m], returns: [0]}
+      - {call: [join, t, g120, m], returns: [0]}
+      - {call: [join, t, g119, m], returns: [0]}
+      - {call: [join, t, g118, m], returns: [0]}
+      - {call: [join, t, g117, m], returns: [0]}
+      - {call: [join, t, g116, m], returns: [0]}
+      - {call: [join, t, g115, m], returns: [0]}
+      - {call: [join, t, g114, m], returns: [0]}
+      - {call: [join, t, g113, m], returns: [0]}
+      - {call: [join, t, g112, m], returns: [0]}
+      - {call: [join, t, g111, m], returns: [0]}
+      - {call: [join, t, g110, m], returns: [0]}
+      - {call: [join, t, g109, m], returns: [0]}
+      - {call: [join, t, g108, m], returns: [0]}
+      - {call: [join, t, g107, m], returns: [0]}
+      - {call: [join, t, g106, m], returns: [0]}
+      - {call: [join, t, g105, m], returns: [0]}
+      - {call: [join, t, g104, m], returns: [0]}
+      - {call: [join, t, g103, m], returns: [0]}
+      - {call: [join, t, g102, m], returns: [0]}
+      - {call: [join, t, g101, m], returns: [0]}
+      - {call: [join, t, g100, m], returns: [0]}
+      - {call: [join, t, g099, m], returns: [0]}
+      - {call: [join, t, g098, m], returns: [0]}
+      - {call: [join, t, g097, m], returns: [0]}
+      - {call: [join, t, g096, m], returns: [0]}
+      - {call: [join, t, g095, m], returns: [0]}
+      - {call: [join, t, g094, m], returns: [0]}
+      - {call: [join, t, g093, m], returns: [0]}
+      - {call: [join, t, g092, m], returns: [0]}
+      - {call: [join, t, g091, m], returns: [0]}
+      - {call: [join, t, g090, m], returns: [0]}
+      - {call: [join, t, g089, m], returns: [0]}
+      - {call: [join, t, g088, m], returns: [0]}
+      - {call: [join, t, g087, m], returns: [0]}
+      - {call: [join, t, g086, m], returns: [0]}
+      - {call: [join, t, g085, m], returns: [0]}
+      - {call: [join, t, g084, m], returns: [0]}
+      - {call: [join, t, g083, m], returns: [0]}
+      - {call: [join, t, g082, m], returns: [0]}
+      - {call: [join, t, g081, m], returns: [0]}
+      - {call: [join, t, g080, m], returns: [0]}
+      - {call: [join, t, g079, m], returns: [0]}
+      - {call: [join, t, g078, m], returns: [0]}
+      - {call: [join, t, g077, m], returns: [0]}
+      - {call: [join, t, g076, m], returns: [0]}
+      - {call: [join, t, g075, m], returns: [0]}
+      - {call: [join, t, g074, m], returns: [0]}
+      - {call: [join, t, g073, m], returns: [0]}
+      - {call: [join, t, g072, m], returns: [0]}
+      - {call: [join, t, g071, m], returns: [0]}
+      - {call: [join, t, g070, m], returns: [0]}
+      - {call: [join, t, g069, m], returns: [0]}
+      - {call: [join, t, g068, m], returns: [0]}
+      - {call: [join, t, g067, m], returns: [0]}
+      - {call: [join, t, g066, m], returns: [0]}
+      - {call: [join, t, g065, m], returns: [0]}
+      - {call: [join, t, g064, m], returns: [0]}
+      - {call: [join, t, g063, m], returns: [0]}
+      - {call: [join, t, g062, m], returns: [0]}
+      - {call: [join, t, g061, m], returns: [0]}
+      - {call: [join, t, g060, m], returns: [0]}
+      - {call: [join, t, g059, m], returns: [0]}
+      - {call: [join, t, g058, m], returns: [0]}
+      - {call: [join, t, g057, m], returns: [0]}
+      - {call: [join, t, g056, m], returns: [0]}
+      - {call: [join, t, g055, m], returns: [0]}
+      - {call: [join, t, g054, m], returns: [0]}
+      - {call: [join, t, g053, m], returns: [0]}
+      - {call: [join, t, g052, m], returns: [0]}
+      - {call: [join, t, g051, m], returns: [0]}
+      - {call: [join, t, g050, m], returns: [0]}
+      - {call: [join, t, g049, m], returns: [0]}
+      - {call: [join, t, g048, m], returns: [0]}
+      - {call: [join, t, g047, m], returns: [0]}
+      - {call: [join, t, g046, m], returns: [0]}
+      - {call: [join, t, g045, m], returns: [0]}
+      - {call: [join, t, g044, m], returns: [0]}
+      - {call: [join, t, g043, m], returns: [0]}
+      - {call: [join, t, g042, m], returns: [0]}
+      - {call: [join, t, g041, m], returns: [0]}
+      - {call: [join, t, g040, m], returns: [0]}
+      - {call: [join, t, g039, m], returns: [0]}
+      - {call: [join, t, g038, m], returns: [0]}
+      - {call: [join, t, g037, m], returns: [0]}
+      - {call: [join, t, g036, m], returns: [0]}
+      - {call: [join, t, g035, m], returns: [0]}
+      - {call: [join, t, g034, m], returns: [0]}
+      - {call: [join, t, g033, m], returns: [0]}
+      - {call: [join, t, g032, m], returns: [0]}
+      - {call: [join, t, g031, m], returns: [0]}
+      - {call: [join, t, g030, m], returns: [0]}
+      - {call: [join, t, g029, m], returns: [0]}
+      - {call: [join, t, g028, m], returns: [0]}
+      - {call: [join, t, g027, m], returns: [0]}
+      - {call: [join, t, g026, m], returns: [0]}
+      - {call: [join, t, g025, m], returns: [0]}
+      - {call: [join, t, g024, m], returns: [0]}
+      - {call: [join, t, g023, m], returns: [0]}
+      - {call: [join, t, g022, m], returns: [0]}
+      - {call: [join, t, g021, m], returns: [0]}
+      - {call: [join, t, g020, m], returns: [0]}
+      - {call: [join, t, g019, m], returns: [0]}
+      - {call: [join, t, g018, m], returns: [0]}
+      - {call: [join, t, g017, m], returns: [0]}
+      - {call: [join, t, g016, m], returns: [0]}
+      - {call: [join, t, g015, m], returns: [0]}
+      - {call: [join, t, g014, m], returns: [0]}
+      - {call: [join, t, g013, m], returns: [0]}
+      - {call: [join, t, g012, m], returns: [0]}
+      - {call: [join, t, g011, m], returns: [0]}
+      - {call: [join, t, g010, m], returns: [0]}
+      - {call: [join, t, g009, m], returns: [0]}
+      - {call: [join, t, g008, m], returns: [0]}
+      - {call: [join, t, g007, m], returns: [0]}
+      - {call: [join, t, g006, m], returns: [0]}
+      - {call: [join, t, g005, m], returns: [0]}
+      - {call: [join, t, g004, m], returns: [0]}
+      - {call: [join, t, g003, m], returns: [0]}
+      - {call: [join, t, g002, m], returns: [0]}
+      - {call: [join, t, g001, m], returns: [0]}
+      - {call: [join, t, g000, m], returns: [0]}
+      - {call: [groups, t], returns: [g000, g001, g002, g003, g004, g005, g006, g007, g008, g009, g010, g011, g012, g013, g014, g015, g016, g017, g018, g019, g020, g021, g022, g023, g024, g025, g026, g027, g028, g029, g030, g031, g032, g033, g034, g035, g036, g037, g038, g039, g040, g041, g042, g043, g044, g045, g046, g047, g048, g049, g050, g051, g052, g053, g054, g055, g056, g057, g058, g059, g060, g061, g062, g063, g064, g065, g066, g067, g068, g069, g070, g071, g072, g073, g074, g075, g076, g077, g078, g079, g080, g081, g082, g083, g084, g085, g086, g087, g088, g089, g090, g091, g092, g093, g094, g095, g096, g097, g098, g099, g100, g101, g102, g103, g104, g105, g106, g107, g108, g109, g110, g111, g112, g113, g114, g115, g116, g117, g118, g119, g120, g121, g122, g123, g124, g125, g126, g127, g128, g129, g130, g131, g132, g133, g134, g135, g136, g137, g138, g139, g140, g141, g142, g143, g144, g145, g146, g147, g148, g149, g150, g151, g152, g153, g154, g155, g156, g157, g158, g159, g160, g161, g162, g163, g164, g165, g166, g167, g168, g169, g170, g171, g172, g173, g174, g175, g176, g177, g178, g179, g180, g181, g182, g183, g184, g185, g186, g187, g188, g189, g190, g191, g192, g193, g194, g195, g196, g197, g198, g199, g200, g201, g202, g203, g204, g205, g206, g207, g208, g209, g210, g211, g212, g213, g214, g215, g216, g217, g218, g219, g220, g221, g222, g223, g224, g225, g226, g227, g228, g229, g230, g231, g232, g233, g234, g235, g236, g237, g238, g239, g240, g241, g242, g243, g244, g245, g246, g247, g248, g249, g250, g251, g252, g253, g254, g255, g256]}
+      - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 0, retained: 0}], groups: [{name: g000, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g001, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g002, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g003, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g004, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g005, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g006, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g007, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g008, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g009, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g010, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g011, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g012, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g013, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g014, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g015, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g016, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g017, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g018, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g019, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g020, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g021, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g022, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g023, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g024, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g025, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g026, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g027, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g028, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g029, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g030, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g031, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g032, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g033, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g034, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g035, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g036, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g037, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g038, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g039, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g040, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g041, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g042, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g043, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g044, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g045, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g046, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g047, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g048, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g049, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g050, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g051, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g052, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g053, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g054, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g055, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g056, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g057, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g058, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g059, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g060, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g061, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g062, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g063, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g064, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g065, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g066, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g067, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g068, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g069, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g070, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g071, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g072, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g073, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g074, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g075, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g076, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g077, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g078, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g079, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g080, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g081, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g082, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g083, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g084, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g085, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g086, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g087, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g088, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g089, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g090, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g091, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g092, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g093, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g094, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g095, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g096, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g097, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g098, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g099, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g100, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g101, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g102, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g103, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g104, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g105, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g106, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g107, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g108, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g109, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g110, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g111, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g112, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g113, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g114, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g115, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g116, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g117, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g118, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g119, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g120, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g121, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g122, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g123, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g124, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g125, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g126, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g127, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g128, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g129, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g130, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g131, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g132, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g133, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g134, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g135, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g136, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g137, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g138, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g139, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g140, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g141, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g142, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g143, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g144, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g145, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g146, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g147, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g148, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g149, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g150, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g151, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g152, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g153, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g154, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g155, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g156, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g157, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g158, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g159, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g160, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g161, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g162, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g163, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g164, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g165, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g166, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g167, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g168, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g169, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g170, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g171, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g172, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g173, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g174, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g175, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g176, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g177, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g178, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g179, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g180, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g181, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g182, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g183, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g184, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g185, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g186, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g187, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g188, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g189, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g190, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g191, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g192, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g193, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g194, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g195, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g196, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g197, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g198, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g199, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g200, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g201, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g202, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g203, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g204, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g205, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g206, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g207, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g208, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g209, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g210, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g211, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g212, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g213, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g214, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g215, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g216, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g217, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g218, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g219, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g220, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g221, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g222, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g223, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g224, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g225, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g226, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g227, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g228, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g229, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g230, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g231, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g232, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g233, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g234, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g235, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g236, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g237, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g238, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g239, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g240, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g241, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g242, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g243, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g244, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g245, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g246, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g247, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g248, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g249, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g250, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g251, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g252, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g253, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g254, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g255, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}, {name: g256, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
+
+  - id: long-list-of-members
+    spec: [EX-11]
+    why: describe returns all members, sorted
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m256], returns: [0]}
+      - {call: [join, t, g, m255], returns: [0]}
+      - {call: [join, t, g, m254], returns: [0]}
+      - {call: [join, t, g, m253], returns: [0]}
+      - {call: [join, t, g, m252], returns: [0]}
+      - {call: [join, t, g, m251], returns: [0]}
+      - {call: [join, t, g, m250], returns: [0]}
+      - {call: [join, t, g, m249], returns: [0]}
+      - {call: [join, t, g, m248], returns: [0]}
+      - {call: [join, t, g, m247], returns: [0]}
+      - {call: [join, t, g, m246], returns: [0]}
+      - {call: [join, t, g, m245], returns: [0]}
+      - {call: [join, t, g, m244], returns: [0]}
+      - {call: [join, t, g, m243], returns: [0]}
+      - {call: [join, t, g, m242], returns: [0]}
+      - {call: [join, t, g, m241], returns: [0]}
+      - {call: [join, t, g, m240], returns: [0]}
+      - {call: [join, t, g, m239], returns: [0]}
+      - {call: [join, t, g, m238], returns: [0]}
+      - {call: [join, t, g, m237], returns: [0]}
+      - {call: [join, t, g, m236], returns: [0]}
+      - {call: [join, t, g, m235], returns: [0]}
+      - {call: [join, t, g, m234], returns: [0]}
+      - {call: [join, t, g, m233], returns: [0]}
+      - {call: [join, t, g, m232], returns: [0]}
+      - {call: [join, t, g, m231], returns: [0]}
+      - {call: [join, t, g, m230], returns: [0]}
+      - {call: [join, t, g, m229], returns: [0]}
+      - {call: [join, t, g, m228], returns: [0]}
+      - {call: [join, t, g, m227], returns: [0]}
+      - {call: [join, t, g, m226], returns: [0]}
+      - {call: [join, t, g, m225], returns: [0]}
+      - {call: [join, t, g, m224], returns: [0]}
+      - {call: [join, t, g, m223], returns: [0]}
+      - {call: [join, t, g, m222], returns: [0]}
+      - {call: [join, t, g, m221], returns: [0]}
+      - {call: [join, t, g, m220], returns: [0]}
+      - {call: [join, t, g, m219], returns: [0]}
+      - {call: [join, t, g, m218], returns: [0]}
+      - {call: [join, t, g, m217], returns: [0]}
+      - {call: [join, t, g, m216], returns: [0]}
+      - {call: [join, t, g, m215], returns: [0]}
+      - {call: [join, t, g, m214], returns: [0]}
+      - {call: [join, t, g, m213], returns: [0]}
+      - {call: [join, t, g, m212], returns: [0]}
+      - {call: [join, t, g, m211], returns: [0]}
+      - {call: [join, t, g, m210], returns: [0]}
+      - {call: [join, t, g, m209], returns: [0]}
+      - {call: [join, t, g, m208], returns: [0]}
+      - {call: [join, t, g, m207], returns: [0]}
+      - {call: [join, t, g, m206], returns: [0]}
+      - {call: [join, t, g, m205], returns: [0]}
+      - {call: [join, t, g, m204], returns: [0]}
+      - {call: [join, t, g, m203], returns: [0]}
+      - {call: [join, t, g, m202], returns: [0]}
+      - {call: [join, t, g, m201], returns: [0]}
+      - {call: [join, t, g, m200], returns: [0]}
+      - {call: [join, t, g, m199], returns: [0]}
+      - {call: [join, t, g, m198], returns: [0]}
+      - {call: [join, t, g, m197], returns: [0]}
+      - {call: [join, t, g, m196], returns: [0]}
+      - {call: [join, t, g, m195], returns: [0]}
+      - {call: [join, t, g, m194], returns: [0]}
+      - {call: [join, t, g, m193], returns: [0]}
+      - {call: [join, t, g, m192], returns: [0]}
+      - {call: [join, t, g, m191], returns: [0]}
+      - {call: [join, t, g, m190], returns: [0]}
+      - {call: [join, t, g, m189], returns: [0]}
+      - {call: [join, t, g, m188], returns: [0]}
+      - {call: [join, t, g, m187], returns: [0]}
+      - {call: [join, t, g, m186], returns: [0]}
+      - {call: [join, t, g, m185], returns: [0]}
+      - {call: [join, t, g, m184], returns: [0]}
+      - {call: [join, t, g, m183], returns: [0]}
+      - {call: [join, t, g, m182], returns: [0]}
+      - {call: [join, t, g, m181], returns: [0]}
+      - {call: [join, t, g, m180], returns: [0]}
+      - {call: [join, t, g, m179], returns: [0]}
+      - {call: [join, t, g, m178], returns: [0]}
+      - {call: [join, t, g, m177], returns: [0]}
+      - {call: [join, t, g, m176], returns: [0]}
+      - {call: [join, t, g, m175], returns: [0]}
+      - {call: [join, t, g, m174], returns: [0]}
+      - {call: [join, t, g, m173], returns: [0]}
+      - {call: [join, t, g, m172], returns: [0]}
+      - {call: [join, t, g, m171], returns: [0]}
+      - {call: [join, t, g, m170], returns: [0]}
+      - {call: [join, t, g, m169], returns: [0]}
+      - {call: [join, t, g, m168], returns: [0]}
+      - {call: [join, t, g, m167], returns: [0]}
+      - {call: [join, t, g, m166], returns: [0]}
+      - {call: [join, t, g, m165], returns: [0]}
+      - {call: [join, t, g, m164], returns: [0]}
+      - {call: [join, t, g, m163], returns: [0]}
+      - {call: [join, t, g, m162], returns: [0]}
+      - {call: [join, t, g, m161], returns: [0]}
+      - {call: [join, t, g, m160], returns: [0]}
+      - {call: [join, t, g, m159], returns: [0]}
+      - {call: [join, t, g, m158], returns: [0]}
+      - {call: [join, t, g, m157], returns: [0]}
+      - {call: [join, t, g, m156], returns: [0]}
+      - {call: [join, t, g, m155], returns: [0]}
+      - {call: [join, t, g, m154], returns: [0]}
+      - {call: [join, t, g, m153], returns: [0]}
+      - {call: [join, t, g, m152], returns: [0]}
+      - {call: [join, t, g, m151], returns: [0]}
+      - {call: [join, t, g, m150], returns: [0]}
+      - {call: [join, t, g, m149], returns: [0]}
+      - {call: [join, t, g, m148], returns: [0]}
+      - {call: [join, t, g, m147], returns: [0]}
+      - {call: [join, t, g, m146], returns: [0]}
+      - {call: [join, t, g, m145], returns: [0]}
+      - {call: [join, t, g, m144], returns: [0]}
+      - {call: [join, t, g, m143], returns: [0]}
+      - {call: [join, t, g, m142], returns: [0]}
+      - {call: [join, t, g, m141], returns: [0]}
+      - {call: [join, t, g, m140], returns: [0]}
+      - {call: [join, t, g, m139], returns: [0]}
+      - {call: [join, t, g, m138], returns: [0]}
+      - {call: [join, t, g, m137], returns: [0]}
+      - {call: [join, t, g, m136], returns: [0]}
+      - {call: [join, t, g, m135], returns: [0]}
+      - {call: [join, t, g, m134], returns: [0]}
+      - {call: [join, t, g, m133], returns: [0]}
+      - {call: [join, t, g, m132], returns: [0]}
+      - {call: [join, t, g, m131], returns: [0]}
+      - {call: [join, t, g, m130], returns: [0]}
+      - {call: [join, t, g, m129], returns: [0]}
+      - {call: [join, t, g, m128], returns: [0]}
+      - {call: [join, t, g, m127], returns: [0]}
+      - {call: [join, t, g, m126], returns: [0]}
+      - {call: [join, t, g, m125], returns: [0]}
+      - {call: [join, t, g, m124], returns: [0]}
+      - {call: [join, t, g, m123], returns: [0]}
+      - {call: [join, t, g, m122], returns: [0]}
+      - {call: [join, t, g, m121], returns: [0]}
+      - {call: [join, t, g, m120], returns: [0]}
+      - {call: [join, t, g, m119], returns: [0]}
+      - {call: [join, t, g, m118], returns: [0]}
+      - {call: [join, t, g, m117], returns: [0]}
+      - {call: [join, t, g, m116], returns: [0]}
+      - {call: [join, t, g, m115], returns: [0]}
+      - {call: [join, t, g, m114], returns: [0]}
+      - {call: [join, t, g, m113], returns: [0]}
+      - {call: [join, t, g, m112], returns: [0]}
+      - {call: [join, t, g, m111], returns: [0]}
+      - {call: [join, t, g, m110], returns: [0]}
+      - {call: [join, t, g, m109], returns: [0]}
+      - {call: [join, t, g, m108], returns: [0]}
+      - {call: [join, t, g, m107], returns: [0]}
+      - {call: [join, t, g, m106], returns: [0]}
+      - {call: [join, t, g, m105], returns: [0]}
+      - {call: [join, t, g, m104], returns: [0]}
+      - {call: [join, t, g, m103], returns: [0]}
+      - {call: [join, t, g, m102], returns: [0]}
+      - {call: [join, t, g, m101], returns: [0]}
+      - {call: [join, t, g, m100], returns: [0]}
+      - {call: [join, t, g, m099], returns: [0]}
+      - {call: [join, t, g, m098], returns: [0]}
+      - {call: [join, t, g, m097], returns: [0]}
+      - {call: [join, t, g, m096], returns: [0]}
+      - {call: [join, t, g, m095], returns: [0]}
+      - {call: [join, t, g, m094], returns: [0]}
+      - {call: [join, t, g, m093], returns: [0]}
+      - {call: [join, t, g, m092], returns: [0]}
+      - {call: [join, t, g, m091], returns: [0]}
+      - {call: [join, t, g, m090], returns: [0]}
+      - {call: [join, t, g, m089], returns: [0]}
+      - {call: [join, t, g, m088], returns: [0]}
+      - {call: [join, t, g, m087], returns: [0]}
+      - {call: [join, t, g, m086], returns: [0]}
+      - {call: [join, t, g, m085], returns: [0]}
+      - {call: [join, t, g, m084], returns: [0]}
+      - {call: [join, t, g, m083], returns: [0]}
+      - {call: [join, t, g, m082], returns: [0]}
+      - {call: [join, t, g, m081], returns: [0]}
+      - {call: [join, t, g, m080], returns: [0]}
+      - {call: [join, t, g, m079], returns: [0]}
+      - {call: [join, t, g, m078], returns: [0]}
+      - {call: [join, t, g, m077], returns: [0]}
+      - {call: [join, t, g, m076], returns: [0]}
+      - {call: [join, t, g, m075], returns: [0]}
+      - {call: [join, t, g, m074], returns: [0]}
+      - {call: [join, t, g, m073], returns: [0]}
+      - {call: [join, t, g, m072], returns: [0]}
+      - {call: [join, t, g, m071], returns: [0]}
+      - {call: [join, t, g, m070], returns: [0]}
+      - {call: [join, t, g, m069], returns: [0]}
+      - {call: [join, t, g, m068], returns: [0]}
+      - {call: [join, t, g, m067], returns: [0]}
+      - {call: [join, t, g, m066], returns: [0]}
+      - {call: [join, t, g, m065], returns: [0]}
+      - {call: [join, t, g, m064], returns: [0]}
+      - {call: [join, t, g, m063], returns: [0]}
+      - {call: [join, t, g, m062], returns: [0]}
+      - {call: [join, t, g, m061], returns: [0]}
+      - {call: [join, t, g, m060], returns: [0]}
+      - {call: [join, t, g, m059], returns: [0]}
+      - {call: [join, t, g, m058], returns: [0]}
+      - {call: [join, t, g, m057], returns: [0]}
+      - {call: [join, t, g, m056], returns: [0]}
+      - {call: [join, t, g, m055], returns: [0]}
+      - {call: [join, t, g, m054], returns: [0]}
+      - {call: [join, t, g, m053], returns: [0]}
+      - {call: [join, t, g, m052], returns: [0]}
+      - {call: [join, t, g, m051], returns: [0]}
+      - {call: [join, t, g, m050], returns: [0]}
+      - {call: [join, t, g, m049], returns: [0]}
+      - {call: [join, t, g, m048], returns: [0]}
+      - {call: [join, t, g, m047], returns: [0]}
+      - {call: [join, t, g, m046], returns: [0]}
+      - {call: [join, t, g, m045], returns: [0]}
+      - {call: [join, t, g, m044], returns: [0]}
+      - {call: [join, t, g, m043], returns: [0]}
+      - {call: [join, t, g, m042], returns: [0]}
+      - {call: [join, t, g, m041], returns: [0]}
+      - {call: [join, t, g, m040], returns: [0]}
+      - {call: [join, t, g, m039], returns: [0]}
+      - {call: [join, t, g, m038], returns: [0]}
+      - {call: [join, t, g, m037], returns: [0]}
+      - {call: [join, t, g, m036], returns: [0]}
+      - {call: [join, t, g, m035], returns: [0]}
+      - {call: [join, t, g, m034], returns: [0]}
+      - {call: [join, t, g, m033], returns: [0]}
+      - {call: [join, t, g, m032], returns: [0]}
+      - {call: [join, t, g, m031], returns: [0]}
+      - {call: [join, t, g, m030], returns: [0]}
+      - {call: [join, t, g, m029], returns: [0]}
+      - {call: [join, t, g, m028], returns: [0]}
+      - {call: [join, t, g, m027], returns: [0]}
+      - {call: [join, t, g, m026], returns: [0]}
+      - {call: [join, t, g, m025], returns: [0]}
+      - {call: [join, t, g, m024], returns: [0]}
+      - {call: [join, t, g, m023], returns: [0]}
+      - {call: [join, t, g, m022], returns: [0]}
+      - {call: [join, t, g, m021], returns: [0]}
+      - {call: [join, t, g, m020], returns: [0]}
+      - {call: [join, t, g, m019], returns: [0]}
+      - {call: [join, t, g, m018], returns: [0]}
+      - {call: [join, t, g, m017], returns: [0]}
+      - {call: [join, t, g, m016], returns: [0]}
+      - {call: [join, t, g, m015], returns: [0]}
+      - {call: [join, t, g, m014], returns: [0]}
+      - {call: [join, t, g, m013], returns: [0]}
+      - {call: [join, t, g, m012], returns: [0]}
+      - {call: [join, t, g, m011], returns: [0]}
+      - {call: [join, t, g, m010], returns: [0]}
+      - {call: [join, t, g, m009], returns: [0]}
+      - {call: [join, t, g, m008], returns: [0]}
+      - {call: [join, t, g, m007], returns: [0]}
+      - {call: [join, t, g, m006], returns: [0]}
+      - {call: [join, t, g, m005], returns: [0]}
+      - {call: [join, t, g, m004], returns: [0]}
+      - {call: [join, t, g, m003], returns: [0]}
+      - {call: [join, t, g, m002], returns: [0]}
+      - {call: [join, t, g, m001], returns: [0]}
+      - {call: [join, t, g, m000], returns: [0]}
+      - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 0, retained: 0}], groups: [{name: g, members: [m000, m001, m002, m003, m004, m005, m006, m007, m008, m009, m010, m011, m012, m013, m014, m015, m016, m017, m018, m019, m020, m021, m022, m023, m024, m025, m026, m027, m028, m029, m030, m031, m032, m033, m034, m035, m036, m037, m038, m039, m040, m041, m042, m043, m044, m045, m046, m047, m048, m049, m050, m051, m052, m053, m054, m055, m056, m057, m058, m059, m060, m061, m062, m063, m064, m065, m066, m067, m068, m069, m070, m071, m072, m073, m074, m075, m076, m077, m078, m079, m080, m081, m082, m083, m084, m085, m086, m087, m088, m089, m090, m091, m092, m093, m094, m095, m096, m097, m098, m099, m100, m101, m102, m103, m104, m105, m106, m107, m108, m109, m110, m111, m112, m113, m114, m115, m116, m117, m118, m119, m120, m121, m122, m123, m124, m125, m126, m127, m128, m129, m130, m131, m132, m133, m134, m135, m136, m137, m138, m139, m140, m141, m142, m143, m144, m145, m146, m147, m148, m149, m150, m151, m152, m153, m154, m155, m156, m157, m158, m159, m160, m161, m162, m163, m164, m165, m166, m167, m168, m169, m170, m171, m172, m173, m174, m175, m176, m177, m178, m179, m180, m181, m182, m183, m184, m185, m186, m187, m188, m189, m190, m191, m192, m193, m194, m195, m196, m197, m198, m199, m200, m201, m202, m203, m204, m205, m206, m207, m208, m209, m210, m211, m212, m213, m214, m215, m216, m217, m218, m219, m220, m221, m222, m223, m224, m225, m226, m227, m228, m229, m230, m231, m232, m233, m234, m235, m236, m237, m238, m239, m240, m241, m242, m243, m244, m245, m246, m247, m248, m249, m250, m251, m252, m253, m254, m255, m256], partitions: [{owner: m000, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
+
+  - id: long-list-of-partitions
+    spec: [EX-11]
+    why: describe returns all 64 partitions, of the topic and of each group
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63]}
+      - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}, {earliest: 0, next: 0, retained: 0}], groups: [{name: g, members: [m], partitions: [{owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}, {owner: m, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}

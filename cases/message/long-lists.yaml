@@ -1,0 +1,782 @@
+# yaml-language-server: $schema=../case.schema.json
+# Long results. A list without a limit has 257 items, and a list with a limit is full.
+system: message
+cases:
+  - id: long-list-of-message-dead-letters
+    spec: [MB-10, MB-08]
+    why: a group keeps and returns all its dead letters
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 0, 1], returns: true}
+      - {call: [publish, t, x], returns: 1}
+      - {call: [poll, t, g], returns: {topic: t, offset: 1, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 1, 1], returns: true}
+      - {call: [publish, t, x], returns: 2}
+      - {call: [poll, t, g], returns: {topic: t, offset: 2, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 2, 1], returns: true}
+      - {call: [publish, t, x], returns: 3}
+      - {call: [poll, t, g], returns: {topic: t, offset: 3, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 3, 1], returns: true}
+      - {call: [publish, t, x], returns: 4}
+      - {call: [poll, t, g], returns: {topic: t, offset: 4, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 4, 1], returns: true}
+      - {call: [publish, t, x], returns: 5}
+      - {call: [poll, t, g], returns: {topic: t, offset: 5, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 5, 1], returns: true}
+      - {call: [publish, t, x], returns: 6}
+      - {call: [poll, t, g], returns: {topic: t, offset: 6, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 6, 1], returns: true}
+      - {call: [publish, t, x], returns: 7}
+      - {call: [poll, t, g], returns: {topic: t, offset: 7, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 7, 1], returns: true}
+      - {call: [publish, t, x], returns: 8}
+      - {call: [poll, t, g], returns: {topic: t, offset: 8, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 8, 1], returns: true}
+      - {call: [publish, t, x], returns: 9}
+      - {call: [poll, t, g], returns: {topic: t, offset: 9, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 9, 1], returns: true}
+      - {call: [publish, t, x], returns: 10}
+      - {call: [poll, t, g], returns: {topic: t, offset: 10, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 10, 1], returns: true}
+      - {call: [publish, t, x], returns: 11}
+      - {call: [poll, t, g], returns: {topic: t, offset: 11, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 11, 1], returns: true}
+      - {call: [publish, t, x], returns: 12}
+      - {call: [poll, t, g], returns: {topic: t, offset: 12, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 12, 1], returns: true}
+      - {call: [publish, t, x], returns: 13}
+      - {call: [poll, t, g], returns: {topic: t, offset: 13, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 13, 1], returns: true}
+      - {call: [publish, t, x], returns: 14}
+      - {call: [poll, t, g], returns: {topic: t, offset: 14, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 14, 1], returns: true}
+      - {call: [publish, t, x], returns: 15}
+      - {call: [poll, t, g], returns: {topic: t, offset: 15, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 15, 1], returns: true}
+      - {call: [publish, t, x], returns: 16}
+      - {call: [poll, t, g], returns: {topic: t, offset: 16, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 16, 1], returns: true}
+      - {call: [publish, t, x], returns: 17}
+      - {call: [poll, t, g], returns: {topic: t, offset: 17, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 17, 1], returns: true}
+      - {call: [publish, t, x], returns: 18}
+      - {call: [poll, t, g], returns: {topic: t, offset: 18, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 18, 1], returns: true}
+      - {call: [publish, t, x], returns: 19}
+      - {call: [poll, t, g], returns: {topic: t, offset: 19, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 19, 1], returns: true}
+      - {call: [publish, t, x], returns: 20}
+      - {call: [poll, t, g], returns: {topic: t, offset: 20, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 20, 1], returns: true}
+      - {call: [publish, t, x], returns: 21}
+      - {call: [poll, t, g], returns: {topic: t, offset: 21, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 21, 1], returns: true}
+      - {call: [publish, t, x], returns: 22}
+      - {call: [poll, t, g], returns: {topic: t, offset: 22, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 22, 1], returns: true}
+      - {call: [publish, t, x], returns: 23}
+      - {call: [poll, t, g], returns: {topic: t, offset: 23, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 23, 1], returns: true}
+      - {call: [publish, t, x], returns: 24}
+      - {call: [poll, t, g], returns: {topic: t, offset: 24, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 24, 1], returns: true}
+      - {call: [publish, t, x], returns: 25}
+      - {call: [poll, t, g], returns: {topic: t, offset: 25, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 25, 1], returns: true}
+      - {call: [publish, t, x], returns: 26}
+      - {call: [poll, t, g], returns: {topic: t, offset: 26, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 26, 1], returns: true}
+      - {call: [publish, t, x], returns: 27}
+      - {call: [poll, t, g], returns: {topic: t, offset: 27, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 27, 1], returns: true}
+      - {call: [publish, t, x], returns: 28}
+      - {call: [poll, t, g], returns: {topic: t, offset: 28, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 28, 1], returns: true}
+      - {call: [publish, t, x], returns: 29}
+      - {call: [poll, t, g], returns: {topic: t, offset: 29, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 29, 1], returns: true}
+      - {call: [publish, t, x], returns: 30}
+      - {call: [poll, t, g], returns: {topic: t, offset: 30, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 30, 1], returns: true}
+      - {call: [publish, t, x], returns: 31}
+      - {call: [poll, t, g], returns: {topic: t, offset: 31, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 31, 1], returns: true}
+      - {call: [publish, t, x], returns: 32}
+      - {call: [poll, t, g], returns: {topic: t, offset: 32, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 32, 1], returns: true}
+      - {call: [publish, t, x], returns: 33}
+      - {call: [poll, t, g], returns: {topic: t, offset: 33, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 33, 1], returns: true}
+      - {call: [publish, t, x], returns: 34}
+      - {call: [poll, t, g], returns: {topic: t, offset: 34, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 34, 1], returns: true}
+      - {call: [publish, t, x], returns: 35}
+      - {call: [poll, t, g], returns: {topic: t, offset: 35, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 35, 1], returns: true}
+      - {call: [publish, t, x], returns: 36}
+      - {call: [poll, t, g], returns: {topic: t, offset: 36, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 36, 1], returns: true}
+      - {call: [publish, t, x], returns: 37}
+      - {call: [poll, t, g], returns: {topic: t, offset: 37, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 37, 1], returns: true}
+      - {call: [publish, t, x], returns: 38}
+      - {call: [poll, t, g], returns: {topic: t, offset: 38, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 38, 1], returns: true}
+      - {call: [publish, t, x], returns: 39}
+      - {call: [poll, t, g], returns: {topic: t, offset: 39, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 39, 1], returns: true}
+      - {call: [publish, t, x], returns: 40}
+      - {call: [poll, t, g], returns: {topic: t, offset: 40, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 40, 1], returns: true}
+      - {call: [publish, t, x], returns: 41}
+      - {call: [poll, t, g], returns: {topic: t, offset: 41, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 41, 1], returns: true}
+      - {call: [publish, t, x], returns: 42}
+      - {call: [poll, t, g], returns: {topic: t, offset: 42, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 42, 1], returns: true}
+      - {call: [publish, t, x], returns: 43}
+      - {call: [poll, t, g], returns: {topic: t, offset: 43, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 43, 1], returns: true}
+      - {call: [publish, t, x], returns: 44}
+      - {call: [poll, t, g], returns: {topic: t, offset: 44, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 44, 1], returns: true}
+      - {call: [publish, t, x], returns: 45}
+      - {call: [poll, t, g], returns: {topic: t, offset: 45, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 45, 1], returns: true}
+      - {call: [publish, t, x], returns: 46}
+      - {call: [poll, t, g], returns: {topic: t, offset: 46, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 46, 1], returns: true}
+      - {call: [publish, t, x], returns: 47}
+      - {call: [poll, t, g], returns: {topic: t, offset: 47, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 47, 1], returns: true}
+      - {call: [publish, t, x], returns: 48}
+      - {call: [poll, t, g], returns: {topic: t, offset: 48, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 48, 1], returns: true}
+      - {call: [publish, t, x], returns: 49}
+      - {call: [poll, t, g], returns: {topic: t, offset: 49, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 49, 1], returns: true}
+      - {call: [publish, t, x], returns: 50}
+      - {call: [poll, t, g], returns: {topic: t, offset: 50, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 50, 1], returns: true}
+      - {call: [publish, t, x], returns: 51}
+      - {call: [poll, t, g], returns: {topic: t, offset: 51, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 51, 1], returns: true}
+      - {call: [publish, t, x], returns: 52}
+      - {call: [poll, t, g], returns: {topic: t, offset: 52, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 52, 1], returns: true}
+      - {call: [publish, t, x], returns: 53}
+      - {call: [poll, t, g], returns: {topic: t, offset: 53, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 53, 1], returns: true}
+      - {call: [publish, t, x], returns: 54}
+      - {call: [poll, t, g], returns: {topic: t, offset: 54, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 54, 1], returns: true}
+      - {call: [publish, t, x], returns: 55}
+      - {call: [poll, t, g], returns: {topic: t, offset: 55, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 55, 1], returns: true}
+      - {call: [publish, t, x], returns: 56}
+      - {call: [poll, t, g], returns: {topic: t, offset: 56, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 56, 1], returns: true}
+      - {call: [publish, t, x], returns: 57}
+      - {call: [poll, t, g], returns: {topic: t, offset: 57, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 57, 1], returns: true}
+      - {call: [publish, t, x], returns: 58}
+      - {call: [poll, t, g], returns: {topic: t, offset: 58, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 58, 1], returns: true}
+      - {call: [publish, t, x], returns: 59}
+      - {call: [poll, t, g], returns: {topic: t, offset: 59, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 59, 1], returns: true}
+      - {call: [publish, t, x], returns: 60}
+      - {call: [poll, t, g], returns: {topic: t, offset: 60, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 60, 1], returns: true}
+      - {call: [publish, t, x], returns: 61}
+      - {call: [poll, t, g], returns: {topic: t, offset: 61, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 61, 1], returns: true}
+      - {call: [publish, t, x], returns: 62}
+      - {call: [poll, t, g], returns: {topic: t, offset: 62, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 62, 1], returns: true}
+      - {call: [publish, t, x], returns: 63}
+      - {call: [poll, t, g], returns: {topic: t, offset: 63, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 63, 1], returns: true}
+      - {call: [publish, t, x], returns: 64}
+      - {call: [poll, t, g], returns: {topic: t, offset: 64, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 64, 1], returns: true}
+      - {call: [publish, t, x], returns: 65}
+      - {call: [poll, t, g], returns: {topic: t, offset: 65, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 65, 1], returns: true}
+      - {call: [publish, t, x], returns: 66}
+      - {call: [poll, t, g], returns: {topic: t, offset: 66, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 66, 1], returns: true}
+      - {call: [publish, t, x], returns: 67}
+      - {call: [poll, t, g], returns: {topic: t, offset: 67, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 67, 1], returns: true}
+      - {call: [publish, t, x], returns: 68}
+      - {call: [poll, t, g], returns: {topic: t, offset: 68, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 68, 1], returns: true}
+      - {call: [publish, t, x], returns: 69}
+      - {call: [poll, t, g], returns: {topic: t, offset: 69, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 69, 1], returns: true}
+      - {call: [publish, t, x], returns: 70}
+      - {call: [poll, t, g], returns: {topic: t, offset: 70, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 70, 1], returns: true}
+      - {call: [publish, t, x], returns: 71}
+      - {call: [poll, t, g], returns: {topic: t, offset: 71, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 71, 1], returns: true}
+      - {call: [publish, t, x], returns: 72}
+      - {call: [poll, t, g], returns: {topic: t, offset: 72, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 72, 1], returns: true}
+      - {call: [publish, t, x], returns: 73}
+      - {call: [poll, t, g], returns: {topic: t, offset: 73, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 73, 1], returns: true}
+      - {call: [publish, t, x], returns: 74}
+      - {call: [poll, t, g], returns: {topic: t, offset: 74, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 74, 1], returns: true}
+      - {call: [publish, t, x], returns: 75}
+      - {call: [poll, t, g], returns: {topic: t, offset: 75, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 75, 1], returns: true}
+      - {call: [publish, t, x], returns: 76}
+      - {call: [poll, t, g], returns: {topic: t, offset: 76, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 76, 1], returns: true}
+      - {call: [publish, t, x], returns: 77}
+      - {call: [poll, t, g], returns: {topic: t, offset: 77, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 77, 1], returns: true}
+      - {call: [publish, t, x], returns: 78}
+      - {call: [poll, t, g], returns: {topic: t, offset: 78, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 78, 1], returns: true}
+      - {call: [publish, t, x], returns: 79}
+      - {call: [poll, t, g], returns: {topic: t, offset: 79, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 79, 1], returns: true}
+      - {call: [publish, t, x], returns: 80}
+      - {call: [poll, t, g], returns: {topic: t, offset: 80, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 80, 1], returns: true}
+      - {call: [publish, t, x], returns: 81}
+      - {call: [poll, t, g], returns: {topic: t, offset: 81, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 81, 1], returns: true}
+      - {call: [publish, t, x], returns: 82}
+      - {call: [poll, t, g], returns: {topic: t, offset: 82, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 82, 1], returns: true}
+      - {call: [publish, t, x], returns: 83}
+      - {call: [poll, t, g], returns: {topic: t, offset: 83, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 83, 1], returns: true}
+      - {call: [publish, t, x], returns: 84}
+      - {call: [poll, t, g], returns: {topic: t, offset: 84, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 84, 1], returns: true}
+      - {call: [publish, t, x], returns: 85}
+      - {call: [poll, t, g], returns: {topic: t, offset: 85, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 85, 1], returns: true}
+      - {call: [publish, t, x], returns: 86}
+      - {call: [poll, t, g], returns: {topic: t, offset: 86, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 86, 1], returns: true}
+      - {call: [publish, t, x], returns: 87}
+      - {call: [poll, t, g], returns: {topic: t, offset: 87, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 87, 1], returns: true}
+      - {call: [publish, t, x], returns: 88}
+      - {call: [poll, t, g], returns: {topic: t, offset: 88, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 88, 1], returns: true}
+      - {call: [publish, t, x], returns: 89}
+      - {call: [poll, t, g], returns: {topic: t, offset: 89, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 89, 1], returns: true}
+      - {call: [publish, t, x], returns: 90}
+      - {call: [poll, t, g], returns: {topic: t, offset: 90, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 90, 1], returns: true}
+      - {call: [publish, t, x], returns: 91}
+      - {call: [poll, t, g], returns: {topic: t, offset: 91, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 91, 1], returns: true}
+      - {call: [publish, t, x], returns: 92}
+      - {call: [poll, t, g], returns: {topic: t, offset: 92, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 92, 1], returns: true}
+      - {call: [publish, t, x], returns: 93}
+      - {call: [poll, t, g], returns: {topic: t, offset: 93, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 93, 1], returns: true}
+      - {call: [publish, t, x], returns: 94}
+      - {call: [poll, t, g], returns: {topic: t, offset: 94, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 94, 1], returns: true}
+      - {call: [publish, t, x], returns: 95}
+      - {call: [poll, t, g], returns: {topic: t, offset: 95, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 95, 1], returns: true}
+      - {call: [publish, t, x], returns: 96}
+      - {call: [poll, t, g], returns: {topic: t, offset: 96, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 96, 1], returns: true}
+      - {call: [publish, t, x], returns: 97}
+      - {call: [poll, t, g], returns: {topic: t, offset: 97, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 97, 1], returns: true}
+      - {call: [publish, t, x], returns: 98}
+      - {call: [poll, t, g], returns: {topic: t, offset: 98, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 98, 1], returns: true}
+      - {call: [publish, t, x], returns: 99}
+      - {call: [poll, t, g], returns: {topic: t, offset: 99, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 99, 1], returns: true}
+      - {call: [publish, t, x], returns: 100}
+      - {call: [poll, t, g], returns: {topic: t, offset: 100, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 100, 1], returns: true}
+      - {call: [publish, t, x], returns: 101}
+      - {call: [poll, t, g], returns: {topic: t, offset: 101, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 101, 1], returns: true}
+      - {call: [publish, t, x], returns: 102}
+      - {call: [poll, t, g], returns: {topic: t, offset: 102, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 102, 1], returns: true}
+      - {call: [publish, t, x], returns: 103}
+      - {call: [poll, t, g], returns: {topic: t, offset: 103, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 103, 1], returns: true}
+      - {call: [publish, t, x], returns: 104}
+      - {call: [poll, t, g], returns: {topic: t, offset: 104, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 104, 1], returns: true}
+      - {call: [publish, t, x], returns: 105}
+      - {call: [poll, t, g], returns: {topic: t, offset: 105, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 105, 1], returns: true}
+      - {call: [publish, t, x], returns: 106}
+      - {call: [poll, t, g], returns: {topic: t, offset: 106, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 106, 1], returns: true}
+      - {call: [publish, t, x], returns: 107}
+      - {call: [poll, t, g], returns: {topic: t, offset: 107, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 107, 1], returns: true}
+      - {call: [publish, t, x], returns: 108}
+      - {call: [poll, t, g], returns: {topic: t, offset: 108, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 108, 1], returns: true}
+      - {call: [publish, t, x], returns: 109}
+      - {call: [poll, t, g], returns: {topic: t, offset: 109, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 109, 1], returns: true}
+      - {call: [publish, t, x], returns: 110}
+      - {call: [poll, t, g], returns: {topic: t, offset: 110, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 110, 1], returns: true}
+      - {call: [publish, t, x], returns: 111}
+      - {call: [poll, t, g], returns: {topic: t, offset: 111, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 111, 1], returns: true}
+      - {call: [publish, t, x], returns: 112}
+      - {call: [poll, t, g], returns: {topic: t, offset: 112, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 112, 1], returns: true}
+      - {call: [publish, t, x], returns: 113}
+      - {call: [poll, t, g], returns: {topic: t, offset: 113, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 113, 1], returns: true}
+      - {call: [publish, t, x], returns: 114}
+      - {call: [poll, t, g], returns: {topic: t, offset: 114, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 114, 1], returns: true}
+      - {call: [publish, t, x], returns: 115}
+      - {call: [poll, t, g], returns: {topic: t, offset: 115, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 115, 1], returns: true}
+      - {call: [publish, t, x], returns: 116}
+      - {call: [poll, t, g], returns: {topic: t, offset: 116, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 116, 1], returns: true}
+      - {call: [publish, t, x], returns: 117}
+      - {call: [poll, t, g], returns: {topic: t, offset: 117, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 117, 1], returns: true}
+      - {call: [publish, t, x], returns: 118}
+      - {call: [poll, t, g], returns: {topic: t, offset: 118, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 118, 1], returns: true}
+      - {call: [publish, t, x], returns: 119}
+      - {call: [poll, t, g], returns: {topic: t, offset: 119, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 119, 1], returns: true}
+      - {call: [publish, t, x], returns: 120}
+      - {call: [poll, t, g], returns: {topic: t, offset: 120, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 120, 1], returns: true}
+      - {call: [publish, t, x], returns: 121}
+      - {call: [poll, t, g], returns: {topic: t, offset: 121, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 121, 1], returns: true}
+      - {call: [publish, t, x], returns: 122}
+      - {call: [poll, t, g], returns: {topic: t, offset: 122, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 122, 1], returns: true}
+      - {call: [publish, t, x], returns: 123}
+      - {call: [poll, t, g], returns: {topic: t, offset: 123, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 123, 1], returns: true}
+      - {call: [publish, t, x], returns: 124}
+      - {call: [poll, t, g], returns: {topic: t, offset: 124, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 124, 1], returns: true}
+      - {call: [publish, t, x], returns: 125}
+      - {call: [poll, t, g], returns: {topic: t, offset: 125, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 125, 1], returns: true}
+      - {call: [publish, t, x], returns: 126}
+      - {call: [poll, t, g], returns: {topic: t, offset: 126, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 126, 1], returns: true}
+      - {call: [publish, t, x], returns: 127}
+      - {call: [poll, t, g], returns: {topic: t, offset: 127, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 127, 1], returns: true}
+      - {call: [publish, t, x], returns: 128}
+      - {call: [poll, t, g], returns: {topic: t, offset: 128, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 128, 1], returns: true}
+      - {call: [publish, t, x], returns: 129}
+      - {call: [poll, t, g], returns: {topic: t, offset: 129, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 129, 1], returns: true}
+      - {call: [publish, t, x], returns: 130}
+      - {call: [poll, t, g], returns: {topic: t, offset: 130, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 130, 1], returns: true}
+      - {call: [publish, t, x], returns: 131}
+      - {call: [poll, t, g], returns: {topic: t, offset: 131, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 131, 1], returns: true}
+      - {call: [publish, t, x], returns: 132}
+      - {call: [poll, t, g], returns: {topic: t, offset: 132, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 132, 1], returns: true}
+      - {call: [publish, t, x], returns: 133}
+      - {call: [poll, t, g], returns: {topic: t, offset: 133, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 133, 1], returns: true}
+      - {call: [publish, t, x], returns: 134}
+      - {call: [poll, t, g], returns: {topic: t, offset: 134, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 134, 1], returns: true}
+      - {call: [publish, t, x], returns: 135}
+      - {call: [poll, t, g], returns: {topic: t, offset: 135, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 135, 1], returns: true}
+      - {call: [publish, t, x], returns: 136}
+      - {call: [poll, t, g], returns: {topic: t, offset: 136, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 136, 1], returns: true}
+      - {call: [publish, t, x], returns: 137}
+      - {call: [poll, t, g], returns: {topic: t, offset: 137, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 137, 1], returns: true}
+      - {call: [publish, t, x], returns: 138}
+      - {call: [poll, t, g], returns: {topic: t, offset: 138, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 138, 1], returns: true}
+      - {call: [publish, t, x], returns: 139}
+      - {call: [poll, t, g], returns: {topic: t, offset: 139, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 139, 1], returns: true}
+      - {call: [publish, t, x], returns: 140}
+      - {call: [poll, t, g], returns: {topic: t, offset: 140, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 140, 1], returns: true}
+      - {call: [publish, t, x], returns: 141}
+      - {call: [poll, t, g], returns: {topic: t, offset: 141, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 141, 1], returns: true}
+      - {call: [publish, t, x], returns: 142}
+      - {call: [poll, t, g], returns: {topic: t, offset: 142, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 142, 1], returns: true}
+      - {call: [publish, t, x], returns: 143}
+      - {call: [poll, t, g], returns: {topic: t, offset: 143, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 143, 1], returns: true}
+      - {call: [publish, t, x], returns: 144}
+      - {call: [poll, t, g], returns: {topic: t, offset: 144, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 144, 1], returns: true}
+      - {call: [publish, t, x], returns: 145}
+      - {call: [poll, t, g], returns: {topic: t, offset: 145, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 145, 1], returns: true}
+      - {call: [publish, t, x], returns: 146}
+      - {call: [poll, t, g], returns: {topic: t, offset: 146, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 146, 1], returns: true}
+      - {call: [publish, t, x], returns: 147}
+      - {call: [poll, t, g], returns: {topic: t, offset: 147, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 147, 1], returns: true}
+      - {call: [publish, t, x], returns: 148}
+      - {call: [poll, t, g], returns: {topic: t, offset: 148, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 148, 1], returns: true}
+      - {call: [publish, t, x], returns: 149}
+      - {call: [poll, t, g], returns: {topic: t, offset: 149, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 149, 1], returns: true}
+      - {call: [publish, t, x], returns: 150}
+      - {call: [poll, t, g], returns: {topic: t, offset: 150, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 150, 1], returns: true}
+      - {call: [publish, t, x], returns: 151}
+      - {call: [poll, t, g], returns: {topic: t, offset: 151, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 151, 1], returns: true}
+      - {call: [publish, t, x], returns: 152}
+      - {call: [poll, t, g], returns: {topic: t, offset: 152, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 152, 1], returns: true}
+      - {call: [publish, t, x], returns: 153}
+      - {call: [poll, t, g], returns: {topic: t, offset: 153, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 153, 1], returns: true}
+      - {call: [publish, t, x], returns: 154}
+      - {call: [poll, t, g], returns: {topic: t, offset: 154, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 154, 1], returns: true}
+      - {call: [publish, t, x], returns: 155}
+      - {call: [poll, t, g], returns: {topic: t, offset: 155, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 155, 1], returns: true}
+      - {call: [publish, t, x], returns: 156}
+      - {call: [poll, t, g], returns: {topic: t, offset: 156, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 156, 1], returns: true}
+      - {call: [publish, t, x], returns: 157}
+      - {call: [poll, t, g], returns: {topic: t, offset: 157, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 157, 1], returns: true}
+      - {call: [publish, t, x], returns: 158}
+      - {call: [poll, t, g], returns: {topic: t, offset: 158, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 158, 1], returns: true}
+      - {call: [publish, t, x], returns: 159}
+      - {call: [poll, t, g], returns: {topic: t, offset: 159, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 159, 1], returns: true}
+      - {call: [publish, t, x], returns: 160}
+      - {call: [poll, t, g], returns: {topic: t, offset: 160, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 160, 1], returns: true}
+      - {call: [publish, t, x], returns: 161}
+      - {call: [poll, t, g], returns: {topic: t, offset: 161, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 161, 1], returns: true}
+      - {call: [publish, t, x], returns: 162}
+      - {call: [poll, t, g], returns: {topic: t, offset: 162, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 162, 1], returns: true}
+      - {call: [publish, t, x], returns: 163}
+      - {call: [poll, t, g], returns: {topic: t, offset: 163, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 163, 1], returns: true}
+      - {call: [publish, t, x], returns: 164}
+      - {call: [poll, t, g], returns: {topic: t, offset: 164, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 164, 1], returns: true}
+      - {call: [publish, t, x], returns: 165}
+      - {call: [poll, t, g], returns: {topic: t, offset: 165, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 165, 1], returns: true}
+      - {call: [publish, t, x], returns: 166}
+      - {call: [poll, t, g], returns: {topic: t, offset: 166, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 166, 1], returns: true}
+      - {call: [publish, t, x], returns: 167}
+      - {call: [poll, t, g], returns: {topic: t, offset: 167, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 167, 1], returns: true}
+      - {call: [publish, t, x], returns: 168}
+      - {call: [poll, t, g], returns: {topic: t, offset: 168, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 168, 1], returns: true}
+      - {call: [publish, t, x], returns: 169}
+      - {call: [poll, t, g], returns: {topic: t, offset: 169, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 169, 1], returns: true}
+      - {call: [publish, t, x], returns: 170}
+      - {call: [poll, t, g], returns: {topic: t, offset: 170, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 170, 1], returns: true}
+      - {call: [publish, t, x], returns: 171}
+      - {call: [poll, t, g], returns: {topic: t, offset: 171, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 171, 1], returns: true}
+      - {call: [publish, t, x], returns: 172}
+      - {call: [poll, t, g], returns: {topic: t, offset: 172, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 172, 1], returns: true}
+      - {call: [publish, t, x], returns: 173}
+      - {call: [poll, t, g], returns: {topic: t, offset: 173, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 173, 1], returns: true}
+      - {call: [publish, t, x], returns: 174}
+      - {call: [poll, t, g], returns: {topic: t, offset: 174, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 174, 1], returns: true}
+      - {call: [publish, t, x], returns: 175}
+      - {call: [poll, t, g], returns: {topic: t, offset: 175, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 175, 1], returns: true}
+      - {call: [publish, t, x], returns: 176}
+      - {call: [poll, t, g], returns: {topic: t, offset: 176, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 176, 1], returns: true}
+      - {call: [publish, t, x], returns: 177}
+      - {call: [poll, t, g], returns: {topic: t, offset: 177, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 177, 1], returns: true}
+      - {call: [publish, t, x], returns: 178}
+      - {call: [poll, t, g], returns: {topic: t, offset: 178, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 178, 1], returns: true}
+      - {call: [publish, t, x], returns: 179}
+      - {call: [poll, t, g], returns: {topic: t, offset: 179, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 179, 1], returns: true}
+      - {call: [publish, t, x], returns: 180}
+      - {call: [poll, t, g], returns: {topic: t, offset: 180, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 180, 1], returns: true}
+      - {call: [publish, t, x], returns: 181}
+      - {call: [poll, t, g], returns: {topic: t, offset: 181, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 181, 1], returns: true}
+      - {call: [publish, t, x], returns: 182}
+      - {call: [poll, t, g], returns: {topic: t, offset: 182, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 182, 1], returns: true}
+      - {call: [publish, t, x], returns: 183}
+      - {call: [poll, t, g], returns: {topic: t, offset: 183, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 183, 1], returns: true}
+      - {call: [publish, t, x], returns: 184}
+      - {call: [poll, t, g], returns: {topic: t, offset: 184, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 184, 1], returns: true}
+      - {call: [publish, t, x], returns: 185}
+      - {call: [poll, t, g], returns: {topic: t, offset: 185, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 185, 1], returns: true}
+      - {call: [publish, t, x], returns: 186}
+      - {call: [poll, t, g], returns: {topic: t, offset: 186, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 186, 1], returns: true}
+      - {call: [publish, t, x], returns: 187}
+      - {call: [poll, t, g], returns: {topic: t, offset: 187, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 187, 1], returns: true}
+      - {call: [publish, t, x], returns: 188}
+      - {call: [poll, t, g], returns: {topic: t, offset: 188, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 188, 1], returns: true}
+      - {call: [publish, t, x], returns: 189}
+      - {call: [poll, t, g], returns: {topic: t, offset: 189, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 189, 1], returns: true}
+      - {call: [publish, t, x], returns: 190}
+      - {call: [poll, t, g], returns: {topic: t, offset: 190, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 190, 1], returns: true}
+      - {call: [publish, t, x], returns: 191}
+      - {call: [poll, t, g], returns: {topic: t, offset: 191, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 191, 1], returns: true}
+      - {call: [publish, t, x], returns: 192}
+      - {call: [poll, t, g], returns: {topic: t, offset: 192, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 192, 1], returns: true}
+      - {call: [publish, t, x], returns: 193}
+      - {call: [poll, t, g], returns: {topic: t, offset: 193, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 193, 1], returns: true}
+      - {call: [publish, t, x], returns: 194}
+      - {call: [poll, t, g], returns: {topic: t, offset: 194, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 194, 1], returns: true}
+      - {call: [publish, t, x], returns: 195}
+      - {call: [poll, t, g], returns: {topic: t, offset: 195, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 195, 1], returns: true}
+      - {call: [publish, t, x], returns: 196}
+      - {call: [poll, t, g], returns: {topic: t, offset: 196, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 196, 1], returns: true}
+      - {call: [publish, t, x], returns: 197}
+      - {call: [poll, t, g], returns: {topic: t, offset: 197, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 197, 1], returns: true}
+      - {call: [publish, t, x], returns: 198}
+      - {call: [poll, t, g], returns: {topic: t, offset: 198, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 198, 1], returns: true}
+      - {call: [publish, t, x], returns: 199}
+      - {call: [poll, t, g], returns: {topic: t, offset: 199, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 199, 1], returns: true}
+      - {call: [publish, t, x], returns: 200}
+      - {call: [poll, t, g], returns: {topic: t, offset: 200, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 200, 1], returns: true}
+      - {call: [publish, t, x], returns: 201}
+      - {call: [poll, t, g], returns: {topic: t, offset: 201, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 201, 1], returns: true}
+      - {call: [publish, t, x], returns: 202}
+      - {call: [poll, t, g], returns: {topic: t, offset: 202, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 202, 1], returns: true}
+      - {call: [publish, t, x], returns: 203}
+      - {call: [poll, t, g], returns: {topic: t, offset: 203, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 203, 1], returns: true}
+      - {call: [publish, t, x], returns: 204}
+      - {call: [poll, t, g], returns: {topic: t, offset: 204, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 204, 1], returns: true}
+      - {call: [publish, t, x], returns: 205}
+      - {call: [poll, t, g], returns: {topic: t, offset: 205, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 205, 1], returns: true}
+      - {call: [publish, t, x], returns: 206}
+      - {call: [poll, t, g], returns: {topic: t, offset: 206, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 206, 1], returns: true}
+      - {call: [publish, t, x], returns: 207}
+      - {call: [poll, t, g], returns: {topic: t, offset: 207, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 207, 1], returns: true}
+      - {call: [publish, t, x], returns: 208}
+      - {call: [poll, t, g], returns: {topic: t, offset: 208, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 208, 1], returns: true}
+      - {call: [publish, t, x], returns: 209}
+      - {call: [poll, t, g], returns: {topic: t, offset: 209, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 209, 1], returns: true}
+      - {call: [publish, t, x], returns: 210}
+      - {call: [poll, t, g], returns: {topic: t, offset: 210, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 210, 1], returns: true}
+      - {call: [publish, t, x], returns: 211}
+      - {call: [poll, t, g], returns: {topic: t, offset: 211, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 211, 1], returns: true}
+      - {call: [publish, t, x], returns: 212}
+      - {call: [poll, t, g], returns: {topic: t, offset: 212, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 212, 1], returns: true}
+      - {call: [publish, t, x], returns: 213}
+      - {call: [poll, t, g], returns: {topic: t, offset: 213, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 213, 1], returns: true}
+      - {call: [publish, t, x], returns: 214}
+      - {call: [poll, t, g], returns: {topic: t, offset: 214, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 214, 1], returns: true}
+      - {call: [publish, t, x], returns: 215}
+      - {call: [poll, t, g], returns: {topic: t, offset: 215, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 215, 1], returns: true}
+      - {call: [publish, t, x], returns: 216}
+      - {call: [poll, t, g], returns: {topic: t, offset: 216, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 216, 1], returns: true}
+      - {call: [publish, t, x], returns: 217}
+      - {call: [poll, t, g], returns: {topic: t, offset: 217, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 217, 1], returns: true}
+      - {call: [publish, t, x], returns: 218}
+      - {call: [poll, t, g], returns: {topic: t, offset: 218, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 218, 1], returns: true}
+      - {call: [publish, t, x], returns: 219}
+      - {call: [poll, t, g], returns: {topic: t, offset: 219, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 219, 1], returns: true}
+      - {call: [publish, t, x], returns: 220}
+      - {call: [poll, t, g], returns: {topic: t, offset: 220, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 220, 1], returns: true}
+      - {call: [publish, t, x], returns: 221}
+      - {call: [poll, t, g], returns: {topic: t, offset: 221, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 221, 1], returns: true}
+      - {call: [publish, t, x], returns: 222}
+      - {call: [poll, t, g], returns: {topic: t, offset: 222, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 222, 1], returns: true}
+      - {call: [publish, t, x], returns: 223}
+      - {call: [poll, t, g], returns: {topic: t, offset: 223, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 223, 1], returns: true}
+      - {call: [publish, t, x], returns: 224}
+      - {call: [poll, t, g], returns: {topic: t, offset: 224, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 224, 1], returns: true}
+      - {call: [publish, t, x], returns: 225}
+      - {call: [poll, t, g], returns: {topic: t, offset: 225, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 225, 1], returns: true}
+      - {call: [publish, t, x], returns: 226}
+      - {call: [poll, t, g], returns: {topic: t, offset: 226, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 226, 1], returns: true}
+      - {call: [publish, t, x], returns: 227}
+      - {call: [poll, t, g], returns: {topic: t, offset: 227, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 227, 1], returns: true}
+      - {call: [publish, t, x], returns: 228}
+      - {call: [poll, t, g], returns: {topic: t, offset: 228, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 228, 1], returns: true}
+      - {call: [publish, t, x], returns: 229}
+      - {call: [poll, t, g], returns: {topic: t, offset: 229, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 229, 1], returns: true}
+      - {call: [publish, t, x], returns: 230}
+      - {call: [poll, t, g], returns: {topic: t, offset: 230, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 230, 1], returns: true}
+      - {call: [publish, t, x], returns: 231}
+      - {call: [poll, t, g], returns: {topic: t, offset: 231, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 231, 1], returns: true}
+      - {call: [publish, t, x], returns: 232}
+      - {call: [poll, t, g], returns: {topic: t, offset: 232, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 232, 1], returns: true}
+      - {call: [publish, t, x], returns: 233}
+      - {call: [poll, t, g], returns: {topic: t, offset: 233, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 233, 1], returns: true}
+      - {call: [publish, t, x], returns: 234}
+      - {call: [poll, t, g], returns: {topic: t, offset: 234, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 234, 1], returns: true}
+      - {call: [publish, t, x], returns: 235}
+      - {call: [poll, t, g], returns: {topic: t, offset: 235, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 235, 1], returns: true}
+      - {call: [publish, t, x], returns: 236}
+      - {call: [poll, t, g], returns: {topic: t, offset: 236, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 236, 1], returns: true}
+      - {call: [publish, t, x], returns: 237}
+      - {call: [poll, t, g], returns: {topic: t, offset: 237, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 237, 1], returns: true}
+      - {call: [publish, t, x], returns: 238}
+      - {call: [poll, t, g], returns: {topic: t, offset: 238, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 238, 1], returns: true}
+      - {call: [publish, t, x], returns: 239}
+      - {call: [poll, t, g], returns: {topic: t, offset: 239, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 239, 1], returns: true}
+      - {call: [publish, t, x], returns: 240}
+      - {call: [poll, t, g], returns: {topic: t, offset: 240, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 240, 1], returns: true}
+      - {call: [publish, t, x], returns: 241}
+      - {call: [poll, t, g], returns: {topic: t, offset: 241, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 241, 1], returns: true}
+      - {call: [publish, t, x], returns: 242}
+      - {call: [poll, t, g], returns: {topic: t, offset: 242, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 242, 1], returns: true}
+      - {call: [publish, t, x], returns: 243}
+      - {call: [poll, t, g], returns: {topic: t, offset: 243, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 243, 1], returns: true}
+      - {call: [publish, t, x], returns: 244}
+      - {call: [poll, t, g], returns: {topic: t, offset: 244, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 244, 1], returns: true}
+      - {call: [publish, t, x], returns: 245}
+      - {call: [poll, t, g], returns: {topic: t, offset: 245, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 245, 1], returns: true}
+      - {call: [publish, t, x], returns: 246}
+      - {call: [poll, t, g], returns: {topic: t, offset: 246, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 246, 1], returns: true}
+      - {call: [publish, t, x], returns: 247}
+      - {call: [poll, t, g], returns: {topic: t, offset: 247, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 247, 1], returns: true}
+      - {call: [publish, t, x], returns: 248}
+      - {call: [poll, t, g], returns: {topic: t, offset: 248, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 248, 1], returns: true}
+      - {call: [publish, t, x], returns: 249}
+      - {call: [poll, t, g], returns: {topic: t, offset: 249, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 249, 1], returns: true}
+      - {call: [publish, t, x], returns: 250}
+      - {call: [poll, t, g], returns: {topic: t, offset: 250, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 250, 1], returns: true}
+      - {call: [publish, t, x], returns: 251}
+      - {call: [poll, t, g], returns: {topic: t, offset: 251, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 251, 1], returns: true}
+      - {call: [publish, t, x], returns: 252}
+      - {call: [poll, t, g], returns: {topic: t, offset: 252, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 252, 1], returns: true}
+      - {call: [publish, t, x], returns: 253}
+      - {call: [poll, t, g], returns: {topic: t, offset: 253, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 253, 1], returns: true}
+      - {call: [publish, t, x], returns: 254}
+      - {call: [poll, t, g], returns: {topic: t, offset: 254, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 254, 1], returns: true}
+      - {call: [publish, t, x], returns: 255}
+      - {call: [poll, t, g], returns: {topic: t, offset: 255, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 255, 1], returns: true}
+      - {call: [publish, t, x], returns: 256}
+      - {call: [poll, t, g], returns: {topic: t, offset: 256, payload: x, attempt: 1}}
+      - {call: [nack, t, g, 256, 1], returns: true}
+      - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: x, attempts: 1}, {topic: t, offset: 1, payload: x, attempts: 1}, {topic: t, offset: 2, payload: x, attempts: 1}, {topic: t, offset: 3, payload: x, attempts: 1}, {topic: t, offset: 4, payload: x, attempts: 1}, {topic: t, offset: 5, payload: x, attempts: 1}, {topic: t, offset: 6, payload: x, attempts: 1}, {topic: t, offset: 7, payload: x, attempts: 1}, {topic: t, offset: 8, payload: x, attempts: 1}, {topic: t, offset: 9, payload: x, attempts: 1}, {topic: t, offset: 10, payload: x, attempts: 1}, {topic: t, offset: 11, payload: x, attempts: 1}, {topic: t, offset: 12, payload: x, attempts: 1}, {topic: t, offset: 13, payload: x, attempts: 1}, {topic: t, offset: 14, payload: x, attempts: 1}, {topic: t, offset: 15, payload: x, attempts: 1}, {topic: t, offset: 16, payload: x, attempts: 1}, {topic: t, offset: 17, payload: x, attempts: 1}, {topic: t, offset: 18, payload: x, attempts: 1}, {topic: t, offset: 19, payload: x, attempts: 1}, {topic: t, offset: 20, payload: x, attempts: 1}, {topic: t, offset: 21, payload: x, attempts: 1}, {topic: t, offset: 22, payload: x, attempts: 1}, {topic: t, offset: 23, payload: x, attempts: 1}, {topic: t, offset: 24, payload: x, attempts: 1}, {topic: t, offset: 25, payload: x, attempts: 1}, {topic: t, offset: 26, payload: x, attempts: 1}, {topic: t, offset: 27, payload: x, attempts: 1}, {topic: t, offset: 28, payload: x, attempts: 1}, {topic: t, offset: 29, payload: x, attempts: 1}, {topic: t, offset: 30, payload: x, attempts: 1}, {topic: t, offset: 31, payload: x, attempts: 1}, {topic: t, offset: 32, payload: x, attempts: 1}, {topic: t, offset: 33, payload: x, attempts: 1}, {topic: t, offset: 34, payload: x, attempts: 1}, {topic: t, offset: 35, payload: x, attempts: 1}, {topic: t, offset: 36, payload: x, attempts: 1}, {topic: t, offset: 37, payload: x, attempts: 1}, {topic: t, offset: 38, payload: x, attempts: 1}, {topic: t, offset: 39, payload: x, attempts: 1}, {topic: t, offset: 40, payload: x, attempts: 1}, {topic: t, offset: 41, payload: x, attempts: 1}, {topic: t, offset: 42, payload: x, attempts: 1}, {topic: t, offset: 43, payload: x, attempts: 1}, {topic: t, offset: 44, payload: x, attempts: 1}, {topic: t, offset: 45, payload: x, attempts: 1}, {topic: t, offset: 46, payload: x, attempts: 1}, {topic: t, offset: 47, payload: x, attempts: 1}, {topic: t, offset: 48, payload: x, attempts: 1}, {topic: t, offset: 49, payload: x, attempts: 1}, {topic: t, offset: 50, payload: x, attempts: 1}, {topic: t, offset: 51, payload: x, attempts: 1}, {topic: t, offset: 52, payload: x, attempts: 1}, {topic: t, offset: 53, payload: x, attempts: 1}, {topic: t, offset: 54, payload: x, attempts: 1}, {topic: t, offset: 55, payload: x, attempts: 1}, {topic: t, offset: 56, payload: x, attempts: 1}, {topic: t, offset: 57, payload: x, attempts: 1}, {topic: t, offset: 58, payload: x, attempts: 1}, {topic: t, offset: 59, payload: x, attempts: 1}, {topic: t, offset: 60, payload: x, attempts: 1}, {topic: t, offset: 61, payload: x, attempts: 1}, {topic: t, offset: 62, payload: x, attempts: 1}, {topic: t, offset: 63, payload: x, attempts: 1}, {topic: t, offset: 64, payload: x, attempts: 1}, {topic: t, offset: 65, payload: x, attempts: 1}, {topic: t, offset: 66, payload: x, attempts: 1}, {topic: t, offset: 67, payload: x, attempts: 1}, {topic: t, offset: 68, payload: x, attempts: 1}, {topic: t, offset: 69, payload: x, attempts: 1}, {topic: t, offset: 70, payload: x, attempts: 1}, {topic: t, offset: 71, payload: x, attempts: 1}, {topic: t, offset: 72, payload: x, attempts: 1}, {topic: t, offset: 73, payload: x, attempts: 1}, {topic: t, offset: 74, payload: x, attempts: 1}, {topic: t, offset: 75, payload: x, attempts: 1}, {topic: t, offset: 76, payload: x, attempts: 1}, {topic: t, offset: 77, payload: x, attempts: 1}, {topic: t, offset: 78, payload: x, attempts: 1}, {topic: t, offset: 79, payload: x, attempts: 1}, {topic: t, offset: 80, payload: x, attempts: 1}, {topic: t, offset: 81, payload: x, attempts: 1}, {topic: t, offset: 82, payload: x, attempts: 1}, {topic: t, offset: 83, payload: x, attempts: 1}, {topic: t, offset: 84, payload: x, attempts: 1}, {topic: t, offset: 85, payload: x, attempts: 1}, {topic: t, offset: 86, payload: x, attempts: 1}, {topic: t, offset: 87, payload: x, attempts: 1}, {topic: t, offset: 88, payload: x, attempts: 1}, {topic: t, offset: 89, payload: x, attempts: 1}, {topic: t, offset: 90, payload: x, attempts: 1}, {topic: t, offset: 91, payload: x, attempts: 1}, {topic: t, offset: 92, payload: x, attempts: 1}, {topic: t, offset: 93, payload: x, attempts: 1}, {topic: t, offset: 94, payload: x, attempts: 1}, {topic: t, offset: 95, payload: x, attempts: 1}, {topic: t, offset: 96, payload: x, attempts: 1}, {topic: t, offset: 97, payload: x, attempts: 1}, {topic: t, offset: 98, payload: x, attempts: 1}, {topic: t, offset: 99, payload: x, attempts: 1}, {topic: t, offset: 100, payload: x, attempts: 1}, {topic: t, offset: 101, payload: x, attempts: 1}, {topic: t, offset: 102, payload: x, attempts: 1}, {topic: t, offset: 103, payload: x, attempts: 1}, {topic: t, offset: 104, payload: x, attempts: 1}, {topic: t, offset: 105, payload: x, attempts: 1}, {topic: t, offset: 106, payload: x, attempts: 1}, {topic: t, offset: 107, payload: x, attempts: 1}, {topic: t, offset: 108, payload: x, attempts: 1}, {topic: t, offset: 109, payload: x, attempts: 1}, {topic: t, offset: 110, payload: x, attempts: 1}, {topic: t, offset: 111, payload: x, attempts: 1}, {topic: t, offset: 112, payload: x, attempts: 1}, {topic: t, offset: 113, payload: x, attempts: 1}, {topic: t, offset: 114, payload: x, attempts: 1}, {topic: t, offset: 115, payload: x, attempts: 1}, {topic: t, offset: 116, payload: x, attempts: 1}, {topic: t, offset: 117, payload: x, attempts: 1}, {topic: t, offset: 118, payload: x, attempts: 1}, {topic: t, offset: 119, payload: x, attempts: 1}, {topic: t, offset: 120, payload: x, attempts: 1}, {topic: t, offset: 121, payload: x, attempts: 1}, {topic: t, offset: 122, payload: x, attempts: 1}, {topic: t, offset: 123, payload: x, attempts: 1}, {topic: t, offset: 124, payload: x, attempts: 1}, {topic: t, offset: 125, payload: x, attempts: 1}, {topic: t, offset: 126, payload: x, attempts: 1}, {topic: t, offset: 127, payload: x, attempts: 1}, {topic: t, offset: 128, payload: x, attempts: 1}, {topic: t, offset: 129, payload: x, attempts: 1}, {topic: t, offset: 130, payload: x, attempts: 1}, {topic: t, offset: 131, payload: x, attempts: 1}, {topic: t, offset: 132, payload: x, attempts: 1}, {topic: t, offset: 133, payload: x, attempts: 1}, {topic: t, offset: 134, payload: x, attempts: 1}, {topic: t, offset: 135, payload: x, attempts: 1}, {topic: t, offset: 136, payload: x, attempts: 1}, {topic: t, offset: 137, payload: x, attempts: 1}, {topic: t, offset: 138, payload: x, attempts: 1}, {topic: t, offset: 139, payload: x, attempts: 1}, {topic: t, offset: 140, payload: x, attempts: 1}, {topic: t, offset: 141, payload: x, attempts: 1}, {topic: t, offset: 142, payload: x, attempts: 1}, {topic: t, offset: 143, payload: x, attempts: 1}, {topic: t, offset: 144, payload: x, attempts: 1}, {topic: t, offset: 145, payload: x, attempts: 1}, {topic: t, offset: 146, payload: x, attempts: 1}, {topic: t, offset: 147, payload: x, attempts: 1}, {topic: t, offset: 148, payload: x, attempts: 1}, {topic: t, offset: 149, payload: x, attempts: 1}, {topic: t, offset: 150, payload: x, attempts: 1}, {topic: t, offset: 151, payload: x, attempts: 1}, {topic: t, offset: 152, payload: x, attempts: 1}, {topic: t, offset: 153, payload: x, attempts: 1}, {topic: t, offset: 154, payload: x, attempts: 1}, {topic: t, offset: 155, payload: x, attempts: 1}, {topic: t, offset: 156, payload: x, attempts: 1}, {topic: t, offset: 157, payload: x, attempts: 1}, {topic: t, offset: 158, payload: x, attempts: 1}, {topic: t, offset: 159, payload: x, attempts: 1}, {topic: t, offset: 160, payload: x, attempts: 1}, {topic: t, offset: 161, payload: x, attempts: 1}, {topic: t, offset: 162, payload: x, attempts: 1}, {topic: t, offset: 163, payload: x, attempts: 1}, {topic: t, offset: 164, payload: x, attempts: 1}, {topic: t, offset: 165, payload: x, attempts: 1}, {topic: t, offset: 166, payload: x, attempts: 1}, {topic: t, offset: 167, payload: x, attempts: 1}, {topic: t, offset: 168, payload: x, attempts: 1}, {topic: t, offset: 169, payload: x, attempts: 1}, {topic: t, offset: 170, payload: x, attempts: 1}, {topic: t, offset: 171, payload: x, attempts: 1}, {topic: t, offset: 172, payload: x, attempts: 1}, {topic: t, offset: 173, payload: x, attempts: 1}, {topic: t, offset: 174, payload: x, attempts: 1}, {topic: t, offset: 175, payload: x, attempts: 1}, {topic: t, offset: 176, payload: x, attempts: 1}, {topic: t, offset: 177, payload: x, attempts: 1}, {topic: t, offset: 178, payload: x, attempts: 1}, {topic: t, offset: 179, payload: x, attempts: 1}, {topic: t, offset: 180, payload: x, attempts: 1}, {topic: t, offset: 181, payload: x, attempts: 1}, {topic: t, offset: 182, payload: x, attempts: 1}, {topic: t, offset: 183, payload: x, attempts: 1}, {topic: t, offset: 184, payload: x, attempts: 1}, {topic: t, offset: 185, payload: x, attempts: 1}, {topic: t, offset: 186, payload: x, attempts: 1}, {topic: t, offset: 187, payload: x, attempts: 1}, {topic: t, offset: 188, payload: x, attempts: 1}, {topic: t, offset: 189, payload: x, attempts: 1}, {topic: t, offset: 190, payload: x, attempts: 1}, {topic: t, offset: 191, payload: x, attempts: 1}, {topic: t, offset: 192, payload: x, attempts: 1}, {topic: t, offset: 193, payload: x, attempts: 1}, {topic: t, offset: 194, payload: x, attempts: 1}, {topic: t, offset: 195, payload: x, attempts: 1}, {topic: t, offset: 196, payload: x, attempts: 1}, {topic: t, offset: 197, payload: x, attempts: 1}, {topic: t, offset: 198, payload: x, attempts: 1}, {topic: t, offset: 199, payload: x, attempts: 1}, {topic: t, offset: 200, payload: x, attempts: 1}, {topic: t, offset: 201, payload: x, attempts: 1}, {topic: t, offset: 202, payload: x, attempts: 1}, {topic: t, offset: 203, payload: x, attempts: 1}, {topic: t, offset: 204, payload: x, attempts: 1}, {topic: t, offset: 205, payload: x, attempts: 1}, {topic: t, offset: 206, payload: x, attempts: 1}, {topic: t, offset: 207, payload: x, attempts: 1}, {topic: t, offset: 208, payload: x, attempts: 1}, {topic: t, offset: 209, payload: x, attempts: 1}, {topic: t, offset: 210, payload: x, attempts: 1}, {topic: t, offset: 211, payload: x, attempts: 1}, {topic: t, offset: 212, payload: x, attempts: 1}, {topic: t, offset: 213, payload: x, attempts: 1}, {topic: t, offset: 214, payload: x, attempts: 1}, {topic: t, offset: 215, payload: x, attempts: 1}, {topic: t, offset: 216, payload: x, attempts: 1}, {topic: t, offset: 217, payload: x, attempts: 1}, {topic: t, offset: 218, payload: x, attempts: 1}, {topic: t, offset: 219, payload: x, attempts: 1}, {topic: t, offset: 220, payload: x, attempts: 1}, {topic: t, offset: 221, payload: x, attempts: 1}, {topic: t, offset: 222, payload: x, attempts: 1}, {topic: t, offset: 223, payload: x, attempts: 1}, {topic: t, offset: 224, payload: x, attempts: 1}, {topic: t, offset: 225, payload: x, attempts: 1}, {topic: t, offset: 226, payload: x, attempts: 1}, {topic: t, offset: 227, payload: x, attempts: 1}, {topic: t, offset: 228, payload: x, attempts: 1}, {topic: t, offset: 229, payload: x, attempts: 1}, {topic: t, offset: 230, payload: x, attempts: 1}, {topic: t, offset: 231, payload: x, attempts: 1}, {topic: t, offset: 232, payload: x, attempts: 1}, {topic: t, offset: 233, payload: x, attempts: 1}, {topic: t, offset: 234, payload: x, attempts: 1}, {topic: t, offset: 235, payload: x, attempts: 1}, {topic: t, offset: 236, payload: x, attempts: 1}, {topic: t, offset: 237, payload: x, attempts: 1}, {topic: t, offset: 238, payload: x, attempts: 1}, {topic: t, offset: 239, payload: x, attempts: 1}, {topic: t, offset: 240, payload: x, attempts: 1}, {topic: t, offset: 241, payload: x, attempts: 1}, {topic: t, offset: 242, payload: x, attempts: 1}, {topic: t, offset: 243, payload: x, attempts: 1}, {topic: t, offset: 244, payload: x, attempts: 1}, {topic: t, offset: 245, payload: x, attempts: 1}, {topic: t, offset: 246, payload: x, attempts: 1}, {topic: t, offset: 247, payload: x, attempts: 1}, {topic: t, offset: 248, payload: x, attempts: 1}, {topic: t, offset: 249, payload: x, attempts: 1}, {topic: t, offset: 250, payload: x, attempts: 1}, {topic: t, offset: 251, payload: x, attempts: 1}, {topic: t, offset: 252, payload: x, attempts: 1}, {topic: t, offset: 253, payload: x, attempts: 1}, {topic: t, offset: 254, payload: x, attempts: 1}, {topic: t, offset: 255, payload: x, attempts: 1}, {topic: t, offset: 256, payload: x, attempts: 1}]}
