@@ -1,0 +1,73 @@
+"""Prints the public names of the package eventbroker: a name, a tab and a fact in each line.
+
+A later version may add lines. If it loses a line, it breaks a program.
+"""
+
+import inspect
+import re
+from collections.abc import Callable, Iterator
+from types import ModuleType
+
+import eventbroker
+
+Facts = Iterator[tuple[str, str]]
+
+# Programs do not notice whether a class has these methods of its own.
+HOOKS = {"__del__", "__post_init__", "__repr__", "__getnewargs__", "__annotate_func__"}
+
+
+def describe(name: str, value: object) -> Facts:
+    """Yield the facts about a value and its members."""
+    if isinstance(value, ModuleType):
+        yield name, "module"
+        for member in value.__all__:
+            yield from describe(f"{name}.{member}", getattr(value, member))
+    elif isinstance(value, type):
+        yield from describe_class(name, value)
+    elif inspect.isroutine(value):
+        yield from describe_function(name, value)
+    else:
+        yield name, "attribute"
+
+
+def describe_class(name: str, kind: type) -> Facts:
+    """Yield the base classes, the fields and the members, also the inherited ones."""
+    yield name, "class"
+    if hasattr(kind, "_fields"):  # programs unpack a named tuple, so a new field breaks them
+        yield name, f"has exactly the fields {kind._fields}"
+    for base in kind.__mro__[1:]:
+        if base.__module__ == "builtins" or base.__name__ in eventbroker.__all__:
+            yield name, f"derives from {base.__name__}"
+    for base in kind.__mro__:
+        if not base.__module__.startswith("eventbroker"):
+            continue
+        for member in [*vars(base), *inspect.get_annotations(base)]:
+            value = getattr(kind, member, None)
+            special = member.endswith("__") and inspect.isfunction(value)
+            if not member.startswith("_") or (special and member not in HOOKS):
+                yield from describe(f"{name}.{member}", value)
+
+
+def describe_function(name: str, function: Callable[..., object]) -> Facts:
+    """Yield the ways to call a function, and the defaults."""
+    yield name, "async function" if inspect.iscoroutinefunction(function) else "function"
+    if name.endswith("__") and not name.endswith(("__init__", "__new__")):
+        return  # Python decides about the arguments
+    declared = inspect.signature(function).parameters.values()
+    parameters = [p for p in declared if p.name not in ("self", "cls", "_cls")]
+    named = [p for p in parameters if p.kind not in (p.VAR_POSITIONAL, p.VAR_KEYWORD)]
+    for count in range(sum(p.default is p.empty for p in named), len(named) + 1):
+        yield name, f"takes {count} arguments"
+    for position, p in enumerate(parameters):
+        parameter = f"{name}({position if p.kind is p.POSITIONAL_ONLY else p.name})"
+        if p.kind in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD):
+            yield parameter, f"position {position}"
+        if p.kind in (p.KEYWORD_ONLY, p.POSITIONAL_OR_KEYWORD):
+            yield parameter, "keyword"
+        if p.default is not p.empty:
+            yield parameter, "default " + re.sub(" at 0x[0-9a-f]+", "", repr(p.default))
+
+
+if __name__ == "__main__":
+    for line in describe("eventbroker", eventbroker):
+        print(*line, sep="\t")
