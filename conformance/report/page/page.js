@@ -42,7 +42,11 @@ function whyNotApplicable(results) {
 
 function header(report) {
   const made = ({ commit, date, version }) =>
-    [commit && `commit ${commit}`, date.replace("T", " ").replace("Z", " UTC"), `conform ${version}`]
+    [
+      commit && `commit ${commit}`,
+      !date.startsWith("0001") && date.replace("T", " ").replace("Z", " UTC"), // an unnumbered report has no date
+      `conform ${version}`,
+    ]
       .filter(Boolean)
       .join(" · ");
   const implementations = Map.groupBy(report.surfaces, (s) => [s.implementation, s.runtime].filter(Boolean).join(", "));
