@@ -5,6 +5,7 @@ A later version may add lines. If it loses a line, it breaks a program.
 
 import inspect
 import re
+import sys
 from collections.abc import Callable, Iterator
 from types import ModuleType
 
@@ -70,4 +71,4 @@ def describe_function(name: str, function: Callable[..., object]) -> Facts:
 
 if __name__ == "__main__":
     for line in describe("eventbroker", eventbroker):
-        print(*line, sep="\t")
+        sys.stdout.write("\t".join(line) + "\n")
