@@ -55,8 +55,9 @@ c_format() {
 # c_warnings compiles the C files of the library with warnings as errors. The builds of users do
 # not, because a new warning of a later compiler must not break an installation.
 c_warnings() {
-    local folder=$build/c-warnings file
-    mkdir -p "$folder"
+    local file
+    folder=$(mktemp -d) # not in build, where Go would take cgo's output for a package
+    trap 'rm -rf "$folder"' EXIT # runs at the end of the step, which is a subshell
     (cd cabi && go list -find -f '{{join .CgoFiles "\n"}}' | xargs go tool cgo -objdir "$folder") # writes _cgo_export.h
     for file in cabi/*.c; do
         gcc -O2 -Wall -Wextra -Werror -pthread -Icabi -I"$folder" -c "$file" -o "$folder/checked.o"
