@@ -217,10 +217,8 @@ func readStoredReport(t *testing.T, name string) *report.Document {
 
 // Each stored report has five results, of which one is a known failure.
 func TestKit_StoredReports(t *testing.T) {
-	names, err := filepath.Glob("testdata/*/reports/report.json")
-	require.NoError(t, err)
-	require.Len(t, names, len(kitReleases))
-	for _, name := range names {
+	for _, commit := range releaseNames(t) {
+		name := filepath.Join("testdata", commit, "reports/report.json")
 		d := readStoredReport(t, name)
 		require.Len(t, d.Cases, 5, name)
 		failed := d.Surfaces[0].Cases[slices.IndexFunc(d.Surfaces[0].Cases, func(r report.Result) bool { return r.Verdict == runner.Fail })]

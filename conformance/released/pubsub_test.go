@@ -22,8 +22,10 @@ import (
 // The pub-sub files of each release open with all their content. The text file beside a sample
 // has calls on it, among them several restarts, and the answers of the release.
 func TestPubSubFiles(t *testing.T) {
-	for commit, options := range map[string]pubsub.Options{"cb97c13": {}, "377815b": {Binary: true, KafkaLimits: true}} {
-		options.MaxAttempts, options.MaxPayload = 5, 8192 // as in sample.go
+	for _, commit := range releaseNames(t) {
+		// These are the options of sample.go. cb97c13 has no Binary and no KafkaLimits.
+		later := commit != "cb97c13"
+		options := pubsub.Options{MaxAttempts: 5, MaxPayload: 8192, Binary: later, KafkaLimits: later}
 		for _, name := range []string{"closed", "killed"} {
 			t.Run(commit+"/"+name, func(t *testing.T) {
 				sample := filepath.Join("testdata", commit, "pubsub", name)
@@ -53,7 +55,7 @@ func unpackPubSubFile(t *testing.T, sample string) (path string) {
 	return path
 }
 
-// A pubsubReplay makes the calls of a sample, and words the answers as sample.go does.
+// A pubsubReplay makes the calls of a sample, and formats the answers as sample.go does.
 type pubsubReplay struct {
 	t       *testing.T
 	path    string

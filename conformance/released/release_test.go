@@ -25,19 +25,27 @@ func todaysTree(t *testing.T) tree {
 	return tree{"today", root}
 }
 
-// releaseTrees returns the releases of releases.txt, oldest first.
+// releaseNames returns the short commits of the releases in releases.txt, oldest first.
+func releaseNames(t *testing.T) (names []string) {
+	for line := range strings.Lines(todaysTree(t).read(t, "conformance/released/releases.txt")) {
+		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+			names = append(names, line[:7])
+		}
+	}
+	require.NotEmpty(t, names)
+	return names
+}
+
+// releaseTrees returns the unpacked releases, oldest first. It skips the test if they are not unpacked.
 func releaseTrees(t *testing.T) []tree {
 	folder := os.Getenv("EVENTBROKER_RELEASES")
 	if folder == "" {
 		t.Skip("EVENTBROKER_RELEASES is not set: ci/released unpacks the releases and runs this test")
 	}
 	var all []tree
-	for line := range strings.Lines(todaysTree(t).read(t, "conformance/released/releases.txt")) {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-			all = append(all, tree{line[:7], filepath.Join(folder, line[:7])})
-		}
+	for _, name := range releaseNames(t) {
+		all = append(all, tree{name, filepath.Join(folder, name)})
 	}
-	require.NotEmpty(t, all)
 	return all
 }
 
