@@ -17,8 +17,7 @@ func TestInterface_Commands(t *testing.T) {
 			t.Parallel()
 			released := api{} // of all releases, which compareAPIs lists first
 			compareAPIs(t, folder, func(t *testing.T, tr tree) api {
-				program := filepath.Join(t.TempDir(), path.Base(folder))
-				tr.run(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", program, "./"+folder)
+				program := tr.build(t, folder)
 				a := listCommand(t, tr, program)
 				if tr == todaysTree(t) {
 					addHiddenFlags(t, a, released, program)

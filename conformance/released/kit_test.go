@@ -74,13 +74,6 @@ func (k kit) passed(t *testing.T, cases tree, adapter, known string, flags ...st
 	return n + strings.Count(concurrent, " linearizable\n")
 }
 
-// buildKitProgram builds a program from a folder under conformance.
-func buildKitProgram(t *testing.T, from tree, folder string) string {
-	path := filepath.Join(t.TempDir(), filepath.Base(folder))
-	from.run(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", path, "./conformance/"+folder)
-	return path
-}
-
 // kitAdapter returns the flag for an adapter, with more features in its hello. The project's own
 // adapters do not name the features of operations.
 func kitAdapter(program string, features []string) string {
@@ -94,8 +87,8 @@ func kitAdapter(program string, features []string) string {
 func TestKit(t *testing.T) {
 	releases := releaseTrees(t)
 	t.Setenv("GOGC", "400") // the programs are short-lived, and this saves processor time
-	conform := kit(buildKitProgram(t, todaysTree(t), "cmd/conform"))
-	today := kitAdapter(buildKitProgram(t, todaysTree(t), "adapters/go"), surface.OperationFeatures)
+	conform := kit(todaysTree(t).build(t, "conformance/cmd/conform"))
+	today := kitAdapter(todaysTree(t).build(t, "conformance/adapters/go"), surface.OperationFeatures)
 	for _, release := range releases {
 		want, listed := kitReleases[release.name]
 		require.True(t, listed, "add %s to kitReleases", release.name)
@@ -105,7 +98,7 @@ func TestKit(t *testing.T) {
 			conform.run(t, "lint", release.path("cases"))
 		})
 		t.Run(release.name+"/adapter", func(t *testing.T) {
-			old := kitAdapter(buildKitProgram(t, release, "adapters/go"), want.features)
+			old := kitAdapter(release.build(t, "conformance/adapters/go"), want.features)
 			assert.GreaterOrEqual(t, conform.passed(t, todaysTree(t), old, want.adapterFailures, "--require", want.require), want.floor)
 			conform.run(t, "doctor", old)
 			conform.run(t, "fuzz", old, "--seed=1", "--count=3000")

@@ -81,6 +81,13 @@ func (tr tree) run(t *testing.T, name string, args ...string) string {
 	return output
 }
 
+// build builds the Go program in a folder of the tree, and returns its path.
+func (tr tree) build(t *testing.T, folder string) string {
+	program := filepath.Join(t.TempDir(), filepath.Base(folder))
+	tr.run(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", program, "./"+folder)
+	return program
+}
+
 // standardOutput runs the command. An error contains all that the command has printed.
 func standardOutput(c *exec.Cmd) (string, error) {
 	var stderr bytes.Buffer
