@@ -161,6 +161,7 @@ func TestLevels_AnOlderReplicaStopsAtTheFirstNewerClient(t *testing.T) {
 		require.Positive(t, w.dropped)
 		w.restart(1)
 		<-w.replicas[1].Load().Ready()
+		time.Sleep(10 * tickInterval) // for entries without requests
 		synctest.Wait()
 		old := w.replicas[1].Load()
 		require.Equal(t, w.replicas[0].Load().Status(), old.Status())
@@ -171,6 +172,29 @@ func TestLevels_AnOlderReplicaStopsAtTheFirstNewerClient(t *testing.T) {
 		require.ErrorContains(t, old.wait(), "upgrade eventbroker-replica")
 		assert.Equal(t, before, old.position())
 	})
+}
+
+func TestLevels_ASnapshotKeepsTheHighestLevel(t *testing.T) {
+	s := newState()
+	for _, level := range []codec.Level{codec.Latest + 1, codec.First} {
+		s.apply(Entry{Data: encode(level, batch{})}, nil)
+		s = must(readState(codec.Latest+1, bytes.NewReader(written(t, s.snapshot()))))
+	}
+	_, err := readState(codec.Latest, bytes.NewReader(written(t, s.snapshot())))
+	require.ErrorIs(t, err, ErrFormat)
+}
+
+// Otherwise busy clients of one level would starve the clients of another level.
+func TestLevels_TheOldestRequestChoosesTheLevel(t *testing.T) {
+	r := NewReplica(nil, ReplicaOptions{})
+	r.latest = 3
+	for client, level := range []codec.Level{2, 3, 1, 2, 1} {
+		r.Handle(encode(level, request{Client: uint64(client)}), nil)
+	}
+	for _, want := range [][]request{{{Client: 0}, {Client: 3}}, {{Client: 1}}, {{Client: 2}, {Client: 4}}} {
+		data, _ := r.nextBatch(1)
+		assert.Equal(t, want, must(decodeBatch(r.latest, data)).Requests)
+	}
 }
 
 // A refusal proves nothing once a client is connected, because two replicas may get one request.

@@ -2,8 +2,14 @@ package event
 
 import (
 	"testing"
+	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // The list has every struct that the machine reads, returns or stores.
@@ -13,4 +19,15 @@ func TestReleasedLayout(t *testing.T) {
 		"describe": TopicDescription{}, "dead_letters": ConsumerRecord{}, "join": sized[int]{}, "poll": sized[Record]{},
 		"next": Taken{}, "ownership": ownership{}, "send": sent{}, "stop_send": Position{},
 	})
+}
+
+// An older replica refuses the operation, so a newer replica must refuse it in the same entry.
+func TestLevels_ANewOperationIsRefusedAtAnOlderLevel(t *testing.T) {
+	defer func(known codec.Operations) { operations = known }(operations)
+	operations = codec.Operations{2: {"create"}}
+	m, err := NewMachine(1, Options{})
+	require.NoError(t, err)
+	c := call{Op: "create", Topic: "t", Count: 1}
+	assert.NotNil(t, m.Apply(1, time.Time{}, 1, codec.Level(1).Append(nil, c)).Error)
+	assert.Equal(t, remote.NewResult(2, true, nil), m.Apply(1, time.Time{}, 2, codec.Level(2).Append(nil, c)))
 }
