@@ -18,7 +18,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// Record is the folder for the samples of a new release, or "".
+// Record is the folder for the samples of a new release, or "". The folder must exist:
+//
+//	go test ./broker/{cluster,event,message} -run Released -record "$PWD/conformance/released/testdata/COMMIT/cluster"
 var Record = flag.String("record", "", "write the samples of a new release into this folder")
 
 // Samples returns the paths of the file with this name in all releases. The test must run in a
@@ -49,7 +51,8 @@ func Pin(t *testing.T, name string, parts map[string]any) {
 	for _, path := range Samples(t, name) {
 		data, err := os.ReadFile(path)
 		require.NoError(t, err)
-		head, recorded, _ := strings.Cut(string(data), "\n")
+		text := strings.ReplaceAll(string(data), "\r\n", "\n") // Git converts line ends on Windows
+		head, recorded, _ := strings.Cut(text, "\n")
 		var level codec.Level
 		_, err = fmt.Sscanf(head, "level %d", &level)
 		require.NoError(t, err)
