@@ -149,7 +149,7 @@ func (r *Replica) Status() Status {
 	position, clients, copied := r.state.Position, r.state.clients(), r.state.snapshot()
 	r.mu.Unlock()
 	sum := sha256.New()
-	_ = copied.write(sum) // a hash never fails
+	_ = copied.write(sum) // fails only if the state does not fit its level, which save logs
 	return Status{position, clients, hex.EncodeToString(sum.Sum(nil))}
 }
 
