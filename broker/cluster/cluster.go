@@ -111,7 +111,7 @@ func connect(ctx context.Context, t Transport, system string, limit int, o Optio
 	_, err := systems[system].newMachine(limit, o.Options)
 	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour), checkDuration("lease", lease, 2*maxStep, time.Hour))
 	limits, _ := broker.NewLimits(o.Options) // newMachine has validated them
-	c := &courier{transport: t, level: clientLevel, hello: hello{system, settings{limit, limits}, lease}}
+	c := &courier{transport: t, level: clientLevel, hello: hello{System: system, Settings: settings{limit, limits}, Lease: lease}}
 	if err == nil {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()

@@ -190,7 +190,8 @@ func (c *courier) watch(ctx context.Context, data []byte) bool {
 			wait = min(wait, time.Until(deadline))
 		}
 		c.mu.Lock()
-		r := request{Kind: watchRequest, Client: c.client, Session: c.session, Data: c.level.Append(nil, condition{c.position, wait, data})}
+		until := condition{Position: c.position, Wait: wait, Data: data}
+		r := request{Kind: watchRequest, Client: c.client, Session: c.session, Data: c.level.Append(nil, until)}
 		c.mu.Unlock()
 		if a, err := c.attempt(ctx, encode(c.level, r), wait+attemptTime); err != nil {
 			sleep(ctx, retryPause)

@@ -78,7 +78,7 @@ func (c *call) apply(b *Broker) (any, error) {
 		return b.Publish(c.Topic, c.Payload)
 	case "poll":
 		d, waits, err := b.PollWithin(c.Topic, c.Group, c.Room)
-		return polled{d, waits}, err
+		return polled{Delivery: d, Waits: waits}, err
 	case "ack":
 		return b.Ack(c.Topic, c.Group, c.Offset, c.Attempt)
 	case "nack":

@@ -31,7 +31,7 @@ func levelOf(t *testing.T, tr tree) int {
 
 // nextLevel returns a file for go build -overlay that raises the level as a later version would.
 // The level has a new operation, and new fields in front of requests, calls, results and the state.
-// New clients and the replica set these fields, and new clients send only with the new operation.
+// New clients and the replica set some of them, and new clients send only with the new operation.
 func nextLevel(t *testing.T) string {
 	today := todaysTree(t)
 	level := levelOf(t, today)
@@ -42,6 +42,13 @@ func nextLevel(t *testing.T) string {
 		"broker/cluster/protocol.go": {
 			{"type request struct {", "type request struct {" + field},
 			{"type answer struct {", "type answer struct {" + field},
+			{"type hello struct {", "type hello struct {" + field},
+			{"type condition struct {", "type condition struct {" + field},
+		},
+		"broker/internal/remote/remote.go": {{"type Result struct {", "type Result struct {" + field}},
+		"broker/message/remote.go": {
+			{"type call struct {", "type call struct {" + field},
+			{"type polled struct {", "type polled struct {" + field},
 		},
 		"broker/cluster/state.go": {
 			{"type ledger struct {", "type ledger struct {" + field},

@@ -32,10 +32,20 @@ func buildCluster(t *testing.T, tr tree, flags ...string) clusterPrograms {
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	releases := releaseTrees(t)
-	today, next := buildCluster(t, todaysTree(t)), buildCluster(t, todaysTree(t), "-overlay", nextLevel(t))
+	overlay := "-overlay=" + nextLevel(t)
+	today, next := buildCluster(t, todaysTree(t)), buildCluster(t, todaysTree(t), overlay)
+	// Code that uses the latest level instead of the client's level fails only if the two differ in fields.
+	t.Run("stored logs at the next level", func(t *testing.T) {
+		t.Parallel()
+		output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleasedLog$", "./broker/cluster")
+		assert.Contains(t, output, "--- PASS: TestReleasedLog")
+	})
 	for _, release := range releases {
 		if !release.has("broker/cluster") {
 			continue
+		}
+		for _, name := range []string{"log.json.gz", "cluster-layout.txt", "event-layout.txt", "message-layout.txt"} {
+			assert.FileExists(t, filepath.Join("testdata", release.name, "cluster", name), "see codectest.Record")
 		}
 		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > levelOf(t, release)
 		for name, test := range map[string]func(*clusterRig){
