@@ -59,23 +59,16 @@ var kitSummary = regexp.MustCompile(`(?m)^ok: (\d+) of \d+ cases passed`)
 // must fail. Concurrent cases have only ten rounds, because they take most of the time.
 func (k kit) passed(t *testing.T, cases tree, adapter, known string, flags ...string) int {
 	t.Helper()
-	folder := "--cases=" + cases.path("cases")
-	args := append([]string{"run", folder, adapter, "--known-failing", temporaryFile(t, "known.txt", known)}, flags...)
-	for _, c := range kitCases(t, cases) {
-		if len(c.Threads) == 0 {
-			args = append(args, c.ID)
-		}
-	}
+	args := append([]string{"run", "--rounds=10", "--cases=" + cases.path("cases"), adapter, "--known-failing", temporaryFile(t, "known.txt", known)}, flags...)
 	summary := kitSummary.FindStringSubmatch(k.run(t, args...))
 	require.NotNil(t, summary)
 	n, err := strconv.Atoi(summary[1])
 	require.NoError(t, err)
-	concurrent := k.run(t, "check", folder, adapter, "--histories=10", "--save", t.TempDir(), "*")
-	return n + strings.Count(concurrent, " linearizable\n")
+	return n
 }
 
-// kitAdapter returns the flag for an adapter, with more features in its hello. The project's own
-// adapters do not name the features of operations.
+// kitAdapter returns the flag for an adapter, with more features in its hello. The adapters of
+// 377815b do not name the features of operations.
 func kitAdapter(program string, features []string) string {
 	var more string
 	for _, feature := range features {

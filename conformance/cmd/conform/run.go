@@ -83,6 +83,7 @@ type runFlags struct {
 	cases    string
 	shuffle  string
 	known    string
+	rounds   int
 	failFast bool
 	files    reportFiles
 	verbose  bool
@@ -105,6 +106,7 @@ func runCommand() *cobra.Command {
 	flags.Lookup("shuffle").NoOptDefVal = "chance"
 	flags.StringVar(&f.known, "known-failing", "", "`FILE` with a list of known failures")
 	flags.BoolVar(&f.failFast, "fail-fast", false, "stop each surface at its first failure that is not known")
+	flags.IntVar(&f.rounds, "rounds", 0, "repeat each concurrent case `N` times instead of as often as it says; fewer rounds find fewer races")
 	f.files.addRunFlags(flags)
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "show a line for every case, and all failures in detail")
 	return cmd
@@ -152,6 +154,9 @@ func (f *runFlags) plan(patterns []string) (p plan, err error) {
 	if p.options, err = f.order(); err != nil {
 		return p, err
 	}
+	if f.rounds < 0 {
+		return p, fmt.Errorf("--rounds: %d is negative", f.rounds)
+	}
 	p.options.FirstFailure, p.options.Locate = f.failFast, true
 	if p.options.Known, err = f.readKnown(); err != nil {
 		return p, err
@@ -173,8 +178,11 @@ func (f *runFlags) plan(patterns []string) (p plan, err error) {
 	if err != nil {
 		return p, err
 	}
-	for _, c := range all {
+	for i, c := range all {
 		p.ids = append(p.ids, c.ID)
+		if f.rounds > 0 && len(c.Threads) > 0 {
+			all[i].Rounds = f.rounds
+		}
 	}
 	p.cases, err = corpus.Select(all, patterns)
 	if err != nil && f.shuffle == "chance" {
@@ -225,6 +233,9 @@ func (f *runFlags) again(surface string, c *corpus.Case) string {
 	command := quote(os.Args[0]) + " run " + f.targets.flag(surface) + casesFlag(f.cases)
 	if f.targets.timeout != defaultTimeout {
 		command += " --timeout " + f.targets.timeout.String()
+	}
+	if f.rounds > 0 && len(c.Threads) > 0 {
+		command += " --rounds " + strconv.Itoa(f.rounds)
 	}
 	return command + " " + c.ID
 }

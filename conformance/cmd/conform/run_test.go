@@ -57,6 +57,7 @@ func TestRun_ExitCodes(t *testing.T) {
 		{"no such folder", []string{"--cases=./no-such-folder", stub("faithful")}, runner.ExitUsage},
 		{"no such surface", []string{pass, "--surface=cobol"}, runner.ExitUsage},
 		{"no such feature", []string{pass, "--require=bach", stub("true")}, runner.ExitUsage},
+		{"negative rounds", []string{pass, "--rounds=-1", stub("true")}, runner.ExitUsage},
 		{"no such flag", []string{pass, "--no-such-flag"}, runner.ExitUsage},
 		{"an adapter without a command", []string{pass, "--adapter=x="}, runner.ExitUsage},
 		{"an adapter without a name", []string{pass, "--adapter==true"}, runner.ExitUsage},
@@ -83,6 +84,7 @@ func TestRun_NoFalseGreen(t *testing.T) {
 	}{
 		{"it makes no calls at the same time", []string{stub("faithful"), "concurrent-create-*"}, runner.ExitIncomplete, "no case ran on faithful"},
 		{"its overlap is made up", []string{stub("in-turn"), "concurrent-create-*"}, runner.ExitIncomplete, "only 0 of "},
+		{"its overlap is made up in few rounds", []string{stub("in-turn"), "--rounds=3", "concurrent-create-*"}, runner.ExitIncomplete, " in 3 histories"},
 		{"each of its errors is the expected one", []string{stub("blurred"), pass}, runner.ExitBroken, "it reports StubError, its error for invalid_argument, for an operation that does not exist"},
 		{"a system is missing", []string{stub("message"), pass, "--require=message,event"}, runner.ExitBroken, "its hello lacks event"},
 		{"threads are missing", []string{stub("faithful"), pass, "--require=batch,threads"}, runner.ExitBroken, `its hello has "serial": true`},
