@@ -1,4 +1,4 @@
-# The tests of C and C++, plain and under sanitizers; sourced by ci/test.
+# The tests of C and C++, plain and under sanitizers; sourced by ci/test and ci/prove.
 # shellcheck shell=bash disable=SC2154
 
 # cpp_clang compiles all headers with Clang, which refuses some code that GCC accepts.
@@ -11,6 +11,12 @@ cpp_clang() {
         "$build/venv/bin/python" -m ziglang c++ -std=c++$standard -Wall -Wextra -Wpedantic -Werror \
             -Ibindings/cpp/include -Icabi -c "$folder/headers.cpp" -o "$folder/headers.o"
     done
+}
+
+# cpp_build TARGET: builds one target of the C++ tests in build/test-cpp.
+cpp_build() {
+    cmake -S bindings/cpp -B "$build/test-cpp" -G Ninja -DEVENTBROKER_LIBRARY_DIR="$build/lib"
+    cmake --build "$build/test-cpp" --target "$1"
 }
 
 # with_cmake FOLDER SOURCE LIBRARY [OPTION]...: configures, builds and runs a test

@@ -59,21 +59,24 @@ print_slowest() {
 
 # run_steps ARGUMENT...: takes --help, --list, --all, or patterns for the names of steps.
 run_steps() {
-    local all='' patterns=() built='' passed=0 skipped=0 failed=() uses pattern command=ci/${0##*/}
-    case ${1-} in
-        --all)
-            [[ $# -eq 1 ]] || die '--all takes no names of steps'
-            all=yes && shift
-            ;;
-        --list) patterns=('*') && steps print_name && exit ;;
-        -*) helps "$@" && die "$1 is no option: $command --help" ;;
-    esac
-    cd "$root" || return
-    for pattern in "$@"; do
-        patterns=("$pattern")
-        [[ $(steps print_name) ]] || die "no step is called \"$pattern\": $command --list"
+    local all='' list='' names=() patterns=() built='' passed=0 skipped=0 failed=() uses argument command=ci/${0##*/}
+    for argument in "$@"; do
+        helps "$argument"
+        case $argument in
+            --all) all=yes ;;
+            --list) list=yes ;;
+            -*) die "$argument is no option: $command --help" ;;
+            *)
+                patterns=("$argument")
+                [[ $(steps print_name) ]] || die "no step is called \"$argument\": $command --list (ci/test and ci/prove have different steps)"
+                names+=("$argument")
+                ;;
+        esac
     done
-    patterns=("$@")
+    patterns=("${names[@]}")
+    [[ ! $list ]] || { all=yes && steps print_name && exit; }
+    [[ ! $all || ${#names[@]} -eq 0 ]] || die 'give --all or names of steps, not both'
+    cd "$root" || return
     mapfile -t uses < <(steps print_uses | tr ' ' '\n' | sort -u)
     needs "${uses[@]}"
     steps run

@@ -39,6 +39,7 @@ if(EVENTBROKER_SANITIZE MATCHES "thread") # the other tests use only one thread
 endif()
 add_executable(cpp_test ${threads} ${others})
 target_link_libraries(cpp_test PRIVATE hidden)
+target_precompile_headers(cpp_test PRIVATE <gtest/gtest.h> <eventbroker/event.hpp> <eventbroker/pubsub.hpp>)
 add_executable(memory_test memory_test.cpp)
 add_executable(refused_thread_test refused_thread_test.cpp)
 target_link_libraries(refused_thread_test PRIVATE ${CMAKE_DL_LIBS})
@@ -61,14 +62,16 @@ target_link_libraries(cluster_test PRIVATE eventbroker::eventbroker GTest::gtest
 if(EVENTBROKER_SANITIZE)
   include("${repository}/cabi/test/deliberate.cmake")
 else() # tests for which sanitizers are useless
-  # Each header compiles without the others, included twice, as C++17 and C++23.
+  # Each header compiles without the others, included twice, as C++17 and C++23. ci/prove builds this target.
+  add_custom_target(headers_alone)
   file(GLOB headers RELATIVE "${PROJECT_SOURCE_DIR}/include" CONFIGURE_DEPENDS
        "${PROJECT_SOURCE_DIR}/include/eventbroker/*.hpp")
   foreach(standard 17 23)
     foreach(header IN LISTS headers)
       string(MAKE_C_IDENTIFIER "alone_${header}_${standard}" target)
       file(CONFIGURE OUTPUT ${target}.cpp CONTENT "#include <${header}>\n#include <${header}>\n")
-      add_library(${target} OBJECT "${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp")
+      add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp")
+      add_dependencies(headers_alone ${target})
       target_link_libraries(${target} PRIVATE eventbroker::eventbroker)
       set_target_properties(${target} PROPERTIES CXX_STANDARD ${standard} CXX_STANDARD_REQUIRED ON)
     endforeach()
