@@ -86,8 +86,9 @@ write_bazelrc() {
     echo "common --override_repository=bazel_skylib=/usr/share/bazel/tools/skylib"
     echo "common --override_repository=rules_java=/usr/share/bazel/rules/java"
     echo 'build --nosandbox_debug' # Debian turns it on
-    # Only Go's standard library is worth the time that the cache takes. Two workspaces need it.
-    echo "build --disk_cache=$build/bazel-cache"
+    # Only Go's standard library is worth the time that the cache takes. It takes minutes to
+    # build, so all checkouts share it, as they share Go's own cache.
+    echo "build --disk_cache=${XDG_CACHE_HOME:-$HOME/.cache}/eventbroker/bazel"
     echo 'build --modify_execution_info=^(?!GoStdlib|GoToolchainBinaryBuild).*$=+no-cache'
     echo "build --action_env=PATH=$rules/bin:$PATH"
     echo 'build --experimental_convenience_symlinks=ignore'

@@ -13,7 +13,8 @@ kit_programs() {
     go build -o "$build/bin/" ./conformance/cmd/conform
     go build -o "$build/bin/adapter-go" ./conformance/adapters/go
     CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh bindings/python/src/eventbroker
-    cmake -S conformance/adapters -B "$build/adapters" -G Ninja -DCMAKE_BUILD_TYPE=Release
+    # More optimization takes longer than it saves.
+    cmake -S conformance/adapters -B "$build/adapters" -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-Og
     cmake --build "$build/adapters"
     java_adapter
 }

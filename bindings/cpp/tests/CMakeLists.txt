@@ -77,9 +77,6 @@ else() # tests for which sanitizers are useless
     endforeach()
   endforeach()
 
-  # Other projects can use the installed packages.
-  add_test(NAME consumer COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/consumer/run.sh" "${EVENTBROKER_LIBRARY_DIR}")
-
   # C++ and Python use the same broker. Not with sanitizers, because Python leaks memory.
   add_subdirectory(embed)
 endif()

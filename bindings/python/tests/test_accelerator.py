@@ -1,6 +1,6 @@
 """Tests how the accelerator is loaded, and mistakes that only C code can make.
 
-ci/test --all runs all other tests with and without the accelerator.
+ci/test runs all other tests with the accelerator, and ci/prove without it.
 """
 
 from __future__ import annotations

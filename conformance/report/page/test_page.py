@@ -1,4 +1,4 @@
-"""Tests the page in Chromium: ci/test 'Corpus: report*'."""
+"""Tests the page in Chromium: ci/prove 'Corpus: report*'."""
 
 # ruff: noqa: D103, PLR2004
 import json
