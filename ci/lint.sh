@@ -44,7 +44,10 @@ go_lint() { # MODULE
     local lint
     lint=$(go_tool github.com/golangci/golangci-lint/v2/cmd/golangci-lint v2.12.2)
     cd "$1" || return
-    "$lint" run --allow-parallel-runners ./... # otherwise it waits for other checkouts, or refuses
+    # The shared cache is faster, but has the paths of other checkouts. If such a checkout is gone, its
+    # nolint comments are, too. So only a run with a cache of this checkout can fail the step.
+    "$lint" run --allow-parallel-runners ./... &>/dev/null ||
+        GOLANGCI_LINT_CACHE=$build/golangci-lint "$lint" run --allow-parallel-runners ./...
     go mod tidy -diff
 }
 
