@@ -14,13 +14,6 @@ scripts() {
     sources -true | xargs -d '\n' awk -v pattern="$1" '$0 ~ pattern { print FILENAME } { nextfile }'
 }
 
-# go_tool PACKAGE VERSION: installs a Go program into build/tools if it is missing, and prints its path.
-go_tool() {
-    local folder=$build/tools/$2
-    [[ -x $folder/${1##*/} ]] || GOBIN=$folder go install "$1@$2" >&2 || return
-    echo "$folder/${1##*/}"
-}
-
 # install_node adds Node.js and npm to build/venv, and puts node first on the PATH.
 # The Node.js 18 of Debian 12 is too old.
 install_node() {

@@ -72,6 +72,13 @@ find_jdk() {
     return 1
 }
 
+# go_tool PACKAGE VERSION: installs a Go program into build/tools if it is missing, and prints its path.
+go_tool() {
+    local folder=$build/tools/$2
+    [[ -x $folder/${1##*/} ]] || GOBIN=$folder go install "$1@$2" >&2 || return
+    echo "$folder/${1##*/}"
+}
+
 # venv_contents prints the Python version and the requirements. If they change,
 # build/venv is created again.
 venv_contents() { python3 -VV && cat "$root/ci/requirements.txt"; }
