@@ -54,12 +54,12 @@ func nextLevel(t *testing.T) string {
 			{"type ledger struct {", "type ledger struct {" + field},
 			{"s.Opened++", fmt.Sprintf("s.Opened++\nif level > %d { s.Probe += \"opened\" }", level)},
 		},
-		"broker/event/connection.go": {
+		"broker/event/cluster_client.go": {
 			{"type call struct {", "type call struct {" + field},
 			{"type sent struct {", "type sent struct {" + field},
 			{`c.Op = "start_send"`, `c.Op, c.Probe = "probe", "start_send"`},
 		},
-		"broker/event/machine.go": {
+		"broker/event/cluster_machine.go": {
 			{"codec.Operations{", fmt.Sprintf(`codec.Operations{%d: {"probe"},`, level+1)},
 			{`case "create":`, "case \"probe\":\nc.Op = c.Probe\nreturn m.apply(c)\ncase \"create\":"},
 			{"sent{Position: position}", `sent{Probe: "sent", Position: position}`},
