@@ -37,12 +37,20 @@ type call struct {
 	Positions              []Position
 	Settlements            []Settlement
 	Deliveries             []int64
+
+	Rules *Rules `level:"2"` // of the member that joins, or of the member with the stamp Joined
 }
 
 // sized is the result of a call for a limited buffer.
 type sized[T any] struct {
 	Items []T
 	Need  int
+}
+
+// added is the result of the call join_with.
+type added struct {
+	Joined int64  // stamp of the member
+	Owned  uint64 // set of its partitions
 }
 
 // sent is the result of the calls send and start_send.

@@ -11,7 +11,7 @@ import (
 // A remoteConsumer makes the calls of a [Consumer] in a cluster.
 type remoteConsumer struct {
 	*connection
-	names   call            // Topic, Group, Member and Joined
+	names   call            // Topic, Group, Member, Joined and Rules
 	hurried context.Context // ends with [Consumer.Hurry]
 	hurry   context.CancelFunc
 	leader  chan struct{} // full while a call of Next watches; see [waiter]
@@ -47,6 +47,7 @@ func (c *Consumer) remote() *remoteConsumer {
 // named adds the names of the member to a call.
 func (r *remoteConsumer) named(c call) call {
 	c.Topic, c.Group, c.Member, c.Joined = r.names.Topic, r.names.Group, r.names.Member, r.names.Joined
+	c.Rules = r.names.Rules
 	return c
 }
 
@@ -61,6 +62,13 @@ func (r *remoteConsumer) join(room int) ([]int, int, error) {
 func (r *remoteConsumer) joinNew(ctx context.Context) (err error) {
 	r.names.Joined, err = askUntil[int64](ctx, r.connection, r.named(call{Op: "join_new"}))
 	return err
+}
+
+func (r *remoteConsumer) joinWith(ctx context.Context, rules *Rules) (owned uint64, err error) {
+	r.names.Rules = rules
+	result, err := askUntil[added](ctx, r.connection, r.named(call{Op: "join_with"}))
+	r.names.Joined = result.Joined
+	return result.Owned, err
 }
 
 func (r *remoteConsumer) leave() (bool, error) {

@@ -17,7 +17,7 @@ func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "event", map[string]any{
 		"operations": operations, "call": call{}, "image": image{},
 		"describe": TopicDescription{}, "dead_letters": ConsumerRecord{}, "join": sized[int]{}, "poll": sized[Record]{},
-		"next": Taken{}, "ownership": ownership{}, "send": sent{}, "stop_send": Position{},
+		"next": Taken{}, "ownership": ownership{}, "send": sent{}, "stop_send": Position{}, "join_with": added{},
 	})
 }
 

@@ -153,9 +153,10 @@ func (saved groupImage) restore(name string) *group {
 		places = append(places, place{p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered})
 	}
 	for member, next := range saved.Members { // before the deliveries, which a rebalance would end
-		g.join(member).next = next
+		m := g.join(member)
+		m.next, m.rules = next, saved.Claims.Members[member].Rules
 	}
 	g.inFlight = saved.InFlight
-	g.work = &work{places, saved.Dead, saved.Numbered, saved.Redelivered, saved.Offered, saved.Resting}
+	g.work = &work{places, saved.Dead, saved.Numbered, saved.Redelivered, saved.Offered, saved.Resting, false}
 	return g
 }

@@ -41,6 +41,7 @@ type claims struct {
 type memberClaim struct {
 	Session remote.Session // that joined last
 	Joined  int64          // stamp; differs from that of earlier members with this name
+	Rules   *Rules         `level:"2"` // kept here, so that the member has them when its client comes back
 }
 
 type partitionClaim struct {
@@ -55,6 +56,7 @@ var operations = codec.Operations{
 	1: {"create", "topic", "topics", "groups", "describe", "delete_topic", "delete_group", "publish", "publish_many",
 		"ack_many", "dead_letters", "redeliver", "discard", "seek", "join", "join_new", "give_back", "backlog",
 		"send", "start_send", "stop_send", "ack", "retry", "leave", "poll", "next", "ownership"},
+	2: {"join_with"},
 }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
@@ -116,6 +118,8 @@ func (m *machine) apply(c *call) (any, error) {
 		return m.join(c)
 	case "join_new":
 		return m.joinNew(c)
+	case "join_with":
+		return m.joinWith(c)
 	case "give_back":
 		if g := m.group(c); g != nil {
 			g.giveBack(func(p partitionClaim) bool { return p.Session == m.session && p.Taken == c.Stamp })
@@ -193,7 +197,7 @@ func (m *machine) join(c *call) (sized[int], error) {
 
 func (m *machine) joinNew(c *call) (joined int64, err error) {
 	if m.isNameTaken(c) {
-		return 0, memberError("%q is already in the group %q; if its process has died, wait until its lease ends", c)
+		return 0, memberError(nameIsTaken, c)
 	}
 	if _, err := m.broker.joinNew(context.Background(), c.Topic, c.Group, c.Member); err != nil {
 		return 0, err
@@ -202,6 +206,24 @@ func (m *machine) joinNew(c *call) (joined int64, err error) {
 	m.undo = &call{Op: "leave", Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: m.stamp}
 	return m.stamp, nil
 }
+
+func (m *machine) joinWith(c *call) (added, error) {
+	if c.Rules == nil {
+		return added{}, remote.ErrMalformed
+	}
+	if m.isNameTaken(c) && c.Rules.check() == nil {
+		return added{}, memberError(nameIsTaken, c)
+	}
+	_, owned, err := m.broker.addMember(context.Background(), c.Topic, c.Group, c.Member, c.Rules)
+	if err != nil {
+		return added{}, err
+	}
+	m.claimMember(c, true)
+	m.undo = &call{Op: "leave", Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: m.stamp}
+	return added{m.stamp, owned}, nil
+}
+
+const nameIsTaken = "%q is already in the group %q; if its process has died, wait until its lease ends"
 
 func memberError(format string, c *call) error {
 	return &broker.ArgumentError{Argument: "member", Reason: fmt.Sprintf(format, c.Member, c.Group)}
@@ -213,7 +235,7 @@ func (m *machine) claimMember(c *call, isNew bool) {
 		g.claims = &claims{Members: map[string]memberClaim{}, Partitions: make([]partitionClaim, len(g.committed))}
 		g.worker() // so every group of a machine has its work
 	}
-	claim := memberClaim{m.session, m.stamp}
+	claim := memberClaim{m.session, m.stamp, g.byName[c.Member].rules}
 	if !isNew {
 		claim.Joined = g.claims.Members[c.Member].Joined
 	}
@@ -255,6 +277,9 @@ func (m *machine) poll(consumer *Consumer, c *call) (sized[Record], error) {
 func (m *machine) next(consumer *Consumer, c *call) (Taken, error) {
 	if consumer.fixed && m.isNameTaken(c) {
 		return Taken{}, memberError("%q was removed from the group %q or lost its lease, and a new member has the name", c)
+	}
+	if c.Rules != nil && (consumer.fixed || !m.isNameTaken(c)) { // see Consumer.hadRules
+		return Taken{}, consumer.notMemberError()
 	}
 	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, &NextOptions{Room: c.Room, Now: m.orNow(c.Now)})
 	for _, r := range taken.Records {
@@ -404,7 +429,7 @@ func (m *machine) setPresence(g *group, session remote.Session, presence remote.
 			continue
 		}
 		if presence == remote.Present {
-			g.join(name)
+			g.join(name).rules = g.claims.Members[name].Rules
 		} else if found := g.byName[name]; found != nil {
 			g.leave(found)
 		}

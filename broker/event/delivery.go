@@ -18,6 +18,8 @@ type work struct {
 	redelivered uint64 // the record in flight is a dead letter that is offered again
 	offered     uint64 // has dead letters that are offered again
 	resting     uint64 // has a rest; place.rests says whether it is over
+
+	served bool // a service or loop of this process has been a member; a cluster does not store it
 }
 
 // A place is the state of one partition.
@@ -138,6 +140,9 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, now int64) int {
 	p := &w.places[i]
 	letter := w.redelivered&bit(i) != 0
 	outcome, rest, result := s.Outcome, milliseconds(s.Rest), Settled
+	if m.rules != nil && (outcome == Fail || outcome == Retry) {
+		outcome, rest, result = m.rules.judge(s, *p.failuresOf(letter)+1)
+	}
 	if outcome == Reject && !letter && p.letters >= t.capacity {
 		outcome, rest, result = Retry, max(rest, fullRest), NoRoom
 	}
@@ -168,11 +173,17 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, now int64) int {
 // fail counts a failed attempt. The count stops before Attempt exceeds the largest int32
 // (EX-05).
 func (p *place) fail(letter bool) {
-	failures := &p.failures
-	if letter {
-		failures = &p.offered[0].Attempt
-	}
+	failures := p.failuresOf(letter)
 	*failures = min(*failures+1, math.MaxInt32-1) // mutation: no case fails so often
+}
+
+// failuresOf returns the count of failed attempts: that of the first dead letter that is offered
+// again if letter is true, and otherwise that of the record at the committed offset.
+func (p *place) failuresOf(letter bool) *int {
+	if letter {
+		return &p.offered[0].Attempt
+	}
+	return &p.failures
 }
 
 // forget removes the partition's first dead letter that is offered again.

@@ -42,6 +42,11 @@ const (
 	Reject  Outcome = "reject"  // the attempt failed: the record becomes a dead letter, and the group continues
 	Release Outcome = "release" // there was no attempt: the record is delivered again with the same attempt
 	Keep    Outcome = "keep"    // nothing changes: the result says whether the delivery is still in flight
+
+	// Fail is for members with [Rules]: the attempt failed. It acts as Reject in the last attempt,
+	// and before that as Retry with the back-off. For these members, Retry is Fail with a rest of
+	// your choice.
+	Fail Outcome = "fail"
 )
 
 // A Settlement ends a delivery, except with [Keep].
@@ -51,7 +56,7 @@ type Settlement struct {
 	Outcome   Outcome
 	// Rest is how long [Consumer.Next] then takes nothing from the partition for this group, for
 	// example before the next attempt. It is at most [MaxWait], rounded up to milliseconds. With
-	// [Keep] it must be 0.
+	// [Keep] and [Fail] it must be 0.
 	Rest time.Duration
 }
 
@@ -60,11 +65,13 @@ const (
 	Settled = 1  // the delivery has ended, or is in flight with [Keep]
 	Late    = 0  // the delivery had ended before; nothing changed
 	NoRoom  = -1 // there is no room for another dead letter: the record is delivered again, after at least a second
+
+	DeadLettered = 2 // the last attempt that the member's [Rules] allow has failed: the record is a dead letter
 )
 
 // Taken is what [Consumer.Next] returns.
 type Taken struct {
-	Settled []int // for each settlement [Settled], [Late] or [NoRoom]
+	Settled []int // for each settlement [Settled], [Late], [NoRoom] or [DeadLettered]
 	Records []ConsumerRecord
 }
 
@@ -190,7 +197,7 @@ func (b *Broker) now() int64 { return b.createdAt + time.Since(b.created).Millis
 // calls continue with the deleted topic, as if they came before the deletion. Next must not do
 // that, because the numbers of its deliveries would show that it came later.
 func (c *Consumer) lockMember(settlements []Settlement) (*topicState, *member, error) {
-	for {
+	for original := c; ; {
 		if c.topic.isStale() {
 			var err error
 			if c, err = c.lookUp(); err != nil {
@@ -198,20 +205,28 @@ func (c *Consumer) lockMember(settlements []Settlement) (*topicState, *member, e
 			}
 		}
 		t := c.topic.state
-		if err := t.checkSettlements(settlements); err != nil {
-			return nil, nil, err
-		}
 		t.mu.Lock()
 		if current, _ := c.topic.current(); current != t {
 			t.mu.Unlock()
 			continue
 		}
-		if m := t.find(c); m != nil {
-			return t, m, nil
+		m := t.find(c)
+		if m == nil {
+			t.mu.Unlock()
+			return nil, nil, cmp.Or(t.checkSettlements(settlements, original.hadRules()), c.notMemberError())
 		}
-		t.mu.Unlock()
-		return nil, nil, c.notMemberError()
+		if err := t.checkSettlements(settlements, m.rules != nil); err != nil {
+			t.mu.Unlock()
+			return nil, nil, err
+		}
+		return t, m, nil
 	}
+}
+
+// hadRules reports whether the consumer stands for one member, which joined with rules. When that
+// member is gone, the error must say so, and not blame the outcome [Fail].
+func (c *Consumer) hadRules() bool {
+	return c.fixed && c.cached != nil && c.cached.rules != nil // mutation: cases have no fixed consumers
 }
 
 func (c *Consumer) notMemberError() error {
@@ -221,33 +236,35 @@ func (c *Consumer) notMemberError() error {
 	return &broker.ArgumentError{Argument: "member", Reason: strconv.Quote(c.member) + " is not in the group " + strconv.Quote(c.group)}
 }
 
-func (t *topicState) checkSettlements(settlements []Settlement) error {
+func (t *topicState) checkSettlements(settlements []Settlement, hasRules bool) error {
 	if err := broker.CheckCount("settlements", len(settlements), MaxBatch); err != nil {
 		return err
 	}
 	for i := range settlements {
-		if err := t.checkSettlement(&settlements[i]); err != nil {
+		if err := t.checkSettlement(&settlements[i], hasRules); err != nil {
 			return batchError(err, "settlements", "settlement", i)
 		}
 	}
 	return nil
 }
 
-func (t *topicState) checkSettlement(s *Settlement) error {
+func (t *topicState) checkSettlement(s *Settlement, hasRules bool) error {
 	if err := t.checkPartition(s.Partition); err != nil {
 		return err
 	}
 	if err := checkDelivery(s.Delivery); err != nil {
 		return err
 	}
-	switch s.Outcome {
-	case Ack, Retry, Reject, Release:
-	case Keep:
+	switch o := s.Outcome; {
+	case o == Ack, o == Retry, o == Reject, o == Release:
+	case o == Keep, o == Fail && hasRules:
 		if s.Rest != 0 {
-			return &broker.ArgumentError{Argument: "rest", Reason: s.Rest.String() + " is not 0, but the outcome is keep"}
+			return &broker.ArgumentError{Argument: "rest", Reason: s.Rest.String() + " is not 0, but the outcome is " + string(o)}
 		}
+	case hasRules: // mutation: cases do not compare messages
+		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, fail, retry, reject, release or keep"}
 	default:
-		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(s.Outcome)) + " is not ack, retry, reject, release or keep"}
+		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, retry, reject, release or keep"}
 	}
 	return checkWait("rest", s.Rest)
 }
