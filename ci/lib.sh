@@ -47,12 +47,12 @@ copy_tree() (
     git -c user.name=copy -c user.email=copy@localhost commit --quiet --no-gpg-sign --message='The tree as it is'
 )
 
-# readme LANGUAGE: prints the blocks in this language in the section Start of the README.
+# readme LANGUAGE [PAGE]: prints the first block in this language of the page, by default the README.
 readme() {
     awk -v fence="\`\`\`$1" '
-        /^## / { inside = $2 == "Start" }
-        /^```/ { wanted = inside && $0 == fence; next }
-        wanted' "$root/README.md"
+        inside && /^```/ { exit }
+        inside { print }
+        $0 == fence { inside = 1 }' "$root/${2:-README.md}"
 }
 
 # A step exits with this code if the machine cannot run it. Its last line says why.

@@ -64,7 +64,7 @@ c_warnings() {
 exempt_from_ruff=(
     conformance/bazel/testdata/python_test.py
     conformance/cmd/conform/testdata/mybroker.py
-    conformance/pages/testdata/{assign,kafka,message,pubsub,testing}.py
+    conformance/pages/testdata/{kafka,testing}.py
 )
 
 python_files() { { sources -name '*.py' -o -name '*.pyi' && scripts '^#!.*python'; } | sort -u; }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Follows the section Start of the README outside this tree, as a new user does. A copy of the
-# tree stands in for GitHub.
+# Installs and runs the workers of the README and of the pages for Go and C++ outside this tree, as a
+# new user does. A copy of the tree stands in for GitHub.
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 # runs COMMAND: runs the command with two orders for the worker.
@@ -9,13 +9,13 @@ runs() {
     bash -euc "$1" <<<$'book\nyacht' | tee -a "$work/out"
 }
 
-# says TEXT: fails unless the README contains this code.
-says() { grep -qF "\`$1\`" "$root/README.md" || die "the README does not contain \`$1\`"; }
+# says PAGE TEXT: fails unless the page contains this code.
+says() { grep -qF "\`$2\`" "$root/$1" || die "$1 does not contain \`$2\`"; }
 
-# tries COMMAND: runs a command that the README contains.
+# tries PAGE COMMAND: runs a command that the page contains.
 tries() {
-    says "$1"
-    runs "$1"
+    says "$1" "$2"
+    runs "$2"
 }
 
 # worked TIMES: fails unless this number of workers has handled the orders.
@@ -28,20 +28,24 @@ worked() {
 }
 
 from_github() {
-    local line
-    while read -r line; do runs "${line#$ }"; done < <(readme console)
+    local page line
+    for page in README.md broker/README.md bindings/cpp/README.md; do
+        while read -r line; do runs "${line#$ }"; done < <(readme console "$page")
+    done
+    tries README.md '.venv/bin/python worker.py'
     worked 3
 }
 
 from_a_checkout() {
+    local page=broker/docs/install.md
     git clone --quiet "$work/github.git" "$work/checkout"
     cp worker.go "$work/checkout"
     PATH=$PWD/.venv/bin:$PATH
     cd "$work/checkout"
-    tries 'go run worker.go'
-    tries 'pip install ./bindings/python'
+    tries $page 'go run worker.go'
+    tries $page 'pip install ./bindings/python'
     runs 'python ../new/worker.py'
-    says "-DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\"\$PWD\""
+    says $page "-DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\"\$PWD\""
     runs "cmake -S ../new -B build -DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\$PWD && cmake --build build && build/worker"
     worked 3
 }
@@ -54,10 +58,10 @@ main() {
         GIT_CONFIG_VALUE_1=https://github.com/eventbroker/eventbroker GOPRIVATE=github.com/eventbroker
     mkdir "$work/new"
     cd "$work/new"
-    readme go >worker.go
+    readme go broker/README.md >worker.go
     readme python >worker.py
-    readme cpp >worker.cpp
-    readme cmake >CMakeLists.txt
+    readme cpp bindings/cpp/README.md >worker.cpp
+    readme cmake bindings/cpp/README.md >CMakeLists.txt
     from_github
     from_a_checkout
 }

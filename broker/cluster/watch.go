@@ -33,7 +33,7 @@ func (r *Replica) addWatch(p pending) {
 	r.checkWatch(w)
 }
 
-// checkWatch answers if the condition holds. If the condition waits for the end of a rest,
+// checkWatch answers if the condition holds. If the condition waits for the end of a back-off,
 // checkWatch orders an entry for that time, because only entries tell the log's time.
 func (r *Replica) checkWatch(w *watch) {
 	if r.state.Position < w.condition.Position {

@@ -8,7 +8,7 @@ import (
 )
 
 // check returns an error for the first invariant that does not hold. They are
-// listed in doc.go of package broker.
+// listed in broker/ARCHITECTURE.md.
 func (b *Broker) check() error {
 	slots := b.topics.slots.Load()
 	if slots == nil {

@@ -3,7 +3,7 @@ package message
 import "fmt"
 
 // check returns an error for the first invariant that does not hold. They are
-// listed in doc.go of package broker.
+// listed in broker/ARCHITECTURE.md.
 func (b *Broker) check() error {
 	b.mu.RLock()
 	defer b.mu.RUnlock()

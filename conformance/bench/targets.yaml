@@ -14,7 +14,7 @@ groups:
     rows:
       - {what: W with plain calls, ours: event Work/plain, peer: event Work/simple, against: "hand-written broker (mutex, maps)", at_most: 0.5, reason: "The allocation in Poll takes a fifth of the time, and looking up five names takes another fifth."}
       - {what: W with AppendPoll, ours: event Work/append, peer: event Work/simple, against: "hand-written broker (mutex, maps)", at_most: 0.4, reason: "Looking up five names takes half of the time. Handles avoid that."}
-      - {what: W with handles, ours: event Work/handles, peer: event Work/simple, against: "hand-written broker (mutex, maps)", at_most: 0.22, reason: "The machine was busy. An earlier run had 0.20."}
+      - {what: W with handles, ours: event Work/handles, peer: event Work/simple, against: "hand-written broker (mutex, maps)", at_most: 0.22}
       - {what: W with handles, ours: event Work/handles, peer: event Mutex, against: locking and unlocking a mutex, at_most: 4, reason: "W locks the topic three times, so the target leaves only 5 ns for everything else."}
       - {what: W with Next, ours: event Work/next, peer: event Work/simple, against: "hand-written broker (mutex, maps)"}
       - {what: W in batches of 64, ours: event Work/batches, peer: event Work/simple, against: "hand-written broker (mutex, maps)"}
@@ -25,9 +25,9 @@ groups:
   - name: peers
     title: Go, against others
     rows:
-      - {what: W with handles, readme: Go, ours: event Work/handles, peer: peers WatermillWork, against: watermill's gochannel, at_most: 0.03}
+      - {what: W with handles, ours: event Work/handles, peer: peers WatermillWork, against: watermill's gochannel, at_most: 0.03}
       - {what: W with handles, readme: Go, ours: event Work/handles, peer: event Channel, against: a Go channel}
-      - {what: W with handles, readme: Go, ours: event Work/handles, peer: peers NATS/single, against: "NATS JetStream (embedded, in memory)"}
+      - {what: W with handles, ours: event Work/handles, peer: peers NATS/single, against: "NATS JetStream (embedded, in memory)"}
       - {what: W in batches of 64, ours: event Work/batches, peer: peers NATS/pipelined, against: "NATS JetStream, batches of 64"}
       - {what: W with handles, ours: event Work/handles, peer: peers Redis/single, against: Redis Streams (Unix socket)}
       - {what: W in batches of 64, ours: event Work/batches, peer: peers Redis/pipelined, against: "Redis Streams, pipelines of 64"}
@@ -35,7 +35,7 @@ groups:
     title: C++ and C
     rows:
       - {what: W with plain calls, ours: cpp work_plain, peer: cpp work_simple, against: "hand-written broker (deque, unordered_map)", at_most: 1.2, reason: "Three empty calls into Go already take 0.7 of the time of the hand-written broker. W also looks up five names, and each poll allocates twice."}
-      - {what: W with handles, ours: cpp work_handles, peer: cpp work_simple, against: "hand-written broker (deque, unordered_map)"}
+      - {what: W with handles, readme: C++, ours: cpp work_handles, peer: cpp work_simple, against: "hand-written broker (deque, unordered_map)"}
       - {what: W with next, ours: cpp work_next, peer: cpp work_simple, against: "hand-written broker (deque, unordered_map)", at_most: 1.5, reason: "Two empty calls into Go already take 0.6 of the time of the hand-written broker. next also reads the clock, and its result allocates three times."}
       - {what: W in batches of 64, ours: cpp batches, peer: cpp batch_simple, against: "hand-written broker (deque, unordered_map)", at_most: 0.5, reason: "Each payload is copied four times, and only twice in the hand-written broker."}
       - {what: W in batches of 64, ours: cpp batches, peer: cpp batch_simple_singly, against: "the same, polling one at a time"}
@@ -50,7 +50,7 @@ groups:
       - {what: "ctypes, W with next", ours: python next, peer: python handwritten, against: "hand-written broker (dict, list, Lock)"}
       - {what: "ctypes, W in batches of 64", ours: python batches, peer: python handwritten, against: "hand-written broker (dict, list, Lock)"}
       - {what: "ctypes, polling 64 records, per record", ours: python polled, peer: python structures, against: struct arrays, at_most: 0.6}
-      - {what: "accelerator, W with handles", ours: python-c handles, peer: python handwritten, against: "hand-written broker (dict, list, Lock)", at_most: 0.16, reason: "Most of the time is spent in the interpreter. Called from C, W takes 0.4 of this time."}
+      - {what: "accelerator, W with handles", readme: "Python, accelerator", ours: python-c handles, peer: python handwritten, against: "hand-written broker (dict, list, Lock)", at_most: 0.16, reason: "Most of the time is spent in the interpreter. Called from C, W takes 0.4 of this time."}
       - {what: "accelerator, W with handles", ours: python-c handles, peer: python remembering, against: "the same, checking each name once"}
       - {what: "accelerator, W with plain calls", ours: python-c names, peer: python handwritten, against: "hand-written broker (dict, list, Lock)"}
       - {what: "accelerator, W with next", ours: python-c next, peer: python handwritten, against: "hand-written broker (dict, list, Lock)", at_most: 0.12, reason: "Two thirds of the time are spent in the interpreter, most of it to make the record and the result."}

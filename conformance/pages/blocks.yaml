@@ -2,23 +2,69 @@
 # entry. entry_test.go explains the keys.
 
 README.md:
-  - starts: package main
-    skip: ci/readme_test.sh runs it
   - starts: import sys
     skip: ci/readme_test.sh runs it
+
+broker/README.md:
+  - starts: package main
+    skip: ci/readme_test.sh runs it
+  - starts: b, err := event.New
+    wrap: basic.go
+    prints: true 0 [0 1] [{orders 0 0 a book}] true <nil>
+
+bindings/cpp/README.md:
   - starts: '#include <eventbroker/event.hpp>'
     skip: ci/readme_test.sh runs it
 
-bindings/TESTING.md:
-  - starts: def test_welcome
-    wrap: testing.py
-  - starts: func TestBilling
-    wrap: testing.go
-    prints: PASS
+bindings/java/README.md:
+  - starts: Runtime.getRuntime
+    wrap: hook.java
+    prints: billed a book
+  - starts: try (var orders
+    wrap: loop.java
+    prints: |-
+      3 books
+      gave up many after 3 attempts
+  - starts: long offset
+    wrap: basic.java
+
+cabi/README.md:
+  - starts: eb_event_publish
+    wrap: basic.c
+    prints: |-
+      a book
+      a pen
+  - starts: struct {
+    wrap: pubsub.c
+    prints: 7 a book
+
+broker/docs/workers.md:
+  - starts: import signal
+    stop: attempt 2
+
+broker/docs/assign.md:
+  - starts: $ go run ./broker/assign/cmd/rangeassign
+    run:
+    - go run ./broker/assign/cmd/rangeassign <<END
+
+broker/docs/cluster.md:
+  - starts: b, err := natscluster
+    wrap: connect.go
+    prints: true <nil>
+  - starts: auto b
+    wrap: connect.cpp
+    prints: '1'
+  - starts: var b
+    wrap: connect.java
+    prints: 'true'
+
+broker/docs/install.md:
+  - starts: load("@com_github
+    source: conformance/bazel/testdata/WORKSPACE
+
+broker/docs/testing.md:
   - starts: def test_billing
     wrap: testing.py
-  - starts: void test_billing
-    wrap: testing.cpp
   - starts: def test_rebalance
     wrap: testing.py
   - starts: func TestRetries
@@ -32,118 +78,75 @@ bindings/TESTING.md:
       b'customer-7' b'a book' [('currency', b'EUR')]
       b'customer-7' b'a pen' None
 
-bindings/TOUR.md:
-  - starts: b, err := message.New
-    wrap: message.go
-    prints: true 0 {orders 0 a book 1} true true [] <nil>
-  - starts: b = eventbroker.MessageBroker
-    wrap: message.py
-    prints: True 0 Delivery(topic='orders', offset=0, payload='a book', attempt=1) True []
-  - starts: eventbroker::MessageBroker b
-    wrap: message.cpp
-    prints: 10Delivery("orders", 0, "a book", 1)10
-  - starts: b, err := pubsub.New
-    wrap: pubsub.go
-    prints: |-
-      a book
-      true 0 1 <nil>
-  - starts: b = eventbroker.PubSub
-    wrap: pubsub.py
-    prints: |-
-      a book
-      True 0 1
-  - starts: eventbroker::PubSub b
-    wrap: pubsub.cpp
-    prints: |-
-      a book
-      101
-  - starts: wanted, err := assign
-    wrap: assign.go
-    prints: map[m1:map[orders:[0 1 2]]] <nil>
-  - starts: wanted = assign
-    wrap: assign.py
-    prints: '{''m1'': {''orders'': [0, 1, 2]}}'
-  - starts: auto wanted
-    wrap: assign.cpp
-    prints: '3'
-  - starts: $ go run ./broker/assign/cmd/rangeassign
-    run:
-    - go run ./broker/assign/cmd/rangeassign <<END
-
-bindings/TROUBLESHOOTING.md:
+broker/docs/troubleshooting.md:
   - starts: 'eventbroker''s library could not be built: …'
     source: bindings/python/build_library.py
   - starts: 'cabi/build.sh: go is missing; install Go 1.26 or later (https://go.dev/d'
     fails: |
       without go
       PATH=$PWD/bin "$ROOT/cabi/build.sh" out
-  - starts: 'cabi/build.sh: gcc is missing; install it with: apt-get install gcc libc'
-    fails: |
+    also:
+    - |
       without gcc
       PATH=$PWD/bin "$ROOT/cabi/build.sh" out
   - starts: '  Could not find a package configuration file provided by "eventbroker" '
     fails: |
       project 'find_package(eventbroker REQUIRED)'
       cmake -S . -B out
-  - starts: Package eventbroker was not found in the pkg-config search path.
-    fails: |
+    also:
+    - |
       PKG_CONFIG_PATH= pkg-config --cflags eventbroker
   - starts: '… fatal error: eventbroker/event.hpp: No such file or directory'
     fails: |
       program | c++ -std=c++17 -x c++ -
-  - starts: … cannot find -leventbroker
-    fails: |
+    also:
+    - |
       program | cpp -L. -leventbroker
-  - starts: … undefined reference to `eb_event_new'
-    fails: |
+    - |
       program | cpp
   - starts: './app: error while loading shared libraries: libeventbroker.so.1: cannot'
     fails: |
       cp "$APP" .
       ./app
+    also:
+    - |
+      cp "$APP" .
+      another_processor
+      LD_LIBRARY_PATH=$PWD ./app
   - starts: 'ImportError: cannot load the eventbroker library: …/eventbroker/libevent'
     fails: |
       mkdir eventbroker
       cp "$ROOT"/bindings/python/src/eventbroker/*.py eventbroker
       EVENTBROKER_LIBRARY='' PYTHONPATH=. py 'import eventbroker'
-  - starts: 'ImportError: cannot load the eventbroker library: EVENTBROKER_LIBRARY na'
-    fails: |
+    also:
+    - |
       EVENTBROKER_LIBRARY=/opt/none.so py 'import eventbroker'
   - starts: 'ImportError: cannot load the eventbroker library: … is not a shared libr'
     fails: |
       echo text >text.so
       EVENTBROKER_LIBRARY=text.so py 'import eventbroker'
-  - starts: 'ImportError: cannot load the eventbroker library: … is built for another'
-    fails: |
+    also:
+    - |
       another_processor
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
-  - starts: 'ImportError: cannot load the eventbroker library: … is not libeventbroke'
-    fails: |
+    - |
       library 'int x;'
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
-  - starts: './app: error while loading shared libraries: …/libeventbroker.so.1: inva'
-    fails: |
+    - |
       cp "$APP" .
       echo a text that is longer than a header of ELF has to be, which has sixty-four bytes >libeventbroker.so.1
-      LD_LIBRARY_PATH=$PWD ./app
-  - starts: './app: error while loading shared libraries: libeventbroker.so.1: cannot'
-    fails: |
-      cp "$APP" .
-      another_processor
       LD_LIBRARY_PATH=$PWD ./app
   - starts: './app: …/libc.so.6: version `GLIBC_2.34'' not found (required by …/libeve'
     fails: |
       cp "$APP" .
       newer_glibc
       LD_LIBRARY_PATH=$PWD ./app 2>&1 | sed s/GLIBC_2.94/GLIBC_2.34/
-  - starts: 'ImportError: cannot load the eventbroker library: …/libc.so.6: version `'
-    fails: |
+    also:
+    - |
       newer_glibc
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker' 2>&1 | sed s/GLIBC_2.94/GLIBC_2.34/
   - starts: 'Error loading shared library ld-linux-x86-64.so.2: No such file or direc'
-    skip: the loader of musl 1.2.3, seen with a program linked to both
-  - starts: 'Error relocating …/libeventbroker.so.1: …: initial-exec TLS resolves to '
-    skip: the loader of musl 1.2.3, seen with a library built for it
+    skip: needs the loader of musl; these are the messages of version 1.2.3
   - starts: 'ImportError: cannot load the eventbroker library: a Go library cannot be'
     fails: |
       library 'int missing(void); int x(void) { return missing(); }'
@@ -153,11 +156,15 @@ bindings/TROUBLESHOOTING.md:
     fails: |
       library 'long long eb_abi_version(void) { return 2 * 65536; }'
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
-  - starts: '  what():  libeventbroker speaks interface version 2, this header version 1'
-    fails: |
+    also:
+    - |
       cp "$APP" .
       library "long long eb_abi_version(void) { return 2 * 65536; } $others"
       LD_LIBRARY_PATH=$PWD ./app
+    - |
+      cp "$APP" .
+      library "long long eb_abi_version(void) { return 65536; } $others"
+      LD_BIND_NOW=1 LD_LIBRARY_PATH=$PWD ./app
   - starts: 'ImportError: cannot load the eventbroker library: the library that this '
     fails: |
       library 'long long eb_abi_version(void) { return 2 * 65536; }'
@@ -171,25 +178,20 @@ bindings/TROUBLESHOOTING.md:
       older.connect = lambda addresses, version: None
       import eventbroker
       END
-  - starts: './app: symbol lookup error: ./app: undefined symbol: eb_event_…'
-    fails: |
-      cp "$APP" .
-      library "long long eb_abi_version(void) { return 65536; } $others"
-      LD_BIND_NOW=1 LD_LIBRARY_PATH=$PWD ./app
   - starts: ==…==ASan runtime does not come first in initial library list; you shoul
     fails: |
       library 'int x;' -fsanitize=address
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
-  - starts: 'ImportError: cannot load the eventbroker library: …libtsan.so…: cannot a'
-    fails: |
+    also:
+    - |
       library 'int x;' -fsanitize=thread
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
   - starts: 'ImportError: cannot load the eventbroker library: it needs 2 GB'
     fails: |
       ulimit -v 800000
       py 'import eventbroker'
-  - starts: 'fatal error: failed to reserve page summary memory'
-    fails: |
+    also:
+    - |
       ulimit -v 400000
       LD_LIBRARY_PATH=$LIB "$APP"
   - starts: 'eventbroker.ForkedError: used in a forked child: the library does not su'
@@ -203,8 +205,8 @@ bindings/TROUBLESHOOTING.md:
           broker.create("t", 1)
       raise SystemExit(os.waitpid(child, 0)[1] != 0)
       END
-  - starts: '  what():  used in a forked child: the library does not survive fork; op'
-    fails: |
+    also:
+    - |
       cpp -L"$LIB" -leventbroker -Wl,-rpath,"$LIB" <<'END'
       #include <eventbroker/event.hpp>
       #include <sys/wait.h>
@@ -227,8 +229,8 @@ bindings/TROUBLESHOOTING.md:
           pass
       broker.create("t", 1)
       END
-  - starts: '  what():  broker is closed'
-    fails: |
+    also:
+    - |
       cpp -L"$LIB" -leventbroker -Wl,-rpath,"$LIB" <<'END'
       #include <eventbroker/event.hpp>
       #include <sys/wait.h>
@@ -240,8 +242,7 @@ bindings/TROUBLESHOOTING.md:
       }
       END
       ./app
-  - starts: 'eventbroker.ClosedError: topic is closed'
-    fails: |
+    - |
       py - <<'END'
       from eventbroker import EventBroker
       with EventBroker(1) as broker:
@@ -274,8 +275,8 @@ bindings/TROUBLESHOOTING.md:
       broker.create("t", 1)
       broker.poll("t", "g", "m", 65)
       END
-  - starts: '  what():  invalid argument: topic: "order" does not exist'
-    fails: |
+    also:
+    - |
       cpp -L"$LIB" -leventbroker -Wl,-rpath,"$LIB" <<'END'
       #include <eventbroker/event.hpp>
       #include <sys/wait.h>
@@ -286,21 +287,6 @@ bindings/TROUBLESHOOTING.md:
       }
       END
       ./app
-  - starts: 'eventbroker.TimedOutError: timed out: topic'
-    fails: |
-      py - <<'END'
-      import threading
-      from eventbroker import PubSub
-      done = threading.Event()
-      with PubSub(dispatcher="lanes", block_timeout=0.01) as broker:
-          broker.create_topic("t", retain=1)
-          broker.subscribe("t", "n", lambda message: done.wait(), policy="block")
-          try:
-              for _ in range(3):
-                  broker.publish("t", "a")
-          finally:
-              done.set()
-      END
   - starts: 'RuntimeWarning: the handler bill returned None'
     fails: |
       py - <<'END'
@@ -328,8 +314,8 @@ bindings/TROUBLESHOOTING.md:
               broker.publish("orders", "a")
       raise SystemExit(1)
       END
-  - starts: 'eventbroker.TimedOutError: timed out: orders/billing'
-    fails: |
+    also:
+    - |
       py - <<'END'
       import threading
       from eventbroker import PubSub
@@ -341,6 +327,21 @@ bindings/TROUBLESHOOTING.md:
               for _ in range(37):
                   broker.publish("orders", "a")
               broker.wait_idle(0.01)
+          finally:
+              done.set()
+      END
+  - starts: 'eventbroker.TimedOutError: timed out: topic'
+    fails: |
+      py - <<'END'
+      import threading
+      from eventbroker import PubSub
+      done = threading.Event()
+      with PubSub(dispatcher="lanes", block_timeout=0.01) as broker:
+          broker.create_topic("t", retain=1)
+          broker.subscribe("t", "n", lambda message: done.wait(), policy="block")
+          try:
+              for _ in range(3):
+                  broker.publish("t", "a")
           finally:
               done.set()
       END
@@ -397,6 +398,12 @@ bindings/TROUBLESHOOTING.md:
       file.write_bytes(file.read_bytes().replace(version(2), version(9)))
       PubSub(path="orders.db")
       END
+    also:
+    - |
+      py - <<'END'
+      from eventbroker import PubSub
+      PubSub(path="nowhere/orders.db")
+      END
   - starts: 'eventbroker.DiskFullError: disk full: orders.db: …'
     fails: |
       ulimit -f 60
@@ -416,64 +423,9 @@ bindings/TROUBLESHOOTING.md:
       os.remove("orders.db")
       broker.create_topic("t")
       END
-  - starts: 'ValueError: invalid argument: path: "nowhere/orders.db" is in a folder t'
-    fails: |
-      py - <<'END'
-      from eventbroker import PubSub
-      PubSub(path="nowhere/orders.db")
-      END
   - starts: 'eventbroker.UnreachableError: unreachable: cannot connect to a NATS'
     fails: |
       py 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1", name="n", capacity=1, timeout=1)'
-
-bindings/python/README.md:
-  - starts: import signal
-    stop: attempt 5
-
-bindings/cpp/README.md:
-  - starts: '#include <eventbroker/event.hpp>'
-    stop: attempt 5
-    prints: |-
-      attempt 1
-      attempt 2
-      attempt 3
-      attempt 4
-      attempt 5
-      order 0, 0 late, ConsumerRecord("orders", 0, 0, "a book", 5, 6)
-  - starts: '#include <eventbroker/event.hpp>'
-    prints: |-
-      HeldRecord("orders", 0, 0, "a book", 1)
-      HeldRecord("orders", 0, 1, "a pen", 1)
-  - starts: '#include <eventbroker/event.hpp>'
-    prints: BrokerRecord("orders", 0, 0, "a")
-  - starts: '#include <eventbroker/event.hpp>'
-    prints: |-
-      kept
-      kept
-      kept
-      done
-      done
-  - starts: '#include <eventbroker/message.hpp>'
-    prints: DeadLetter("orders", 1, "bad", 2, "")
-  - starts: '#include <eventbroker/pubsub.hpp>'
-    prints: |-
-      Message("orders", 0, "good", 1)
-      Message("orders", 1, "bad", 1)
-      Message("orders", 1, "bad", 2)
-      Message("orders", 1, "bad", 3)
-      DeadLetter("orders", 1, "bad", 3, "no such order")
-      order-1
-  - starts: '#include <eventbroker/assign.hpp>'
-    prints: |-
-      m1 is sent 30 bytes
-      m2 is sent 30 bytes
-
-broker/README.md:
-  - starts: import "github.com
-    wrap: import.go
-  - starts: func bill(
-    wrap: service.go
-    stop: attempt 5
 
 conformance/README.md:
   - starts: $ ci/conform
@@ -481,19 +433,19 @@ conformance/README.md:
     - build/bin/conform explain 'example-*'
     - build/bin/conform list 'poll-*'
     - build/bin/conform lint
-  - starts: import json
-    skip: conformance/cmd/conform/readme_test.go TestReadme_AdapterIsWell
   - starts: '# case '
     reads: known
+  - starts: '  - id: concurrent-publish'
+    wrap: cases.yaml
+
+conformance/ADAPTERS.md:
+  - starts: import json
+    skip: conformance/cmd/conform/pages_test.go TestPages_AdapterIsWell
+
+conformance/PROTOCOL.md:
   - starts: → {"hello"
     reads: protocol
   - starts: '- {call: [subscribe'
     wrap: steps.yaml
   - starts: '→ {"id": 19'
     reads: protocol
-  - starts: '  - id: concurrent-publish'
-    wrap: cases.yaml
-
-conformance/bazel/README.md:
-  - starts: load("@bazel_tools
-    source: conformance/bazel/testdata/WORKSPACE

@@ -20,6 +20,7 @@ type entry struct {
 	Stop   string   // the program gets SIGTERM when it has printed this text
 	Run    []string // the commands of a terminal to run
 	Fails  string   // a script that fails with the quoted text
+	Also   []string // further scripts like Fails, if the block quotes several messages
 	Source string   // a file that contains the quoted text
 	Reads  string   // who reads the block: known, protocol
 	Skip   string   // why nothing tests the block

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -39,14 +40,18 @@ func buildApp(t *testing.T) string {
 	return filepath.Join(c.Dir, "app")
 }
 
+// checkFailure checks that all scripts of the block fail, and that one of them prints each of its lines.
 func checkFailure(t *testing.T, app string, b block) {
-	c := script(t, b.entry.Fails)
-	c.Env = append(c.Env, "APP="+app)
-	out, err := c.CombinedOutput()
-	require.Error(t, err, "the script did not fail, but printed:\n%s", out)
 	words := func(text string) string { return strings.Join(strings.Fields(text), " ") } // CMake breaks lines
-	pattern := strings.ReplaceAll(regexp.QuoteMeta(words(b.text)), "…", ".*")
-	if !regexp.MustCompile(pattern).MatchString(words(string(out))) {
-		t.Errorf("the page quotes\n%s\nbut the script printed\n%s", b.text, out)
+	printed := ""
+	for _, text := range append([]string{b.entry.Fails}, b.entry.Also...) {
+		c := script(t, text)
+		c.Env = append(c.Env, "APP="+app)
+		out, err := c.CombinedOutput()
+		require.Error(t, err, "the script did not fail, but printed:\n%s", out)
+		printed += words(string(out)) + "\n"
+	}
+	for line := range strings.Lines(b.text) {
+		assert.Regexp(t, strings.ReplaceAll(regexp.QuoteMeta(words(line)), "…", ".*"), printed)
 	}
 }

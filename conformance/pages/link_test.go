@@ -11,33 +11,50 @@ import (
 )
 
 var (
-	link    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
-	heading = regexp.MustCompile(`(?m)^#+ (.*)$`)
-	mark    = regexp.MustCompile(`[^\w\- ]`)
+	link       = regexp.MustCompile(`(?m)(?:\]\(|^\[[^\]]+\]: )([^)\s]+)`) // in place, or the definition of a reference
+	reference  = regexp.MustCompile(`\]\[([^\]]+)\]`)
+	repository = regexp.MustCompile(`^https://github\.com/eventbroker/eventbroker/(?:blob|tree)/main/`)
+	heading    = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	mark       = regexp.MustCompile(`[^\w\- ]`)
 )
+
+// pypiPage is also shown on PyPI, where relative links lead nowhere.
+const pypiPage = "bindings/python/README.md"
 
 // Checks links to files of the checkout, and to headings in them.
 func TestLinks(t *testing.T) {
 	links := 0
 	for _, page := range pages(t) {
-		for _, found := range link.FindAllStringSubmatch(fenced.ReplaceAllString(read(t, page), ""), -1) {
-			if strings.Contains(found[1], "://") {
-				continue
-			}
+		text := fenced.ReplaceAllString(read(t, page), "")
+		for _, found := range reference.FindAllStringSubmatch(text, -1) {
+			assert.True(t, strings.Contains(text, "\n["+found[1]+"]: "), "%s does not define [%s]", page, found[1])
+		}
+		for _, found := range link.FindAllStringSubmatch(text, -1) {
 			links++
-			name, anchor, _ := strings.Cut(found[1], "#")
-			target := page
-			if name != "" {
-				target = filepath.Join(filepath.Dir(page), name)
-			}
-			if _, err := os.Stat(filepath.Join(root(t), target)); err != nil {
-				t.Errorf("%s refers to %s: %v", page, found[1], err)
-			} else if anchor != "" {
-				assert.Contains(t, anchors(read(t, target)), anchor, "%s refers to %s", page, found[1])
-			}
+			checkLink(t, page, found[1])
 		}
 	}
 	assert.NotZero(t, links)
+}
+
+func checkLink(t *testing.T, page, address string) {
+	target, anchor, _ := strings.Cut(address, "#")
+	switch {
+	case repository.MatchString(target):
+		target = repository.ReplaceAllString(target, "")
+	case strings.Contains(target, "://"):
+		return
+	case target == "":
+		target = page
+	default:
+		assert.NotEqual(t, pypiPage, page, "%s must be absolute", address)
+		target = filepath.Join(filepath.Dir(page), target)
+	}
+	if _, err := os.Stat(filepath.Join(root(t), target)); err != nil {
+		t.Errorf("%s refers to %s: %v", page, address, err)
+	} else if anchor != "" {
+		assert.Contains(t, anchors(read(t, target)), anchor, "%s refers to %s", page, address)
+	}
 }
 
 // anchors returns the anchors that GitHub gives to the headings of a page.

@@ -29,7 +29,7 @@ func main() {
 }
 `
 
-// Uses the brokers from a module outside the checkout, as the README describes.
+// Uses the brokers from a module outside the checkout, as the page for Go describes.
 func TestModule_OfAStranger(t *testing.T) {
 	folder := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "main.go"), []byte(stranger), 0o644))

@@ -44,7 +44,7 @@ func read(t *testing.T, name string) string {
 func pages(t *testing.T) []string {
 	var names []string
 	require.NoError(t, fs.WalkDir(os.DirFS(root(t)), ".", func(name string, d fs.DirEntry, err error) error {
-		if err == nil && d.IsDir() && name != "." && (d.Name() == "build" || d.Name()[0] == '.') {
+		if err == nil && d.IsDir() && name != "." && name != ".github" && (d.Name() == "build" || d.Name()[0] == '.') {
 			return fs.SkipDir // build results and tool caches
 		}
 		if strings.HasSuffix(name, ".md") {

@@ -45,7 +45,7 @@ main() {
     work=$(mktemp -d "$build/$mode.XXXXXX")
     [[ $mode == none || -f $profiler ]] || fetch_profiler
 
-    # bindings/TROUBLESHOOTING.md explains cstack=fp.
+    # broker/docs/troubleshooting.md explains cstack=fp.
     local options="start,event=cpu,cstack=fp,collapsed,file=$work/samples"
     local flags=(--enable-native-access=ALL-UNNAMED -Xmx256m "-XX:ErrorFile=$work/hs_err.txt"
         -XX:CompileCommand=quiet "-XX:CompileCommand=exclude,Storm::dereferenceNull")

@@ -113,7 +113,7 @@ int main(void) {
 
 
 def test_wrong_files(run_python: RunPython, tmp_path: Path) -> None:
-    """The tests of TROUBLESHOOTING.md check the other error messages."""
+    """The tests of troubleshooting.md check the other error messages."""
     text, foreign = tmp_path / "text.so", tmp_path / "foreign.so"
     text.write_bytes(b"#!/bin/sh\n")
     content = bytearray(LIBRARY.read_bytes())

@@ -102,7 +102,7 @@ func TestSecurity_Credentials(t *testing.T) {
 }
 
 func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
-	guide, unread := os.ReadFile("../README.md")
+	guide, unread := os.ReadFile("../../docs/cluster-operations.md")
 	config := regexp.MustCompile(`(?ms)^authorization \{.*?^\}`).Find(guide)
 	url := servers(t, 1, "CLIENT_PASSWORD: secret\nREPLICA_PASSWORD: secret\n"+string(config)).URL()
 	require.NoError(t, unread)

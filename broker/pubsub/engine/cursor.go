@@ -31,8 +31,8 @@ type cursor struct {
 	busy       bool          // whether a call or a walk is using it; then no other call or walk may (PS-10)
 	queued     *queue        // the queue that it is in, or nil
 	idleIndex  int           // its index in the topic's idle list plus 1; 0 if it is not there
-	backoff    time.Duration // duration of the last backoff; 0 after a confirmation (PS-11)
-	retryTimer *time.Timer   // ends the backoff; nil if there is none
+	backoff    time.Duration // duration of the last back-off; 0 after a confirmation (PS-11)
+	retryTimer *time.Timer   // ends the back-off; nil if there is none
 }
 
 // noLetter is the letter ID of a delivery that comes from the log.

@@ -7,7 +7,7 @@ import (
 )
 
 // check returns an error if an invariant does not hold. They are listed in
-// doc.go of package broker. It may run during other calls, because it holds all
+// broker/ARCHITECTURE.md. It may run during other calls, because it holds all
 // locks.
 func (e *Engine) check() error {
 	e.mu.RLock()

@@ -3,7 +3,7 @@ package engine
 import "time"
 
 // A cursor waits after each failure, twice as long as the last time. A
-// confirmation resets the backoff (PS-11).
+// confirmation resets the back-off (PS-11).
 const (
 	shortestBackoff = 100 * time.Millisecond
 	longestBackoff  = 10 * time.Second
@@ -60,7 +60,7 @@ func (t *topic) wakeAll() {
 }
 
 // requeue puts a cursor back if offer has returned no delivery for it. If the journal
-// failed, the cursor waits for the backoff first.
+// failed, the cursor waits for the back-off first.
 func (t *topic) requeue(c *cursor, err error) error {
 	if err != nil && !isRoomError(err) {
 		t.backOff(c)
@@ -87,7 +87,7 @@ func (t *topic) backOff(c *cursor) {
 	c.retryTimer = timer
 }
 
-// resume ends the backoff of a cursor and wakes it.
+// resume ends the back-off of a cursor and wakes it.
 func (t *topic) resume(c *cursor) {
 	t.stopBackoff(c)
 	t.wake(c)

@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The adapter of the conformance kit for Java. conformance/README.md describes the protocol.
+ * The adapter of the conformance kit for Java. conformance/PROTOCOL.md describes the protocol.
  *
  * @param handles call the event broker through Topic and Consumer objects (EB-18)
  * @param virtual make concurrent calls on virtual threads

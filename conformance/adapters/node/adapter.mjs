@@ -1,5 +1,5 @@
 // Runs broker.mjs for the conformance kit. Each request and each answer is one line of JSON.
-// conformance/ADAPTERS.md explains it.
+// conformance/PROTOCOL.md describes them.
 
 import { EventBroker } from './broker.mjs';
 

@@ -20,13 +20,13 @@ const (
 	targetsFile = "conformance/bench/targets.yaml"
 	resultsFile = "build/bench/results.json"
 	chartFolder = "conformance/bench"
-	fullFile    = "conformance/bench/RESULTS.md"
+	fullFile    = "broker/docs/performance.md"
 	readmeFile  = "README.md"
 	javaFolder  = "build/bench/java" // missing if ci/bench found no JDK
 )
 
-// pages maps a group to a page with its own table, which --only and --write together replace.
-var pages = map[string]string{"cluster": "broker/cluster/README.md", "java": "bindings/java/README.md"}
+// separate are the groups with a table of their own, which --only and --write together replace.
+var separate = []string{"java", "cluster"}
 
 type options struct {
 	rounds int
@@ -54,7 +54,7 @@ func (o options) check() error {
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
-	case pages[o.only] != "" && !o.smoke: // its table says how many rounds it has
+	case slices.Contains(separate, o.only) && !o.smoke: // its table says how many rounds it has
 	case o.write && (o.only != "" || o.smoke || o.rounds < 10):
 		return errors.New("--write: documents need all groups and at least 10 rounds")
 	}
@@ -106,7 +106,7 @@ func (o options) show(r results) error {
 		return err
 	}
 	if o.write && o.only != "" {
-		err = writeBetween(pages[o.only], r.markdown())
+		err = writeBetween(fullFile, marker(o.only), r.markdown())
 	} else if o.write {
 		err = r.writeDocuments()
 	}
@@ -119,15 +119,19 @@ func (r results) writeCharts(folder string) error {
 	return errors.Join(ratios, growth)
 }
 
-// writeDocuments writes the README's table and the page with all results.
+// writeDocuments writes the charts, the README's table, and all tables of the page with the results.
 func (r results) writeDocuments() error {
-	all := "# Results\n\n`ci/bench --write` writes this page. [targets.yaml](targets.yaml) has the targets.\n\n" +
-		"W is one unit of work: publish a payload of 100 bytes, poll it, acknowledge it. A ratio is our time\n" +
-		"divided by theirs. If the target begins with ≥, it is our rate divided by theirs.\n\n" +
-		r.markdown() + "\n![Ratios and targets](results.svg)\n\n![Time of W as a number grows](growth.svg)\n"
-	return errors.Join(
-		r.writeCharts(chartFolder),
-		os.WriteFile(fullFile, []byte(all), 0o644),
-		writeBetween(readmeFile, r.readme()),
-	)
+	err := errors.Join(r.writeCharts(chartFolder), writeBetween(readmeFile, marker(""), r.readme()))
+	common := r
+	common.Groups = nil
+	for _, g := range r.Groups {
+		if !slices.Contains(separate, g.Name) {
+			common.Groups = append(common.Groups, g)
+			continue
+		}
+		own := r
+		own.Groups, own.Growth = []groupResult{g}, nil
+		err = errors.Join(err, writeBetween(fullFile, marker(g.Name), own.markdown()))
+	}
+	return errors.Join(err, writeBetween(fullFile, marker(""), common.markdown()))
 }

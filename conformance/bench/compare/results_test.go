@@ -54,7 +54,7 @@ func sample() results {
 	return results{
 		Date: "2026-01-02", Rounds: 2, Machine: machine{"a CPU", 2, "1.26", "3.11", "12", ""},
 		Groups: []groupResult{
-			{"Go", []rowResult{
+			{"go", "Go", []rowResult{
 				{What: "W", Readme: "one record", Against: "<maps>", Unit: "ns", AtMost: 0.5, Ours: []float64{100, 100}, Peer: []float64{100, 50}, Reason: "The lock."},
 				{What: "bytes", Unit: "B", Ours: []float64{1, 1}},
 			}},
@@ -100,11 +100,12 @@ func TestChartsAreXML(t *testing.T) {
 }
 
 func TestBetween(t *testing.T) {
-	changed, err := between("a\n"+firstMarker+"old\n"+lastMarker+"b\n", "new\n")
+	firstMarker := marker("")
+	changed, err := between("a\n"+firstMarker+"old\n"+lastMarker+"b\n", firstMarker, "new\n")
 	require.NoError(t, err)
 	assert.Equal(t, "a\n"+firstMarker+"new\n"+lastMarker+"b\n", changed)
-	_, err = between("a\n"+lastMarker+firstMarker, "new\n")
+	_, err = between("a\n"+lastMarker+firstMarker, firstMarker, "new\n")
 	assert.ErrorContains(t, err, "missing behind")
-	_, err = between("a\n", "new\n")
+	_, err = between("a\n", firstMarker, "new\n")
 	assert.ErrorContains(t, err, "is missing")
 }

@@ -17,6 +17,7 @@ type results struct {
 }
 
 type groupResult struct {
+	Name  string      `json:"name,omitempty"`
 	Title string      `json:"title"`
 	Rows  []rowResult `json:"rows"`
 }
@@ -44,7 +45,7 @@ type curveResult struct {
 func begin(t targets) results {
 	var r results
 	for _, g := range t.Groups {
-		result := groupResult{Title: g.Title}
+		result := groupResult{Name: g.Name, Title: g.Title}
 		for _, row := range g.Rows {
 			unit := row.Unit
 			if unit == "" {

@@ -243,8 +243,8 @@ PICTURES = {
     "conformance/report/failure.svg": ["run", faulty("accepts"), REBALANCE],
     "conformance/report/threads.svg": ["check", "--history", TESTDATA / "history.json"],
     **{
-        f"broker/pictures/{file.name}": ["explain", file.stem]
-        for file in ROOT.glob("broker/pictures/*.svg")
+        f"broker/docs/pictures/{file.name}": ["explain", file.stem]
+        for file in ROOT.glob("broker/docs/pictures/*.svg")
     },
 }
 

@@ -1,4 +1,4 @@
-"""Just enough of a broker to have the README's adapter examined."""
+"""Just enough of a broker to have the adapter of ADAPTERS.md examined."""
 
 
 class Refused(Exception):

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -16,11 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// doctor finds no mistake in the README's adapter.
-func TestReadme_AdapterIsWell(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
+// doctor finds no mistake in the adapter of ADAPTERS.md.
+func TestPages_AdapterIsWell(t *testing.T) {
+	page, err := os.ReadFile("../../ADAPTERS.md")
 	require.NoError(t, err)
-	_, code, found := strings.Cut(string(readme), "```python\n")
+	_, code, found := strings.Cut(string(page), "```python\n")
 	require.True(t, found)
 	code, _, _ = strings.Cut(code, "```")
 
@@ -34,31 +33,18 @@ func TestReadme_AdapterIsWell(t *testing.T) {
 	assert.Equal(t, runner.ExitOK, exit, out)
 }
 
-// ADAPTERS.md shows the whole adapter in JavaScript, in order.
-func TestAdapters_PageHasTheWholeAdapter(t *testing.T) {
-	page, err := os.ReadFile("../../ADAPTERS.md")
-	require.NoError(t, err)
-	want, err := os.ReadFile("../../adapters/node/adapter.mjs")
-	require.NoError(t, err)
-	var parts []string
-	for _, block := range regexp.MustCompile("(?s)```js\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
-		parts = append(parts, block[1])
-	}
-	assert.Equal(t, string(want), strings.Join(parts, "\n"))
-}
-
-var update = flag.Bool("update", false, "write the operations into conformance/README.md")
+var update = flag.Bool("update", false, "write the operations into conformance/PROTOCOL.md")
 
 const begin, end = "<!-- go test ./conformance/cmd/conform -update writes this -->\n", "<!-- end -->\n"
 
-// The README lists the operations in the kit's table.
-func TestReadme_Operations(t *testing.T) {
-	const name = "../../README.md"
+// PROTOCOL.md lists the operations in the kit's table.
+func TestPages_Operations(t *testing.T) {
+	const name = "../../PROTOCOL.md"
 	data, err := os.ReadFile(name)
 	require.NoError(t, err)
 	before, rest, ok := strings.Cut(string(data), begin)
 	actual, after, closed := strings.Cut(rest, end)
-	require.True(t, ok && closed, "the README lacks %s or %s", begin, end)
+	require.True(t, ok && closed, "the page lacks %s or %s", begin, end)
 	if *update {
 		actual = operations()
 		require.NoError(t, os.WriteFile(name, []byte(before+begin+actual+end+after), 0o644))

@@ -1,14 +1,12 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"os/signal"
-	"syscall"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// BLOCK
+func main() {
+	// BLOCK
+	fmt.Println(made, offset, owned, records, acked, err)
+}

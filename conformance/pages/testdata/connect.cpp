@@ -1,0 +1,8 @@
+#include <eventbroker/event.hpp>
+
+#include <iostream>
+
+int main() {
+    // BLOCK
+    std::cout << b.create("orders", 1) << '\n';
+}

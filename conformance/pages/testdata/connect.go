@@ -1,0 +1,18 @@
+package main
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+)
+
+func main() {
+	ctx := context.Background()
+	// BLOCK
+	if err != nil {
+		panic(err)
+	}
+	defer b.Close()
+	fmt.Println(b.Create("orders", 1))
+}

@@ -1,7 +1,0 @@
-package main
-
-// BLOCK
-
-var _ event.Options
-
-func main() {}

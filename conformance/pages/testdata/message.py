@@ -1,4 +1,0 @@
-import eventbroker
-
-# BLOCK
-print(made, offset, d, acked, letters)

@@ -1,9 +1,0 @@
-import eventbroker
-
-
-def bill(payload):
-    return print(payload) is None
-
-
-# BLOCK
-print(made, offset, confirmed)
