@@ -5,7 +5,7 @@ system: event
 cases:
   - id: wrong-arguments
     spec: [EB-04]
-    needs: [send, batch, delete_group, next, wait_idle, seek, delete_topic, describe]
+    needs: [send, batch, delete_group, next, wait_idle, seek, delete_topic, describe, join_with]
     why: each operation accepts good arguments
     new: [2, {max_payload: 1024}]
     steps:
@@ -32,5 +32,6 @@ cases:
       - {call: [next, t, g, m, [[0, 1, ack, 0]], 1, 0], returns: {settled: [0], records: [{topic: t, partition: 0, offset: 1, payload: c, attempt: 1, delivery: 2}]}}
       - {call: [send, t, d, {time: 5, key: k, headers: [[name, value]], partition: 0, timeout: 0}], returns: {partition: 0, offset: 2}}
       - {call: [leave, t, g, m], returns: true}
+      - {call: [join_with, t, g, m, {max_attempts: 3, backoff: 100}], returns: [0, 1]}
       - {call: [delete_group, t, g], returns: true}
       - {call: [delete_topic, t], returns: true}

@@ -115,6 +115,9 @@ func (r *reader) choice(n *yaml.Node, c *surface.Choice) any {
 	v, _ := scalar(n)
 	switch {
 	case n.Kind == yaml.ScalarNode && slices.Contains(c.Values, v):
+		if surface.IsFail(c, v) {
+			r.need(surface.JoinWith)
+		}
 		return v
 	case c.Open && r.fails:
 		return r.text(n)

@@ -110,7 +110,7 @@ func wrongValues(t surface.Type, good any) (values []wrongValue) {
 		}
 	case *surface.Options:
 		for _, f := range t.Fields {
-			if value, given := fields[f.Name]; given && t == surface.SendOptions { // adapters read the others themselves
+			if value, given := fields[f.Name]; given && (t == surface.SendOptions || t == surface.MemberRules) { // adapters read the others themselves
 				addParts(f.Type, value, func(v any) any { return withField(fields, f.Name, v) })
 			}
 		}

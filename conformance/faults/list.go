@@ -118,7 +118,7 @@ func listFault(system surface.System, op surface.Operation, what string, perform
 
 // byPartition has the results of the event broker with at most one item for each of 64 partitions.
 var byPartition = []string{
-	"join result", "poll result", "next_at result.records", "next result.records",
+	"join result", "join_with result", "poll result", "next_at result.records", "next result.records",
 	"describe result.partitions", "describe result.groups.*.partitions",
 }
 

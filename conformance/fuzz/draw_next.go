@@ -1,6 +1,8 @@
 package fuzz
 
 import (
+	"math"
+
 	"github.com/eventbroker/eventbroker/conformance/model"
 )
 
@@ -15,9 +17,12 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 	if d.oneIn(2) {
 		outcomes = []string{"reject"} // until there is no room for another dead letter
 	}
+	if _, hasRules := topic.Groups[p.group].MemberRules[p.member]; hasRules && d.oneIn(2) || d.oneIn(40) {
+		outcomes = []string{"fail", "fail", "retry"}
+	}
 	settle := func(partition int, delivery int64) {
 		outcome, rest := pick(d, outcomes...), pick[int64](d, 0, 0, 0, 1, 999, 86_400_000)
-		if outcome == "keep" {
+		if outcome == "keep" || outcome == "fail" {
 			rest = 0
 		}
 		list = append(list, []any{int64(partition), delivery, outcome, rest})
@@ -32,6 +37,18 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 	}
 	d.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
 	return list
+}
+
+// memberRules returns rules under which a few failures reach the last attempt or the longest back-off.
+func (d drawer) memberRules() map[string]any {
+	rules := map[string]any{
+		"max_attempts": pick[int64](d, 0, 1, 1, 2, 2, 3, math.MaxInt32),
+		"backoff":      pick[int64](d, 0, 1, 100, 4000, 10_001, 86_400_000),
+	}
+	if d.oneIn(4) {
+		delete(rules, pick(d, "max_attempts", "backoff"))
+	}
+	return rules
 }
 
 // now returns a time after all rests of the group, or sometimes an earlier one.

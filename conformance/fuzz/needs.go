@@ -81,6 +81,10 @@ func need(needed map[string]bool, of surface.Type, value any) {
 		if surface.IsLong(of, v) {
 			needed[surface.LongIntegers] = true
 		}
+	case string:
+		if surface.IsFail(of, v) {
+			needed[surface.JoinWith] = true
+		}
 	case *big.Int:
 		needed[surface.WideIntegers] = true
 	case wire.Bytes:

@@ -66,6 +66,7 @@ const (
 	negative, zero, more         = "-1", "0", "above 0"
 	subscribed, ended, unheardOf = "subscribed", "disconnected", "unsubscribed"
 	noRoom, settled, late, took  = "no room", "settled", "late", "took"
+	lastAttempt                  = "last attempt"
 	invalidPrefix                = "invalid "
 )
 
@@ -108,6 +109,8 @@ func takenOutcome(results, records []any) string {
 	switch {
 	case slices.Contains(results, any(int64(-1))):
 		return noRoom
+	case slices.Contains(results, any(int64(2))):
+		return lastAttempt
 	case slices.Contains(results, any(int64(1))):
 		return settled
 	case len(results) > 0:
@@ -138,8 +141,11 @@ func possible(system surface.System, op surface.Operation) []string {
 		return outcomes
 	}
 	params := slices.Concat(op.Params, op.Options)
-	if op.Name == "send" { // its errors name an option
+	switch op.Name { // their errors name an option
+	case "send":
 		params = slices.Concat(params[:2], surface.SendOptions.Fields)
+	case "join_with":
+		params = slices.Concat(params[:3], surface.MemberRules.Fields)
 	}
 	for _, p := range params {
 		if canBeWrong(p) {
@@ -166,7 +172,7 @@ func outcomesOf(t surface.Type) []string {
 			return []string{subscribed, ended, unheardOf}
 		}
 		if t == surface.Taken {
-			return []string{none, took, late, settled, noRoom}
+			return []string{none, took, late, settled, lastAttempt, noRoom}
 		}
 		return []string{several}
 	}

@@ -135,7 +135,7 @@ func (d drawer) wrongString(name string) any {
 var edges = map[string][2]int64{
 	"capacity_per_partition": {1, 1000}, "partition_count": {1, 64}, "max_records": {1, 64},
 	"max_payload": {0, 1 << 20}, "workers": {0, 1024}, "attempt": {1, math.MaxInt32}, "max_attempts": {0, math.MaxInt32},
-	"rest": {0, 86_400_000}, "timeout": {0, 86_400_000}, "time": {0, 253_402_300_799_999}, "now": {0, 253_402_300_799_999}, "delivery": {1, math.MaxInt64 - 1}, "deliveries": {1, math.MaxInt64 - 1},
+	"backoff": {0, 86_400_000}, "rest": {0, 86_400_000}, "timeout": {0, 86_400_000}, "time": {0, 253_402_300_799_999}, "now": {0, 253_402_300_799_999}, "delivery": {1, math.MaxInt64 - 1}, "deliveries": {1, math.MaxInt64 - 1},
 }
 
 // wrongInteger returns an integer that is probably wrong: next to n, just outside the valid

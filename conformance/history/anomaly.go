@@ -111,7 +111,7 @@ func nameOf(prefix []Op, got, expected Op) string {
 		return nameOfPoll(prefix, got, expected)
 	case "next_at", "next":
 		return nameOfNext(prefix, got, expected)
-	case "join":
+	case "join", "join_with":
 		return nameOfJoin(got.Value, expected.Value)
 	case "ack", "retry", "nack":
 		if got.Value == true {

@@ -20,6 +20,7 @@ var eventMixes = [][]weight{
 	{{"publish", 4}, {"next_at", 12}, {"retry", 1}},                                                                           // workers that share a member
 	{{"publish", 3}, {"next_at", 10}, {"redeliver", 3}, {"discard", 1}, {"dead_letters", 1}, {"join", 4}, {"leave", 1}},       // dead letters
 	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"ack", 2}, {"seek", 2}, {"delete_group", 1}, {"join", 6}, {"describe", 1}}, // workers and groups
+	{{"publish", 4}, {"next_at", 12}, {"join_with", 4}, {"join", 1}, {"leave", 2}, {"redeliver", 1}},                          // members with rules
 }
 
 type eventGenerator struct {
@@ -84,9 +85,10 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		"options":         g.sendOptions(partition),
 		"messages":        g.messages(),
 		"positions":       g.positions(cursors, member, []any{partition, offset}),
-		"settlements":     g.settlements(cursors, member),
+		"settlements":     g.settlements(cursors, member, g.hasRules(topic, group, member)),
 		"now":             g.Int64N(3),
 		"deliveries":      g.recent(),
+		"rules":           map[string]any{"max_attempts": g.Int64N(3), "backoff": g.Int64N(2)},
 	}
 }
 
@@ -96,6 +98,13 @@ func (g *eventGenerator) cursors(topic, group string) []model.EventCursor {
 		return t.Groups[group].Cursors
 	}
 	return nil
+}
+
+func (g *eventGenerator) hasRules(topic, group, member string) (has bool) {
+	if g.cursors(topic, group) != nil {
+		_, has = g.Topics[topic].Groups[group].MemberRules[member]
+	}
+	return has
 }
 
 // sendOptions make some calls wait for room, which other threads may make meanwhile.
@@ -140,13 +149,16 @@ func (g *eventGenerator) positions(cursors []model.EventCursor, member string, f
 // settlements returns settlements for up to two partitions that have a delivery of next_at in
 // flight to the member. The broker may have numbered it differently from the model, so there is a
 // settlement for each recent number.
-func (g *eventGenerator) settlements(cursors []model.EventCursor, member string) []any {
+func (g *eventGenerator) settlements(cursors []model.EventCursor, member string, hasRules bool) []any {
 	list := []any{}
 	for _, p := range g.Perm(len(cursors)) {
 		if cursors[p].Delivery == 0 || cursors[p].Owner != member || len(list) > 8 {
 			continue
 		}
 		outcome, rest := pick(g.drawer, "ack", "ack", "retry", "reject", "reject", "release"), pick[int64](g.drawer, 0, 0, 1)
+		if hasRules && g.chance(60) {
+			outcome, rest = "fail", 0
+		}
 		for _, number := range g.recent() {
 			list = append(list, []any{int64(p), number, outcome, rest})
 		}

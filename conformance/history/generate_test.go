@@ -1,9 +1,11 @@
 package history_test
 
 import (
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
@@ -87,6 +89,20 @@ func TestScript_ForASurfaceWithoutBatches(t *testing.T) {
 		assert.NotEmpty(t, single.Threads[7])
 	}
 	assert.Positive(t, batches)
+}
+
+func TestScript_ForASurfaceWithoutRules(t *testing.T) {
+	var with, without string
+	for seed := range uint64(30) {
+		s, err := history.Generate("event", seed, 4, 25)
+		require.NoError(t, err)
+		with += fmt.Sprint(s.For([]string{surface.Next, surface.JoinWith}).Threads)
+		without += fmt.Sprint(s.For([]string{surface.Next}).Threads)
+	}
+	for _, word := range []string{"join_with", "fail"} {
+		assert.True(t, strings.Contains(with, word), word)
+		assert.False(t, strings.Contains(without, word), word)
+	}
 }
 
 func countBatches(s history.Script) (n int) {

@@ -75,6 +75,7 @@ func (s Script) For(features []string) Script {
 		var possible []corpus.Call
 		for _, call := range calls {
 			switch op, _ := system.Find(call.Op); {
+			case settlesWithFail(call) && !slices.Contains(features, surface.JoinWith): // dropped
 			case op.Feature == "" || slices.Contains(features, op.Feature):
 				possible = append(possible, call)
 			case singleOf[call.Op] != "":
@@ -84,6 +85,10 @@ func (s Script) For(features []string) Script {
 		s.Threads[i] = possible
 	}
 	return s
+}
+
+func settlesWithFail(call corpus.Call) bool {
+	return call.Op == "next_at" && slices.ContainsFunc(call.Args[3].([]any), func(s any) bool { return s.([]any)[2] == "fail" })
 }
 
 func (s Script) lists() [][]corpus.Call { return append([][]corpus.Call{s.Before}, s.Threads...) }

@@ -48,6 +48,8 @@ type EventGroup struct {
 	First       map[string]int // member => partition where its next_at begins, if not 0 (EX-02)
 	DeadLetters []EventLetter  // in the order in which they were rejected (EX-07)
 	Again       []EventLetter  // dead letters that are offered again (EX-08)
+
+	MemberRules map[string]MemberRules // of the members that have rules (EX-19)
 }
 
 // An EventLetter is a dead letter as next_at returned it the last time. If it is offered
@@ -103,6 +105,7 @@ func (e *Event) Call(op string, args []any) (any, error) {
 var eventOperations = map[string]func(*Event, eventCall) any{
 	"create":       (*Event).create,
 	"join":         (*Event).join,
+	"join_with":    (*Event).joinWith,
 	"leave":        (*Event).leave,
 	"delete_group": (*Event).deleteGroup,
 	"publish":      (*Event).publish,
@@ -165,7 +168,7 @@ func (e *Event) join(c eventCall) any {
 }
 
 func (e *Event) newGroup(topic *EventTopic) *EventGroup {
-	group := &EventGroup{First: map[string]int{}}
+	group := &EventGroup{First: map[string]int{}, MemberRules: map[string]MemberRules{}}
 	for _, partition := range topic.Partitions {
 		start := e.Rules.Start(partition)
 		group.Cursors = append(group.Cursors, EventCursor{Committed: start, InFlight: NoDelivery})
@@ -183,6 +186,7 @@ func (e *Event) leave(c eventCall) any {
 	}
 	group.Members = slices.DeleteFunc(group.Members, func(m string) bool { return m == c.member })
 	delete(group.First, c.member)
+	delete(group.MemberRules, c.member)
 	e.rebalance(topic, group)
 	return true
 }

@@ -24,6 +24,7 @@ type eventCall struct {
 	outcome                       string
 	deliveries                    []int64
 	key, attributes               string // of send
+	rules                         MemberRules
 }
 
 // judgeNew validates the capacity (EB-01) and max_payload.
@@ -81,6 +82,11 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 		if group := topic.Groups[c.group]; group == nil || !slices.Contains(group.Members, c.member) {
 			return &InvalidArgument{"member", strconv.Quote(c.member) + " is not in the group"}
 		}
+		return judgeFail(c, topic.Groups[c.group])
+	case "join_with":
+		if group := topic.Groups[c.group]; group != nil && slices.Contains(group.Members, c.member) {
+			return &InvalidArgument{"member", strconv.Quote(c.member) + " is already in the group"}
+		}
 	case "wait_idle":
 		if topic.Groups[c.group] == nil {
 			return &InvalidArgument{"group", strconv.Quote(c.group) + " does not exist"}
@@ -137,6 +143,8 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 	case "settlements":
 		c.listed = name
 		c.batch, err = e.judgeBatch(name, value, surface.Settlement)
+	case "rules":
+		c.rules, err = e.judgeMemberRules(value)
 	case "delivery":
 		c.delivery, err = integer(name, value, e.Rules.Delivery)
 	case "outcome":
@@ -146,7 +154,7 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 		}
 	case "rest":
 		limits := e.Rules.Rest
-		if c.outcome == "keep" {
+		if c.outcome == "keep" || c.outcome == "fail" {
 			limits = Range{0, 0}
 		}
 		c.rest, err = integer(name, value, limits)

@@ -54,8 +54,8 @@ func (e *Event) rests(c eventCall) (ends []int64) {
 	return slices.Sorted(slices.Values(ends))
 }
 
-// settle returns 1, 0 if the delivery is not in flight (EX-04), or -1 if there is no room
-// for another dead letter (EX-07).
+// settle returns 1, 0 if the delivery is not in flight (EX-04), -1 if there is no room
+// for another dead letter (EX-07), or 2 if the member's rules make a dead letter (EX-19).
 func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int64 {
 	cursor := &group.Cursors[s.partition]
 	if !e.Rules.MaySettle(*cursor, c.member, s.delivery) {
@@ -65,6 +65,9 @@ func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int
 		return 1
 	}
 	again, result := cursor.InFlight == LetterInFlight, int64(1)
+	if rules, has := group.MemberRules[c.member]; has && (s.outcome == "fail" || s.outcome == "retry") {
+		s, result = e.afterFailure(rules, s, group.inFlight(topic, s.partition).Attempt)
+	}
 	if s.outcome == "reject" && !again && !e.Rules.HasRoom(e, group, s.partition) {
 		s.outcome, s.rest, result = "retry", max(s.rest, leastRest), -1
 	}

@@ -21,6 +21,8 @@ type EventRules struct {
 	Timeout        Range                 // EX-12
 	Delivery       Range                 // EX-04, the number of a delivery
 	Rest           Range                 // EX-06
+	MaxAttempts    Range                 // EX-19
+	Backoff        Range                 // EX-19
 
 	Identifier func(name string) bool
 	Payload    func(payload string, limit int64) bool
@@ -60,6 +62,11 @@ type EventRules struct {
 	HasRoom func(e *Event, group *EventGroup, partition int) bool
 	// Sought returns the cursor after a seek (EX-09).
 	Sought func(cursor EventCursor, offset int64) EventCursor
+
+	// IsLast reports whether the record becomes a dead letter if this attempt fails. Otherwise
+	// BackoffAfter returns the rest (EX-19).
+	IsLast       func(rules MemberRules, attempt int64) bool
+	BackoffAfter func(rules MemberRules, attempt int64) int64
 }
 
 // CorrectEventRules returns the rules of the contract.
@@ -95,6 +102,10 @@ func CorrectEventRules() EventRules {
 		MaySettle:      hasNumber,
 		HasRoom:        keepsFewLetters,
 		Sought:         moveTo,
+		MaxAttempts:    Range{0, math.MaxInt32},
+		Backoff:        Range{0, 86_400_000},
+		IsLast:         reachesLimit,
+		BackoffAfter:   doubled,
 	}
 }
 

@@ -39,11 +39,14 @@ func (p *EventPartition) String() string {
 	return fmt.Sprintf("retains %d, next %d", retained, p.Next)
 }
 
-// letters returns what only next_at and settlements change. It is "" for other groups.
+// letters returns what only join_with, next_at and settlements change. It is "" for other groups.
 func (g *EventGroup) letters() string {
 	var b strings.Builder
 	if len(g.First) > 0 {
 		fmt.Fprintf(&b, ", next_at begins with %v", g.First)
+	}
+	if len(g.MemberRules) > 0 {
+		fmt.Fprintf(&b, ", rules %+v", g.MemberRules)
 	}
 	if len(g.DeadLetters) > 0 {
 		fmt.Fprintf(&b, ", dead letters %v", g.DeadLetters)

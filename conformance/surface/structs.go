@@ -13,7 +13,9 @@ var (
 	Settlement = &Tuple{"settlement", []Param{
 		{"partition", Int32}, {"delivery", Int64}, {"outcome", SettlementOutcome}, {"rest", Time},
 	}}
-	SettlementOutcome = &Choice{"settlement outcome", []any{"ack", "retry", "reject", "release", "keep"}, true}
+	SettlementOutcome = &Choice{"settlement outcome", []any{"ack", "retry", "reject", "release", "keep", "fail"}, true}
+	// MemberRules say what follows a failed attempt of a member.
+	MemberRules = &Options{"member rules", []Param{{"max_attempts", Int32}, {"backoff", Time}}}
 
 	ConsumerRecord = &Struct{"consumer record", []Param{
 		{"topic", Identifier}, {"partition", Int32}, {"offset", Int64}, {"payload", Text}, {"attempt", Int32}, {"delivery", Int64},

@@ -101,6 +101,9 @@ func (Call) isType()     {}
 // IsString reports whether values of the type are strings.
 func (s Scalar) IsString() bool { return s == Identifier || s == Text || s == String }
 
+// IsFail reports whether an argument of this type and value is the outcome that needs [JoinWith].
+func IsFail(t Type, value any) bool { return t == SettlementOutcome && value == "fail" }
+
 // IsLong reports whether an argument of this type and value needs [LongIntegers].
 func IsLong(t Type, value any) bool {
 	n, ok := value.(int64)

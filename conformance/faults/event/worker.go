@@ -7,7 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/model"
 )
 
-// next_at, dead letters, seek and delete_topic.
+// next_at, dead letters, rules, seek and delete_topic.
 var workers = []fault{
 	{
 		What: "A late settlement ends the partition's next delivery.",
@@ -92,5 +92,20 @@ var workers = []fault{
 			e.Deliveries = 0
 			return result
 		}, "delete_topic"),
+	}, {
+		What: "A record that has had more attempts than the rules allow never becomes a dead letter.",
+		Rules: func(r *rules) {
+			r.IsLast = func(m model.MemberRules, attempt int64) bool { return attempt == m.MaxAttempts }
+		},
+	}, {
+		What: "The back-off doubles without a limit.",
+		Rules: func(r *rules) {
+			r.BackoffAfter = func(m model.MemberRules, attempt int64) int64 { return m.Backoff << (attempt - 1) }
+		},
+	}, {
+		What: "A back-off is never longer than ten seconds.",
+		Rules: func(r *rules) {
+			r.BackoffAfter = func(m model.MemberRules, attempt int64) int64 { return min(correct.BackoffAfter(m, attempt), 10_000) }
+		},
 	},
 }
