@@ -46,7 +46,7 @@ func (l *streamLog) Append(data []byte) error {
 }
 
 // Tail creates a consumer for each call, which the server deletes when its subscription has ended.
-// The ordered consumer of nats.go stalled for minutes when servers were killed.
+// It avoids the ordered consumer of nats.go, which can stall for minutes after a server is killed.
 func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Entry) error) error {
 	messages := make(chan *nats.Msg, tailBuffer)
 	inbox, receipts := l.conn.NewInbox(), l.conn.NewInbox()

@@ -47,9 +47,9 @@
 //
 // # Why bbolt
 //
-// Pebble, a log-structured tree, was measured with the same task. With the same
-// safety, it needs a fifth of bbolt's processor time per message; with sync, bbolt
-// takes up to 1.5 times as long. Pebble was not chosen, because
+// For the same task and with the same safety, Pebble, a log-structured tree,
+// needs a fifth of bbolt's processor time per message; with sync, bbolt
+// takes up to 1.5 times as long. Pebble does not fit, because
 //
 //   - without sync, a call returns before the operating system has its changes,
 //     so they are lost if the process is killed;
