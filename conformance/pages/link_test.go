@@ -27,7 +27,9 @@ func TestLinks(t *testing.T) {
 	for _, page := range pages(t) {
 		text := fenced.ReplaceAllString(read(t, page), "")
 		for _, found := range reference.FindAllStringSubmatch(text, -1) {
-			assert.True(t, strings.Contains(text, "\n["+found[1]+"]: "), "%s does not define [%s]", page, found[1])
+			if !strings.Contains(text, "\n["+found[1]+"]: ") { // assert would print the whole page
+				t.Errorf("%s does not define [%s]", page, found[1])
+			}
 		}
 		for _, found := range link.FindAllStringSubmatch(text, -1) {
 			links++
