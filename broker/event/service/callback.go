@@ -1,0 +1,96 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// callbacks is the state of the thread that calls on_assigned and on_revoked.
+type callbacks struct {
+	due     []Callback
+	owned   []int    // after all callbacks that are due
+	running string   // name of the callback that the thread is calling, or ""
+	failure *Failure // of that call
+	gone    bool     // the member has left
+	done    bool     // the thread has got the end, or there is no thread
+}
+
+// A Callback is the result of [Service.NextCallback]. If it has no partitions and is not the end, repeat
+// the call.
+type Callback struct {
+	Partitions []int // in ascending order
+	Revoked    bool  // otherwise they are assigned
+	End        bool
+}
+
+func (c *callbacks) add(revoked, assigned []int) {
+	if len(revoked) > 0 {
+		c.due = append(c.due, Callback{Partitions: revoked, Revoked: true})
+	}
+	if len(assigned) > 0 {
+		c.due = append(c.due, Callback{Partitions: assigned})
+	}
+	kept := slices.DeleteFunc(slices.Clone(c.owned), func(p int) bool { return slices.Contains(revoked, p) })
+	c.owned = slices.Sorted(slices.Values(append(kept, assigned...)))
+}
+
+// NextCallback notes that the last callback has finished, and waits at most for the slice until the
+// service gets or loses partitions.
+func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
+	if !s.options.Callbacks {
+		return Callback{}, &broker.ArgumentError{Argument: "service", Reason: "was created without callbacks"}
+	}
+	next, err := s.takeCallback()
+	if err != nil || next.End || next.Partitions != nil {
+		return next, err
+	}
+	ctx := s.present
+	if slice != Forever {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, slice)
+		defer cancel()
+	}
+	revoked, assigned, err := s.member.NextRebalance(ctx)
+	gone := err != nil && (s.hasLeft() || !errors.Is(err, context.DeadlineExceeded))
+	if gone {
+		s.noteGone(err)
+	}
+	s.locked(func() {
+		if s.callback.gone = s.callback.gone || gone; gone {
+			revoked = s.callback.owned
+		}
+		s.callback.add(revoked, assigned)
+	})
+	return s.takeCallback()
+}
+
+func (s *Service) takeCallback() (next Callback, err error) {
+	s.locked(func() {
+		s.endCallback()
+		switch c := &s.callback; {
+		case s.phase < joined:
+			err = errNotJoined
+		case len(c.due) > 0 && !c.done:
+			next, c.due, c.running = c.due[0], c.due[1:], "on_assigned"
+			if next.Revoked {
+				c.running = "on_revoked"
+			}
+		case c.gone || c.done:
+			next.End, c.done = true, true
+		}
+	})
+	return next, err
+}
+
+// endCallback notes that no callback is running. The caller holds the lock.
+func (s *Service) endCallback() {
+	c := &s.callback
+	if c.failure != nil {
+		s.finishFailure(c.failure)
+	}
+	c.running, c.failure = "", nil
+}

@@ -1,0 +1,118 @@
+package service
+
+import "sync"
+
+// A Caller says which code of a service makes a call. It is the zero value for all other code. The
+// binding finds it out, because a thread of the system says nothing about coroutines or virtual threads.
+type Caller struct {
+	Service  *Service
+	Delivery int64 // of the handler, or 0 for a callback
+}
+
+// blocksGroup reports whether a wait for the caller's group to be idle would wait for the caller.
+func (c Caller) blocksGroup() bool {
+	if c.Service == nil {
+		return false
+	}
+	s := c.Service
+	s.mu.Lock()
+	d := s.held[c.Delivery]
+	failed := d != nil && d.failure != nil
+	s.mu.Unlock()
+	if d == nil || d.late.Load() {
+		return false
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return failed || !d.settled
+}
+
+// A wait is a call that waits for a service.
+type wait struct {
+	caller   Caller
+	target   *Service
+	forEnd   bool // waits for all handlers and callbacks of the target
+	forGroup bool // waits for all records of the target's group
+	blocks   bool // see Caller.blocksGroup
+
+	// Only a drain has these.
+	refused chan struct{} // gets a value when a record of the group has found no room among the dead letters
+	full    map[int]int64 // partition => offset of that record; guarded by the lock of waits
+}
+
+// waitsFor reports whether w cannot end before the caller of other goes on.
+func (w *wait) waitsFor(other *wait) bool {
+	caller := other.caller.Service
+	return caller != nil && (w.forEnd && caller == w.target || w.forGroup && other.blocks && caller.group == w.target.group)
+}
+
+// waits has the waits of all services of the process, because handlers may wait for services of any broker.
+var waits = waitSet{all: map[*wait]bool{}}
+
+type waitSet struct {
+	mu  sync.Mutex
+	all map[*wait]bool
+}
+
+// begin adds the wait, or returns false if its caller would wait for itself, also through other waits.
+func (set *waitSet) begin(w *wait) bool {
+	w.blocks = w.caller.blocksGroup()
+	set.mu.Lock()
+	defer set.mu.Unlock()
+	if w.caller.Service != nil && set.leadsTo(w, w, map[*wait]bool{}) {
+		return false
+	}
+	set.all[w] = true
+	return true
+}
+
+func (set *waitSet) leadsTo(from, goal *wait, visited map[*wait]bool) bool {
+	if from.waitsFor(goal) {
+		return true
+	}
+	visited[from] = true
+	for next := range set.all {
+		if !visited[next] && from.waitsFor(next) && set.leadsTo(next, goal, visited) {
+			return true
+		}
+	}
+	return false
+}
+
+func (set *waitSet) end(w *wait) {
+	set.mu.Lock()
+	defer set.mu.Unlock()
+	delete(set.all, w)
+}
+
+// noteNoRoom tells the drains of the group that a record has found no room among the dead letters.
+func (set *waitSet) noteNoRoom(group Group, partition int, offset int64) {
+	set.mu.Lock()
+	defer set.mu.Unlock()
+	for w := range set.all {
+		if w.refused == nil || w.target.group != group {
+			continue
+		}
+		if w.full == nil {
+			w.full = map[int]int64{}
+		}
+		w.full[partition] = offset
+		select {
+		case w.refused <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// isBlocked reports whether, since the drain began, the first record of every partition that has records
+// has found no room among the dead letters.
+func (set *waitSet) isBlocked(w *wait, backlog Backlog) bool {
+	set.mu.Lock()
+	defer set.mu.Unlock()
+	for i, p := range backlog.Partitions {
+		if offset, full := w.full[i]; p.Lag > 0 && (!full || offset != p.Committed) {
+			return false
+		}
+	}
+	return true
+}

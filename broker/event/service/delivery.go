@@ -1,0 +1,128 @@
+package service
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A Delivery is a record that a worker holds, or has held.
+type Delivery struct {
+	Record
+	Handler Handler // from Options.Attach, or nil
+
+	late atomic.Bool // a stop has given up on its handler; set under the service's lock
+
+	// The service's lock guards these.
+	failure  *Failure // of its handler
+	handled  bool     // only the log entry of the failure is left to do
+	stopping bool     // its handler has stopped the service
+
+	mu      sync.Mutex // held while a call settles the record; guards settled
+	settled bool       // by its worker, not by the end of the delivery
+}
+
+func (d *Delivery) settlement(outcome Outcome, rest time.Duration) Settlement {
+	return Settlement{d.Partition, d.Delivery, outcome, rest}
+}
+
+// acknowledgement marks the record as settled, and returns the settlement that the caller must carry
+// out. That is none if d is nil or was settled before.
+func (d *Delivery) acknowledgement() Settlement {
+	if d == nil {
+		return Settlement{}
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.settled {
+		return Settlement{}
+	}
+	d.settled = true
+	return d.settlement(Ack, 0)
+}
+
+func (s *Service) find(number int64) *Delivery {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.held[number]
+}
+
+// Settle settles a record that a worker holds, and reports whether that is known to count. With
+// [Keep], it reports whether the record may still be in flight. The outcome and the rest must be valid.
+func (s *Service) Settle(number int64, outcome Outcome, rest time.Duration) (bool, *notice.Entry) {
+	d := s.find(number)
+	if d == nil {
+		return false, nil
+	}
+	if outcome == Keep {
+		result := s.check(context.Background(), d)
+		return result != late && result != settledBefore, nil
+	}
+	result := s.settle(context.Background(), d, outcome, rest)
+	return result > late || result == noRoom, s.checkRoom(d, result)
+}
+
+// Revoked reports whether the record was taken away before its worker settled it.
+func (s *Service) Revoked(d *Delivery) bool { return s.check(context.Background(), d) == late }
+
+// check returns the result that a settlement would have, but never noRoom or deadLettered.
+func (s *Service) check(ctx context.Context, d *Delivery) Result {
+	result := late
+	if !d.late.Load() {
+		result = s.tell(ctx, d.settlement(Keep, 0))
+	}
+	if result != late && result != unanswered {
+		return result
+	}
+	d.mu.Lock() // only now, so that a question does not delay a settlement
+	defer d.mu.Unlock()
+	if d.settled {
+		return settledBefore
+	}
+	return result
+}
+
+// settle ends the delivery. The first settlement counts.
+func (s *Service) settle(ctx context.Context, d *Delivery, outcome Outcome, rest time.Duration) Result {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.settled {
+		return settledBefore
+	}
+	if d.late.Load() {
+		return late
+	}
+	result := s.tell(ctx, d.settlement(outcome, rest))
+	d.settled = result != late
+	return result
+}
+
+func (s *Service) tell(ctx context.Context, settlement Settlement) Result {
+	result, err := s.member.Settle(ctx, settlement)
+	switch {
+	case err == nil:
+		return result
+	case remote.IsOutage(err):
+		return unanswered
+	}
+	return late // the member has left, or the broker is closed
+}
+
+// checkRoom returns an entry if the record found no room among the dead letters, and tells the calls
+// that drain the group.
+func (s *Service) checkRoom(d *Delivery, result Result) *notice.Entry {
+	if result != noRoom {
+		return nil
+	}
+	waits.noteNoRoom(s.group, d.Partition, d.Offset)
+	return s.warning("dead letters are full", d.position()...)
+}
+
+func (d *Delivery) position() []slog.Attr {
+	return []slog.Attr{slog.Int("partition", d.Partition), slog.Int64("offset", d.Offset), slog.Int("attempt", d.Attempt)}
+}

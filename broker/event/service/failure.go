@@ -1,0 +1,177 @@
+package service
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A Failure is a failure of the user's code. [Service.WaitIdle] returns the first one when its thread
+// has logged it and has called the service again.
+type Failure struct {
+	Err    error
+	Record *Record // nil for a callback
+
+	reported bool // guarded by the service's lock
+}
+
+// A Verdict says what the service makes of a failure.
+type Verdict int
+
+// The verdicts.
+const (
+	Ignored      Verdict = iota // the record was taken away before, so its handler has not failed
+	Counted                     // a failure
+	CountedFirst                // the failure that WaitIdle will return
+)
+
+// FailHandler reports that the handler of a delivery has failed, and settles the record. The worker
+// still holds it until it calls [Service.Next], so that a stop does not return before the entry is logged.
+//
+// With Options.OnError, there is no entry, and only Next settles the record.
+func (s *Service) FailHandler(number int64, err error) (Verdict, *notice.Entry) {
+	s.mu.Lock()
+	d := s.held[number]
+	if d == nil || d.late.Load() || d.failure != nil || d.handled {
+		s.mu.Unlock()
+		return Ignored, nil
+	}
+	s.calls++
+	s.failing++ // before the settlement, which may end a WaitIdle
+	s.mu.Unlock()
+
+	var result Result
+	if s.options.OnError {
+		result = s.check(s.taking, d)
+	} else {
+		result = s.settle(s.taking, d, Fail, 0)
+	}
+	verdict := Ignored
+	s.locked(func() {
+		s.endCall()
+		d.handled = result == late || !s.options.OnError
+		if result == late || s.held[number] != d || d.failure != nil {
+			s.failing--
+			return
+		}
+		d.failure = &Failure{Err: err, Record: &d.Record}
+		verdict = s.count(d.failure)
+	})
+	if verdict == Ignored || s.options.OnError {
+		return verdict, nil
+	}
+	return verdict, s.describeFailure(d, result, err)
+}
+
+func (s *Service) describeFailure(d *Delivery, result Result, err error) *notice.Entry {
+	e := s.checkRoom(d, result)
+	if e == nil {
+		e = s.warning("handler failed", append(d.position(), s.consequence(d, result)...)...)
+	}
+	e.Attributes = append(e.Attributes, slog.Any("error", err))
+	return e
+}
+
+func (s *Service) consequence(d *Delivery, result Result) []slog.Attr {
+	switch result {
+	case deadLettered:
+		return []slog.Attr{slog.String("then", "dead letter")}
+	case settledBefore:
+		return []slog.Attr{slog.String("then", "nothing")}
+	case unanswered:
+		return []slog.Attr{slog.String("then", "unknown")}
+	}
+	return []slog.Attr{slog.String("then", "retry"), slog.Duration("backoff", s.member.BackoffAfter(d.Attempt))}
+}
+
+// settleReported settles a failure that the binding has reported itself.
+func (s *Service) settleReported(number int64) *notice.Entry {
+	s.mu.Lock()
+	d := s.held[number]
+	if d == nil || d.failure == nil || d.handled || d.late.Load() {
+		s.mu.Unlock()
+		return nil
+	}
+	d.handled = true
+	s.calls++
+	s.mu.Unlock()
+	defer s.locked(s.endCall)
+	return s.checkRoom(d, s.settle(s.taking, d, Fail, 0))
+}
+
+// FailOnError returns the entry for a failure of the code that reports failures.
+func (s *Service) FailOnError(err error) *notice.Entry { return s.describeCallback("on_error", err) }
+
+// FailCallback reports that the running callback has failed. The service goes on.
+func (s *Service) FailCallback(err error) (verdict Verdict, entry *notice.Entry) {
+	s.locked(func() {
+		c := &s.callback
+		if c.running == "" || c.failure != nil {
+			return
+		}
+		s.failing++
+		c.failure = &Failure{Err: err}
+		verdict, entry = s.count(c.failure), s.describeCallback(c.running, err)
+	})
+	return verdict, entry
+}
+
+func (s *Service) describeCallback(name string, err error) *notice.Entry {
+	return s.warning("callback failed", slog.String("callback", name), slog.Any("error", err))
+}
+
+// A Crash is the reason of a service that has ended because one of its threads could not go on.
+type Crash struct{ Err error }
+
+func (c *Crash) Error() string { return c.Err.Error() }
+
+// CallbackThread is what the thread of the callbacks passes to [Service.FailWorker].
+const CallbackThread = -1
+
+// FailWorker ends the service because a thread cannot go on. number is the delivery that the thread
+// holds, 0, or [CallbackThread].
+func (s *Service) FailWorker(number int64, err error) (entry *notice.Entry) {
+	s.locked(func() {
+		entry = s.setReason(&Crash{err})
+		s.drop(number) // leaving gives it back
+		if number == CallbackThread {
+			s.endCallback()
+			s.callback.done = true
+		}
+	})
+	s.Stop()
+	return entry
+}
+
+// count keeps the failure for WaitIdle if it is the first. The caller holds the lock.
+func (s *Service) count(f *Failure) Verdict {
+	if s.failure != nil {
+		return Counted
+	}
+	s.failure = f
+	return CountedFirst
+}
+
+// finishFailure notes that the thread has reported its failure. The caller holds the lock.
+func (s *Service) finishFailure(f *Failure) {
+	s.failing--
+	f.reported = true
+	s.update()
+}
+
+// ClearFailure makes the next failure the first. Call it with the result of [Service.WaitIdle].
+func (s *Service) ClearFailure(f *Failure) {
+	s.locked(func() {
+		if s.failure == f {
+			s.failure = nil
+		}
+	})
+}
+
+// awaitReports waits until no thread is reporting a failure, or the first failure is reported.
+func (s *Service) awaitReports(ctx context.Context) bool {
+	return s.await(ctx, func() bool { return s.failing == 0 || s.hasFailure() })
+}
+
+func (s *Service) hasFailure() bool { return s.failure != nil && s.failure.reported }

@@ -1,0 +1,109 @@
+package service
+
+import (
+	"context"
+	"time"
+)
+
+// A Member is the membership of a service in its group. Package event implements it for every home
+// of the broker. Only Closed may be called before Join has succeeded.
+type Member interface {
+	// Join adds a new member with the rules of the service's options.
+	Join(ctx context.Context) error
+	// Settle carries out the settlement, if it has a delivery. It fails if the member is gone.
+	Settle(ctx context.Context, s Settlement) (Result, error)
+	// Next is Settle, but then waits for a record, like event.Consumer.AppendNext. If it takes none, the
+	// record has no delivery.
+	Next(ctx context.Context, s Settlement, timeout time.Duration) (Record, error)
+	// Wait returns when Next need not wait.
+	Wait(ctx context.Context) error
+	// NextRebalance waits until the member's partitions change.
+	NextRebalance(ctx context.Context) (revoked, assigned []int, err error)
+	// WatchDeliveries returns a channel that is closed when another call may have ended a delivery of
+	// the member. It is nil if the member has left.
+	WatchDeliveries() <-chan struct{}
+	// WaitIdle waits until the group has settled every record.
+	WaitIdle(ctx context.Context) error
+	// Backlog returns what the group has not settled.
+	Backlog(ctx context.Context) (Backlog, error)
+	// BackoffAfter returns the back-off that the broker chooses after this failed attempt.
+	BackoffAfter(attempt int) time.Duration
+	// Hurry makes all calls wait only briefly for a cluster from now on.
+	Hurry()
+	// Leave removes the member, which gives back its records.
+	Leave() error
+	// Closed reports whether the broker is closed.
+	Closed() bool
+}
+
+// A Record is a record in flight.
+type Record struct {
+	Partition           int
+	Offset              int64
+	Payload, Attributes string
+	Attempt             int
+	Delivery            int64
+}
+
+// A Settlement is an event.Settlement.
+type Settlement struct {
+	Partition int
+	Delivery  int64
+	Outcome   Outcome
+	Rest      time.Duration
+}
+
+// An Outcome is an event.Outcome.
+type Outcome string
+
+// The outcomes that a service chooses itself.
+const (
+	Ack     Outcome = "ack"
+	Fail    Outcome = "fail"
+	Release Outcome = "release"
+	Keep    Outcome = "keep"
+)
+
+// A Result is what the broker says to a settlement, for example event.Settled.
+type Result int
+
+const (
+	late         Result = 0
+	noRoom       Result = -1
+	deadLettered Result = 2
+
+	// The broker does not have these two.
+	unanswered    Result = -2 // by a cluster, which carries it out if it comes back
+	settledBefore Result = -3 // by the worker
+)
+
+// A Backlog is the state of a group.
+type Backlog struct {
+	Members    int
+	Partitions []Partition
+}
+
+// A Partition is the state of a group in one partition.
+type Partition struct {
+	Committed       int64
+	Lag             int
+	Owned, InFlight bool // Owned by this member
+}
+
+// count returns the sum of a number over all partitions.
+func (b Backlog) count(of func(Partition) int) (sum int) {
+	for _, p := range b.Partitions {
+		sum += of(p)
+	}
+	return sum
+}
+
+func (p Partition) unsettled() int { return p.Lag }
+
+// waiting returns the number of records that are not in flight.
+func (p Partition) waiting() int {
+	if p.InFlight {
+		return p.Lag - 1
+	}
+	return p.Lag
+}

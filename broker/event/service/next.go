@@ -1,0 +1,222 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A Step is the result of [Service.Next]. If it has no delivery and is not the end, repeat the call.
+type Step struct {
+	Delivery *Delivery     // the worker holds it until it passes its number to Next or Finish
+	Entry    *notice.Entry // to log
+	End      bool
+	Err      error // why a loop has ended, unless it has stopped or timed out
+}
+
+// Next finishes the delivery with the number last, and waits for a record. Finishing acknowledges the
+// record, unless it is settled or has failed. Nothing is finished if the worker does not hold last,
+// so the call can be repeated.
+//
+// The timeout ends a loop. The slice limits only this call. Each may be [Forever].
+func (s *Service) Next(last int64, timeout, slice time.Duration) Step {
+	if s.options.OnError {
+		if entry := s.settleReported(last); entry != nil {
+			return Step{Entry: entry}
+		}
+	}
+	s.mu.Lock()
+	if s.phase < joined {
+		s.mu.Unlock()
+		return Step{End: true, Err: errNotJoined}
+	}
+	s.calls++
+	d, scans := s.drop(last), s.scans
+	s.mu.Unlock()
+
+	record, step := s.take(d.acknowledgement(), timeout, slice)
+	if record.Delivery == 0 {
+		return s.endNext(step)
+	}
+	return s.hold(record, scans)
+}
+
+// take returns a record, or else the step.
+func (s *Service) take(done Settlement, timeout, slice time.Duration) (Record, Step) {
+	if done.Delivery == 0 && s.isStopping() {
+		return Record{}, Step{End: true}
+	}
+	wait, sliced := timeout, slice != Forever && (timeout == Forever || slice < timeout)
+	if sliced {
+		wait = slice
+	}
+	record, err := s.member.Next(s.taking, done, wait)
+	switch {
+	case record.Delivery != 0:
+		return record, Step{}
+	case s.isStopping():
+		return record, Step{End: true}
+	case err != nil:
+		return record, s.stepAfter(err, timeout)
+	case sliced || timeout == Forever: // if the member is gone, the next call says so
+		return record, Step{}
+	}
+	return record, s.timeOut(timeout)
+}
+
+// stepAfter returns the step after a call has failed. Without a timeout, a worker waits for the end
+// of an outage; the connection keeps its settlement until then.
+func (s *Service) stepAfter(err error, timeout time.Duration) Step {
+	switch outage := remote.IsOutage(err); {
+	case outage && timeout == Forever:
+		return Step{Entry: s.warning("waiting for the cluster", slog.Any("error", err))}
+	case outage || s.options.Loop && !errors.Is(err, broker.ErrClosed):
+		return Step{End: true, Err: err}
+	}
+	s.noteGone(err)
+	if s.options.Loop {
+		return Step{End: true, Err: err}
+	}
+	return Step{End: true}
+}
+
+// timeOut returns the last step of a loop that has got no record in time.
+func (s *Service) timeOut(timeout time.Duration) Step {
+	var backlog Backlog
+	_, err := s.member.Settle(s.taking, Settlement{}) // the wait also ends if the member is gone
+	if err == nil {
+		backlog, err = s.member.Backlog(s.taking)
+	}
+	if err != nil && !s.isStopping() {
+		return s.stepAfter(err, timeout)
+	}
+	records := backlog.count(func(p Partition) int {
+		if p.Owned && !p.InFlight {
+			return p.Lag
+		}
+		return 0
+	})
+	if records == 0 {
+		return Step{End: true}
+	}
+	return Step{End: true, Entry: s.warning("loop timed out while records wait", slog.Int("records", records))}
+}
+
+// endNext ends a call of Next that has no record.
+func (s *Service) endNext(step Step) Step {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.endCall()
+	if step.End && s.unlogged != nil {
+		step, s.unlogged = Step{Entry: s.unlogged}, nil
+	}
+	return step
+}
+
+// endCall ends a call that calls counts. The caller holds the lock.
+func (s *Service) endCall() {
+	s.calls--
+	if s.isStopping() {
+		s.update()
+	}
+}
+
+// hold ends a call of Next that has taken a record. scans is the value of s.scans before that.
+func (s *Service) hold(record Record, scans int) Step {
+	d := &Delivery{Record: record}
+	if s.options.Attach != nil {
+		d.Handler = s.options.Attach(d)
+	}
+	s.mu.Lock()
+	if s.isStopping() {
+		s.mu.Unlock()
+		s.tell(s.taking, d.settlement(Release, 0))
+		return s.endNext(Step{End: true})
+	}
+	s.held[d.Delivery] = d
+	s.calls--
+	missed := s.scans != scans
+	s.mu.Unlock()
+	if missed && s.Revoked(d) { // before the watcher knew the record
+		s.locked(func() { s.drop(d.Delivery) })
+		return Step{}
+	}
+	return Step{Delivery: d}
+}
+
+// drop removes a delivery from held. It returns nil if there is nothing to settle. The caller holds
+// the lock, and calls update later.
+func (s *Service) drop(number int64) *Delivery {
+	d := s.held[number]
+	if d == nil {
+		return nil
+	}
+	delete(s.held, number)
+	if d.Handler != nil {
+		d.Handler.Cancel()
+	}
+	if d.failure != nil {
+		s.finishFailure(d.failure)
+	}
+	if d.late.Load() {
+		return nil
+	}
+	return d
+}
+
+// Finish finishes a delivery with this outcome, unless it is settled, and takes no other record. It
+// waits only briefly for a cluster.
+func (s *Service) Finish(number int64, outcome Outcome) *notice.Entry {
+	s.mu.Lock()
+	s.calls++
+	d := s.drop(number)
+	s.mu.Unlock()
+	defer s.locked(s.endCall)
+	if d == nil {
+		return nil
+	}
+	return s.checkRoom(d, s.settle(expired(), d, outcome, 0))
+}
+
+// watch cancels the handlers whose deliveries have ended without them. When the workers have
+// finished, it leaves the group.
+func (s *Service) watch() {
+	for {
+		var moved <-chan struct{}
+		if s.options.Attach != nil {
+			moved = s.member.WatchDeliveries() // before the look, so that no change is missed
+			for !s.hasLeft() && !s.cancelRevoked() {
+			}
+		}
+		select {
+		case <-moved:
+		case <-s.present.Done():
+			return
+		case <-s.finished:
+			s.leave()
+			return
+		}
+	}
+}
+
+// cancelRevoked reports whether it has checked all records. It stops if a cluster does not answer.
+func (s *Service) cancelRevoked() bool {
+	s.mu.Lock()
+	s.scans++
+	running := s.running()
+	s.mu.Unlock()
+	for _, d := range running {
+		switch s.check(context.Background(), d) {
+		case unanswered:
+			return false
+		case late:
+			d.Handler.Cancel()
+		}
+	}
+	return true
+}

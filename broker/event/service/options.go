@@ -1,0 +1,46 @@
+package service
+
+import (
+	"cmp"
+	"time"
+)
+
+// MaxWorkers is the largest number of workers of a service.
+const MaxWorkers = 1024
+
+// Forever is a timeout or slice without a limit.
+const Forever time.Duration = -1
+
+// Options are the options of a service or a loop. Package event validates them.
+type Options struct {
+	Member      *string // nil means a random name
+	Workers     int
+	MaxAttempts int           // 0 means no limit
+	Backoff     time.Duration // 0 means none
+
+	Loop      bool // the user's threads take the records, and only Close leaves the group
+	Callbacks bool // a thread calls NextCallback until it returns End
+	OnError   bool // the binding reports the failures of handlers; see Service.FailHandler
+
+	// Conventions of languages (SV-CONV).
+	WaitForOthers bool // a handler that stops its own service waits for the other handlers
+	ForgetLate    bool // a handler that was too late for one stop does not delay the next stop
+	Flush         bool // a stop with a limit waits for a cluster until the limit, not only for one call
+
+	// Attach, if not nil, returns the Handler of each new delivery. The service then watches for
+	// deliveries that end without their handlers.
+	Attach func(*Delivery) Handler
+}
+
+// A Handler is a binding's call of a handler.
+type Handler interface {
+	// Cancel tells the handler that its delivery is over. It must not block.
+	Cancel()
+}
+
+// SetDefaults replaces each number that is 0 by its default.
+func (o *Options) SetDefaults() {
+	o.Workers = cmp.Or(o.Workers, 1)
+	o.MaxAttempts = cmp.Or(o.MaxAttempts, 3)
+	o.Backoff = cmp.Or(o.Backoff, 100*time.Millisecond)
+}

@@ -1,0 +1,214 @@
+// Package service has the rules of services and loops for all languages: how a worker starts, stops
+// and waits, and what is logged. Programs use Serve and Consume of package event instead.
+//
+// A [Service] has no workers and calls no handler. A binding runs threads that repeat [Service.Next],
+// report failures, and write the entries that calls return to the language's log. The service counts
+// records that are held and calls in progress, not threads. The broker decides what a failure does to a
+// record.
+//
+// Any number of goroutines may use a Service.
+package service
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// A Group identifies a group in this process.
+type Group struct {
+	Broker      any // a pointer
+	Topic, Name string
+}
+
+// A Service is the state of a service or a loop. It runs, then it stops (it takes no more records), then
+// it leaves its group, and when its last handler and callback have finished, it has ended.
+type Service struct {
+	member  Member
+	group   Group
+	options Options
+
+	taking     context.Context // ends when the service stops; canceled under mu
+	stopTaking context.CancelFunc
+	present    context.Context // ends when the member has left; canceled under mu
+	noteLeft   context.CancelFunc
+	finished   chan struct{} // closed when the service has stopped, and no worker needs the member
+
+	mu       sync.Mutex // guards everything below; never held during a call of member, except Hurry
+	phase    phase
+	closed   bool
+	held     map[int64]*Delivery // by number
+	calls    int                 // calls of workers that may still settle or take a record
+	scans    int                 // counts the looks for revoked records
+	failing  int                 // failures that a worker is still reporting
+	failure  *Failure            // the first since the last ClearFailure
+	reason   error               // why the service has failed
+	unlogged *notice.Entry       // about reason, until a worker takes it
+	unsent   bool                // a cluster has not answered the leave
+	callback callbacks
+	changed  chan struct{} // closed to wake await; nil if no call waits
+}
+
+type phase int
+
+const (
+	created phase = iota
+	joining
+	joined
+	finished
+	leaving
+)
+
+// New returns a service that has not joined its group. The options must be valid.
+func New(member Member, group Group, options Options) *Service {
+	s := &Service{member: member, group: group, options: options, finished: make(chan struct{}), held: map[int64]*Delivery{}}
+	s.taking, s.stopTaking = context.WithCancel(context.Background())
+	s.present, s.noteLeft = context.WithCancel(context.Background())
+	s.callback.done = !options.Callbacks
+	return s
+}
+
+var (
+	errNotJoined = &broker.ArgumentError{Argument: "service", Reason: "has not joined its group"}
+	errJoined    = &broker.ArgumentError{Argument: "service", Reason: "has joined its group before"}
+)
+
+// Join joins the group as a new member. If it fails, it can be repeated.
+func (s *Service) Join(ctx context.Context) error {
+	s.mu.Lock()
+	if s.phase != created {
+		s.mu.Unlock()
+		return errJoined
+	}
+	s.phase = joining
+	s.mu.Unlock()
+	if err := s.member.Join(ctx); err != nil {
+		s.locked(func() { s.phase = created })
+		return err
+	}
+	var assigned []int
+	if s.options.Callbacks { // now, so that even a service that stops at once reports its partitions
+		_, assigned, _ = s.member.NextRebalance(expired())
+	}
+	var closed bool
+	s.locked(func() {
+		s.phase, closed = joined, s.closed
+		s.callback.add(nil, assigned)
+		if s.isStopping() {
+			s.member.Hurry()
+		}
+	})
+	if closed {
+		s.leave()
+		return broker.ErrClosed
+	}
+	if !s.options.Loop {
+		go s.watch()
+	}
+	return nil
+}
+
+// Running reports whether the service takes records.
+func (s *Service) Running() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.phase == joined && !s.isStopping() && !s.member.Closed()
+}
+
+// Ready returns when [Service.Next] need not wait, or ctx has ended.
+func (s *Service) Ready(ctx context.Context) {
+	if s.Running() {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		defer context.AfterFunc(s.taking, cancel)()
+		_ = s.member.Wait(ctx) // Next reports the error
+	}
+}
+
+func (s *Service) isStopping() bool { return s.taking.Err() != nil }
+
+func (s *Service) hasLeft() bool { return s.present.Err() != nil }
+
+func (s *Service) hasEnded() bool { return s.hasLeft() && s.callback.done && len(s.held) == 0 }
+
+// locked makes a change under the lock, and wakes the calls that wait.
+func (s *Service) locked(change func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	change()
+	s.update()
+}
+
+// update follows every change for which a call may wait. The caller holds the lock.
+func (s *Service) update() {
+	if s.phase == joined && s.isStopping() && s.calls == 0 && len(s.held) == 0 {
+		s.phase = finished
+		close(s.finished)
+	}
+	if s.changed != nil {
+		close(s.changed)
+		s.changed = nil
+	}
+}
+
+// await waits until the condition holds, and returns false if ctx ends first. It calls the condition
+// under the lock.
+func (s *Service) await(ctx context.Context, condition func() bool) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for !condition() {
+		if ctx.Err() != nil {
+			return false
+		}
+		if s.changed == nil {
+			s.changed = make(chan struct{})
+		}
+		changed := s.changed
+		s.mu.Unlock()
+		select {
+		case <-changed:
+		case <-ctx.Done():
+		}
+		s.mu.Lock()
+	}
+	return true
+}
+
+// noteGone stops the service because its member is gone. That is a failure, unless the service has
+// stopped or the broker is closed.
+func (s *Service) noteGone(err error) {
+	s.locked(func() {
+		if !s.isStopping() && !errors.Is(err, broker.ErrClosed) {
+			s.unlogged = s.setReason(err)
+		}
+		s.stopTaking()
+	})
+}
+
+// setReason keeps the first reason why the service has failed, and returns its entry.
+func (s *Service) setReason(err error) *notice.Entry {
+	if s.reason != nil {
+		return nil
+	}
+	s.reason = err
+	e := s.warning("service ended", slog.Any("error", err))
+	e.Level = slog.LevelError
+	return e
+}
+
+func (s *Service) warning(message string, attributes ...slog.Attr) *notice.Entry {
+	names := []slog.Attr{slog.String("topic", s.group.Topic), slog.String("group", s.group.Name)}
+	return &notice.Entry{Level: slog.LevelWarn, Message: message, Attributes: append(names, attributes...)}
+}
+
+// expired returns a context whose deadline is over. A call with it does not wait for the broker's
+// state, and waits only briefly for the answer of a cluster.
+func expired() context.Context {
+	ctx, cancel := context.WithTimeout(context.Background(), 0)
+	cancel()
+	return ctx
+}

@@ -1,0 +1,231 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// ErrAbandoned is the cause with which a binding cancels a wait that its user has interrupted. Any
+// other end of the context is the limit of the wait.
+var ErrAbandoned = errors.New("the wait was abandoned")
+
+// Stopped is the result of a stop or a drain.
+type Stopped struct {
+	GaveUp  bool        // a handler or a callback was running at the limit
+	Late    []*Delivery // of these handlers, sorted by partition
+	NotIdle bool        // a drain has left records, or does not know
+	Entry   *notice.Entry
+}
+
+// Stop makes the service take no more records, and returns at once. From now on, it waits only briefly
+// for a cluster.
+func (s *Service) Stop() { s.stop(true) }
+
+func (s *Service) stop(hurry bool) {
+	s.locked(func() {
+		s.stopTaking()
+		if hurry && s.phase >= joined {
+			s.member.Hurry()
+		}
+	})
+}
+
+// Close stops, and leaves the group without waiting for handlers.
+func (s *Service) Close() {
+	var hasJoined bool
+	s.locked(func() { s.closed, hasJoined = true, s.phase >= joined })
+	s.Stop()
+	if hasJoined {
+		s.giveUp()
+	}
+}
+
+// StopAndWait stops, and waits until handlers and callbacks have finished and the member has left. If
+// ctx ends first, it leaves without them. limited says whether the user has set a limit; without one, it
+// waits only briefly for a cluster. [Service.CheckWait] must have succeeded.
+func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) Stopped {
+	s.stop(!limited)
+	if s.options.WaitForOthers && caller.Service == s && caller.Delivery != 0 {
+		return s.waitForOthers(ctx, caller)
+	}
+	w := &wait{caller: caller, target: s, forEnd: true}
+	if !waits.begin(w) {
+		return Stopped{}
+	}
+	defer waits.end(w)
+	if s.await(ctx, func() bool { return s.hasLeft() && s.callback.done && !s.isBusy() }) {
+		if limited && s.options.Flush {
+			s.flush(ctx)
+		}
+		return Stopped{}
+	}
+	if isAbandoned(ctx) {
+		return Stopped{}
+	}
+	return s.giveUp()
+}
+
+func isAbandoned(ctx context.Context) bool { return errors.Is(context.Cause(ctx), ErrAbandoned) }
+
+// isBusy reports whether a stop must wait for a worker. The caller holds the lock.
+func (s *Service) isBusy() bool {
+	for _, d := range s.held {
+		if !s.isForgotten(d) {
+			return true
+		}
+	}
+	return false
+}
+
+func (s *Service) isForgotten(d *Delivery) bool { return s.options.ForgetLate && d.late.Load() }
+
+// running returns the deliveries whose handlers are running, sorted by partition. The caller holds the
+// lock.
+func (s *Service) running() []*Delivery {
+	var running []*Delivery
+	for _, d := range s.held {
+		if !d.handled && !s.isForgotten(d) {
+			running = append(running, d)
+		}
+	}
+	slices.SortFunc(running, func(a, b *Delivery) int {
+		return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Delivery, b.Delivery))
+	})
+	return running
+}
+
+// markLate takes the records from the running handlers. It first lets the calls in progress end, so that
+// each record is either settled as its handler wanted, or in the result.
+func (s *Service) markLate(exceptStopping bool) (result Stopped) {
+	s.stop(true)
+	s.await(context.Background(), func() bool {
+		if s.calls > 0 {
+			return false
+		}
+		result.Late = slices.DeleteFunc(s.running(), func(d *Delivery) bool { return exceptStopping && d.stopping })
+		for _, d := range result.Late {
+			d.late.Store(true)
+		}
+		result.GaveUp = len(result.Late) > 0 || s.callback.running != ""
+		s.update()
+		return true
+	})
+	return result
+}
+
+// giveUp leaves the group although handlers may be running.
+func (s *Service) giveUp() Stopped {
+	result := s.markLate(false)
+	s.leave()
+	for _, d := range result.Late {
+		if d.Handler != nil {
+			d.Handler.Cancel()
+		}
+	}
+	return result
+}
+
+// waitForOthers is the stop of a handler with Options.WaitForOthers. Handlers that have stopped the
+// service do not wait for each other. The service cannot leave, because the caller's record must count.
+func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
+	s.locked(func() {
+		if d := s.held[caller.Delivery]; d != nil {
+			d.stopping = true
+		}
+	})
+	done := s.await(ctx, func() bool {
+		return s.calls == 0 && !slices.ContainsFunc(s.running(), func(d *Delivery) bool { return !d.stopping })
+	})
+	if done || isAbandoned(ctx) {
+		return Stopped{}
+	}
+	result := s.markLate(true)
+	for _, d := range result.Late {
+		s.tell(ctx, d.settlement(Release, 0))
+	}
+	return result
+}
+
+// leave returns when the member has left.
+func (s *Service) leave() {
+	var first bool
+	s.locked(func() { first, s.phase = s.phase != leaving, leaving })
+	if first {
+		err := s.member.Leave() // also fails if the topic does not exist any more
+		s.locked(func() {
+			s.unsent = remote.IsOutage(err)
+			s.noteLeft()
+		})
+	}
+	<-s.present.Done()
+}
+
+// flush waits until a cluster has carried out the leave, or ctx has ended.
+func (s *Service) flush(ctx context.Context) {
+	s.mu.Lock()
+	unsent := s.unsent
+	s.mu.Unlock()
+	for unsent && ctx.Err() == nil {
+		_, err := s.member.Settle(ctx, Settlement{})
+		unsent = remote.IsOutage(err)
+	}
+}
+
+// Drain waits until the group has settled every record or waiting is of no use, and then does the same
+// as [Service.StopAndWait].
+func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stopped {
+	w := &wait{caller: caller, target: s, forEnd: true, forGroup: true, refused: make(chan struct{}, 1)}
+	if !waits.begin(w) {
+		s.stop(!limited)
+		return s.countLeft(Stopped{}, Partition.waiting)
+	}
+	idle := s.awaitDrained(ctx, w)
+	waits.end(w)
+	if isAbandoned(ctx) {
+		return Stopped{}
+	}
+	result := s.StopAndWait(ctx, limited, caller)
+	if idle {
+		return result
+	}
+	return s.countLeft(result, Partition.unsettled)
+}
+
+// awaitDrained reports whether the group has become idle.
+func (s *Service) awaitDrained(ctx context.Context, w *wait) bool {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(s.taking, cancel)()
+	go func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-w.refused: // comes again and again while a partition is blocked
+				if backlog, err := s.member.Backlog(ctx); err == nil && waits.isBlocked(w, backlog) {
+					cancel()
+				}
+			}
+		}
+	}()
+	return s.member.WaitIdle(ctx) == nil
+}
+
+// countLeft adds to the result of a drain what the group has not settled.
+func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped {
+	const message = "service stops before its group is idle"
+	backlog, err := s.member.Backlog(expired())
+	result.NotIdle = err != nil || backlog.count(Partition.unsettled) > 0
+	if err != nil {
+		result.Entry = s.warning(message, slog.Any("error", err))
+	} else if records := backlog.count(counted); records > 0 {
+		result.Entry = s.warning(message, slog.Int("records", records))
+	}
+	return result
+}

@@ -1,0 +1,110 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// CheckWait returns an error if the service cannot be waited for. Once it has returned nil, it always does.
+func (s *Service) CheckWait() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case s.options.Loop:
+		return &broker.ArgumentError{Argument: "service", Reason: "is a loop"}
+	case s.phase < joined:
+		return errNotJoined
+	}
+	return nil
+}
+
+// WaitEnd waits until the service has ended, and returns the reason if it has failed.
+func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
+	w := &wait{caller: caller, target: s, forEnd: true}
+	if !waits.begin(w) {
+		return fmt.Errorf("%w: the service cannot end while its handler or callback waits for it", broker.ErrTimedOut)
+	}
+	defer waits.end(w)
+	if !s.await(ctx, s.hasEnded) {
+		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx), s.group.Name, s.group.Topic)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.reason
+}
+
+// cause returns the error for a wait whose context has ended.
+func cause(ctx context.Context) error {
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return broker.ErrTimedOut
+	}
+	return ctx.Err()
+}
+
+// WaitIdle waits until the group has settled every record. It returns the first failure of the user's
+// code, or else the reason why the service has failed, as soon as there is one.
+func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error) {
+	if w := (&wait{caller: caller, target: s, forGroup: true}); waits.begin(w) {
+		defer waits.end(w)
+	} else {
+		ctx = expired()
+	}
+	waiting, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	go s.cancelInVain(waiting, cancel)
+	err := s.member.WaitIdle(waiting)
+	if vain := context.Cause(waiting); err != nil && errors.Is(vain, errNoMember) {
+		err = vain
+	}
+	if err == nil {
+		err = s.checkIdle(ctx)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.hasFailure() {
+		return s.failure, nil
+	}
+	if errors.Is(err, context.Canceled) && ctx.Err() == nil && s.reason == nil { // another call has cleared the failure
+		return nil, context.Cause(waiting)
+	}
+	return nil, cmp.Or(s.reason, err)
+}
+
+var errNoMember = fmt.Errorf("%w: the service has ended, and its group has records but no member", broker.ErrTimedOut)
+
+// cancelInVain cancels a wait for an idle group as soon as it has another result.
+func (s *Service) cancelInVain(ctx context.Context, cancel context.CancelCauseFunc) {
+	var result error
+	s.await(ctx, func() bool {
+		if result = s.reason; s.hasFailure() {
+			result = s.failure.Err
+		}
+		return result != nil || s.hasEnded()
+	})
+	if result != nil {
+		cancel(result)
+	} else if ctx.Err() == nil {
+		if backlog, err := s.member.Backlog(ctx); err == nil && backlog.Members == 0 {
+			cancel(errNoMember)
+		}
+	}
+}
+
+// checkIdle follows a wait that has found the group idle. It waits for the failure that may have made it
+// idle, and notices a member that is gone before the workers do.
+func (s *Service) checkIdle(ctx context.Context) error {
+	if !s.awaitReports(ctx) {
+		return fmt.Errorf("%w: a failure is still being reported", cause(ctx))
+	}
+	if !s.isStopping() {
+		if _, err := s.member.Settle(ctx, Settlement{}); err != nil && !remote.IsOutage(err) {
+			s.noteGone(err)
+		}
+	}
+	return nil
+}
