@@ -70,16 +70,18 @@ func readOptions(maxPayload, binary, kafkaLimits C.int64_t) (broker.Options, err
 	return options, broker.CheckRange("kafka_limits", int(kafkaLimits), 0, 1)
 }
 
-// closeBroker closes a broker, and then its handle: while the broker is open to the handles
-// of its topics, it must not be closed to others. It does nothing if the handle is closed or
-// belongs to something else.
+// closeBroker closes a broker, or another object with a method Close, and then its handle:
+// while a broker is open to the handles of its topics, it must not be closed to others. It does nothing
+// if the handle is closed or belongs to something else.
 func closeBroker[T io.Closer](handle C.uint64_t) (result C.int64_t) {
 	if e := handles.get(uint64(handle)); e != nil {
 		enterCall()
 		defer e.recover(&result)
 		if b, ok := e.value.(T); ok {
 			if e.poison.Load() == nil {
-				_ = b.Close() // never fails
+				unhandled := reportUnhandled(e) // otherwise Close would write it to Go's log
+				_ = b.Close()                   // never fails
+				putEntry(nil, unhandled)
 			} else {
 				go func() { _ = b.Close() }() // could wait for a lock that the panic has left locked
 			}
@@ -117,6 +119,10 @@ func closedError[T any]() error {
 		return closedHandleError("consumer is closed")
 	case *event.Sender:
 		return closedHandleError("sender is closed")
+	case *eventService:
+		return closedHandleError("service is closed")
+	case *serviceWait:
+		return closedHandleError("waiter is closed")
 	case *poller:
 		return closedHandleError("poller is closed")
 	case *walk:

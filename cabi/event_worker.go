@@ -56,6 +56,7 @@ func next(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecor
 
 var outcomes = []event.Outcome{
 	C.EB_EVENT_ACK: event.Ack, C.EB_EVENT_RETRY: event.Retry, C.EB_EVENT_REJECT: event.Reject, C.EB_EVENT_RELEASE: event.Release, C.EB_EVENT_KEEP: event.Keep,
+	C.EB_EVENT_FAIL: event.Fail,
 }
 
 // readSettlements copies the settlements, like readPositions.
@@ -134,7 +135,7 @@ func waitFor(parent context.Context, e *entry, timeout C.int64_t, f func(context
 	if timeout == -1 {
 		return f(parent)
 	}
-	if err := broker.CheckRange("timeout", int(timeout), 0, int(event.MaxWait.Milliseconds())); err != nil {
+	if err := checkMilliseconds("timeout", timeout); err != nil {
 		return 0, err
 	}
 	ctx, cancel := context.WithTimeout(parent, duration(timeout))
@@ -163,15 +164,34 @@ func shim_go_event_wait_idle(handle C.uint64_t, topic, group string, timeout C.i
 func shim_go_event_dead_letters(handle C.uint64_t, topic, group string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		letters, err := b.DeadLetters(topic, group)
-		size := 0
-		for i := range letters {
-			size += letters[i].Size()
+		if err != nil {
+			return 0, err
 		}
-		if size > int(room) {
-			return 0, needError(size)
+		return putAllRecords(buf, room, letters)
+	})
+}
+
+// putAllRecords writes the records and returns their number, unless the buffer is too small.
+func putAllRecords(buf unsafe.Pointer, room C.int64_t, records []event.ConsumerRecord) (int64, error) {
+	size := 0
+	for i := range records {
+		size += records[i].Size()
+	}
+	if size > int(room) {
+		return 0, needError(size)
+	}
+	putConsumerRecords(buf, records)
+	return int64(len(records)), nil
+}
+
+//export shim_go_event_join_with
+func shim_go_event_join_with(handle C.uint64_t, topic, group, member string, maxAttempts, backoff C.int64_t, partitions *C.uint64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		owned, err := b.JoinWith(topic, group, member, event.Rules{MaxAttempts: int(maxAttempts), Backoff: duration(backoff)})
+		if err == nil {
+			*partitions = partitionSet(owned)
 		}
-		putConsumerRecords(buf, letters)
-		return int64(len(letters)), err
+		return C.EB_OK, err
 	})
 }
 

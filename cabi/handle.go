@@ -27,7 +27,7 @@ type entry struct {
 	broker uint64                  // handle of the broker that value is or belongs to
 	poison *atomic.Pointer[string] // message of the panic that made the broker unusable
 
-	// Only consumers and senders have these: close ends open, and with it the calls that wait.
+	// Only waiters have these: close ends open, and with it the calls that wait.
 	open  context.Context
 	close context.CancelFunc
 }
@@ -87,7 +87,7 @@ func (t *handleTable) addTo(owner *entry, value any) uint64 {
 	return t.store(&entry{value: value, broker: owner.broker, poison: owner.poison})
 }
 
-// addWaiter adds a consumer or a sender. Its calls stop waiting when the handle is closed.
+// addWaiter adds a waiter. Its calls stop waiting when the handle is closed.
 func (t *handleTable) addWaiter(owner *entry, w waiter) uint64 {
 	e := &entry{value: w, broker: owner.broker, poison: owner.poison}
 	e.open, e.close = context.WithCancel(context.Background())
@@ -130,15 +130,14 @@ func (t *handleTable) remove(handle uint64) *entry {
 	return e
 }
 
-// count returns the number of open handles.
-func (t *handleTable) count() int {
-	n := 0
+// all returns the entries of all open handles.
+func (t *handleTable) all() (entries []*entry) {
 	for slots, i := *t.slots.Load(), 0; i < len(slots); i++ {
-		if slots[i].Load() != nil {
-			n++
+		if e := slots[i].Load(); e != nil {
+			entries = append(entries, e)
 		}
 	}
-	return n
+	return entries
 }
 
 func (t *handleTable) grow() {

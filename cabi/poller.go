@@ -14,7 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// A waiter is a consumer or a sender. Wait returns when a call of it need not wait.
+// A waiter is a consumer, a sender, a service, or the wait for a service. Wait returns when a call of it need not wait.
 type waiter interface{ Wait(context.Context) error }
 
 // A poller tells an event loop which waiters need not wait any more.

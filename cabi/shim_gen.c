@@ -290,6 +290,89 @@ int64_t eb_event_wait_idle(uint64_t broker, const char *topic, int64_t topic_len
     return shim_go_event_wait_idle(broker, SHIM_STRING(topic), SHIM_STRING(group), timeout_ms);
 }
 
+int64_t eb_event_service_join(uint64_t service) {
+    SHIM_ENTER();
+    return shim_go_event_service_join(service);
+}
+
+int64_t eb_event_service_next(uint64_t service, int64_t last, int64_t timeout_ms, int64_t slice_ms, void *buf, int64_t cap, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "cap", shim_check_size(cap));
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_service_next(service, last, timeout_ms, slice_ms, (void *)buf, cap, log);
+}
+
+int64_t eb_event_service_finish(uint64_t service, int64_t delivery, int64_t outcome, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_service_finish(service, delivery, outcome, log);
+}
+
+int64_t eb_event_service_settle(uint64_t service, int64_t delivery, int64_t outcome, int64_t rest_ms, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_service_settle(service, delivery, outcome, rest_ms, log);
+}
+
+int64_t eb_event_service_fail(uint64_t service, int64_t source, int64_t delivery, const char *error, int64_t error_len, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "error", shim_check_string(error, error_len));
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_service_fail(service, source, delivery, SHIM_STRING(error), log);
+}
+
+int64_t eb_event_service_next_callback(uint64_t service, int64_t slice_ms, uint64_t *partitions) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "partitions", shim_check_pointer(partitions, 8));
+    return shim_go_event_service_next_callback(service, slice_ms, (uint64_t *)partitions);
+}
+
+int64_t eb_event_service_stop(uint64_t service) {
+    SHIM_ENTER();
+    return shim_go_event_service_stop(service);
+}
+
+int64_t eb_event_service_running(uint64_t service) {
+    SHIM_ENTER();
+    return shim_go_event_service_running(service);
+}
+
+int64_t eb_event_service_wait(uint64_t service, int64_t until, int64_t timeout_ms, uint64_t caller, int64_t caller_delivery, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_service_wait(service, until, timeout_ms, caller, caller_delivery, log);
+}
+
+int64_t eb_event_service_waiter(uint64_t service, int64_t until, int64_t timeout_ms, uint64_t caller, int64_t caller_delivery, uint64_t *waiter) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "waiter", shim_check_pointer(waiter, 8));
+    return shim_go_event_service_waiter(service, until, timeout_ms, caller, caller_delivery, (uint64_t *)waiter);
+}
+
+int64_t eb_event_waiter_wait(uint64_t waiter, int64_t slice_ms, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_waiter_check, waiter, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_waiter_wait(waiter, slice_ms, log);
+}
+
+int64_t eb_event_waiter_late(uint64_t waiter, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_waiter_check, waiter, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_waiter_check, waiter, "cap", shim_check_size(cap));
+    return shim_go_event_waiter_late(waiter, (void *)buf, cap);
+}
+
+int64_t eb_event_waiter_close(uint64_t waiter) { return shim_enter() ? shim_go_event_waiter_close(waiter) : EB_OK; }
+
+int64_t eb_event_service_close(uint64_t service) { return shim_enter() ? shim_go_event_service_close(service) : EB_OK; }
+
 int64_t eb_message_close(uint64_t broker) { return shim_enter() ? shim_go_message_close(broker) : EB_OK; }
 
 int64_t eb_message_create_topic(uint64_t broker, const char *topic, int64_t topic_len) {

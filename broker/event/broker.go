@@ -80,6 +80,7 @@ type Broker struct {
 	createdAt  int64       // the same in milliseconds since 1970
 	remote     *connection // nil unless the topics are in a cluster
 	topics     table
+	warned     bool    // about records that were not handled; guarded by topics.writers
 	deliveries counter // the number of the last delivery by Next (EX-03)
 }
 
@@ -117,8 +118,11 @@ func checkCapacity(capacity int, kafkaLimits bool) error {
 // A [Topic] or [Consumer] keeps its topic in memory as long as your program refers
 // to it.
 //
-// On a cluster, Close ends only this connection: its members leave, and the topics stay.
+// If a group that has had a service or loop has not settled all records, Close logs their number,
+// because they are lost. On a cluster, Close ends only this connection: its members leave, and the
+// topics stay.
 func (b *Broker) Close() error {
+	defer b.ReportUnhandled().Entry().Log() // mutation: the cases for mutants have no services
 	b.topics.close()
 	if b.remote != nil {
 		b.remote.close()

@@ -103,15 +103,19 @@ func notIdleError(cause error, backlog string) error {
 	return fmt.Errorf("%w: %s", cause, backlog)
 }
 
+// lag returns the number of records that the group has not settled.
+func (t *topicState) lag(g *group) (records int) {
+	for _, p := range t.describeGroup(g).Partitions {
+		records += p.Lag // mutation: cases do not compare messages
+	}
+	return records
+}
+
 // backlog describes the unsettled records of a busy group.
 func (t *topicState) backlog(g *group) string {
-	left := 0 // mutation: cases do not compare messages
-	for _, p := range t.describeGroup(g).Partitions {
-		left += p.Lag // mutation: as above
-	}
 	var first ConsumerRecord
 	i := bits.TrailingZeros64(g.ready | g.work.offered)
 	t.read(&first, g, i, g.work.offered&bit(i) != 0) // mutation: cases do not compare messages
 	return fmt.Sprintf("group %q has not settled all records of topic %q: %d left, the first in partition %d at offset %d, attempt %d",
-		g.name, t.name, left, first.Partition, first.Offset, first.Attempt)
+		g.name, t.name, t.lag(g), first.Partition, first.Offset, first.Attempt)
 }

@@ -1,26 +1,17 @@
 package event
 
-// mutation: cases have no services; see service_test.go
+// mutation: the cases for mutants have no services
 import (
-	"cmp"
 	"context"
-	"crypto/rand"
-	"errors"
 	"fmt"
-	"log/slog"
-	"maps"
-	"runtime/debug"
-	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/handler"
+	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
 // MaxWorkers is the largest number of workers of a service.
-const MaxWorkers = 1024
+const MaxWorkers = service.MaxWorkers
 
 // A Handler handles a record. If it returns nil, the record is acknowledged. If it returns an
 // error, panics or ends its goroutine, the attempt has failed.
@@ -40,36 +31,22 @@ type ServeOptions struct {
 	MaxAttempts int
 	Backoff     time.Duration
 	// OnAssigned and OnRevoked are called with the partitions that the service has got or lost,
-	// in ascending order, also when it starts and stops. They never run at the same time.
+	// in ascending order, also when it starts and stops. They never run at the same time. If one
+	// panics, that is logged, and the service goes on.
 	OnAssigned func(partitions []int)
 	OnRevoked  func(partitions []int)
+	// OnError is called after each failed attempt, before the record is settled, so it may settle
+	// the record itself. By default, the service logs a warning.
+	OnError func(record *HeldRecord, err error)
 }
 
 // A Service handles the records of a group; see [Broker.Serve]. Any number of goroutines may
 // use it.
 type Service struct {
-	consumer *Consumer
-	handler  Handler
-	retries  retries
-
-	taking context.Context // ends when the workers must take no more records
-	stop   context.CancelFunc
-
-	removed  sync.Once     // logs that somebody has removed the member
-	working  atomic.Int32  // number of workers
-	scans    atomic.Int64  // counts the calls of running
-	finished chan struct{} // closed when all workers have ended
-	reports  sync.WaitGroup
-	ended    chan struct{} // closed when all goroutines have ended; the watcher is the last
-
-	// Workers share this lock while they settle. Stop takes it alone, because it must find each
-	// record either in held or settled.
-	settling sync.RWMutex
-
-	mu     sync.Mutex                         // guards everything below
-	held   map[*HeldRecord]context.CancelFunc // records whose handlers are running
-	failed context.Context                    // ends with the first error of a handler since the last WaitIdle
-	fail   context.CancelCauseFunc            // ends failed
+	rules   *service.Service
+	topic   string
+	handler Handler
+	options ServeOptions
 }
 
 // Serve joins the group as a new member, starts workers that call the handler with each record,
@@ -87,99 +64,77 @@ type Service struct {
 // Serve fails with [broker.ErrInvalidArgument] if the topic does not exist, the handler is nil
 // or an option is wrong, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Serve(topic, group string, handler Handler, o ServeOptions) (*Service, error) {
-	if err := b.topics.checkOpen(); err != nil {
-		return nil, err
-	}
-	retries, err := newRetries(o.MaxAttempts, o.Backoff)
-	if err != nil {
-		return nil, err
-	}
-	if err := broker.CheckRange("workers", o.Workers, 0, MaxWorkers); err != nil {
+	s := &Service{topic: topic, handler: handler, options: o}
+	options := service.Options{Member: nameOrNil(o.Member), Workers: o.Workers, MaxAttempts: o.MaxAttempts, Backoff: o.Backoff,
+		Callbacks: o.OnAssigned != nil || o.OnRevoked != nil, OnError: o.OnError != nil, Attach: s.attach}
+	options.SetDefaults()
+	var err error
+	if s.rules, _, err = b.NewService(topic, group, options); err != nil {
 		return nil, err
 	}
 	if handler == nil {
 		return nil, &broker.ArgumentError{Argument: "handler", Reason: "is nil"}
 	}
-	c, err := b.joinNew(context.Background(), topic, group, cmp.Or(o.Member, rand.Text()))
-	if err != nil {
+	if err := s.rules.Join(context.Background()); err != nil {
 		return nil, err
 	}
-	s := &Service{consumer: c, handler: handler, retries: retries, finished: make(chan struct{}), ended: make(chan struct{}),
-		held: map[*HeldRecord]context.CancelFunc{}}
-	s.taking, s.stop = context.WithCancel(context.Background())
-	s.failed, s.fail = context.WithCancelCause(context.Background())
-	s.start(&o)
+	for range options.Workers {
+		s.start(s.work)
+	}
+	if options.Callbacks {
+		s.start(s.callBack)
+	}
 	return s, nil
 }
 
-func (s *Service) start(o *ServeOptions) {
-	workers := max(o.Workers, 1)
-	s.working.Store(int32(workers))
-	for range workers {
-		go s.work()
+func nameOrNil(name string) *string {
+	if name == "" {
+		return nil
 	}
-	joined, left := context.WithCancel(context.Background())
-	if o.OnAssigned != nil || o.OnRevoked != nil {
-		s.reports.Go(func() { s.report(joined, o.OnAssigned, o.OnRevoked) })
-	}
-	go s.watch(left)
+	return &name
 }
 
-// Stop makes the service take no more records, waits until the running handlers have finished,
-// and leaves the group. The records that wait remain in the group; see [Service.Drain]. It returns
-// nil if all handlers finished before ctx ended. Otherwise it cancels their contexts and returns
+// Stop makes the service take no more records, waits until the running handlers and callbacks have
+// finished, and leaves the group. The records that wait remain in the group; see [Service.Drain]. It
+// returns nil if all handlers finished before ctx ended. Otherwise it cancels their contexts and returns
 // their records. Other members get the unsettled records, and no attempt counts. To skip the
 // wait, pass a context that has ended.
 //
 // If a cluster does not answer, Stop waits for it until ctx ends or the calls time out. With a
 // context that never ends, it waits only a few seconds.
 //
-// Stop may be called several times. If a handler, OnAssigned or OnRevoked calls it, it does not
+// Stop may be called several times. If a handler or callback of any service calls it, it does not
 // wait, and returns nil: the service leaves the group when its handlers have finished.
 func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
-	s.stop()
-	if ctx.Done() == nil {
-		s.consumer.Hurry()
-	}
-	if insideService() {
-		return nil
-	}
-	select {
-	case <-s.ended:
-		return nil
-	case <-ctx.Done():
-	}
-	s.consumer.Hurry()
-	s.settling.Lock()
-	defer s.settling.Unlock()
-	_, _ = s.consumer.Leave() // fails if the topic does not exist any more
-	for r, cancel := range s.running() {
-		cancel()
-		late = append(late, r)
-	}
-	slices.SortFunc(late, func(a, b *HeldRecord) int { return cmp.Compare(a.Partition, b.Partition) })
-	return late
-}
-
-// insideService reports whether a handler, OnAssigned or OnRevoked of a service is on the
-// caller's stack.
-func insideService() bool {
-	const service = "github.com/eventbroker/eventbroker/broker/event.(*Service)."
-	return handler.OnStack(service+"call", service+"report")
+	return lateRecords(s.rules.StopAndWait(ctx, ctx.Done() != nil, s.stopper()))
 }
 
 // Drain waits until the group has settled every record of the topic, and then stops like
 // [Service.Stop]. Use it at the end of a program, because the records that still wait would be
-// lost with the process. Stop publishing first. If ctx ends before, Drain logs how many records
-// are left. On a cluster, use Stop: the records remain, and other processes may go on publishing.
+// lost with the process. Stop publishing first. On a cluster, use Stop: the records remain, and other
+// processes may go on publishing.
+//
+// Drain stops earlier, and logs how many records are left, if ctx ends, the service has stopped,
+// or full dead letters block all records that are left.
 func (s *Service) Drain(ctx context.Context) (late []*HeldRecord) {
-	if !insideService() {
-		topic, group := s.consumer.topic.Name(), s.consumer.group
-		if err := s.consumer.topic.broker.WaitIdle(ctx, topic, group); err != nil {
-			slog.Warn("service stops before its group is idle", "topic", topic, "group", group, "error", err)
-		}
+	return lateRecords(s.rules.Drain(ctx, ctx.Done() != nil, s.stopper()))
+}
+
+// stopper returns the caller of Stop or Drain. The code of another service counts as code of s,
+// because these calls promise not to wait in any handler.
+func (s *Service) stopper() service.Caller {
+	if currentCaller().Service == nil {
+		return service.Caller{}
 	}
-	return s.Stop(ctx)
+	return service.Caller{Service: s.rules}
+}
+
+func lateRecords(stopped service.Stopped) (late []*HeldRecord) {
+	stopped.Entry.Log()
+	for _, d := range stopped.Late {
+		late = append(late, &d.Handler.(*handling).record)
+	}
+	return late
 }
 
 // Close is [Service.Stop] without a limit of time. It always returns nil.
@@ -188,186 +143,30 @@ func (s *Service) Close() error {
 	return nil
 }
 
+// Wait waits until the service has ended and its handlers have finished. It returns nil if the
+// service was stopped or the broker closed. It fails with [broker.ErrInvalidArgument] if the service
+// has ended because its member was removed, or its group or topic deleted.
+//
+// If ctx ends first, the error matches [broker.ErrTimedOut] after a deadline, and otherwise the error
+// of ctx. In a handler or callback of the service, Wait times out at once.
+func (s *Service) Wait(ctx context.Context) error { return s.rules.WaitEnd(ctx, currentCaller()) }
+
+// Running reports whether the service takes records: it has neither stopped nor failed, and its
+// broker is open.
+func (s *Service) Running() bool { return s.rules.Running() }
+
 // WaitIdle waits like [Broker.WaitIdle] until the group has settled every record of the topic.
-// If a handler has failed since the last call, it returns the first error at once, so that
-// a test need not wait for the other attempts.
+// If a handler or callback has failed since the last call, it returns the first error at once, so that
+// a test need not wait for the other attempts. If the service has failed, it returns the same as
+// [Service.Wait].
 func (s *Service) WaitIdle(ctx context.Context) error {
-	s.mu.Lock()
-	failed := s.failed
-	s.mu.Unlock()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(failed, cancel)()
-	err := s.consumer.topic.broker.WaitIdle(ctx, s.consumer.topic.Name(), s.consumer.group)
-	if failed.Err() == nil {
+	failure, err := s.rules.WaitIdle(ctx, currentCaller())
+	if failure == nil {
 		return err
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.failed == failed {
-		s.failed, s.fail = context.WithCancelCause(context.Background())
+	s.rules.ClearFailure(failure)
+	if r := failure.Record; r != nil {
+		return fmt.Errorf("%s/%d/%d: attempt %d: %w", s.topic, r.Partition, r.Offset, r.Attempt, failure.Err)
 	}
-	return context.Cause(failed)
-}
-
-// work handles records until the service stops. If a handler ends the goroutine, another one
-// continues.
-func (s *Service) work() {
-	over := false
-	defer func() {
-		if !over {
-			go s.work()
-		} else if s.working.Add(-1) == 0 {
-			close(s.finished)
-		}
-	}()
-	for !over {
-		scans := s.scans.Load()
-		if r := s.next(); r != nil {
-			s.call(r, scans)
-		} else {
-			over = true
-		}
-	}
-}
-
-// next returns nil if the worker must end.
-func (s *Service) next() *HeldRecord {
-	r, err := s.consumer.hold(s.taking, Forever, s.retries)
-	if err != nil && !errors.Is(err, broker.ErrClosed) {
-		s.removed.Do(func() {
-			slog.Error("service ended", "topic", s.consumer.topic.Name(), "group", s.consumer.group, "error", err)
-		})
-	}
-	return r
-}
-
-// errEnded is the error of a handler that called [runtime.Goexit].
-var errEnded = errors.New("the handler ended its goroutine")
-
-// call calls the handler, settles the record and logs a failure. Stop looks for its name on the
-// stack. scans is the value of s.scans before the record was taken.
-func (s *Service) call(r *HeldRecord, scans int64) {
-	ctx, cancel := context.WithCancel(context.Background())
-	s.mu.Lock()
-	s.held[r] = cancel
-	s.mu.Unlock()
-	err, stack := errEnded, ""
-	defer func() {
-		if result := s.settle(ctx, r, err); err != nil {
-			r.log(s.consumer.group, result, err, stack)
-		}
-	}()
-	if s.scans.Load() != scans && r.Revoked() { // the watcher or Stop may have missed it
-		err = nil
-		return
-	}
-	defer func() {
-		if cause := recover(); cause != nil {
-			stack = string(debug.Stack())
-			err = errors.New(handler.PanicText(cause)) // calls the user's String method, which may call Goexit
-		}
-	}()
-	err = s.handler(ctx, r)
-	if errors.Is(err, ctx.Err()) { // here, because it calls methods of the user's error, which may panic
-		err = nil // the handler has stopped because it should, and the delivery has ended
-	}
-}
-
-// settle settles the record and removes it from held.
-func (s *Service) settle(ctx context.Context, r *HeldRecord, err error) int {
-	var failure error
-	if err != nil && ctx.Err() == nil {
-		failure = fmt.Errorf("%v: attempt %d: %w", r, r.Attempt, err)
-	}
-	s.settling.RLock()
-	defer s.settling.RUnlock()
-	s.mu.Lock()
-	if failure != nil {
-		s.fail(failure) // first, because WaitIdle may return after the settlement
-	}
-	s.held[r]()
-	delete(s.held, r)
-	s.mu.Unlock()
-	if err == nil {
-		return r.settle(Ack, 0)
-	}
-	return r.fail(r.retries.rest(r.Attempt))
-}
-
-// log reports a failed attempt. result is that of its settlement.
-func (r *HeldRecord) log(group string, result int, err error, stack string) {
-	then := "retry"
-	if result == Late {
-		then = "nothing, because the record was settled or revoked before"
-	} else if result != NoRoom && r.isLastAttempt() {
-		then = "dead letter"
-	}
-	attributes := []any{"topic", r.Topic, "group", group, "partition", r.Partition, "offset", r.Offset,
-		"attempt", r.Attempt, "then", then, "error", err}
-	if stack != "" {
-		attributes = append(attributes, "stack", stack)
-	}
-	slog.Warn("handler failed", attributes...)
-}
-
-// watch cancels the contexts of handlers whose deliveries have ended without them. When all
-// workers have ended, it leaves the group and calls left.
-func (s *Service) watch(left func()) {
-	defer close(s.ended)
-	for {
-		changed := s.consumer.watchDeliveries() // before the look, so that no change is missed
-		for checked := false; !checked; {
-			checked = s.cancelRevoked()
-		}
-		select {
-		case <-changed:
-		case <-s.finished:
-			_, _ = s.consumer.Leave() // fails if the topic does not exist any more
-			left()
-			s.reports.Wait()
-			return
-		}
-	}
-}
-
-// running returns a copy of held, so that the lock is free while the broker is asked.
-func (s *Service) running() map[*HeldRecord]context.CancelFunc {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.scans.Add(1)
-	return maps.Clone(s.held)
-}
-
-// cancelRevoked reports whether it has checked all records. It stops if a cluster does not answer.
-func (s *Service) cancelRevoked() bool {
-	for r, cancel := range s.running() {
-		revoked, answered := r.askRevoked()
-		if !answered {
-			return false
-		}
-		if revoked {
-			cancel()
-		}
-	}
-	return true
-}
-
-// report calls the functions after each rebalance, until the member has left. Stop looks for its
-// name on the stack.
-func (s *Service) report(joined context.Context, onAssigned, onRevoked func([]int)) {
-	var owned []int
-	for ended := false; !ended; {
-		r, err := s.consumer.NextRebalance(joined)
-		if ended = err != nil; ended {
-			r.Revoked = slices.Sorted(slices.Values(owned))
-		}
-		owned = append(slices.DeleteFunc(owned, func(p int) bool { return slices.Contains(r.Revoked, p) }), r.Assigned...)
-		if onRevoked != nil && len(r.Revoked) > 0 {
-			onRevoked(r.Revoked)
-		}
-		if onAssigned != nil && len(r.Assigned) > 0 {
-			onAssigned(r.Assigned)
-		}
-	}
+	return failure.Err
 }

@@ -92,21 +92,6 @@ func TestService_Failures(t *testing.T) {
 	}
 }
 
-func TestRetries_Rest(t *testing.T) {
-	for _, tc := range []struct {
-		backoff time.Duration
-		attempt int
-		want    time.Duration
-	}{
-		{0, 7, 6400 * time.Millisecond}, {0, 8, 10 * time.Second}, {0, NoLimit, 10 * time.Second},
-		{time.Minute, 1, time.Minute}, {time.Minute, 9, time.Minute},
-	} {
-		r, err := newRetries(0, tc.backoff)
-		require.NoError(t, err)
-		assert.Equal(t, tc.want, r.rest(tc.attempt), tc)
-	}
-}
-
 // Stop lets handlers finish. It names those that do not finish in time, and cancels them. Their
 // records are given back, and no attempt counts.
 func TestService_StopNamesLateHandlers(t *testing.T) {
@@ -256,23 +241,6 @@ func TestService_StopsItself(t *testing.T) {
 		assert.Empty(t, s.Stop(t.Context()))
 		assert.NoError(t, b.WaitIdle(t.Context(), "t", "g"), "both are acknowledged")
 	})
-}
-
-// A record may be revoked after the worker has taken it, but before the watcher knows about it.
-func TestService_SkipsRevokedRecords(t *testing.T) {
-	b := newTopic(t, 1)
-	c, err := b.joinNew(t.Context(), "t", "g", "m")
-	require.NoError(t, err)
-	r, err := c.hold(t.Context(), Forever, retries{})
-	require.NoError(t, err)
-	_, _ = c.Leave()
-	s := &Service{consumer: c, held: map[*HeldRecord]context.CancelFunc{}, handler: func(context.Context, *HeldRecord) error {
-		t.Error("called for a record that somebody else may have")
-		return nil
-	}}
-	s.cancelRevoked()
-	s.call(r, 0)
-	assert.Empty(t, s.held)
 }
 
 // When a member has left, its service does not disturb a new service with the same member, even

@@ -120,7 +120,7 @@ func New(options Options) (*Broker, error) {
 // calls, fail with [broker.ErrClosed]. Closing twice is allowed.
 //
 // With [Lanes] and [Pool], call [Broker.WaitIdle] first. Otherwise the handlers do
-// not get the messages that are still waiting.
+// not get the messages that are still waiting; without a journal, Close logs their number.
 //
 // It returns nil, or the error of the journal's Close. After such an error, the journal may
 // lack changes. Check it if your program only consumes messages: with [Lanes] and [Pool], no
@@ -129,8 +129,10 @@ func New(options Options) (*Broker, error) {
 // Close does not wait for handlers that have exceeded Options.HandlerTimeout. If
 // a handler calls Close, Close does not wait for any handler, and returns nil.
 func (b *Broker) Close() error {
+	unhandled := b.engine.ReportUnhandled()
 	b.engine.Close()
 	b.cancel()
+	unhandled.Entry().Log()
 	if insideHandler() {
 		return nil
 	}

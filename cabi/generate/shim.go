@@ -41,6 +41,9 @@ func (f function) shim() string {
 			problem = fmt.Sprintf("shim_check_string(%s, %[1]s_len)", p.name)
 		case strings.HasSuffix(p.name, "_len"):
 			continue // is part of the string before it
+		case p.name == "log":
+			body = slices.Insert(body, 0, "SHIM_CLEAR_LOG(log);")
+			problem = "log == NULL ? NULL : shim_check_pointer(log, 8)"
 		case p.isPointer():
 			arg = fmt.Sprintf("(%s)%s", strings.TrimPrefix(p.ctype, "const "), p.name)
 			problem = fmt.Sprintf("shim_check_pointer(%s, %d)", p.name, p.alignment())

@@ -22,7 +22,7 @@ type Options struct {
 	Callbacks bool // a thread calls NextCallback until it returns End
 	OnError   bool // the binding reports the failures of handlers; see Service.FailHandler
 
-	// Conventions of languages (SV-CONV).
+	// Conventions of languages.
 	WaitForOthers bool // a handler that stops its own service waits for the other handlers
 	ForgetLate    bool // a handler that was too late for one stop does not delay the next stop
 	Flush         bool // a stop with a limit waits for a cluster until the limit, not only for one call

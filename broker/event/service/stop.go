@@ -25,12 +25,13 @@ type Stopped struct {
 
 // Stop makes the service take no more records, and returns at once. From now on, it waits only briefly
 // for a cluster.
-func (s *Service) Stop() { s.stop(true) }
+func (s *Service) Stop() { s.StopWithin(false) }
 
-func (s *Service) stop(hurry bool) {
+// StopWithin is Stop, but if the user has set a limit, the calls to a cluster keep their timeout.
+func (s *Service) StopWithin(limited bool) {
 	s.locked(func() {
 		s.stopTaking()
-		if hurry && s.phase >= joined {
+		if !limited && s.phase >= joined {
 			s.member.Hurry()
 		}
 	})
@@ -50,7 +51,7 @@ func (s *Service) Close() {
 // ctx ends first, it leaves without them. limited says whether the user has set a limit; without one, it
 // waits only briefly for a cluster. [Service.CheckWait] must have succeeded.
 func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) Stopped {
-	s.stop(!limited)
+	s.StopWithin(limited)
 	if s.options.WaitForOthers && caller.Service == s && caller.Delivery != 0 {
 		return s.waitForOthers(ctx, caller)
 	}
@@ -103,7 +104,7 @@ func (s *Service) running() []*Delivery {
 // markLate takes the records from the running handlers. It first lets the calls in progress end, so that
 // each record is either settled as its handler wanted, or in the result.
 func (s *Service) markLate(exceptStopping bool) (result Stopped) {
-	s.stop(true)
+	s.Stop()
 	s.await(context.Background(), func() bool {
 		if s.calls > 0 {
 			return false
@@ -182,7 +183,7 @@ func (s *Service) flush(ctx context.Context) {
 func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stopped {
 	w := &wait{caller: caller, target: s, forEnd: true, forGroup: true, refused: make(chan struct{}, 1)}
 	if !waits.begin(w) {
-		s.stop(!limited)
+		s.StopWithin(limited)
 		return s.countLeft(Stopped{}, Partition.waiting)
 	}
 	idle := s.awaitDrained(ctx, w)

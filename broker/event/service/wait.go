@@ -58,7 +58,10 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	defer cancel(nil)
 	go s.cancelInVain(waiting, cancel)
 	err := s.member.WaitIdle(waiting)
-	if vain := context.Cause(waiting); err != nil && errors.Is(vain, errNoMember) {
+	var found failureFound
+	if vain := context.Cause(waiting); errors.As(vain, &found) {
+		return found.Failure, nil
+	} else if err != nil && errors.Is(vain, errNoMember) {
 		err = vain
 	}
 	if err == nil {
@@ -69,20 +72,22 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	if s.hasFailure() {
 		return s.failure, nil
 	}
-	if errors.Is(err, context.Canceled) && ctx.Err() == nil && s.reason == nil { // another call has cleared the failure
-		return nil, context.Cause(waiting)
-	}
 	return nil, cmp.Or(s.reason, err)
 }
 
 var errNoMember = fmt.Errorf("%w: the service has ended, and its group has records but no member", broker.ErrTimedOut)
+
+// failureFound is the cause with which a failure ends a wait.
+type failureFound struct{ *Failure }
+
+func (failureFound) Error() string { return "the user's code has failed" }
 
 // cancelInVain cancels a wait for an idle group as soon as it has another result.
 func (s *Service) cancelInVain(ctx context.Context, cancel context.CancelCauseFunc) {
 	var result error
 	s.await(ctx, func() bool {
 		if result = s.reason; s.hasFailure() {
-			result = s.failure.Err
+			result = failureFound{s.failure}
 		}
 		return result != nil || s.hasEnded()
 	})

@@ -2,6 +2,7 @@
 package handler
 
 import (
+	"bytes"
 	"fmt"
 	"runtime"
 	"slices"
@@ -16,6 +17,13 @@ func PanicText(cause any) (text string) {
 		}
 	}()
 	return fmt.Sprint("panic: ", cause)
+}
+
+// GoroutineID returns the number of the caller's goroutine, which no other goroutine ever has. It
+// takes about a microsecond.
+func GoroutineID() string {
+	var trace [64]byte // begins with "goroutine 17 [running]:"
+	return string(bytes.Fields(trace[:runtime.Stack(trace[:], false)])[1])
 }
 
 // OnStack reports whether the caller runs inside a handler, that is, whether one of the functions

@@ -18,6 +18,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -36,7 +37,8 @@ type Engine struct {
 	pool    *queue // nil with other dispatchers
 	calls   calls
 	closing sync.Once
-	err     error // of the journal's Close; set before Done
+	warned  atomic.Bool // about messages that were not handled
+	err     error       // of the journal's Close; set before Done
 
 	mu     sync.RWMutex // guards everything below; locked before the mutex of a topic
 	topics map[string]*topic

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // WaitIdle waits until no subscription has a message that waits or is being handled. If the
@@ -31,6 +32,36 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 			}
 		}
 	}
+}
+
+// ReportUnhandled returns the messages that are lost if the engine is closed now, although lanes or a
+// pool should have handled them. Once it has returned some, it returns none.
+func (e *Engine) ReportUnhandled() notice.Unhandled {
+	unhandled := notice.Unhandled{}
+	if !e.hasWorkers() || e.options.Journal != nil {
+		return unhandled
+	}
+	_ = e.atOneInstant(func() { // a closed engine has no messages
+		for _, t := range e.order {
+			for _, c := range t.activeCursors() {
+				if n := c.waiting(); n > 0 {
+					unhandled[t.name+"/"+c.members[0].name] = n
+				}
+			}
+		}
+	})
+	if len(unhandled) > 0 && e.warned.Swap(true) {
+		clear(unhandled)
+	}
+	return unhandled
+}
+
+// waiting is unsettled without the message of a running call, which still counts after Close.
+func (c *cursor) waiting() int {
+	if c.calling {
+		return c.unsettled() - 1
+	}
+	return c.unsettled()
 }
 
 // A backlog is what WaitIdle waits for.

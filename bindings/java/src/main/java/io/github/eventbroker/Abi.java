@@ -43,6 +43,38 @@ abstract class Abi {
     static final int EVENT_REJECT = 2;
     static final int EVENT_RELEASE = 3;
     static final int EVENT_KEEP = 4;
+    static final int EVENT_FAIL = 5;
+    static final int LOG_SIZE = 2048;
+    static final int LOG_NONE = 0;
+    static final int LOG_WARNING = 1;
+    static final int LOG_ERROR = 2;
+    static final int EVENT_NO_LIMIT = 2147483647;
+    static final int EVENT_LOOP = 1;
+    static final int EVENT_CALLBACKS = 2;
+    static final int EVENT_ON_ERROR = 4;
+    static final int EVENT_NO_DEFAULTS = 8;
+    static final int EVENT_WAIT_FOR_OTHERS = 16;
+    static final int EVENT_FORGET_LATE = 32;
+    static final int EVENT_END = 0;
+    static final int EVENT_RECORD = 1;
+    static final int EVENT_AGAIN = 2;
+    static final int EVENT_ASSIGNED = 3;
+    static final int EVENT_REVOKED = 4;
+    static final int EVENT_IN_HANDLER = 0;
+    static final int EVENT_IN_ON_ERROR = 1;
+    static final int EVENT_IN_CALLBACK = 2;
+    static final int EVENT_IN_WORKER = 3;
+    static final int EVENT_IGNORED = 0;
+    static final int EVENT_COUNTED = 1;
+    static final int EVENT_COUNTED_FIRST = 2;
+    static final int EVENT_UNTIL_STOPPED = 0;
+    static final int EVENT_UNTIL_DRAINED = 1;
+    static final int EVENT_UNTIL_IDLE = 2;
+    static final int EVENT_UNTIL_ENDED = 3;
+    static final int EVENT_GAVE_UP = 1;
+    static final int EVENT_NOT_IDLE = 4;
+    static final int EVENT_FAILED = 8;
+    static final int EVENT_CRASHED = 16;
     static final int MESSAGE_MAX_ATTEMPTS = 2147483647;
     static final int MESSAGE_MAX_IDENTIFIER = 64;
     static final int MESSAGE_DEFAULT_PAYLOAD = 1024;
@@ -100,6 +132,14 @@ abstract class Abi {
     final long eventJoin(String topic, String group, String member, long partitions, long cap) throws Throwable {
         long result;
         do result = (long) eb_event_join.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partitions, cap);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_join_with = Library.function("eb_event_join_with", 9);
+    final long eventJoinWith(String topic, String group, String member, long rules, long partitions) throws Throwable {
+        long result;
+        do result = (long) eb_event_join_with.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), rules, partitions);
         while (needsLargerOutput(result));
         return result;
     }
@@ -436,6 +476,134 @@ abstract class Abi {
     final long eventWaitIdle(String topic, String group, long timeoutMs) throws Throwable {
         long result;
         do result = (long) eb_event_wait_idle.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), timeoutMs);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service = Library.function("eb_event_service", 7);
+    final long eventService(String topic, String group, long options, long service) throws Throwable {
+        long result;
+        do result = (long) eb_event_service.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), options, service);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_join = Library.function("eb_event_service_join", 1);
+    final long eventServiceJoin() throws Throwable {
+        long result;
+        do result = (long) eb_event_service_join.invokeExact(handle());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_next = Library.function("eb_event_service_next", 7);
+    final long eventServiceNext(long last, long timeoutMs, long sliceMs, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_next.invokeExact(handle(), last, timeoutMs, sliceMs, output(), outputSize(), log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_finish = Library.function("eb_event_service_finish", 4);
+    final long eventServiceFinish(long delivery, long outcome, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_finish.invokeExact(handle(), delivery, outcome, log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_settle = Library.function("eb_event_service_settle", 5);
+    final long eventServiceSettle(long delivery, long outcome, long restMs, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_settle.invokeExact(handle(), delivery, outcome, restMs, log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_fail = Library.function("eb_event_service_fail", 6);
+    final long eventServiceFail(long source, long delivery, String error, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_fail.invokeExact(handle(), source, delivery, copy("error", error), copiedLength(), log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_next_callback = Library.function("eb_event_service_next_callback", 3);
+    final long eventServiceNextCallback(long sliceMs, long partitions) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_next_callback.invokeExact(handle(), sliceMs, partitions);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_stop = Library.function("eb_event_service_stop", 1);
+    final long eventServiceStop() throws Throwable {
+        long result;
+        do result = (long) eb_event_service_stop.invokeExact(handle());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_running = Library.function("eb_event_service_running", 1);
+    final long eventServiceRunning() throws Throwable {
+        long result;
+        do result = (long) eb_event_service_running.invokeExact(handle());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_wait = Library.function("eb_event_service_wait", 6);
+    final long eventServiceWait(long until, long timeoutMs, long caller, long callerDelivery, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_wait.invokeExact(handle(), until, timeoutMs, caller, callerDelivery, log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_waiter = Library.function("eb_event_service_waiter", 6);
+    final long eventServiceWaiter(long until, long timeoutMs, long caller, long callerDelivery, long waiter) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_waiter.invokeExact(handle(), until, timeoutMs, caller, callerDelivery, waiter);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_waiter_wait = Library.function("eb_event_waiter_wait", 3);
+    final long eventWaiterWait(long sliceMs, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_waiter_wait.invokeExact(handle(), sliceMs, log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_waiter_late = Library.function("eb_event_waiter_late", 3);
+    final long eventWaiterLate() throws Throwable {
+        long result;
+        do result = (long) eb_event_waiter_late.invokeExact(handle(), output(), outputSize());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_waiter_close = Library.function("eb_event_waiter_close", 1);
+    final long eventWaiterClose() throws Throwable {
+        long result;
+        do result = (long) eb_event_waiter_close.invokeExact(handle());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_close = Library.function("eb_event_service_close", 1);
+    final long eventServiceClose() throws Throwable {
+        long result;
+        do result = (long) eb_event_service_close.invokeExact(handle());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_report_unhandled = Library.function("eb_report_unhandled", 2);
+    final long reportUnhandled(long log) throws Throwable {
+        long result;
+        do result = (long) eb_report_unhandled.invokeExact(handle(), log);
         while (needsLargerOutput(result));
         return result;
     }

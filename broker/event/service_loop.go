@@ -1,0 +1,107 @@
+package event
+
+// mutation: the cases for mutants have no loops
+import (
+	"cmp"
+	"context"
+	"iter"
+	"math"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/service"
+)
+
+// NoLimit is the value of MaxAttempts with which a record is delivered until it is acknowledged.
+const NoLimit = math.MaxInt32
+
+// ConsumeOptions are the options of [Broker.Consume]. The zero value has the defaults.
+type ConsumeOptions struct {
+	// Member is the name of the member, which must not be in the group yet. The default is a
+	// random name.
+	Member string
+	// MaxAttempts is how often a record may fail before it becomes a dead letter. The default,
+	// 0, means 3. [NoLimit] means forever.
+	MaxAttempts int
+	// Backoff is how long a record waits after the first failed attempt, at most [MaxWait]. It
+	// doubles with each further one, up to 10 seconds. The default, 0, means 100 ms.
+	Backoff time.Duration
+	// Timeout ends the loop if no record comes for this long, at most [MaxWait]. The default, 0,
+	// means never. The loop logs a warning if its records only wait for the end of a back-off. If a
+	// call to a cluster gets no answer, a loop with a timeout ends with that error, because records
+	// may be left. A loop without a timeout waits for the cluster.
+	Timeout time.Duration
+}
+
+// Consume returns a loop over the records of a group. The loop joins the group as a new member
+// when it begins, waits for records, and leaves the group when it ends:
+//
+//	for record, err := range b.Consume(ctx, "orders", "billing", event.ConsumeOptions{}) {
+//		if err != nil {
+//			return err
+//		}
+//		if err := bill(record.Payload); err != nil {
+//			record.Retry()
+//		}
+//	}
+//
+// When the body has finished, the record is acknowledged, unless the body has settled it itself;
+// see [HeldRecord]. If the body leaves the loop with break or return, or ends its goroutine, the
+// record is given back and no attempt counts. If the body panics, the attempt has failed, and
+// the panic continues.
+//
+// The loop ends after the current record when ctx ends; that is no error. If it ends for another
+// reason, its last turn has an error and no record: [broker.ErrInvalidArgument] if the topic does
+// not exist, an option is wrong, or somebody removed the member, and [broker.ErrClosed] after
+// [Broker.Close].
+//
+// Several goroutines may loop over the same group. To run several workers, use [Broker.Serve]: its
+// workers share one member, so fewer partitions move when it starts.
+func (b *Broker) Consume(ctx context.Context, topic, group string, o ConsumeOptions) iter.Seq2[*HeldRecord, error] {
+	return func(yield func(*HeldRecord, error) bool) {
+		if err := b.consume(ctx, topic, group, o, yield); err != nil {
+			yield(nil, err)
+		}
+	}
+}
+
+// consume returns an error if the loop must end with it.
+func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOptions, yield func(*HeldRecord, error) bool) error {
+	options := service.Options{Loop: true, Member: nameOrNil(o.Member), MaxAttempts: o.MaxAttempts, Backoff: o.Backoff}
+	options.SetDefaults()
+	loop, _, err := b.NewService(topic, group, options)
+	if err := cmp.Or(err, checkWait("timeout", o.Timeout)); err != nil {
+		return err
+	}
+	if err := loop.Join(ctx); err != nil {
+		return err
+	}
+	defer loop.Close() // gives back the record in flight
+	defer context.AfterFunc(ctx, loop.Stop)()
+	for last := int64(0); ; {
+		if ctx.Err() != nil { // AfterFunc does not wait for its function
+			loop.Stop()
+		}
+		step := loop.Next(last, cmp.Or(o.Timeout, Forever), Forever)
+		step.Entry.Log()
+		if step.End {
+			return step.Err
+		}
+		if d := step.Delivery; d != nil {
+			last = d.Delivery
+			if record := heldRecord(loop, topic, d); !record.yield(yield) {
+				return nil
+			}
+		}
+	}
+}
+
+// yield runs the body of the loop, and returns false if the body leaves the loop.
+func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
+	defer func() {
+		if cause := recover(); cause != nil {
+			r.rules.Finish(r.delivery.Delivery, service.Fail).Log()
+			panic(cause)
+		}
+	}()
+	return yield(r, nil)
+}

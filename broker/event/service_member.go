@@ -1,0 +1,167 @@
+package event
+
+// mutation: the cases for mutants have no services
+import (
+	"context"
+	"crypto/rand"
+	"strings"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// NewService is for the bindings of other languages; programs use [Broker.Serve] and [Broker.Consume].
+// It returns a service that has not joined its group, and the largest [ConsumerRecord.Size] of its
+// records. It makes no call to a cluster.
+func (b *Broker) NewService(topic, group string, o service.Options) (s *service.Service, maxRecord int, err error) {
+	if err := b.topics.checkOpen(); err != nil {
+		return nil, 0, err
+	}
+	rules, name := Rules{MaxAttempts: o.MaxAttempts, Backoff: o.Backoff}, rand.Text()
+	if o.Member != nil {
+		name = *o.Member
+	}
+	if err := rules.check(); err != nil {
+		return nil, 0, err
+	}
+	if err := broker.CheckRange("workers", o.Workers, 1, MaxWorkers); err != nil && !o.Loop {
+		return nil, 0, err
+	}
+	if _, err := b.topics.find(topic); err != nil {
+		return nil, 0, err
+	}
+	if err := b.limits.CheckName("topic", topic); err != nil { // a cluster has not looked it up
+		return nil, 0, err
+	}
+	if err := b.checkNames(group, name); err != nil {
+		return nil, 0, err
+	}
+	o.Member = nil // the C interface passes strings whose memory is reused
+	m := &serviceMember{broker: b, topic: strings.Clone(topic), group: strings.Clone(group), name: strings.Clone(name), rules: rules}
+	return service.New(m, service.Group{Broker: b, Topic: m.topic, Name: m.group}, o), b.maxRecord(), nil
+}
+
+// A serviceMember is a [service.Member].
+type serviceMember struct {
+	broker             *Broker
+	topic, group, name string
+	rules              Rules
+	consumer           *Consumer // set by Join
+}
+
+func (m *serviceMember) Join(ctx context.Context) (err error) {
+	if m.consumer, err = m.broker.joinWith(ctx, m.topic, m.group, m.name, m.rules); err != nil || m.broker.remote != nil {
+		return err
+	}
+	if t, joined, err := m.consumer.lockMember(nil); err == nil {
+		joined.group.worker().served = true
+		t.mu.Unlock()
+	}
+	return nil
+}
+
+func (m *serviceMember) Settle(ctx context.Context, s service.Settlement) (service.Result, error) {
+	result, _, err := m.next(ctx, s, 0, 0)
+	return result, err
+}
+
+func (m *serviceMember) Next(ctx context.Context, s service.Settlement, timeout time.Duration) (service.Record, error) {
+	_, record, err := m.next(ctx, s, 1, timeout)
+	return record, err
+}
+
+// next allocates nothing for a broker in this process.
+func (m *serviceMember) next(ctx context.Context, s service.Settlement, maxRecords int, timeout time.Duration) (result service.Result, record service.Record, err error) {
+	var settled [1]int
+	var records [1]ConsumerRecord
+	settlements := []Settlement{{Partition: s.Partition, Delivery: s.Delivery, Outcome: Outcome(s.Outcome), Rest: s.Rest}}
+	if s.Delivery == 0 {
+		settlements = nil
+	}
+	taken, err := m.consumer.AppendNext(ctx, Taken{settled[:0], records[:0]}, settlements, maxRecords, &NextOptions{Timeout: timeout})
+	if len(taken.Settled) > 0 {
+		result = service.Result(taken.Settled[0])
+	}
+	if len(taken.Records) > 0 {
+		r := &taken.Records[0]
+		record = service.Record{Partition: r.Partition, Offset: r.Offset, Payload: r.Payload, Attributes: string(r.Attributes),
+			Attempt: r.Attempt, Delivery: r.Delivery}
+	}
+	return result, record, err
+}
+
+func (m *serviceMember) Wait(ctx context.Context) error { return m.consumer.Wait(ctx) }
+
+func (m *serviceMember) NextRebalance(ctx context.Context) (revoked, assigned []int, err error) {
+	r, err := m.consumer.NextRebalance(ctx)
+	return r.Revoked, r.Assigned, err
+}
+
+func (m *serviceMember) WatchDeliveries() <-chan struct{} { return m.consumer.watchDeliveries() }
+
+func (m *serviceMember) WaitIdle(ctx context.Context) error {
+	return m.broker.WaitIdle(ctx, m.topic, m.group)
+}
+
+func (m *serviceMember) Backlog(ctx context.Context) (service.Backlog, error) {
+	topic, err := m.describe(ctx)
+	if err != nil {
+		return service.Backlog{}, err
+	}
+	for _, g := range topic.Groups {
+		if g.Name != m.group {
+			continue
+		}
+		backlog := service.Backlog{Members: len(g.Members)}
+		for _, p := range g.Partitions {
+			backlog.Partitions = append(backlog.Partitions,
+				service.Partition{Committed: p.Committed, Lag: p.Lag, Owned: p.Owner != nil && *p.Owner == m.name, InFlight: p.InFlight})
+		}
+		return backlog, nil
+	}
+	return service.Backlog{}, unknownGroup(m.group)
+}
+
+// describe is [Broker.Describe] with a context for a cluster.
+func (m *serviceMember) describe(ctx context.Context) (TopicDescription, error) {
+	if m.broker.remote != nil {
+		return askUntil[TopicDescription](ctx, m.broker.remote, call{Op: "describe", Topic: m.topic})
+	}
+	return m.broker.Describe(m.topic)
+}
+
+func (m *serviceMember) BackoffAfter(attempt int) time.Duration { return m.rules.backoffAfter(attempt) }
+
+func (m *serviceMember) Hurry() { m.consumer.Hurry() }
+
+func (m *serviceMember) Leave() error {
+	_, err := m.consumer.Leave()
+	return err
+}
+
+func (m *serviceMember) Closed() bool { return m.broker.topics.checkOpen() != nil }
+
+// ReportUnhandled is for the bindings of other languages. It returns what [Broker.Close] would warn about:
+// the records that groups with a service or loop have not settled, unless they are in a cluster. Once it
+// has returned some, it returns none, and Close does not warn.
+func (b *Broker) ReportUnhandled() notice.Unhandled {
+	b.topics.writers.Lock()
+	defer b.topics.writers.Unlock()
+	unhandled := notice.Unhandled{}
+	if b.warned {
+		return unhandled
+	}
+	for _, t := range b.topics.all() {
+		t.mu.Lock()
+		for _, g := range t.groups {
+			if g.work != nil && g.work.served && !g.isIdle() {
+				unhandled[t.name+"/"+g.name] = t.lag(g)
+			}
+		}
+		t.mu.Unlock()
+	}
+	b.warned = len(unhandled) > 0
+	return unhandled
+}

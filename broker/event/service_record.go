@@ -1,0 +1,67 @@
+package event
+
+// mutation: the cases for mutants have no loops and no services
+import (
+	"fmt"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/service"
+)
+
+// A HeldRecord is a record that your code is handling, in the body of a loop ([Broker.Consume])
+// or in a handler ([Broker.Serve]). When your code has finished, the loop or the service
+// settles the record. To decide yourself what happens with it, call [HeldRecord.Ack],
+// [HeldRecord.Retry], [HeldRecord.Reject] or [HeldRecord.Release]. The first of these calls
+// counts. Each returns false if it came too late, because the record was already settled or
+// belongs to another member now. On a cluster it also returns false if no answer came in time; the
+// settlement is then carried out if the cluster comes back before the broker is closed.
+type HeldRecord struct {
+	Topic      string
+	Partition  int   // from 0
+	Offset     int64 // in its partition, from 0
+	Payload    string
+	Attributes `json:"-"` // key, headers and time of a record from [Broker.Send]
+	Attempt    int        // 1 plus the number of failed attempts
+
+	rules    *service.Service
+	delivery *service.Delivery
+}
+
+func heldRecord(rules *service.Service, topic string, d *service.Delivery) HeldRecord {
+	return HeldRecord{Topic: topic, Partition: d.Partition, Offset: d.Offset, Payload: d.Payload, Attributes: Attributes(d.Attributes),
+		Attempt: d.Attempt, rules: rules, delivery: d}
+}
+
+// String returns topic/partition/offset, for messages.
+func (r *HeldRecord) String() string { return fmt.Sprintf("%s/%d/%d", r.Topic, r.Partition, r.Offset) }
+
+// Ack acknowledges the record. Call it before you leave a loop with break or return, if you
+// have finished the work.
+func (r *HeldRecord) Ack() bool { return r.settle(Ack, 0) }
+
+// Retry says that the attempt has failed. The record is delivered again after the back-off, or
+// becomes a dead letter if this was the last attempt.
+func (r *HeldRecord) Retry() bool { return r.settle(Fail, 0) }
+
+// RetryAfter is [HeldRecord.Retry] with another rest than the back-off, at most [MaxWait].
+func (r *HeldRecord) RetryAfter(rest time.Duration) bool { return r.settle(Retry, rest) }
+
+// Reject makes the record a dead letter at once.
+func (r *HeldRecord) Reject() bool { return r.settle(Reject, 0) }
+
+// Release gives the record back without counting an attempt. It is delivered again after the
+// rest, which is at most [MaxWait]. Use it if the record is not to blame, for example because a
+// server is down.
+func (r *HeldRecord) Release(rest time.Duration) bool { return r.settle(Release, rest) }
+
+// Revoked reports whether the record was taken away from you, because its partition moved to
+// another member, or because of a seek, a deletion or [Broker.Close]. Somebody else may handle
+// the record now, so stop if you can. In a handler, the context has then ended, too. While
+// a cluster does not answer, Revoked returns false.
+func (r *HeldRecord) Revoked() bool { return r.rules.Revoked(r.delivery) }
+
+func (r *HeldRecord) settle(outcome Outcome, rest time.Duration) bool {
+	counts, entry := r.rules.Settle(r.delivery.Delivery, service.Outcome(outcome), min(max(rest, 0), MaxWait))
+	entry.Log()
+	return counts
+}

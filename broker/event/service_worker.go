@@ -1,0 +1,141 @@
+package event
+
+// mutation: the cases for mutants have no services
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"runtime/debug"
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/internal/handler"
+)
+
+// A serviceWorker is a goroutine of a service, or its successor if the user's code has ended it. Only
+// this goroutine uses it.
+type serviceWorker struct {
+	rules   *service.Service
+	last    int64  // the delivery that it holds or has held, or 0
+	onError func() // the call of OnError that is due, or nil
+}
+
+// serviceWorkers has the goroutines of all services: ID of the goroutine => *serviceWorker.
+var serviceWorkers sync.Map
+
+// currentCaller returns the handler or callback in which the caller runs, if any.
+func currentCaller() service.Caller {
+	if found, ok := serviceWorkers.Load(handler.GoroutineID()); ok {
+		w := found.(*serviceWorker)
+		return service.Caller{Service: w.rules, Delivery: w.last}
+	}
+	return service.Caller{}
+}
+
+// start runs the loop on a new goroutine.
+func (s *Service) start(loop func(*serviceWorker)) { go (&serviceWorker{rules: s.rules}).run(loop) }
+
+// run runs the loop. If the user's code ends the goroutine, another goroutine continues.
+func (w *serviceWorker) run(loop func(*serviceWorker)) {
+	id, returned := handler.GoroutineID(), false
+	serviceWorkers.Store(id, w)
+	defer func() {
+		serviceWorkers.Delete(id)
+		if !returned {
+			go w.run(loop)
+		}
+	}()
+	loop(w)
+	returned = true
+}
+
+// A handling is a call of the handler.
+type handling struct {
+	record HeldRecord
+	ctx    context.Context
+	cancel context.CancelFunc
+}
+
+func (h *handling) Cancel() { h.cancel() }
+
+func (s *Service) attach(d *service.Delivery) service.Handler {
+	h := &handling{record: heldRecord(s.rules, s.topic, d)}
+	h.ctx, h.cancel = context.WithCancel(context.Background())
+	return h
+}
+
+// work handles records until the service stops.
+func (s *Service) work(w *serviceWorker) {
+	for {
+		if onError := w.onError; onError != nil {
+			w.onError = nil
+			onError()
+		}
+		step := s.rules.Next(w.last, service.Forever, service.Forever)
+		step.Entry.Log()
+		if step.End {
+			return
+		}
+		if step.Delivery != nil {
+			w.last = step.Delivery.Delivery
+			s.handle(w, step.Delivery.Handler.(*handling))
+		}
+	}
+}
+
+func (s *Service) handle(w *serviceWorker, h *handling) {
+	protect(func() error { return s.handler(h.ctx, &h.record) }, func(err error, stack []slog.Attr) {
+		verdict, entry := s.rules.FailHandler(w.last, err)
+		entry.Log(stack...)
+		if s.options.OnError != nil && verdict != service.Ignored {
+			w.onError = func() { s.callOnError(&h.record, err) } // later, because this goroutine may be ending
+		}
+	})
+}
+
+func (s *Service) callOnError(record *HeldRecord, err error) {
+	protect(func() error { s.options.OnError(record, err); return nil }, func(err error, stack []slog.Attr) {
+		s.rules.FailOnError(err).Log(stack...)
+	})
+}
+
+// callBack calls OnAssigned and OnRevoked until the service has left its group.
+func (s *Service) callBack(*serviceWorker) {
+	for {
+		next, err := s.rules.NextCallback(service.Forever)
+		if err != nil || next.End {
+			return
+		}
+		callback := s.options.OnAssigned
+		if next.Revoked {
+			callback = s.options.OnRevoked
+		}
+		if callback != nil && next.Partitions != nil {
+			protect(func() error { callback(next.Partitions); return nil }, func(err error, stack []slog.Attr) {
+				_, entry := s.rules.FailCallback(err)
+				entry.Log(stack...)
+			})
+		}
+	}
+}
+
+// errEnded is the error of code that called [runtime.Goexit].
+var errEnded = errors.New("the handler ended its goroutine")
+
+// protect calls the user's code. If that returns an error, panics or ends its goroutine, protect calls
+// failed; after a panic, with the stack as an attribute for the log.
+func protect(code func() error, failed func(err error, stack []slog.Attr)) {
+	err, stack := errEnded, []slog.Attr(nil)
+	defer func() {
+		if err != nil {
+			failed(err, stack)
+		}
+	}()
+	defer func() {
+		if cause := recover(); cause != nil {
+			stack = []slog.Attr{slog.String("stack", string(debug.Stack()))}
+			err = errors.New(handler.PanicText(cause)) // calls the user's String method, which may call Goexit
+		}
+	}()
+	err = code()
+}

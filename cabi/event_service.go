@@ -1,0 +1,209 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strconv"
+	"strings"
+	"time"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// An eventService is a service behind a handle.
+type eventService struct {
+	*service.Service
+	maxRecord int
+}
+
+// Wait makes the service a waiter for pollers.
+func (s *eventService) Wait(ctx context.Context) error {
+	s.Ready(ctx)
+	return nil
+}
+
+//export shim_go_event_service
+func shim_go_event_service(handle C.uint64_t, topic, group string, given C.eb_event_service_options, out *C.uint64_t) C.int64_t {
+	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
+		if err := broker.CheckRange("flags", int(given.flags), 0, 2*C.EB_EVENT_FORGET_LATE-1); err != nil {
+			return 0, err
+		}
+		s, maxRecord, err := b.NewService(topic, group, readServiceOptions(&given))
+		if err == nil {
+			*out = C.uint64_t(handles.addWaiter(e, &eventService{s, maxRecord}))
+		}
+		return int64(maxRecord), err
+	})
+}
+
+func readServiceOptions(given *C.eb_event_service_options) service.Options {
+	has := func(flag C.int64_t) bool { return given.flags&flag != 0 }
+	o := service.Options{
+		Workers: int(given.workers), MaxAttempts: int(given.max_attempts), Backoff: duration(given.backoff_ms),
+		Loop: has(C.EB_EVENT_LOOP), Callbacks: has(C.EB_EVENT_CALLBACKS), OnError: has(C.EB_EVENT_ON_ERROR),
+		WaitForOthers: has(C.EB_EVENT_WAIT_FOR_OTHERS), ForgetLate: has(C.EB_EVENT_FORGET_LATE), Flush: true,
+	}
+	if given.member != nil {
+		o.Member = new(optionalString(given.member, given.member_len))
+	}
+	if !has(C.EB_EVENT_NO_DEFAULTS) {
+		o.SetDefaults()
+	}
+	return o
+}
+
+// shim_go_event_service_check does not ask the broker, because a service outlives it.
+//
+//export shim_go_event_service_check
+func shim_go_event_service_check(handle C.uint64_t) C.int64_t {
+	return call(handle, func(*eventService) (int64, error) { return C.EB_OK, nil })
+}
+
+//export shim_go_event_service_join
+func shim_go_event_service_join(handle C.uint64_t) C.int64_t {
+	return callEntry(handle, func(e *entry, s *eventService) (int64, error) { return C.EB_OK, s.Join(e.open) })
+}
+
+//export shim_go_event_service_next
+func shim_go_event_service_next(handle C.uint64_t, last, timeout, slice C.int64_t, buf unsafe.Pointer, room C.int64_t, log *C.eb_log) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		if err := cmp.Or(checkLimit("timeout", timeout), checkLimit("slice", slice)); err != nil {
+			return 0, err
+		}
+		if int(room) < s.maxRecord {
+			return 0, needError(s.maxRecord)
+		}
+		step := s.Next(int64(last), readTimeout(timeout), readTimeout(slice))
+		putEntry(log, step.Entry)
+		switch {
+		case step.Delivery != nil:
+			putConsumerRecords(buf, []event.ConsumerRecord{consumerRecord(step.Delivery)})
+			return C.EB_EVENT_RECORD, nil
+		case !step.End:
+			return C.EB_EVENT_AGAIN, nil
+		case errors.Is(step.Err, broker.ErrClosed):
+			return C.EB_EVENT_END, nil
+		}
+		return C.EB_EVENT_END, step.Err
+	})
+}
+
+// checkLimit validates milliseconds, of which -1 means without limit.
+func checkLimit(argument string, ms C.int64_t) error {
+	if ms == -1 {
+		return nil
+	}
+	return checkMilliseconds(argument, ms)
+}
+
+func checkMilliseconds(argument string, ms C.int64_t) error {
+	return broker.CheckRange(argument, int(ms), 0, int(event.MaxWait/time.Millisecond))
+}
+
+func consumerRecord(d *service.Delivery) event.ConsumerRecord {
+	return event.ConsumerRecord{Partition: d.Partition, Offset: d.Offset, Payload: d.Payload, Attributes: event.Attributes(d.Attributes),
+		Attempt: d.Attempt, Delivery: d.Delivery}
+}
+
+//export shim_go_event_service_finish
+func shim_go_event_service_finish(handle C.uint64_t, delivery, outcome C.int64_t, log *C.eb_log) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		if outcome != C.EB_EVENT_ACK && outcome != C.EB_EVENT_FAIL && outcome != C.EB_EVENT_RELEASE {
+			return 0, &broker.ArgumentError{Argument: "outcome", Reason: strconv.Itoa(int(outcome)) + " is not ack, fail or release"}
+		}
+		putEntry(log, s.Finish(int64(delivery), service.Outcome(outcomes[outcome])))
+		return C.EB_OK, nil
+	})
+}
+
+//export shim_go_event_service_settle
+func shim_go_event_service_settle(handle C.uint64_t, delivery, outcome, rest C.int64_t, log *C.eb_log) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		if err := cmp.Or(broker.CheckRange("outcome", int(outcome), 0, len(outcomes)-1), checkMilliseconds("rest", rest)); err != nil {
+			return 0, err
+		}
+		if rest != 0 && (outcome == C.EB_EVENT_KEEP || outcome == C.EB_EVENT_FAIL) {
+			return 0, &broker.ArgumentError{Argument: "rest", Reason: "is not 0, but the outcome is " + string(outcomes[outcome])}
+		}
+		counts, entry := s.Settle(int64(delivery), service.Outcome(outcomes[outcome]), duration(rest))
+		putEntry(log, entry)
+		return boolResult(counts, nil)
+	})
+}
+
+// longestError is how many bytes of the text of a failure are kept.
+const longestError = 1000
+
+//export shim_go_event_service_fail
+func shim_go_event_service_fail(handle C.uint64_t, source, delivery C.int64_t, text string, log *C.eb_log) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		failure := errors.New(strings.Clone(shorten(text, longestError)))
+		verdict, entry := service.Counted, (*notice.Entry)(nil)
+		switch source {
+		case C.EB_EVENT_IN_HANDLER:
+			verdict, entry = s.FailHandler(int64(delivery), failure)
+		case C.EB_EVENT_IN_ON_ERROR:
+			entry = s.FailOnError(failure)
+		case C.EB_EVENT_IN_CALLBACK:
+			verdict, entry = s.FailCallback(failure)
+		case C.EB_EVENT_IN_WORKER:
+			entry = s.FailWorker(int64(delivery), failure)
+		default:
+			return 0, broker.CheckRange("source", int(source), C.EB_EVENT_IN_HANDLER, C.EB_EVENT_IN_WORKER)
+		}
+		putEntry(log, entry)
+		return int64(verdict), nil
+	})
+}
+
+//export shim_go_event_service_next_callback
+func shim_go_event_service_next_callback(handle C.uint64_t, slice C.int64_t, partitions *C.uint64_t) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		if err := checkLimit("slice", slice); err != nil {
+			return 0, err
+		}
+		next, err := s.NextCallback(readTimeout(slice))
+		switch {
+		case err != nil || next.End:
+			return C.EB_EVENT_END, err
+		case next.Partitions == nil:
+			return C.EB_EVENT_AGAIN, nil
+		}
+		if *partitions = partitionSet(next.Partitions); next.Revoked {
+			return C.EB_EVENT_REVOKED, nil
+		}
+		return C.EB_EVENT_ASSIGNED, nil
+	})
+}
+
+//export shim_go_event_service_stop
+func shim_go_event_service_stop(handle C.uint64_t) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		s.Stop()
+		return C.EB_OK, nil
+	})
+}
+
+//export shim_go_event_service_running
+func shim_go_event_service_running(handle C.uint64_t) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) { return boolResult(s.Running(), nil) })
+}
+
+//export shim_go_event_service_close
+func shim_go_event_service_close(handle C.uint64_t) C.int64_t {
+	return closeBroker[*eventService](handle)
+}
+
+// Close leaves the group. It always returns nil.
+func (s *eventService) Close() error {
+	s.Service.Close()
+	return nil
+}

@@ -1,0 +1,195 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/service"
+)
+
+// A serviceWait is a call that stops a service or waits for it.
+type serviceWait struct {
+	service *service.Service
+	until   C.int64_t
+	caller  service.Caller
+	limit   time.Time // zero if there is none
+
+	done    chan struct{} // closed when the results below are set
+	stopped service.Stopped
+	failure *service.Failure
+	err     error
+	told    atomic.Bool // the caller has got the result
+}
+
+func newServiceWait(s *eventService, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t) (*serviceWait, error) {
+	w := &serviceWait{service: s.Service, until: until, done: make(chan struct{})}
+	if timeout != -1 {
+		w.limit = time.Now().Add(duration(timeout))
+	}
+	if e := handles.get(uint64(caller)); e != nil { // nothing waits for the handlers of a closed service
+		if calling, ok := e.value.(*eventService); ok {
+			w.caller = service.Caller{Service: calling.Service, Delivery: int64(delivery)}
+		}
+	}
+	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_ENDED),
+		checkLimit("timeout", timeout), s.CheckWait())
+}
+
+// run waits. If ctx ends, its cause must be service.ErrAbandoned.
+func (w *serviceWait) run(ctx context.Context) {
+	limited := !w.limit.IsZero()
+	if limited {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, w.limit)
+		defer cancel()
+	}
+	switch w.until {
+	case C.EB_EVENT_UNTIL_STOPPED:
+		w.stopped = w.service.StopAndWait(ctx, limited, w.caller)
+	case C.EB_EVENT_UNTIL_DRAINED:
+		w.stopped = w.service.Drain(ctx, limited, w.caller)
+	case C.EB_EVENT_UNTIL_IDLE:
+		w.failure, w.err = w.service.WaitIdle(ctx, w.caller)
+	default:
+		w.err = w.service.WaitEnd(ctx, w.caller)
+	}
+}
+
+// result returns the result of a wait that is over. Only the first call gets the entry.
+func (w *serviceWait) result(log *C.eb_log) (flags int64, err error) {
+	if !w.told.Swap(true) {
+		putEntry(log, w.stopped.Entry)
+	}
+	var crash *service.Crash
+	switch {
+	case w.failure != nil:
+		return C.EB_EVENT_FAILED, nil
+	case errors.As(w.err, &crash):
+		return C.EB_EVENT_CRASHED, nil
+	case errors.Is(w.err, context.Canceled):
+		return 0, closedError[*serviceWait]()
+	}
+	if w.stopped.GaveUp {
+		flags |= C.EB_EVENT_GAVE_UP
+	}
+	if w.stopped.NotIdle {
+		flags |= C.EB_EVENT_NOT_IDLE
+	}
+	return flags, w.err
+}
+
+// Wait returns when the wait is over, or ctx has ended.
+func (w *serviceWait) Wait(ctx context.Context) error {
+	select {
+	case <-w.done:
+	case <-ctx.Done():
+	}
+	return nil
+}
+
+func (w *serviceWait) isOver() bool {
+	select {
+	case <-w.done:
+		return true
+	default:
+		return false
+	}
+}
+
+// Close forgets a failure that the caller has got. It always returns nil.
+func (w *serviceWait) Close() error {
+	if w.told.Load() && w.failure != nil {
+		w.service.ClearFailure(w.failure)
+	}
+	return nil
+}
+
+//export shim_go_event_service_wait
+func shim_go_event_service_wait(handle C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, log *C.eb_log) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		w, err := newServiceWait(s, until, timeout, caller, delivery)
+		if err != nil {
+			return 0, err
+		}
+		w.run(context.Background())
+		flags, err := w.result(log)
+		return flags, cmp.Or(err, w.Close())
+	})
+}
+
+//export shim_go_event_service_waiter
+func shim_go_event_service_waiter(handle C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, out *C.uint64_t) C.int64_t {
+	return callEntry(handle, func(e *entry, s *eventService) (int64, error) {
+		w, err := newServiceWait(s, until, timeout, caller, delivery)
+		if err != nil {
+			return 0, err
+		}
+		if until == C.EB_EVENT_UNTIL_STOPPED { // now, because the caller may close the waiter at once
+			s.StopWithin(timeout != -1)
+		}
+		ctx, abandon := context.WithCancelCause(context.Background())
+		*out = C.uint64_t(handles.store(&entry{value: w, broker: e.broker, poison: e.poison, open: ctx, close: func() { abandon(service.ErrAbandoned) }}))
+		go func() {
+			defer close(w.done)
+			var status C.int64_t
+			enterCall()
+			defer e.recover(&status)
+			w.run(ctx)
+		}()
+		return C.EB_OK, nil
+	})
+}
+
+//export shim_go_event_waiter_check
+func shim_go_event_waiter_check(handle C.uint64_t) C.int64_t {
+	return call(handle, func(*serviceWait) (int64, error) { return C.EB_OK, nil })
+}
+
+//export shim_go_event_waiter_wait
+func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, log *C.eb_log) C.int64_t {
+	return callEntry(handle, func(e *entry, w *serviceWait) (int64, error) {
+		if err := checkLimit("slice", slice); err != nil {
+			return 0, err
+		}
+		ctx := e.open
+		if slice != -1 {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, duration(slice))
+			defer cancel()
+		}
+		if _ = w.Wait(ctx); e.open.Err() != nil {
+			return 0, closedError[*serviceWait]()
+		}
+		if !w.isOver() {
+			return C.EB_EVENT_AGAIN, nil
+		}
+		return w.result(log)
+	})
+}
+
+//export shim_go_event_waiter_late
+func shim_go_event_waiter_late(handle C.uint64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(w *serviceWait) (int64, error) {
+		var late []event.ConsumerRecord
+		if w.isOver() {
+			for _, d := range w.stopped.Late {
+				late = append(late, consumerRecord(d))
+			}
+		}
+		return putAllRecords(buf, room, late)
+	})
+}
+
+//export shim_go_event_waiter_close
+func shim_go_event_waiter_close(handle C.uint64_t) C.int64_t {
+	return closeBroker[*serviceWait](handle)
+}

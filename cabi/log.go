@@ -1,0 +1,69 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"log/slog"
+	"strings"
+	"syscall"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// putEntry gives an entry to the caller, or writes it to standard error if log is nil. The C function
+// has set log's level to EB_LOG_NONE.
+func putEntry(log *C.eb_log, e *notice.Entry) {
+	if e == nil {
+		return
+	}
+	text := shorten(e.String(), C.EB_LOG_SIZE-1)
+	if log == nil {
+		_, _ = syscall.Write(syscall.Stderr, []byte("eventbroker: "+text+"\n")) // os.Stderr would end the process on a broken pipe
+		return
+	}
+	log.level, log.len = C.EB_LOG_WARNING, C.int64_t(len(text))
+	if e.Level >= slog.LevelError {
+		log.level = C.EB_LOG_ERROR
+	}
+	copy(unsafe.Slice((*byte)(unsafe.Pointer(&log.text)), C.EB_LOG_SIZE), text+"\x00")
+}
+
+// shorten returns at most size bytes of the text, and ends it with dots if it was longer.
+func shorten(text string, size int) string {
+	if len(text) <= size {
+		return text
+	}
+	return strings.ToValidUTF8(text[:size-len("...")], "") + "..."
+}
+
+// A reporter is an event broker or a pub-sub broker.
+type reporter interface{ ReportUnhandled() notice.Unhandled }
+
+//export shim_go_report_unhandled
+func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_t) {
+	defer recoverPanic(&result)
+	entries := []*entry{handles.get(uint64(handle))}
+	if handle == 0 {
+		entries = handles.all()
+	}
+	putEntry(log, reportUnhandled(entries...))
+	return C.EB_OK
+}
+
+// reportUnhandled returns one warning for all brokers among the entries, or nil.
+func reportUnhandled(entries ...*entry) *notice.Entry {
+	all := notice.Unhandled{}
+	for _, e := range entries {
+		if e == nil || e.poison.Load() != nil { // a panic may have left a lock locked
+			continue
+		}
+		if b, ok := e.value.(reporter); ok {
+			for group, records := range b.ReportUnhandled() {
+				all[group] += records
+			}
+		}
+	}
+	return all.Entry()
+}
