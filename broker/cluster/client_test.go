@@ -333,7 +333,7 @@ func TestConsume_WithATimeoutEndsInAnOutage(t *testing.T) {
 		for _, err = range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{Timeout: time.Hour}) {
 			c.cut.Store(true)
 		}
-		assert.ErrorIs(t, err, broker.ErrUnreachable)
+		assert.ErrorIs(t, err, broker.ErrUnknownOutcome, "of the acknowledgement")
 		assert.Less(t, time.Since(began), time.Hour)
 	})
 }

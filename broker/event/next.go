@@ -22,8 +22,14 @@ type ConsumerRecord struct {
 	Delivery   int64      // number of this delivery, which the broker never uses again
 }
 
-// String returns topic/partition/offset and the payload, for messages.
+// printedBytes is how much of a payload String shows.
+const printedBytes = 100
+
+// String returns topic/partition/offset and at most 100 bytes of the payload, for messages.
 func (r ConsumerRecord) String() string {
+	if len(r.Payload) > printedBytes { // mutation: cases do not print records
+		return fmt.Sprintf("%s/%d/%d %q... (%d bytes)", r.Topic, r.Partition, r.Offset, r.Payload[:printedBytes], len(r.Payload)) // mutation: as above
+	}
 	return fmt.Sprintf("%s/%d/%d %q", r.Topic, r.Partition, r.Offset, r.Payload)
 }
 

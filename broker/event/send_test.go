@@ -41,16 +41,22 @@ func TestAttributesReachEveryReader(t *testing.T) {
 		assert.Equal(t, headers, got)
 		assert.Equal(t, map[string]string{"": "", "traceparent": "again"}, maps.Collect(a.Headers()))
 	}
-	held, err := c.hold(t.Context(), 0, retries{maxAttempts: 1})
+	_, err = c.Leave()
 	require.NoError(t, err)
+	var held *HeldRecord
+	for held, err = range b.Consume(t.Context(), "t", "g", ConsumeOptions{}) {
+		require.NoError(t, err)
+		require.True(t, held.Reject())
+		break
+	}
 	assert.Equal(t, "payload", held.Payload)
 	assert.Equal(t, Position{held.Partition, held.Offset}, sent)
 	check(held.Attributes)
-	require.True(t, held.Reject())
 	letters, err := b.DeadLetters("t", "g")
 	require.NoError(t, err)
 	assert.Equal(t, "payload", letters[0].Payload)
 	assert.Equal(t, held.String()+` "payload"`, letters[0].String(), "without the frame of the attributes")
+	assert.Equal(t, `/0/0 "`+strings.Repeat("x", 100)+`"... (101 bytes)`, ConsumerRecord{Payload: strings.Repeat("x", 101)}.String())
 	check(letters[0].Attributes)
 	saved, err := json.Marshal(letters[0])
 	require.NoError(t, err)

@@ -219,7 +219,7 @@ func TestService_Drain(t *testing.T) {
 		late := s.Drain(ctx)
 		require.Len(t, late, 1)
 		assert.Equal(t, 2, late[0].Attempt)
-		assert.Contains(t, text.String(), ": 1 left")
+		assert.Contains(t, text.String(), "records=1")
 		require.NoError(t, s.Close())
 
 		s = serve(t, b, func(context.Context, *HeldRecord) error { return nil }, ServeOptions{})
