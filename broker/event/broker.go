@@ -82,6 +82,7 @@ type Broker struct {
 	topics     table
 	warned     bool    // about records that were not handled; guarded by topics.writers
 	deliveries counter // the number of the last delivery by Next (EX-03)
+	changes    changes
 }
 
 // New returns a broker without topics. Each partition will hold at most
@@ -148,7 +149,7 @@ func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
 	if err := broker.CheckRange("partition_count", partitionCount, 1, MaxPartitions); err != nil {
 		return false, err
 	}
-	return b.topics.add(newTopicState(topic, partitionCount, b.capacity, &b.deliveries))
+	return b.topics.add(b.newTopicState(topic, partitionCount))
 }
 
 // Topic looks up a topic once, for many calls. It fails with

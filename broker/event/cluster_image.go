@@ -71,7 +71,7 @@ func (m *machine) Restore(from any) {
 	m.stamp = saved.Stamp
 	b.deliveries.Store(saved.Deliveries)
 	for name, topic := range saved.Topics {
-		t := newTopicState(name, len(topic.Partitions), b.capacity, &b.deliveries)
+		t := b.newTopicState(name, len(topic.Partitions))
 		t.restore(topic)
 		_, _ = b.topics.add(t) // the broker is open, and the name is new
 	}
@@ -122,6 +122,7 @@ func (t *topicState) restore(saved topicImage) {
 	}
 	for name, group := range saved.Groups {
 		g := group.restore(name)
+		g.changes = t.changes // only now, because the joins of restore are no changes
 		for i := range t.partitions {
 			t.partitions[i].addGroup(g, g.committed[i], bit(i))
 		}

@@ -31,26 +31,6 @@ type ownedSender struct {
 	session remote.Session
 }
 
-// claims say what the clients of a cluster hold in a group.
-type claims struct {
-	Members    map[string]memberClaim // by name; includes the members of absent clients
-	Partitions []partitionClaim
-	Changed    int64 // stamp of the last rebalance or seek
-}
-
-type memberClaim struct {
-	Session remote.Session // that joined last
-	Joined  int64          // stamp; differs from that of earlier members with this name
-	Rules   *Rules         `level:"2"` // kept here, so that the member has them when its client comes back
-}
-
-type partitionClaim struct {
-	Session remote.Session // that took the last record
-	Taken   int64          // stamp of that call
-	Owner   int64          // Joined of the owner, or 0
-	Moved   int64          // stamp of the last change of the owner
-}
-
 // operations are the values of [call.Op].
 var operations = codec.Operations{
 	1: {"create", "topic", "topics", "groups", "describe", "delete_topic", "delete_group", "publish", "publish_many",
@@ -62,7 +42,11 @@ var operations = codec.Operations{
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
 func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
 	b, err := New(capacityPerPartition, options)
-	return &machine{broker: b, senders: map[int64]ownedSender{}}, err
+	if err != nil {
+		return nil, err
+	}
+	b.changes = changes{}
+	return &machine{broker: b, senders: map[int64]ownedSender{}}, nil
 }
 
 func (m *machine) Apply(from remote.Session, now time.Time, level codec.Level, data []byte) remote.Result {
@@ -76,6 +60,7 @@ func (m *machine) Apply(from remote.Session, now time.Time, level codec.Level, d
 	m.stamp++
 	m.session, m.now, m.undo = from, time.UnixMilli(min(max(now.UnixMilli(), 0), 1000*latest)), nil
 	value, err := m.apply(&c)
+	m.broker.changes.stamp(m.stamp)
 	result := remote.NewResult(level, value, err)
 	if m.undo != nil {
 		result.Undo = level.Append(nil, m.undo)
@@ -113,7 +98,7 @@ func (m *machine) apply(c *call) (any, error) {
 	case "discard":
 		return b.Discard(c.Topic, c.Group, c.Deliveries)
 	case "seek":
-		return m.seek(c)
+		return b.Seek(c.Topic, c.Group, c.Partition, c.Offset)
 	case "join":
 		return m.join(c)
 	case "join_new":
@@ -178,14 +163,6 @@ func (c *call) matchesMember(g *group) bool {
 	return g != nil && (c.Joined == 0 || c.Joined == g.claims.Members[c.Member].Joined)
 }
 
-func (m *machine) seek(c *call) (bool, error) {
-	found, err := m.broker.Seek(c.Topic, c.Group, c.Partition, c.Offset)
-	if found {
-		m.noteChange(m.group(c))
-	}
-	return found, err
-}
-
 func (m *machine) join(c *call) (sized[int], error) {
 	isNew := !m.isNameTaken(c)
 	partitions, need, err := m.broker.JoinWithin(c.Topic, c.Group, c.Member, c.Room)
@@ -231,39 +208,19 @@ func memberError(format string, c *call) error {
 
 func (m *machine) claimMember(c *call, isNew bool) {
 	g := m.group(c)
-	if g.claims == nil {
-		g.claims = &claims{Members: map[string]memberClaim{}, Partitions: make([]partitionClaim, len(g.committed))}
-		g.worker() // so every group of a machine has its work
-	}
 	claim := memberClaim{m.session, m.stamp, g.byName[c.Member].rules}
 	if !isNew {
 		claim.Joined = g.claims.Members[c.Member].Joined
 	}
-	g.claims.Members[c.Member] = claim
-	m.noteChange(g)
+	g.claims.set(c.Member, claim, m.stamp)
 }
 
 func (m *machine) leave(consumer *Consumer, c *call) (bool, error) {
 	left, err := consumer.Leave()
 	if g := m.group(c); c.matchesMember(g) {
-		delete(g.claims.Members, c.Member)
-		m.noteChange(g)
+		g.claims.drop(c.Member, m.stamp)
 	}
 	return left, err
-}
-
-// noteChange follows every rebalance and seek.
-func (m *machine) noteChange(g *group) {
-	g.claims.Changed = m.stamp
-	for i := range g.claims.Partitions {
-		var joined int64
-		if owner := g.owner(i); owner != nil {
-			joined = g.claims.Members[owner.name].Joined
-		}
-		if p := &g.claims.Partitions[i]; p.Owner != joined {
-			p.Owner, p.Moved = joined, m.stamp
-		}
-	}
 }
 
 func (m *machine) poll(consumer *Consumer, c *call) (sized[Record], error) {
@@ -301,16 +258,6 @@ func (m *machine) claimRecord(c *call, partition int) {
 	p.Session, p.Taken = m.session, m.stamp
 	if m.undo == nil {
 		m.undo = &call{Op: "give_back", Topic: c.Topic, Group: c.Group, Stamp: m.stamp}
-	}
-}
-
-// giveBack ends the chosen deliveries without counting an attempt.
-func (g *group) giveBack(chosen func(partitionClaim) bool) {
-	for i, p := range g.claims.Partitions {
-		if chosen(p) {
-			g.inFlight &^= bit(i)
-			g.work.redelivered &^= bit(i)
-		}
 	}
 }
 
@@ -414,6 +361,7 @@ func (m *machine) SetPresence(session remote.Session, presence remote.Presence) 
 			m.setPresence(g, session, presence)
 		}
 	}
+	m.broker.changes.stamp(m.stamp)
 	for stamp, s := range m.senders {
 		if s.session == session && presence == remote.Gone {
 			s.state.dequeue(s.Sender)
@@ -434,8 +382,7 @@ func (m *machine) setPresence(g *group, session remote.Session, presence remote.
 			g.leave(found)
 		}
 		if presence == remote.Gone {
-			delete(g.claims.Members, name)
+			g.claims.drop(name, m.stamp)
 		}
-		m.noteChange(g)
 	}
 }
