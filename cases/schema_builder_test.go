@@ -30,7 +30,7 @@ func schema() object {
 		definitions[s.Name+"_case"] = caseOf(s)
 		definitions[s.Name+"_step"] = stepOf(s)
 		definitions[s.Name+"_call"] = callOf(s)
-		for _, op := range s.Operations {
+		for _, op := range s.AllOperations() {
 			for _, p := range slices.Concat(op.Params, op.Options) {
 				define(definitions, p.Type, given)
 			}
@@ -154,7 +154,9 @@ var fieldOf = map[string]string{
 	"retained":         "The number of retained records.",
 	"groups":           "The groups, sorted by name.",
 	"name":             "The group's name.",
-	"members":          "The members, sorted.",
+	"members":          "The members, sorted. In the result of progress, their number.",
+	"late":             "The records of the handlers that were still running.",
+	"idle":             "Whether no record was left and no handler was late.",
 	"owner":            "The member that owns the partition, or null.",
 	"committed":        "The offset of the first record that the group has not acknowledged.",
 	"lag":              "The number of records that the group has not acknowledged.",
@@ -172,10 +174,10 @@ var optionOf = map[string]string{
 	"key":           "The key, which decides the partition.",
 	"headers":       "The headers, each a name and a value.",
 	"partition":     "The partition. Without it, the key decides.",
-	"timeout":       "How many milliseconds to wait for room.",
+	"timeout":       "How many milliseconds to wait for room, or in a loop for a record.",
 	"block_timeout": "How many milliseconds a publisher waits for subscriptions with the policy block. 0 for the default.",
 	"dispatcher":    "synchronous, lanes or pool. Another word if the call must fail.",
-	"workers":       "The number of workers of a pool. 0 for the default.",
+	"workers":       "The number of workers of a pool or a service. 0 for the default.",
 	"max_attempts":  "The maximum number of attempts. 0 for no limit.",
 	"backoff":       "How many milliseconds a partition rests after the first failed attempt.",
 	"retain":        "The number of messages that the topic retains. 0 for all.",
@@ -185,7 +187,11 @@ var optionOf = map[string]string{
 	"match":         "The payload for which the rule is. Without it, the rule is for all payloads.",
 	"times":         "How often the rule is used. Without it, there is no limit.",
 	"do":            "Calls that the handler makes, in order. Errors are ignored.",
-	"ret":           "The result of the handler: true, false or throw. Without it, the result is true.",
+	"ret":           "The result of the handler: true, false (only in pubsub), throw, or break (only in a loop). Without it, the result is true.",
+	"member":        "The name of the member. Without it, the name is random.",
+	"on_assigned":   "What the callback for new partitions does.",
+	"on_revoked":    "What the callback for lost partitions does.",
+	"on_error":      "What the callback for a failed handler does.",
 	"pass":          "Payloads that the filter accepts. It rejects those that are in neither list.",
 	"throw":         "Payloads for which the filter throws an exception.",
 }
@@ -271,6 +277,12 @@ func scalar(t surface.Scalar) object {
 		return object{"type": "boolean"}
 	case surface.Null:
 		return object{"type": "null"}
+	case surface.Note:
+		return tuple(2, list{object{"type": "string"}, object{"description": "The result of this operation, or {raises: KIND}."}})
+	case surface.Entry:
+		return object{"type": "string"}
+	case surface.Argument:
+		return object{"anyOf": list{array(ref("integer"), nil), ref("string")}}
 	}
 	panic("the schema has no form for " + t.String())
 }
@@ -298,7 +310,7 @@ func tuple(required int, elements list) object {
 
 func callOf(s surface.System) object {
 	var operations list
-	for _, op := range s.Operations {
+	for _, op := range s.AllOperations() {
 		elements := list{object{"const": op.Name}}
 		for _, p := range op.Params {
 			elements = append(elements, describe(argument(p.Type), p.Name))
@@ -317,7 +329,7 @@ func callOf(s surface.System) object {
 func stepOf(s surface.System) object {
 	var results list
 	seen := map[surface.Type]bool{}
-	for _, op := range s.Operations {
+	for _, op := range s.AllOperations() {
 		if !seen[op.Returns] {
 			results = append(results, value(op.Returns, returned))
 		}
@@ -329,7 +341,7 @@ func stepOf(s surface.System) object {
 	step := closed([]string{"call"}, object{
 		"call":    describe(ref(s.Name+"_call"), "The operation and its arguments, by position."),
 		"returns": object{"anyOf": results, "description": "The result of the call."},
-		"raises":  object{"enum": surface.Kinds, "description": "The kind of error that the call must return."},
+		"raises":  object{"enum": surface.AllKinds, "description": "The kind of error that the call must return."},
 	})
 	step["oneOf"] = list{object{"required": list{"returns"}}, object{"required": list{"raises"}}}
 	return step
@@ -366,7 +378,7 @@ func caseOf(s surface.System) object {
 			"minItems": 1, "uniqueItems": true, "description": "Features that a surface needs to run the case. The kit adds those that are missing.",
 		}),
 		"new":        describe(constructorOf(s), "The arguments of the constructor. A map of options can follow."),
-		"new_raises": object{"enum": surface.Kinds, "description": "The kind of error that the constructor must return. Then there are no steps."},
+		"new_raises": object{"enum": surface.AllKinds, "description": "The kind of error that the constructor must return. Then there are no steps."},
 		"steps":      describe(steps, "The calls, with their results."),
 		"before":     describe(steps, "Steps before the threads start."),
 		"threads": array(calls, object{

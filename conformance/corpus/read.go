@@ -79,6 +79,9 @@ func (r *reader) readCase(n *yaml.Node, system surface.System) Case {
 		r.sequential(&c, n, fields, system)
 	}
 	r.deriveNeeds(&c, fields["needs"])
+	if len(c.Threads) > 0 && !c.IsModelled() {
+		r.fail(n.Line, "a case with threads may only call operations of the reference model")
+	}
 	return c
 }
 

@@ -41,6 +41,12 @@ func (r *reader) scalarOf(n *yaml.Node, t surface.Scalar, side side) any {
 		return r.boolean(n)
 	case surface.Null:
 		return r.null(n)
+	case surface.Note:
+		return r.note(n)
+	case surface.Entry:
+		return r.entry(n)
+	case surface.Argument:
+		return r.callbackArgument(n)
 	}
 	panic("surface has a type that the cases cannot say: " + t.String())
 }

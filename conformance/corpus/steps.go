@@ -118,7 +118,7 @@ func (r *reader) call(n *yaml.Node, system surface.System) (Call, *surface.Opera
 		return Call{}, nil
 	}
 	name := r.name(nodes[0])
-	op, ok := system.Find(name)
+	op, ok := system.FindAny(name)
 	if !ok {
 		r.fail(nodes[0].Line, "%s has no operation %s", system.Name, describe(nodes[0]))
 		return Call{}, nil
@@ -136,8 +136,8 @@ func (r *reader) call(n *yaml.Node, system surface.System) (Call, *surface.Opera
 
 func (r *reader) kind(n *yaml.Node) string {
 	kind := r.name(n)
-	if !slices.Contains(surface.Kinds, kind) {
-		r.fail(n.Line, "there is no kind of error %s, but %s", describe(n), strings.Join(surface.Kinds, ", "))
+	if !slices.Contains(surface.AllKinds, kind) {
+		r.fail(n.Line, "there is no kind of error %s, but %s", describe(n), strings.Join(surface.AllKinds, ", "))
 	}
 	return kind
 }

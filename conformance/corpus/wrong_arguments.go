@@ -30,7 +30,9 @@ func withWrongArguments(cases []Case) []Case {
 	return cases
 }
 
-func (c *Case) callsEverything() bool { return strings.HasSuffix(c.ID, wrongArguments) }
+func (c *Case) callsEverything() bool {
+	return strings.HasSuffix(c.ID, wrongArguments) && c.IsModelled()
+}
 
 // checkOperations refuses a corpus in which the cases for wrong arguments do not call
 // every operation of their system.

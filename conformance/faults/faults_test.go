@@ -113,7 +113,7 @@ func sequentialCases(t *testing.T) []corpus.Case {
 	t.Helper()
 	loaded, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
-	return slices.DeleteFunc(loaded, func(c corpus.Case) bool { return len(c.Threads) > 0 })
+	return slices.DeleteFunc(loaded, func(c corpus.Case) bool { return len(c.Threads) > 0 || !c.IsModelled() })
 }
 
 // judge runs a case in this process.

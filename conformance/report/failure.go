@@ -62,7 +62,7 @@ func writeDivergence(b *strings.Builder, c *corpus.Case, d runner.Divergence) {
 	if d.Got.Message != "" {
 		fmt.Fprintf(b, "  message    %s\n", Printable(d.Got.Message))
 	}
-	if d.Step != runner.Constructor {
+	if d.Step != runner.Constructor && c.IsModelled() {
 		writeModel(b, c, d.Step)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
 	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
@@ -31,11 +32,15 @@ func Judge(c *corpus.Case, r adapter.Response, errors map[string]string) *Diverg
 	if got.Error != "" {
 		return nil
 	}
+	system, _ := surface.FindSystem(c.System)
 	for i, step := range c.Steps {
 		want := adapter.Result{Value: step.Returns, Error: native(step.Raises, errors)}
 		got := r.Results[0][i]
 		if step.HasShortForm() {
 			got.Value = corpus.ShortForm(step.Call.Op, got.Value)
+		}
+		if op, _ := system.FindAny(step.Call.Op); got.Error == "" {
+			got.Value = inFormOfCase(op, got.Value, want.Value, errors)
 		}
 		if !same(want, got) {
 			return &Divergence{i, want, got}

@@ -77,7 +77,8 @@ func UpTo(marks ...int) Keep {
 	}
 }
 
-// OfCase returns the timeline of a case. The threads of a concurrent case take turns.
+// OfCase returns the timeline of a case. The threads of a concurrent case take turns. A case that is
+// not modelled has only its steps, without states and lanes.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
 	if long, ok := c.InLongForm(); ok { // otherwise the model would seem to contradict the case
 		c = long
@@ -114,14 +115,15 @@ type recorder struct {
 	system surface.System
 	model  model.System // nil if the model refused the constructor
 	keep   Keep
-	number int // of the last step
+	bare   bool // the model lacks operations of the case
+	number int  // of the last step
 	steps  []Step
 	spans  map[place][]Span
 }
 
 // newRecorder records the constructor of the case.
 func newRecorder(c *corpus.Case, keep Keep) *recorder {
-	r := &recorder{keep: keep, spans: map[place][]Span{}}
+	r := &recorder{keep: keep, bare: !c.IsModelled(), spans: map[place][]Span{}}
 	r.system, _ = surface.FindSystem(c.System)
 	step := Step{Operation: "new", Call: named(c.Constructor(), r.system.New), Expected: "a broker", ExpectedGist: "a broker"}
 	if c.NewRaises != "" {
@@ -130,7 +132,7 @@ func newRecorder(c *corpus.Case, keep Keep) *recorder {
 	var err error
 	if r.model, err = model.New(c.System, c.New, c.Options); err != nil {
 		step.Model = Clip(err.Error())
-	} else {
+	} else if !r.bare {
 		step.State = r.model.String()
 	}
 	r.steps = []Step{step}
@@ -142,19 +144,20 @@ func (r *recorder) call(call corpus.Call, step Step) {
 	if r.model == nil {
 		return
 	}
+	r.number++
+	if r.bare {
+		if r.keep(r.number) {
+			r.steps = append(r.steps, r.describe(call, step))
+		}
+		return
+	}
 	handled := countHandled(r.model)
 	value, err := r.model.Call(call.Op, call.Args)
-	r.number++
 	if !r.keep(r.number) {
 		return
 	}
-	operation, _ := r.system.Find(call.Op)
-	step.Number, step.Operation = r.number, call.Op
-	step.Group = argument(call, operation.Params, "group")
-	step.Member = cmp.Or(argument(call, operation.Params, "member"), argument(call, operation.Params, "name"))
-	step.Settles = strings.Join(slices.Compact(Settlements(call)), ", ")
-	step.Notation = notation(operation)
-	step.Call, step.State = named(call, operation.Params), Clip(r.model.String())
+	step = r.describe(call, step)
+	step.State = Clip(r.model.String())
 	result := answer(value, corpus.KindOf(err))
 	if step.Expected == "" {
 		step.Expected, step.ExpectedGist = result, Gist(value, corpus.KindOf(err))
@@ -178,6 +181,18 @@ func (r *recorder) call(call corpus.Call, step Step) {
 			r.assignment(value.(map[string]any))
 		}
 	}
+}
+
+// describe adds the call and its number to the step.
+func (r *recorder) describe(call corpus.Call, step Step) Step {
+	operation, _ := r.system.FindAny(call.Op)
+	step.Number, step.Operation = r.number, call.Op
+	step.Group = argument(call, operation.Params, "group")
+	step.Member = cmp.Or(argument(call, operation.Params, "member"), argument(call, operation.Params, "name"))
+	step.Settles = strings.Join(slices.Compact(Settlements(call)), ", ")
+	step.Notation = notation(operation)
+	step.Call = named(call, operation.Params)
+	return step
 }
 
 // set gives a lane its cell after the last step.

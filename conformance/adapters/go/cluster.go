@@ -12,7 +12,9 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 )
 
 const clusterName = "corpus"
@@ -30,9 +32,12 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	offered := offer{fmt.Sprint("cluster-r", *count), map[string]any{
-		"event":   connector(servers.URL(), natscluster.Connect, eventOperations),
-		"message": connector(servers.URL(), natscluster.ConnectMessage, messageOperations),
+	if flag.NArg() > 0 {
+		return errors.Join(proxy(servers.URL(), flag.Args()), replica.Close())
+	}
+	offered := offer{fmt.Sprint("cluster-r", *count), []string{surface.Services}, map[string]any{
+		"event":   connector(servers.URL(), natscluster.Connect, eventSystem),
+		"message": connector(servers.URL(), natscluster.ConnectMessage, func(b *message.Broker) system { return system{operations: messageOperations(b)} }),
 	}}
 	return errors.Join(offered.serve(os.Stdin, os.Stdout), replica.Close())
 }
@@ -41,14 +46,19 @@ func run() error {
 func connector[B interface{ Close() error }](
 	url string,
 	connect func(context.Context, string, string, int, natscluster.Options) (B, error),
-	operations func(B) map[string]any,
+	systemOf func(B) system,
 ) func(int, broker.Options) (system, error) {
 	return func(limit int, o broker.Options) (system, error) {
-		if err := natscluster.Reset(context.Background(), url, clusterName, natscluster.Security{}); err != nil {
+		if err := reset(url); err != nil {
 			return system{}, err
 		}
 		b, err := connect(context.Background(), url, clusterName, limit,
 			natscluster.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits, Lease: time.Hour})
-		return system{operations: operations(b), close: b.Close}, err
+		s := systemOf(b)
+		return system{operations: s.operations, close: func() error { return errors.Join(s.end(), b.Close()) }}, err
 	}
+}
+
+func reset(url string) error {
+	return natscluster.Reset(context.Background(), url, clusterName, natscluster.Security{})
 }

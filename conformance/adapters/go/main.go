@@ -3,7 +3,7 @@
 // event broker once.
 //
 // With the build tag "cluster" it is adapter-cluster, which starts NATS servers and connects
-// to them. The tag keeps NATS out of adapter-go, which `conform mutate` links hundreds of times.
+// to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go, which `conform mutate` links hundreds of times.
 package main
 
 import (
@@ -48,6 +48,7 @@ func (o offer) answer(request map[string]any) map[string]any {
 	if _, ok := request["hello"]; ok {
 		return map[string]any{"hello": o.hello()}
 	}
+	logged.empty()
 	s, err := o.construct(request["system"].(string), request["new"].([]any))
 	if err != nil {
 		return map[string]any{"id": request["id"], "new": failure(err), "results": []any{}}
@@ -64,10 +65,8 @@ func (o offer) answer(request map[string]any) map[string]any {
 	} else {
 		response["results"] = inTurn(s, threads)
 	}
-	if s.close != nil {
-		if err := s.close(); err != nil {
-			panic(err) // brokers without a file can always be closed
-		}
+	if err := s.end(); err != nil {
+		panic(err) // brokers without a file can always be closed
 	}
 	return response
 }

@@ -164,7 +164,7 @@ func (f *mutateFlags) judge(root, system string) (*mutation.Judge, error) {
 	if err != nil {
 		return nil, err
 	}
-	own := slices.DeleteFunc(all, func(c corpus.Case) bool { return c.System != system || len(c.Threads) > 0 })
+	own := slices.DeleteFunc(all, func(c corpus.Case) bool { return c.System != system || len(c.Threads) > 0 || !c.IsModelled() })
 	return &mutation.Judge{Root: root, Cases: own, Timeout: f.timeout, Jobs: f.jobs}, nil
 }
 

@@ -1,0 +1,71 @@
+# yaml-language-server: $schema=../case.schema.json
+# The arguments of serve and consume.
+system: event
+cases:
+  - id: service-runs-its-workers-at-the-same-time
+    spec: [SV-01]
+    why: the workers share one member, and each partition has one record in flight
+    new: [4]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [publish, t, 1, c], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]]}], {workers: 8}], returns: null}
+      - {call: [reached, x, 2], returns: null}
+      - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, c, 1]]}
+      - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 0, 0], [0, 0, 0]]}}
+      - {call: [open, x], returns: null}
+      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 0], [1, 0, 0]]}}
+
+  - id: service-refuses-a-member-that-is-in-the-group
+    spec: [SV-01, SV-11]
+    why: two services with one member would take each other's records
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [serve, s, t, g, [], {member: m}], returns: null}
+      - {call: [serve, r, t, g, [], {member: m}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {member: m, timeout: 1}], raises: invalid_argument}
+      - {call: [running, s], returns: true}
+      - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 0, 0]]}}
+      - {call: [stop, s, null], returns: []}
+      - {call: [serve, r, t, g, [], {member: m}], returns: null}
+      - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 0, 0]]}}
+
+  - id: service-refuses-wrong-arguments
+    spec: [SV-01]
+    why: a call that fails has created no group
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [serve, s, u, g, []], raises: invalid_argument}
+      - {call: [serve, s, a/b, g, []], raises: invalid_argument}
+      - {call: [serve, s, t, a/b, []], raises: invalid_argument}
+      - {call: [serve, s, t, g, [], {member: a/b}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [], {workers: -1}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [], {workers: 1025}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [], {max_attempts: -1}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [], {backoff: -1}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [], {backoff: 86400001}], raises: invalid_argument}
+      - {call: [groups, t], returns: []}
+      - {call: [serve, s, t, g, [], {backoff: 86400000}], returns: null}
+      - {call: [groups, t], returns: [g]}
+      - {call: [log, 0], returns: []}
+
+  - id: service-loop-refuses-wrong-arguments
+    spec: [SV-11]
+    why: a call that fails has created no group
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [consume, l, u, g, [], {timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, a/b, [], {timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {member: a/b, timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {max_attempts: -1, timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {backoff: -1, timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {backoff: 86400001, timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {timeout: -2}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {timeout: 86400001}], raises: invalid_argument}
+      - {call: [groups, t], returns: []}

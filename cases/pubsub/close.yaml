@@ -1,0 +1,40 @@
+# yaml-language-server: $schema=../case.schema.json
+# What closing the broker logs.
+system: pubsub
+cases:
+  - id: close-counts-the-messages-of-lanes
+    spec: [SV-13]
+    why: these messages are lost with the broker, which warns once
+    new: [{dispatcher: lanes}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{ret: false}]], returns: null}
+      - {call: [publish, t, m1], returns: 0}
+      - {call: [publish, t, m2], returns: 1}
+      - {call: [close], returns: null}
+      - {call: [close], returns: null}
+      - {call: [log, 0], returns: ["records were not handled: 2"]}
+      - {call: [publish, t, m3], raises: closed}
+
+  - id: close-is-silent-after-a-pool-has-finished
+    spec: [SV-13]
+    why: no message is lost
+    new: [{dispatcher: pool}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [publish, t, m1], returns: 0}
+      - {call: [wait_idle], returns: null}
+      - {call: [close], returns: null}
+      - {call: [log, 0], returns: []}
+
+  - id: close-is-silent-with-the-synchronous-dispatcher
+    spec: [SV-13]
+    why: its messages wait for drain, which the program has chosen not to call
+    new: [{dispatcher: synchronous}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, []], returns: null}
+      - {call: [publish, t, m1], returns: 0}
+      - {call: [close], returns: null}
+      - {call: [log, 0], returns: []}

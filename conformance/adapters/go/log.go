@@ -1,0 +1,45 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log/slog"
+	"slices"
+	"sync"
+)
+
+// logged has the entries of the current case.
+var logged = &logBook{Handler: slog.NewTextHandler(io.Discard, nil)}
+
+func init() { slog.SetDefault(slog.New(logged)) }
+
+// A logBook keeps entries in the form that the other languages print.
+type logBook struct {
+	slog.Handler
+	mu      sync.Mutex
+	entries []string
+}
+
+func (l *logBook) Handle(_ context.Context, r slog.Record) error {
+	entry := r.Message + ":"
+	for a := range r.Attrs {
+		entry += fmt.Sprintf(" %s=%q", a.Key, a.Value)
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.entries = append(l.entries, entry)
+	return nil
+}
+
+func (l *logBook) empty() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.entries = nil
+}
+
+// atLeast waits for this number of entries, and returns all.
+func (l *logBook) atLeast(count int) (entries []string, _ error) {
+	_ = eventually(&l.mu, func() bool { entries = slices.Clone(l.entries); return len(entries) >= count })
+	return entries, nil
+}

@@ -1,0 +1,206 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// thrown is the adapter's own failure of a handler or callback.
+type thrown string
+
+func (t thrown) Error() string { return string(t) }
+
+// textOf returns the text of the adapter's own failure, or else the error.
+func textOf(err error) (*thrown, error) {
+	if t, is := errors.AsType[thrown](err); is {
+		return &t, nil
+	}
+	if text, is := strings.CutPrefix(fmt.Sprint(err), "panic: "); is { // a service keeps only the text of a panic
+		return new(thrown(text)), nil
+	}
+	return nil, err
+}
+
+type serveOptions struct {
+	Workers, MaxAttempts           int
+	Member                         string
+	Backoff                        time.Duration
+	OnAssigned, OnRevoked, OnError *rule
+}
+
+// serviceOperations returns the operations that call services, loops and held records.
+func (s *stage) serviceOperations(in scope) map[string]any {
+	return map[string]any{
+		"serve":   s.serve,
+		"consume": s.consume,
+		"stop_loop": func(name string) error {
+			stop, err := named(s, s.loops, name)
+			if err == nil {
+				stop()
+			}
+			return err
+		},
+		"stop": limited(s, in, func(service *event.Service, ctx context.Context) ([][]any, error) {
+			return positions(service.Stop(ctx)), nil
+		}),
+		"drain": limited(s, in, func(service *event.Service, ctx context.Context) ([][]any, error) {
+			return positions(service.Drain(ctx)), nil
+		}),
+		"service_idle": limited(s, in, func(service *event.Service, ctx context.Context) (*thrown, error) {
+			return textOf(service.WaitIdle(ctx))
+		}),
+		"service_wait": limited(s, in, func(service *event.Service, ctx context.Context) (nothing, error) {
+			return nil, service.Wait(ctx)
+		}),
+		"running": func(name string) (bool, error) {
+			service, err := named(s, s.services, name)
+			return err == nil && service.Running(), err
+		},
+		"close_service": func(name string) error {
+			service, err := named(s, s.services, name)
+			if err != nil {
+				return err
+			}
+			return service.Close()
+		},
+		"close":   s.broker.Close,
+		"revoked": func() (bool, error) { return in.record.Revoked(), nil },
+		"settle": func(outcome event.Outcome, rest time.Duration) (bool, error) {
+			switch outcome {
+			case event.Ack:
+				return in.record.Ack(), nil
+			case event.Retry:
+				return in.record.RetryAfter(rest), nil
+			case event.Reject:
+				return in.record.Reject(), nil
+			default:
+				return in.record.Release(rest), nil
+			}
+		},
+	}
+}
+
+// named waits for the name, because a handler may run before Serve has returned.
+func named[T any](s *stage, all map[string]T, name string) (found T, err error) {
+	err = eventually(&s.mu, func() (ok bool) { found, ok = all[name]; return ok })
+	return found, err
+}
+
+// limited returns an operation that takes the name of a service and a limit.
+func limited[T any](s *stage, in scope, call func(*event.Service, context.Context) (T, error)) any {
+	return func(name string, limit *time.Duration) (none T, _ error) {
+		service, err := named(s, s.services, name)
+		if err != nil {
+			return none, err
+		}
+		if limit == nil {
+			return call(service, in.ctx)
+		}
+		ctx, cancel := context.WithTimeout(in.ctx, *limit)
+		defer cancel()
+		return call(service, ctx)
+	}
+}
+
+func positions(records []*event.HeldRecord) (list [][]any) {
+	for _, r := range records {
+		list = append(list, []any{r.Partition, r.Offset})
+	}
+	return list
+}
+
+func (s *stage) serve(name, topic, group string, rules []rule, options ...serveOptions) error {
+	o := append(options, serveOptions{})[0]
+	native := event.ServeOptions{Workers: o.Workers, Member: o.Member, MaxAttempts: o.MaxAttempts, Backoff: o.Backoff}
+	if o.OnAssigned != nil {
+		native.OnAssigned = func(partitions []int) { s.callBack("on_assigned", *o.OnAssigned, nil, partitions) }
+	}
+	if o.OnRevoked != nil {
+		native.OnRevoked = func(partitions []int) { s.callBack("on_revoked", *o.OnRevoked, nil, partitions) }
+	}
+	if o.OnError != nil {
+		native.OnError = func(r *event.HeldRecord, err error) {
+			text, _ := textOf(err)
+			s.callBack("on_error", *o.OnError, r, text)
+		}
+	}
+	body := s.body(name, rules)
+	service, err := s.broker.Serve(topic, group, func(ctx context.Context, r *event.HeldRecord) error {
+		if body(ctx, r) == "throw" {
+			return thrownBy(r)
+		}
+		return nil
+	}, native)
+	if err == nil {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.services[name] = service
+	}
+	return err
+}
+
+func (s *stage) consume(name, topic, group string, rules []rule, options ...event.ConsumeOptions) (text *thrown, _ error) {
+	ctx, stop := context.WithCancel(s.over)
+	defer stop()
+	s.mu.Lock()
+	s.loops[name] = stop
+	s.mu.Unlock()
+	defer func() {
+		if cause := recover(); cause != nil {
+			text = new(cause.(thrown))
+		}
+	}()
+	body := s.body(name, rules)
+	for r, err := range s.broker.Consume(ctx, topic, group, append(options, event.ConsumeOptions{})[0]) {
+		if err != nil {
+			return nil, err
+		}
+		switch body(context.Background(), r) {
+		case "throw":
+			panic(thrownBy(r))
+		case "break":
+			return nil, nil
+		}
+	}
+	return nil, nil
+}
+
+func thrownBy(r *event.HeldRecord) thrown { return thrown(fmt.Sprint(r.Payload, "#", r.Attempt)) }
+
+// body returns a function that makes the steps of the first rule that matches, and returns its ret.
+func (s *stage) body(name string, rules []rule) func(context.Context, *event.HeldRecord) any {
+	used := make([]int, len(rules))
+	choose := func(record *event.HeldRecord) rule {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.handled[name] = append(s.handled[name], record)
+		for i, r := range rules {
+			if r.acts(record.Payload, used[i]) {
+				used[i]++
+				return r
+			}
+		}
+		return rule{}
+	}
+	return func(ctx context.Context, record *event.HeldRecord) any {
+		return s.follow(choose(record), scope{ctx: ctx, record: record})
+	}
+}
+
+func (s *stage) callBack(name string, r rule, record *event.HeldRecord, argument any) {
+	if s.follow(r, scope{context.Background(), record, argument}) == "throw" {
+		panic(thrown(name))
+	}
+}
+
+func (s *stage) follow(r rule, in scope) any {
+	for _, step := range r.Do {
+		s.perform(in, step.([]any))
+	}
+	return r.Ret
+}

@@ -1,0 +1,175 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/gocall"
+)
+
+// A stage has the services, loops, gates and notes of one case.
+type stage struct {
+	broker  *event.Broker
+	plain   map[string]any // the other operations of the system
+	threads sync.WaitGroup
+	over    context.Context // ends with the case
+	end     context.CancelFunc
+
+	mu       sync.Mutex // guards everything below
+	services map[string]*event.Service
+	loops    map[string]context.CancelFunc
+	handled  map[string][]*event.HeldRecord
+	gates    map[string]*gate
+	notes    map[string][]any
+}
+
+type gate struct {
+	arrivals int
+	opened   context.Context
+	open     context.CancelFunc
+}
+
+// A scope says where a step runs: in a handler, in a callback, or outside.
+type scope struct {
+	ctx      context.Context
+	record   *event.HeldRecord
+	argument any
+}
+
+// withServices returns the system event with these operations and those of services.
+func withServices(b *event.Broker, operations map[string]any) system {
+	s := &stage{broker: b, plain: operations, services: map[string]*event.Service{}, loops: map[string]context.CancelFunc{},
+		handled: map[string][]*event.HeldRecord{}, gates: map[string]*gate{}, notes: map[string][]any{}}
+	s.over, s.end = context.WithCancel(context.Background())
+	return system{operations: s.operations(scope{ctx: context.Background()}), close: s.close}
+}
+
+// close opens all gates and ends all loops and services, so that nothing is logged into the next case.
+func (s *stage) close() error {
+	s.end()
+	s.mu.Lock()
+	services := maps.Clone(s.services)
+	s.mu.Unlock()
+	for _, service := range services {
+		service.Stop(context.Background())
+	}
+	s.threads.Wait()
+	return nil
+}
+
+func (s *stage) operations(in scope) map[string]any {
+	operations := s.serviceOperations(in)
+	maps.Copy(operations, s.plain)
+	maps.Copy(operations, map[string]any{
+		"argument": func() (any, error) { return in.argument, nil },
+		"progress": s.progress,
+		"handled":  s.handledBy,
+		"gate":     s.pass,
+		"reached": func(name string, count int) error {
+			return eventually(&s.mu, func() bool { return s.gate(name).arrivals >= count })
+		},
+		"open": func(name string) error {
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.gate(name).open()
+			return nil
+		},
+		"until": func(step []any, value *bool) error {
+			return eventually(new(sync.Mutex), func() bool {
+				got, ok := s.perform(in, step)["ok"]
+				return ok && (value == nil && got == nil || value != nil && got == *value)
+			})
+		},
+		"start": func(step []any) error {
+			s.threads.Go(func() { s.perform(scope{ctx: context.Background()}, step) })
+			return nil
+		},
+		"note": func(list string, step []any) error {
+			note := []any{step[0], s.perform(in, step)}
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.notes[list] = append(s.notes[list], note)
+			return nil
+		},
+		"notes": func(list string, count int) (notes []any, _ error) {
+			_ = eventually(&s.mu, func() bool { notes = slices.Clone(s.notes[list]); return len(notes) >= count })
+			return notes, nil
+		},
+		"log": logged.atLeast,
+	})
+	return operations
+}
+
+// perform makes a step, and returns its result for the response.
+func (s *stage) perform(in scope, step []any) map[string]any {
+	return result(gocall.Prepare(s.operations(in)[step[0].(string)], step[1:])())
+}
+
+// gate requires the lock.
+func (s *stage) gate(name string) *gate {
+	if s.gates[name] == nil {
+		g := &gate{}
+		g.opened, g.open = context.WithCancel(s.over)
+		s.gates[name] = g
+	}
+	return s.gates[name]
+}
+
+func (s *stage) pass(name string) error {
+	s.mu.Lock()
+	g := s.gate(name)
+	g.arrivals++
+	s.mu.Unlock()
+	<-g.opened.Done()
+	return nil
+}
+
+func (s *stage) handledBy(name string) (calls [][]any, _ error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	byPartition := func(a, b *event.HeldRecord) int { return cmp.Compare(a.Partition, b.Partition) }
+	for _, r := range slices.SortedStableFunc(slices.Values(s.handled[name]), byPartition) {
+		calls = append(calls, []any{r.Partition, r.Offset, r.Payload, r.Attempt})
+	}
+	return calls, nil
+}
+
+type progress struct {
+	Members    int
+	Partitions [][]any
+}
+
+func (s *stage) progress(topic, group string) (p progress, _ error) {
+	description, err := s.broker.Describe(topic)
+	for _, g := range description.Groups {
+		if g.Name != group {
+			continue
+		}
+		p.Members = len(g.Members)
+		for _, partition := range g.Partitions {
+			p.Partitions = append(p.Partitions, []any{partition.Committed, partition.Attempts, partition.DeadLetters})
+		}
+	}
+	return p, err
+}
+
+// patience is how long the adapter waits for something that a case expects.
+const patience = 8 * time.Second
+
+// eventually waits until the condition holds. It calls it with the lock.
+func eventually(lock sync.Locker, condition func() bool) error {
+	for began := time.Now(); time.Since(began) < patience; time.Sleep(time.Millisecond) {
+		lock.Lock()
+		holds := condition()
+		lock.Unlock()
+		if holds {
+			return nil
+		}
+	}
+	return gocall.Misuse("the adapter has waited in vain")
+}

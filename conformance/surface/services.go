@@ -1,0 +1,121 @@
+package surface
+
+import "slices"
+
+// Features of operations that the reference model does not have, because their results depend on
+// threads. Only their cases say what is correct. A hello must name them.
+const (
+	Services     = "services"      // services and loops exist, and the adapter has the steps that test them
+	CloseWarning = "close_warning" // closing a broker logs the records that are lost; not on a cluster
+)
+
+// UnmodelledFeatures lists these features.
+var UnmodelledFeatures = []string{Services, CloseWarning}
+
+// Closed is the kind of error after the operation close. The reference model never returns it.
+const Closed = "closed"
+
+// AllKinds lists the kinds of error that a case may expect.
+var AllKinds = append(slices.Clone(Kinds), Closed)
+
+// Values that only unmodelled operations have.
+const (
+	// Note is [operation, result]. In a case, the result of a step that fails is {raises: kind}.
+	Note Scalar = "note"
+	// Entry is an entry of the log. A case has its message, and after a colon the value of its key
+	// then, records or callback.
+	Entry Scalar = "log entry"
+	// Argument is what a callback was given: partitions, or the text of an error.
+	Argument Scalar = "list of int32, or string"
+)
+
+// Unhandled is the message of the log entry that needs [CloseWarning].
+const Unhandled = "records were not handled"
+
+var (
+	step = Param{"step", Call{"event"}}
+
+	// ServiceRule is [Rule] for the handler of a service or the body of a loop.
+	ServiceRule = &Options{"service rule", []Param{
+		{"match", Text}, {"times", Count}, {"do", List{step.Type}}, {"ret", &Choice{"service outcome", []any{true, "throw", "break"}, false}},
+	}}
+	// Callback says what on_assigned, on_revoked or on_error does.
+	Callback = &Options{"callback", []Param{{"do", List{step.Type}}, {"ret", &Choice{"callback outcome", []any{true, "throw"}, false}}}}
+
+	// Drained is the result of drain. An adapter returns only one of its fields, because languages differ.
+	Drained = &Struct{"drained", []Param{{"late", List{Position}}, {"idle", Bool}}}
+
+	// Progress is the part of [GroupDescription] that does not depend on times and random names.
+	Progress = &Struct{"progress", []Param{
+		{"members", Int32}, {"partitions", List{&Tuple{"standing", []Param{{"committed", Int64}, {"attempts", Int32}, {"dead_letters", Int32}}}}},
+	}}
+
+	// Handled is one call of a handler or of the body of a loop.
+	Handled = &Tuple{"handled", []Param{partition, offset, payload, attempt}}
+)
+
+func serviceOperations() []Operation {
+	var (
+		label   = Param{"name", Identifier}
+		gate    = Param{"gate", Identifier}
+		list    = Param{"list", Identifier}
+		limit   = Param{"limit", Optional{Time}}
+		count   = Param{"count", Int32}
+		begin   = []Param{label, topic, group, {"rules", List{ServiceRule}}}
+		retries = []Param{member, {"max_attempts", Int32}, {"backoff", Time}}
+		thrown  = Optional{String} // the text of the adapter's own exception
+	)
+	return withFeature(Services, []Operation{
+		{Name: "serve", Params: begin, Returns: Null, Options: slices.Concat([]Param{{"workers", Int32}}, retries,
+			[]Param{{"on_assigned", Callback}, {"on_revoked", Callback}, {"on_error", Callback}})},
+		{Name: "consume", Params: begin, Returns: thrown, Options: slices.Concat(retries, []Param{{"timeout", Time}})},
+		{Name: "stop_loop", Params: []Param{label}, Returns: Null},
+		{Name: "stop", Params: []Param{label, limit}, Returns: List{Position}},
+		{Name: "drain", Params: []Param{label, limit}, Returns: Drained},
+		{Name: "service_idle", Params: []Param{label, limit}, Returns: thrown},
+		{Name: "service_wait", Params: []Param{label, limit}, Returns: Null},
+		{Name: "running", Params: []Param{label}, Returns: Bool},
+		{Name: "close_service", Params: []Param{label}, Returns: Null},
+		{Name: "close", Returns: Null},
+		{Name: "settle", Params: []Param{{"outcome", &Choice{"held outcome", []any{"ack", "retry", "reject", "release"}, false}}, {"rest", Time}}, Returns: Bool},
+		{Name: "revoked", Returns: Bool},
+
+		// The adapter's own.
+		{Name: "argument", Returns: Argument},
+		{Name: "progress", Params: []Param{topic, group}, Returns: Progress},
+		{Name: "handled", Params: []Param{label}, Returns: List{Handled}},
+		{Name: "gate", Params: []Param{gate}, Returns: Null},
+		{Name: "reached", Params: []Param{gate, count}, Returns: Null},
+		{Name: "open", Params: []Param{gate}, Returns: Null},
+		{Name: "until", Params: []Param{step, {"value", Optional{Bool}}}, Returns: Null},
+		{Name: "start", Params: []Param{step}, Returns: Null},
+		{Name: "note", Params: []Param{list, step}, Returns: Null},
+		{Name: "notes", Params: []Param{list, count}, Returns: List{Note}},
+		{Name: "log", Params: []Param{count}, Returns: List{Entry}},
+	})
+}
+
+func closeOperations() []Operation {
+	return withFeature(CloseWarning, []Operation{
+		{Name: "close", Returns: Null},
+		{Name: "log", Params: []Param{{"count", Int32}}, Returns: List{Entry}},
+	})
+}
+
+func withFeature(feature string, operations []Operation) []Operation {
+	for i := range operations {
+		operations[i].Feature = feature
+	}
+	return operations
+}
+
+// AllOperations returns the operations that a case may call.
+func (s System) AllOperations() []Operation { return slices.Concat(s.Operations, s.Unmodelled) }
+
+// FindAny is like [System.Find], but also finds unmodelled operations.
+func (s System) FindAny(name string) (Operation, bool) {
+	if o, ok := s.Find(name); ok {
+		return o, true
+	}
+	return System{Operations: s.Unmodelled}.Find(name)
+}
