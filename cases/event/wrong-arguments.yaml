@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../case.schema.json
 # One good call of each operation. The kit repeats this case for each parameter, with wrong calls in front of the
-# good one: the broker must refuse them, and all other answers must stay the same. A new operation needs a step here.
+# good one: the broker must refuse them, and all other answers must stay the same. A new operation needs a step here,
+# in a case that no release has: adapters without its feature skip the whole case.
 system: event
 cases:
   - id: wrong-arguments
     spec: [EB-04]
-    needs: [send, batch, delete_group, next, wait_idle, seek, delete_topic, describe, join_with]
+    needs: [send, batch, delete_group, next, wait_idle, seek, delete_topic, describe]
     why: each operation accepts good arguments
     new: [2, {max_payload: 1024}]
     steps:
@@ -32,6 +33,14 @@ cases:
       - {call: [next, t, g, m, [[0, 1, ack, 0]], 1, 0], returns: {settled: [0], records: [{topic: t, partition: 0, offset: 1, payload: c, attempt: 1, delivery: 2}]}}
       - {call: [send, t, d, {time: 5, key: k, headers: [[name, value]], partition: 0, timeout: 0}], returns: {partition: 0, offset: 2}}
       - {call: [leave, t, g, m], returns: true}
-      - {call: [join_with, t, g, m, {max_attempts: 3, backoff: 100}], returns: [0, 1]}
       - {call: [delete_group, t, g], returns: true}
       - {call: [delete_topic, t], returns: true}
+
+  - id: rules-wrong-arguments
+    spec: [EB-04]
+    needs: [join_with]
+    why: join_with accepts good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join_with, t, g, m, {max_attempts: 3, backoff: 100}], returns: [0, 1]}
