@@ -59,12 +59,11 @@ func (r *remoteConsumer) join(room int) ([]int, int, error) {
 	return joined.Items, joined.Need, err
 }
 
-func (r *remoteConsumer) joinNew(ctx context.Context) (err error) {
-	r.names.Joined, err = askUntil[int64](ctx, r.connection, r.named(call{Op: "join_new"}))
-	return err
-}
-
-func (r *remoteConsumer) joinWith(ctx context.Context, rules *Rules) (owned uint64, err error) {
+func (r *remoteConsumer) addMember(ctx context.Context, rules *Rules) (owned uint64, err error) {
+	if rules == nil {
+		r.names.Joined, err = askUntil[int64](ctx, r.connection, r.named(call{Op: "join_new"}))
+		return 0, err
+	}
 	r.names.Rules = rules
 	result, err := askUntil[added](ctx, r.connection, r.named(call{Op: "join_with"}))
 	r.names.Joined = result.Joined

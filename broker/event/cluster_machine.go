@@ -2,6 +2,7 @@ package event
 
 // mutation: the cases for mutants run in one process; see the tests of package cluster
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -102,9 +103,10 @@ func (m *machine) apply(c *call) (any, error) {
 	case "join":
 		return m.join(c)
 	case "join_new":
-		return m.joinNew(c)
+		result, err := m.addMember(c, nil)
+		return result.Joined, err
 	case "join_with":
-		return m.joinWith(c)
+		return m.addMember(c, cmp.Or(c.Rules, &Rules{}))
 	case "give_back":
 		if g := m.group(c); g != nil {
 			g.giveBack(func(p partitionClaim) bool { return p.Session == m.session && p.Taken == c.Stamp })
@@ -172,26 +174,11 @@ func (m *machine) join(c *call) (sized[int], error) {
 	return sized[int]{partitions, need}, err
 }
 
-func (m *machine) joinNew(c *call) (joined int64, err error) {
+func (m *machine) addMember(c *call, rules *Rules) (added, error) {
 	if m.isNameTaken(c) {
-		return 0, memberError(nameIsTaken, c)
+		return added{}, memberError("%q is already in the group %q; if its process has died, wait until its lease ends", c)
 	}
-	if _, err := m.broker.joinNew(context.Background(), c.Topic, c.Group, c.Member); err != nil {
-		return 0, err
-	}
-	m.claimMember(c, true)
-	m.undo = &call{Op: "leave", Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: m.stamp}
-	return m.stamp, nil
-}
-
-func (m *machine) joinWith(c *call) (added, error) {
-	if c.Rules == nil {
-		return added{}, remote.ErrMalformed
-	}
-	if m.isNameTaken(c) && c.Rules.check() == nil {
-		return added{}, memberError(nameIsTaken, c)
-	}
-	_, owned, err := m.broker.addMember(context.Background(), c.Topic, c.Group, c.Member, c.Rules)
+	_, owned, err := m.broker.addMember(context.Background(), c.Topic, c.Group, c.Member, rules)
 	if err != nil {
 		return added{}, err
 	}
@@ -199,8 +186,6 @@ func (m *machine) joinWith(c *call) (added, error) {
 	m.undo = &call{Op: "leave", Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: m.stamp}
 	return added{m.stamp, owned}, nil
 }
-
-const nameIsTaken = "%q is already in the group %q; if its process has died, wait until its lease ends"
 
 func memberError(format string, c *call) error {
 	return &broker.ArgumentError{Argument: "member", Reason: fmt.Sprintf(format, c.Member, c.Group)}

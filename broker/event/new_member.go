@@ -33,29 +33,48 @@ func (c *Consumer) Clone() *Consumer {
 }
 
 func (b *Broker) joinNew(ctx context.Context, topic, group, member string) (*Consumer, error) {
+	c, _, err := b.addMember(ctx, topic, group, member, nil)
+	return c, err
+}
+
+// joinWith is [Broker.JoinWith], but returns a consumer like that of [Topic.JoinNew].
+func (b *Broker) joinWith(ctx context.Context, topic, group, member string, rules Rules) (*Consumer, error) {
+	c, _, err := b.addMember(ctx, topic, group, member, &rules)
+	return c, err
+}
+
+// addMember adds a new member. It returns a fixed consumer and, unless rules is nil, the member's
+// set of partitions.
+func (b *Broker) addMember(ctx context.Context, topic, group, member string, rules *Rules) (*Consumer, uint64, error) {
+	c := &Consumer{topic: Topic{broker: b}, group: strings.Clone(group), member: strings.Clone(member), fixed: true}
 	if b.remote != nil {
-		c := &Consumer{topic: Topic{b, standIn(topic)}, group: strings.Clone(group), member: strings.Clone(member), fixed: true}
+		c.topic.state = standIn(strings.Clone(topic))
 		c.link = c.remote()
-		if err := c.link.joinNew(ctx); err != nil {
-			return nil, err
+		owned, err := c.link.addMember(ctx, rules)
+		if err != nil {
+			return nil, 0, err
 		}
-		return c, nil
+		return c, owned, nil
 	}
-	handle, err := b.Topic(topic)
+	t, err := b.topics.find(topic)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	c, err := handle.Consumer(group, member)
-	if err != nil {
-		return nil, err
+	if err := b.checkNames(group, member); err != nil {
+		return nil, 0, err
 	}
-	t := c.topic.state
+	if rules != nil {
+		if err := rules.check(); err != nil {
+			return nil, 0, err
+		}
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.find(c) != nil {
-		return nil, &broker.ArgumentError{Argument: "member", Reason: strconv.Quote(c.member) + " is already in the group " + strconv.Quote(c.group)}
+	if t.member(group, member) != nil {
+		return nil, 0, &broker.ArgumentError{Argument: "member", Reason: strconv.Quote(member) + " is already in the group " + strconv.Quote(group)}
 	}
-	t.join(c.group, c.member)
-	c.cached, c.fixed = t.member(c.group, c.member), true
-	return c, nil
+	owned := t.join(group, member)
+	c.topic.state, c.cached = t, t.member(group, member)
+	c.cached.rules = rules
+	return c, owned, nil
 }

@@ -3,8 +3,6 @@ package event
 import (
 	"context"
 	"math"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -36,45 +34,6 @@ func (b *Broker) JoinWith(topic, group, member string, rules Rules) ([]int, erro
 		return nil, err
 	}
 	return indices(owned), nil
-}
-
-// joinWith is [Broker.JoinWith], but returns a consumer like that of [Topic.JoinNew].
-func (b *Broker) joinWith(ctx context.Context, topic, group, member string, rules Rules) (*Consumer, error) {
-	c, _, err := b.addMember(ctx, topic, group, member, &rules) // mutation: cases have no fixed consumers
-	return c, err
-}
-
-// addMember adds a new member. It returns a fixed consumer and the member's set of partitions.
-func (b *Broker) addMember(ctx context.Context, topic, group, member string, rules *Rules) (*Consumer, uint64, error) {
-	c := &Consumer{topic: Topic{broker: b}, group: strings.Clone(group), member: strings.Clone(member), fixed: true}
-	if b.remote != nil {
-		c.topic.state = standIn(strings.Clone(topic))
-		c.link = c.remote()
-		owned, err := c.link.joinWith(ctx, rules)
-		if err != nil {
-			return nil, 0, err
-		}
-		return c, owned, nil
-	}
-	t, err := b.topics.find(topic)
-	if err != nil {
-		return nil, 0, err
-	}
-	if err := b.checkNames(group, member); err != nil {
-		return nil, 0, err
-	}
-	if err := rules.check(); err != nil {
-		return nil, 0, err
-	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.member(group, member) != nil {
-		return nil, 0, &broker.ArgumentError{Argument: "member", Reason: strconv.Quote(member) + " is already in the group " + strconv.Quote(group)}
-	}
-	owned := t.join(group, member)
-	c.topic.state, c.cached = t, t.member(group, member)
-	c.cached.rules = rules
-	return c, owned, nil
 }
 
 func (r Rules) check() error {
