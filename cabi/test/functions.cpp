@@ -5,7 +5,7 @@
 
 /* These may be NULL. */
 static bool is_optional(const Function &f, const Parameter &p) {
-    return p.name == "options" || (f.name == "eb_pubsub_subscribe" && p.name == "worker");
+    return p.name == "options" || p.name == "rules" || p.name == "log" || (f.name == "eb_pubsub_subscribe" && p.name == "worker");
 }
 
 static void check_refuses(const Function &f, const Arguments &valid, size_t i, int64_t value, const Parameter &p) {
@@ -30,7 +30,7 @@ static void check_pointers(const Function &f, uint64_t handle) {
         if (f.has_length(i)) {
             check_refuses(f, valid, i + 1, -1, p);
             check_refuses(f, valid, i + 1, INT64_MIN, p);
-            if (p.type == "const char *" && p.name != "bytes") /* reads nothing beyond the longest name or payload */
+            if (p.type == "const char *" && p.name != "bytes" && p.name != "error") /* these have no limit */
                 check_refuses(f, valid, i + 1, INT64_MAX, p);
         } else {
             for (int byte = 1; byte < p.alignment(); byte++)
@@ -62,7 +62,7 @@ static void check_handles(const Function &f, const std::map<std::string, uint64_
  * on the heap, so that AddressSanitizer finds a byte that is written after their end. eb_event_poller_take needs no
  * exact size: it returns the other handles in the next call. */
 static void check_buffers(const Function &f, uint64_t handle) {
-    const size_t last = f.parameters.size() - 1;
+    const size_t last = f.parameters.size() - (f.parameters.back().name == "log" ? 2 : 1);
     if (f.parameters[last].name != "cap" || f.kind().empty() || f.name == "eb_event_poller_take")
         return;
     const int64_t unit = f.parameters[last - 1].name == "partitions" ? 4 : 1;

@@ -48,10 +48,10 @@ struct Function {
         return reinterpret_cast<Any>(address)(a[0], a[1], a[2], a[3], a[4], a[5], a[6], a[7], a[8], a[9], a[10], a[11]);
     }
 
-    /* Returns the kind of the handle, for example "event topic", or "" if the first parameter is not a handle. */
+    /* Returns the kind of the handle, for example "event topic", or "" if the function needs no open handle. */
     std::string kind() const {
         const std::string system = name.substr(3, name.find('_', 3) - 3);
-        return parameters[0].type == "uint64_t" ? system + " " + parameters[0].name : "";
+        return parameters[0].type == "uint64_t" && system != "report" ? system + " " + parameters[0].name : "";
     }
 
     /* Closing a handle always succeeds. */
@@ -70,11 +70,12 @@ struct Function {
             const void *pointer = parameter == "topic"                                  ? "t"
                                   : parameter == "settlements"                          ? &settlement
                                   : parameter == "deliveries"                           ? &settlement.delivery
-                                  : parameter == "options"                              ? nullptr
+                                  : parameter == "options" || parameter == "rules"      ? nullptr
                                   : parameter == "messages" || parameter == "positions" ? (const void *)batch
                                   : has_length(i)                                       ? "x"
                                                                                         : (const void *)buffer;
             a[i] = parameter == "cap"              ? sizeof buffer / 4
+                   : parameter == "last"           ? 0
                    : parameter == "messages_len"   ? sizeof batch
                    : parameter == "attributes_len" ? 0
                                                    : 1;
@@ -129,6 +130,16 @@ inline std::map<std::string, uint64_t> open_handles() {
     CHECK_EQ(eb_event_sender(event, S("t"), 3, S("x"), "", 0, &sender), EB_OK);
     CHECK_EQ(eb_event_poller(open("/dev/null", O_WRONLY | O_NONBLOCK), &poller), EB_OK);
 
+    uint64_t services[2] = {}, waiter = 0; /* a record waits for the first; the second has given up on its handler */
+    for (uint64_t &service : services) {
+        const bool late = &service != services;
+        CHECK(eb_event_service(event, S("t"), late ? "l" : "s", 1, NULL, &service) > 0);
+        CHECK_EQ(eb_event_service_join(service), EB_OK);
+    }
+    CHECK_EQ(eb_event_service_next(services[1], 0, -1, -1, buffer, sizeof buffer, NULL), EB_EVENT_RECORD);
+    CHECK_EQ(eb_event_service_waiter(services[1], EB_EVENT_UNTIL_STOPPED, 0, 0, 0, &waiter), EB_OK);
+    CHECK_EQ(eb_event_waiter_wait(waiter, -1, NULL), EB_EVENT_GAVE_UP);
+
     uint64_t message = message_broker_with_topic(1);
     CHECK_EQ(eb_message_publish(message, S("t"), S("dead letter")), 0);
     CHECK_EQ(eb_message_publish(message, S("t"), S("payload")), 1);
@@ -158,6 +169,8 @@ inline std::map<std::string, uint64_t> open_handles() {
             {"event consumer", consumer},
             {"event sender", sender},
             {"event poller", poller},
+            {"event service", services[0]},
+            {"event waiter", waiter},
             {"message broker", message},
             {"pubsub broker", pubsub[EB_PUBSUB_SYNCHRONOUS]},
             {"pubsub walk", walk},

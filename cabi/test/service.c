@@ -1,0 +1,108 @@
+/* What only C has of services: the defaults, wrong calls, entries for the log, and waiters. Cases judge the rules. */
+#include "check.h"
+
+static struct {
+    eb_event_consumer_record header;
+    char text[EB_EVENT_DEFAULT_PAYLOAD + EB_EVENT_MIN_ATTRIBUTES];
+} record;
+
+static eb_log entry;
+
+static int64_t next(uint64_t service, int64_t last, int64_t slice) {
+    return eb_event_service_next(service, last, -1, slice, &record, sizeof record, &entry);
+}
+
+/* Returns a service whose worker holds the only record. */
+static uint64_t busy_service(uint64_t broker) {
+    uint64_t service = 0;
+    CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("a")), 0);
+    CHECK_EQ(eb_event_service(broker, S("t"), S("g"), NULL, &service), sizeof record);
+    CHECK_REFUSES(next(service, 0, 0), "service");
+    CHECK_REFUSES(eb_event_service_wait(service, EB_EVENT_UNTIL_STOPPED, -1, 0, 0, NULL), "service");
+    CHECK_EQ(eb_event_service_join(service), EB_OK);
+    CHECK_REFUSES(eb_event_service_join(service), "service");
+    CHECK_EQ(next(service, 0, -1), EB_EVENT_RECORD);
+    return service;
+}
+
+static void test_defaults_and_entries(void) {
+    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    static char error[5000];
+    memset(error, '\n', sizeof error);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, S("no\n\xff"), &entry), EB_EVENT_COUNTED_FIRST);
+    CHECK_EQ(entry.level, EB_LOG_WARNING);
+    CHECK(strcmp(entry.text, "handler failed: topic=t group=g partition=0 offset=0 attempt=1 then=retry backoff=100ms "
+                             "error=\"no\\n\\xff\"") == 0);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, S("twice"), &entry), EB_EVENT_IGNORED);
+    CHECK_EQ(entry.level, EB_LOG_NONE);
+    for (int64_t delivery = 2; delivery <= 3; delivery++) {
+        CHECK_EQ(next(service, delivery - 1, -1), EB_EVENT_RECORD);
+        CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, delivery, error, sizeof error, &entry),
+                 EB_EVENT_COUNTED);
+        CHECK(entry.len == EB_LOG_SIZE - 1 && strlen(entry.text) == EB_LOG_SIZE - 1 && !strchr(entry.text, '\n'));
+    }
+    CHECK(strstr(entry.text, "attempt=3 then=\"dead letter\"") != NULL);
+    CHECK_EQ(next(service, 3, 0), EB_EVENT_AGAIN);
+    CHECK_EQ(eb_event_service_wait(service, EB_EVENT_UNTIL_IDLE, -1, 0, 0, NULL), EB_EVENT_FAILED);
+    CHECK_EQ(eb_event_service_wait(service, EB_EVENT_UNTIL_IDLE, -1, 0, 0, NULL), 0);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+static void test_wrong_calls_change_nothing(void) {
+    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    const eb_event_service_options options = {.size = sizeof options, .flags = 64};
+    uint64_t out = 0;
+    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "flags");
+    CHECK_REFUSES(next(service, 1, -2), "slice");
+    CHECK_EQ(eb_event_service_next(service, 1, -1, 0, &record, sizeof record - 1, NULL), EB_BUFFER_TOO_SMALL);
+    CHECK_REFUSES(eb_event_service_settle(service, 1, 6, 0, NULL), "outcome");
+    CHECK_REFUSES(eb_event_service_settle(service, 1, EB_EVENT_FAIL, 1, NULL), "rest");
+    CHECK_REFUSES(eb_event_service_finish(service, 1, EB_EVENT_KEEP, NULL), "outcome");
+    CHECK_REFUSES(eb_event_service_fail(service, 4, 1, S(""), NULL), "source");
+    CHECK_REFUSES(eb_event_service_next_callback(service, 0, &out), "service");
+    CHECK_REFUSES(eb_event_service_wait(service, 4, 0, 0, 0, NULL), "until");
+    CHECK_REFUSES(eb_event_service_waiter(service, EB_EVENT_UNTIL_STOPPED, -2, 0, 0, &out), "timeout");
+    CHECK_EQ(eb_event_service_running(service), 1);
+    CHECK_EQ(eb_event_service_settle(service, 1, EB_EVENT_ACK, 0, NULL), 1);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+/* Closing a waiter is not its limit: the record of the running handler still counts. */
+static void test_an_abandoned_stop_waits_for_the_handler(void) {
+    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    uint64_t waiter = 0;
+    CHECK_EQ(eb_event_service_waiter(service, EB_EVENT_UNTIL_STOPPED, 60000, 0, 0, &waiter), EB_OK);
+    CHECK_EQ(eb_event_service_running(service), 0);
+    CHECK_EQ(eb_event_waiter_wait(waiter, 1, NULL), EB_EVENT_AGAIN);
+    CHECK_EQ(eb_event_waiter_close(waiter), EB_OK);
+    CHECK_EQ(eb_event_service_wait(service, EB_EVENT_UNTIL_ENDED, 20, 0, 0, NULL), EB_TIMED_OUT);
+    CHECK_EQ(next(service, 1, -1), EB_EVENT_END);
+    CHECK_EQ(eb_event_service_wait(service, EB_EVENT_UNTIL_DRAINED, -1, 0, 0, NULL), 0);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+static void test_a_worker_that_cannot_go_on(void) {
+    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_WORKER, 1, S("no memory"), &entry), EB_EVENT_COUNTED);
+    CHECK_EQ(entry.level, EB_LOG_ERROR);
+    CHECK_EQ(eb_event_service_wait(service, EB_EVENT_UNTIL_ENDED, -1, 0, 0, NULL), EB_EVENT_CRASHED);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+
+    const uint64_t other = broker_with_topic(4, 1);
+    CHECK_EQ(eb_event_service_close(busy_service(other)), EB_OK);
+    CHECK_EQ(eb_report_unhandled(0, &entry), EB_OK);
+    CHECK(strcmp(entry.text, "records were not handled: records=2 groups=t/g") == 0);
+    CHECK_EQ(eb_report_unhandled(broker, &entry), EB_OK);
+    CHECK_EQ(entry.level, EB_LOG_NONE);
+}
+
+int main(void) {
+    test_defaults_and_entries();
+    test_wrong_calls_change_nothing();
+    test_an_abandoned_stop_waits_for_the_handler();
+    test_a_worker_that_cannot_go_on();
+    return 0;
+}
