@@ -99,7 +99,22 @@ static void test_a_worker_that_cannot_go_on(void) {
     CHECK_EQ(entry.level, EB_LOG_NONE);
 }
 
-int main(void) {
+/* The program runs itself, because the warning comes after main. */
+static void test_the_end_of_the_process(const char *program) {
+    char line[4200];
+    snprintf(line, sizeof line, "'%s' exit 2>&1", program);
+    FILE *output = popen(line, "r");
+    CHECK(output != NULL && fgets(line, sizeof line, output) != NULL);
+    CHECK(strcmp(line, "eventbroker: records were not handled: records=1 groups=t/g\n") == 0);
+    CHECK(fgetc(output) == EOF && pclose(output) == 0);
+}
+
+int main(int count, char **arguments) {
+    if (count > 1) {
+        busy_service(broker_with_topic(4, 1));
+        return (int)eb_report_unhandled_at_exit();
+    }
+    test_the_end_of_the_process(arguments[0]);
     test_defaults_and_entries();
     test_wrong_calls_change_nothing();
     test_an_abandoned_stop_waits_for_the_handler();

@@ -608,6 +608,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MethodHandle eb_report_unhandled_at_exit = Library.function("eb_report_unhandled_at_exit", 0);
+    final long reportUnhandledAtExit() throws Throwable {
+        long result;
+        do result = (long) eb_report_unhandled_at_exit.invokeExact();
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MethodHandle eb_message_new = Library.function("eb_message_new", 3);
     final long messageNew(long maxAttempts, long options, long broker) throws Throwable {
         long result;
