@@ -5,7 +5,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
@@ -100,8 +99,8 @@ func TestScript_ForASurfaceWithoutRules(t *testing.T) {
 		without += fmt.Sprint(s.For([]string{surface.Next}).Threads)
 	}
 	for _, word := range []string{"join_with", "fail"} {
-		assert.True(t, strings.Contains(with, word), word)
-		assert.False(t, strings.Contains(without, word), word)
+		assert.Contains(t, with, word)
+		assert.NotContains(t, without, word)
 	}
 }
 
