@@ -267,7 +267,7 @@ func (t *topicState) checkSettlement(s *Settlement, hasRules bool) error {
 		if s.Rest != 0 {
 			return &broker.ArgumentError{Argument: "rest", Reason: s.Rest.String() + " is not 0, but the outcome is " + string(o)}
 		}
-	case hasRules: // mutation: cases do not compare messages
+	case hasRules:
 		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, fail, retry, reject, release or keep"}
 	default:
 		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, retry, reject, release or keep"}
