@@ -17,7 +17,10 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.broker.joinNew(context.Background(), state.name, group, member)
+	if err := t.broker.checkNames(group, member); err != nil { // before they are copied
+		return nil, err
+	}
+	return t.broker.joinNew(context.Background(), state.name, strings.Clone(group), strings.Clone(member))
 }
 
 // Clone returns another handle for the same member. Each handle has its own [Consumer.Hurry].
@@ -43,12 +46,12 @@ func (b *Broker) joinWith(ctx context.Context, topic, group, member string, rule
 	return c, err
 }
 
-// addMember adds a new member. It returns a fixed consumer and, unless rules is nil, the member's
-// set of partitions.
+// addMember adds a new member. It returns a fixed consumer, which refers to the given names, and,
+// unless rules is nil, the member's set of partitions.
 func (b *Broker) addMember(ctx context.Context, topic, group, member string, rules *Rules) (*Consumer, uint64, error) {
-	c := &Consumer{topic: Topic{broker: b}, group: strings.Clone(group), member: strings.Clone(member), fixed: true}
+	c := &Consumer{topic: Topic{broker: b}, group: group, member: member, fixed: true}
 	if b.remote != nil {
-		c.topic.state = standIn(strings.Clone(topic))
+		c.topic.state = standIn(topic)
 		c.link = c.remote()
 		owned, err := c.link.addMember(ctx, rules)
 		if err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
 // newTopic returns a broker with a topic t that has a record in each partition.
@@ -202,47 +203,6 @@ func TestService_WaitIdle(t *testing.T) {
 	})
 }
 
-// The functions of a service may stop it without a deadlock.
-func TestService_Drain(t *testing.T) {
-	text := logged(t)
-	synctest.Test(t, func(t *testing.T) {
-		b := newTopic(t, 4)
-		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
-			if r.Attempt == 1 {
-				return errNo
-			}
-			time.Sleep(time.Second)
-			return nil
-		}, ServeOptions{})
-		ctx, cancel := context.WithTimeout(t.Context(), 3500*time.Millisecond)
-		defer cancel()
-		late := s.Drain(ctx)
-		require.Len(t, late, 1)
-		assert.Equal(t, 2, late[0].Attempt)
-		assert.Contains(t, text.String(), "records=1")
-		require.NoError(t, s.Close())
-
-		s = serve(t, b, func(context.Context, *HeldRecord) error { return nil }, ServeOptions{})
-		assert.Empty(t, s.Drain(t.Context()))
-		assert.NoError(t, b.WaitIdle(ended, "t", "g"))
-	})
-}
-
-func TestService_StopsItself(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		b := newTopic(t, 2)
-		var s *Service
-		start := make(chan struct{})
-		stop := func([]int) { <-start; _ = s.Close() }
-		s = serve(t, b, func(context.Context, *HeldRecord) error { stop(nil); return nil },
-			ServeOptions{Workers: 2, OnAssigned: stop, OnRevoked: stop})
-		synctest.Wait()
-		close(start)
-		assert.Empty(t, s.Stop(t.Context()))
-		assert.NoError(t, b.WaitIdle(t.Context(), "t", "g"), "both are acknowledged")
-	})
-}
-
 // When a member has left, its service does not disturb a new service with the same member, even
 // while a handler and OnRevoked are still running.
 func TestService_SameMemberAgain(t *testing.T) {
@@ -280,18 +240,83 @@ func TestService_SameMemberAgain(t *testing.T) {
 	}
 }
 
-func TestService_ReportsRebalances(t *testing.T) {
+// Each callback may end its goroutine, and the service goes on.
+func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
+	text := logged(t)
 	synctest.Test(t, func(t *testing.T) {
-		var got [][]int
-		report := func(partitions []int) { got = append(got, partitions) }
-		b := newTopic(t, 3)
-		s := serve(t, b, func(context.Context, *HeldRecord) error { return nil },
-			ServeOptions{Member: "m", OnAssigned: report, OnRevoked: report})
+		b := newTopic(t, 1)
+		end := func([]int) { runtime.Goexit() }
+		s := serve(t, b, func(context.Context, *HeldRecord) error { end(nil); return nil },
+			ServeOptions{OnAssigned: end, OnRevoked: end, OnError: func(*HeldRecord, error) { end(nil) }})
+		assert.Empty(t, s.Drain(t.Context()))
+		assert.ErrorIs(t, s.WaitIdle(t.Context()), errEnded)
+	})
+	for callback, want := range map[string]int{"on_assigned": 1, "on_error": 3, "on_revoked": 1} {
+		assert.Equal(t, want, strings.Count(text.String(), "callback="+callback), text)
+	}
+}
+
+// Stop and Drain wait in no handler, but Wait does in the handler of another service.
+func TestService_InTheHandlerOfAnotherService(t *testing.T) {
+	logged(t)
+	synctest.Test(t, func(t *testing.T) {
+		b, began := newTopic(t, 1), time.Now()
+		slow := serve(t, b, func(context.Context, *HeldRecord) error { time.Sleep(time.Hour); return nil }, ServeOptions{})
 		synctest.Wait()
-		_, _ = b.Join("t", "g", "z")
+		s := serve(t, newTopic(t, 1), func(ctx context.Context, _ *HeldRecord) error {
+			assert.Empty(t, append(slow.Drain(ctx), slow.Stop(ctx)...))
+			assert.Zero(t, time.Since(began))
+			return slow.Wait(ctx)
+		}, ServeOptions{})
+		require.NoError(t, s.WaitIdle(t.Context()))
+		assert.Equal(t, time.Hour, time.Since(began))
+		require.NoError(t, s.Close())
+	})
+}
+
+// However a stop without time meets the workers, a record whose handler has run is either acknowledged
+// or in the result, and no handler begins unnoticed.
+func TestService_StopAccountsForEveryRecord(t *testing.T) {
+	for round := range 300 {
+		b := newTopic(t, 8)
+		var handled sync.Map
+		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
+			handled.Store(r.Partition, true)
+			runtime.Gosched()
+			return nil
+		}, ServeOptions{Workers: 3})
+		for range round % 10 {
+			runtime.Gosched()
+		}
+		late := map[int]bool{}
+		for _, r := range s.Stop(ended) {
+			late[r.Partition] = true
+		}
+		require.NoError(t, s.Wait(t.Context()))
+		topic, err := b.Describe("t")
+		require.NoError(t, err)
+		for i, p := range topic.Groups[0].Partitions {
+			_, ran := handled.Load(i)
+			require.Equal(t, ran, late[i] || p.Lag == 0, "partition %d", i)
+			require.False(t, late[i] && p.Lag == 0 || p.Attempts > 0, "partition %d", i)
+		}
+	}
+}
+
+// A record may be revoked after the worker has taken it, but before the watcher knows about it.
+func TestService_SkipsRevokedRecords(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newTopic(t, 1)
+		s, _, err := b.NewService("t", "g", service.Options{Workers: 1, Attach: func(*service.Delivery) service.Handler {
+			_, _ = b.Seek("t", "g", 0, 1)
+			synctest.Wait()
+			return &handling{cancel: func() {}}
+		}})
+		require.NoError(t, err)
+		require.NoError(t, s.Join(t.Context()))
+		defer s.Close()
 		synctest.Wait()
-		assert.Empty(t, s.Stop(t.Context()))
-		assert.Empty(t, cmp.Diff([][]int{{0, 1, 2}, {1}, {0, 2}}, got))
+		assert.Zero(t, s.Next(0, Forever, Forever))
 	})
 }
 
