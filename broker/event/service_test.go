@@ -274,35 +274,6 @@ func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 	})
 }
 
-// However a stop without time meets the workers, a record whose handler has run is either acknowledged
-// or in the result, and no handler begins unnoticed.
-func TestService_StopAccountsForEveryRecord(t *testing.T) {
-	for round := range 300 {
-		b := newTopic(t, 8)
-		var handled sync.Map
-		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
-			handled.Store(r.Partition, true)
-			runtime.Gosched()
-			return nil
-		}, ServeOptions{Workers: 3})
-		for range round % 10 {
-			runtime.Gosched()
-		}
-		late := map[int]bool{}
-		for _, r := range s.Stop(ended) {
-			late[r.Partition] = true
-		}
-		require.NoError(t, s.Wait(t.Context()))
-		topic, err := b.Describe("t")
-		require.NoError(t, err)
-		for i, p := range topic.Groups[0].Partitions {
-			_, ran := handled.Load(i)
-			require.Equal(t, ran, late[i] || p.Lag == 0, "partition %d", i)
-			require.False(t, late[i] && p.Lag == 0 || p.Attempts > 0, "partition %d", i)
-		}
-	}
-}
-
 // A record may be revoked after the worker has taken it, but before the watcher knows about it.
 func TestService_SkipsRevokedRecords(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -1,0 +1,87 @@
+package service
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// A slowMember needs a second for each call, as a cluster might, and always has a record. Cases judge
+// the rules with real brokers, where these moments are too short to meet.
+type slowMember struct {
+	Member
+	done       chan string // the calls that have taken effect
+	leaveFails error
+	delivery   int64
+}
+
+func (m *slowMember) Join(context.Context) error { return nil }
+func (m *slowMember) Hurry()                     {}
+
+func (m *slowMember) Settle(_ context.Context, s Settlement) (Result, error) {
+	time.Sleep(time.Second)
+	m.done <- "settle " + string(s.Outcome)
+	return 1, nil
+}
+
+func (m *slowMember) Next(_ context.Context, s Settlement, _ time.Duration) (Record, error) {
+	time.Sleep(time.Second)
+	m.done <- "next " + string(s.Outcome)
+	m.delivery++
+	return Record{Delivery: m.delivery}, nil
+}
+
+func (m *slowMember) Leave() error {
+	time.Sleep(time.Second / 2)
+	m.done <- "leave"
+	return m.leaveFails
+}
+
+func TestStop_BesideCallsInProgress(t *testing.T) {
+	for name, tc := range map[string]struct {
+		run  func(t *testing.T, s *Service, m *slowMember)
+		want []string
+	}{
+		"an acknowledgement under way counts, and the record that it brings is given back": {func(t *testing.T, s *Service, _ *slowMember) {
+			go func() { assert.True(t, s.Next(1, Forever, Forever).End) }()
+			synctest.Wait()
+			assert.Zero(t, s.StopAndWait(expired(), true, Caller{}))
+		}, []string{"next ack", "settle release", "leave"}},
+		"a handler that ends while the service leaves is late, and settles nothing": {func(t *testing.T, s *Service, _ *slowMember) {
+			go func() { assert.Len(t, s.StopAndWait(expired(), true, Caller{}).Late, 1) }()
+			synctest.Wait()
+			counts, _ := s.Settle(1, Ack, 0)
+			assert.False(t, counts)
+			assert.True(t, s.Next(1, Forever, Forever).End)
+		}, []string{"leave"}},
+		"a stop with a limit waits until a cluster answers": {func(t *testing.T, s *Service, m *slowMember) {
+			m.leaveFails = broker.ErrUnknownOutcome
+			s.Finish(1, Release)
+			assert.Zero(t, s.StopAndWait(t.Context(), true, Caller{}))
+		}, []string{"settle release", "leave", "settle "}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				m := &slowMember{done: make(chan string, 10)}
+				s := New(m, Group{}, Options{Flush: true})
+				require.NoError(t, s.Join(t.Context()))
+				require.NotNil(t, s.Next(0, Forever, Forever).Delivery)
+				<-m.done
+				tc.run(t, s, m)
+				require.NoError(t, s.WaitEnd(t.Context(), Caller{}))
+				close(m.done)
+				var got []string
+				for call := range m.done {
+					got = append(got, call)
+				}
+				assert.Equal(t, tc.want, got)
+			})
+		})
+	}
+}
