@@ -11,6 +11,7 @@
  * The interpreter's lock is held during a call, unless it copies much data. That
  * cannot deadlock: the library never calls Python, and these calls never wait for
  * another call. If next has to wait for a record, or send for room, they do so in Python.
+ * step waits without the lock.
  *
  * Neither holds for a broker in a cluster, so all its calls go to the Python methods.
  */
@@ -26,9 +27,9 @@
 /* The part of an object that C uses. */
 typedef struct {
     PyObject_HEAD unsigned long long handle; /* 0 once it is closed */
-    PyObject *name;                          /* of a Topic's or Consumer's topic; otherwise NULL */
+    PyObject *name;                          /* of the topic; NULL in a broker */
     PyObject *made;                          /* types of the named tuples that the methods make */
-    long long room; /* of a Consumer: size of the longest record, or 0 as long as the usual size is enough */
+    long long room; /* size of the longest record; in a Consumer 0 as long as the usual size is enough */
     char binary;    /* whether payloads are bytes and not str */
 } Owner;
 
@@ -62,6 +63,8 @@ typedef struct {
     X(eb_event_consumer_ack)   \
     X(eb_event_consumer_retry) \
     X(eb_event_consumer_next)  \
+    X(eb_event_service_next)   \
+    X(eb_event_service_finish) \
     X(eb_message_publish)      \
     X(eb_message_poll)         \
     X(eb_message_ack)          \
@@ -137,7 +140,7 @@ int get_record(PyObject *self, const Call *call, PyObject *payload, Record *reco
 PyObject *make_position(PyObject *self, int64_t partition, int64_t offset);
 
 /* event.c, topic.c, message.c */
-extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], message_methods[];
+extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_methods[], message_methods[];
 
 #define METHOD(name) static PyObject *name(PyObject *self, PyObject *const *args, Py_ssize_t count, PyObject *keywords)
 /* Each method runs signal handlers first. A signal that a thread of the Go runtime

@@ -53,9 +53,8 @@ static const struct {
     const char *name; /* ends with the name of the package's class */
     PyMethodDef *methods;
 } classes[] = {
-    {"eventbroker._accel.EventBroker", event_methods},
-    {"eventbroker._accel.Topic", topic_methods},
-    {"eventbroker._accel.Consumer", consumer_methods},
+    {"eventbroker._accel.EventBroker", event_methods},     {"eventbroker._accel.Topic", topic_methods},
+    {"eventbroker._accel.Consumer", consumer_methods},     {"eventbroker._accel.Member", member_methods},
     {"eventbroker._accel.MessageBroker", message_methods},
 };
 

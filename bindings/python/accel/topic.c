@@ -1,4 +1,4 @@
-/* topic.c - methods of Topic and Consumer. */
+/* topic.c - methods of Topic, Consumer and Member. */
 #include "accel.h"
 
 #define USUAL_ROOM ((int64_t)sizeof(eb_event_consumer_record) + EB_EVENT_DEFAULT_PAYLOAD + EB_EVENT_MIN_ATTRIBUTES)
@@ -169,6 +169,42 @@ METHOD(next) {
     Py_XDECREF(name);
     return result;
 }
+
+/* Makes the result of step, and logs the entry of the call. */
+static PyObject *make_step(PyObject *self, int64_t got, const Buffer *buffer, const eb_log *log) {
+    PyObject *made = NULL, *result = NULL;
+    if (log->level != EB_LOG_NONE && !(made = PyObject_CallMethod(self, "_write", "iy", (int)log->level, log->text)))
+        return NULL;
+    Py_CLEAR(made);
+    if (got != EB_EVENT_RECORD)
+        return PyLong_FromLongLong(got);
+    if ((made = make_consumer_records(buffer, 1, MADE(self, 0), ((Owner *)self)->name)) != NULL)
+        result = Py_NewRef(PyList_GetItem(made, 0));
+    Py_XDECREF(made);
+    return result;
+}
+
+METHOD(step) {
+    CALL;
+    int64_t last, timeout, slice, got = EB_INVALID_ARGUMENT;
+    eb_log log;
+    Buffer buffer;
+    buffer_init(&buffer, self);
+    if (has_positional(&call, 3) && get_integer(args[0], &last) && get_integer(args[1], &timeout) &&
+        get_integer(args[2], &slice) && buffer_reserve(&buffer, ((Owner *)self)->room))
+        UNLOCKED_IF(slice != 0, got = library.eb_event_service_next(HANDLE(self), last, timeout, slice, buffer.data,
+                                                                    buffer.size, &log));
+    PyObject *result = got >= 0 ? make_step(self, got, &buffer, &log) : call_python(self, &call, "step");
+    if (got == EB_EVENT_RECORD && (result == NULL || PyErr_CheckSignals() < 0)) {
+        last = ((eb_event_consumer_record *)buffer.data)->delivery;
+        library.eb_event_service_finish(HANDLE(self), last, EB_EVENT_RELEASE, &log);
+        Py_CLEAR(result);
+    }
+    buffer_free(&buffer);
+    return result;
+}
+
+PyMethodDef member_methods[] = {ENTRY("step", step), {NULL, NULL, 0, NULL}};
 
 PyMethodDef topic_methods[] = {
     ENTRY("publish", publish),

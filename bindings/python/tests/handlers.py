@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 import threading
 import time
+from traceback import walk_stack
 from typing import TYPE_CHECKING, Any
 
 from eventbroker import _abi
@@ -29,9 +30,9 @@ def eventually(holds: Callable[[], object]) -> None:
 
 
 def waits(thread: int) -> bool:
-    """Return whether the thread is in a call of Consumer.next that waits for a record."""
-    caller = sys._current_frames()[thread].f_back
-    return caller is not None and caller.f_code.co_name == "_take_more"
+    """Return whether the thread is in a call of Consumer.next, a loop or a service that waits."""
+    stack = [frame.f_code.co_name for frame, _ in walk_stack(sys._current_frames()[thread])]
+    return "_take_more" in stack[1:2] or "repeat" in stack[1:]
 
 
 class Collector:

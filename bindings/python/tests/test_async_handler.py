@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import threading
 import warnings
 from functools import partial
@@ -188,3 +189,23 @@ def test_a_broker_that_is_closed_too_early(dispatcher: Any, messages: int, tmp_p
             assert warning.category is RuntimeWarning
             assert "call wait_idle(timeout) before close()" in str(warning.message)
             assert warning.filename == __file__
+
+
+@pytest.mark.parametrize("end", ["exception", "exit"])
+def test_lost_messages_are_logged_where_a_warning_could_not_raise(
+    run_python: Any, end: str
+) -> None:
+    done = run_python(
+        f"""
+from contextlib import suppress
+from eventbroker import PubSub
+b = PubSub(dispatcher="pool", max_attempts=0)
+b.create_topic("t"); b.subscribe("t", "a", lambda _: False)
+for _ in range(3): b.publish("t", "x")
+if {end == "exception"}:
+    with suppress(KeyError), b: raise KeyError
+""",
+        PYTHONWARNINGS="error",
+    )
+    assert re.fullmatch(r"records were not handled: records=[23] groups=t/a\n", done.stderr)
+    assert done.returncode == 0

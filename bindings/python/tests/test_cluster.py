@@ -179,7 +179,7 @@ def test_a_service_outlasts_an_outage(
         with cluster.silent():
             assert not first.revoked
             finish.set()
-            eventually(lambda: caplog.text.count("waits for the cluster") >= 2)
+            eventually(lambda: caplog.text.count("waiting for the cluster") >= 2)
         broker.publish("t", 0, "b")
         assert held.get(timeout=HANG).payload == "b"
     eventually(lambda: not members(broker))
@@ -192,7 +192,7 @@ def test_an_async_loop_outlasts_an_outage(
         assert (await anext(records)).payload == "a"
         with cluster.silent():
             second = asyncio.ensure_future(anext(records))
-            await asyncio.to_thread(eventually, lambda: "waits for the cluster" in caplog.text)
+            await asyncio.to_thread(eventually, lambda: "waiting for the cluster" in caplog.text)
         await broker.asend("t", "b")
         assert (await second).payload == "b"
 

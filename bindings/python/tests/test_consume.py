@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually
 
-from eventbroker import ConsumerRecord, EventBroker, HeldRecord, Records
+from eventbroker import EventBroker, HeldRecord, Records
 
 if TYPE_CHECKING:
     import subprocess
@@ -173,18 +173,6 @@ def test_a_kept_iterator_keeps_no_record(broker: EventBroker) -> None:
         asyncio.run(main(records))
 
 
-def test_members_with_the_same_name(broker: EventBroker) -> None:
-    with broker.consume("t", "g", member="m"):
-        with pytest.raises(ValueError, match='member: "m" is already in the group'):
-            broker.serve("t", "g", print, member="m")
-        with (
-            pytest.raises(ValueError, match='member: "m" is already in the group'),
-            broker.consume("t", "g", member="m"),
-        ):
-            pass
-        assert broker.describe("t").groups[0].members == ["m"]
-
-
 def test_a_loop_leaves_a_later_member_of_its_name_alone(broker: EventBroker) -> None:
     with broker.consume("t", "g", member="m", timeout=0) as records:
         broker.leave("t", "g", "m")
@@ -259,15 +247,6 @@ def test_what_ends_a_loop_that_waits(
         assert ended.result(HANG) == ["a", "b"]
 
 
-def test_the_deletion_of_the_topic_is_an_error(broker: EventBroker) -> None:
-    with broker.consume("t", "g") as records:
-        iterator = iter(records)
-        next(iterator)
-        broker.delete_topic("t")
-        with pytest.raises(ValueError, match="topic"):
-            next(iterator)
-
-
 # The methods of a record
 
 
@@ -295,14 +274,6 @@ def test_a_held_record(broker: EventBroker) -> None:
         broker.leave("t", "g", broker.describe("t").groups[0].members[0])
         assert record.revoked
     assert not record.ack()
-
-
-def test_the_back_off(broker: EventBroker) -> None:
-    """It doubles up to ten seconds, or stays as it is if it is longer."""
-    for backoff, expected in ((0.1, [0.1, 0.2, 0.4, 10]), (20, [20] * 4), (0, [0] * 4)):
-        member = broker.consume("t", "g", max_attempts=0, backoff=backoff)._member
-        records = [ConsumerRecord("t", 0, 0, "a", attempt, 1) for attempt in (1, 2, 3, 2**31)]
-        assert [member.fail(HeldRecord(record, member)).rest for record in records] == expected
 
 
 # Interruptions

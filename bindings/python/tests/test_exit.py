@@ -34,8 +34,9 @@ ENDS = {
 }
 
 PROGRAM = """
-import os, signal, sys, threading, time
+import logging, os, signal, sys, threading, time
 from eventbroker import *
+logging.disable()  # the exit counts the messages that are lost
 
 inside = threading.Semaphore(0)
 def forever(work):

@@ -50,7 +50,7 @@ def use(made: Any) -> None:
         made.drain()
         return
     for kind, method, good in CALLS:
-        if isinstance(made, kind) and method not in ("delete_topic", "leave", "seek"):
+        if isinstance(made, kind) and method not in ("delete_topic", "join_with", "leave", "seek"):
             with contextlib.suppress(FullError):
                 getattr(made, method)(**good)
 

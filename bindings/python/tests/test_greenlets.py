@@ -36,7 +36,7 @@ print(small.send("t", "y", timeout=None))
 async def take():
     async with events.consume("t", "h", timeout=60) as records:
         threading.Thread(target=events.publish, args=("t", 0, "y")).start()
-        async for record in records: return record.payload
+        async for record in records: return record.ack() and record.payload
 print(asyncio.run(take()))
 
 pubsub = PubSub(max_attempts=1)
@@ -57,7 +57,7 @@ for dispatcher in ("pool", "lanes"):
         pubsub.create_topic("t")
         pubsub.subscribe("t", "s", print)
     except RuntimeError as error: print(error)
-events.serve("t", "g", id)  # the exit stops it
+events.serve("t", "g", id).wait_idle()  # the exit stops it
 """
 PATCHES = {
     "gevent": "import gevent.monkey; gevent.monkey.patch_all()",

@@ -26,9 +26,13 @@ from eventbroker import (
     _buffer,
     _ffi,
     _handlers,
+    _log,
+    _member,
     _pubsub,
     _receiver,
+    _service,
     _topic,
+    _wait,
 )
 
 if TYPE_CHECKING:
@@ -43,7 +47,7 @@ TYPES = {
 
 
 def value(name: str) -> int:
-    [found] = re.findall(rf"\b{name} =? *(-?\d+)", HEADER)
+    [found] = re.findall(rf"(?:#define {name} +|\b{name} = )(-?\d+)", HEADER)
     return int(found)
 
 
@@ -96,6 +100,16 @@ def test_choices() -> None:
     assert tuple(value(f"EB_PUBSUB_{name}") for name in names) == outcomes
 
 
+def test_the_numbers_of_services() -> None:
+    for module in (_member, _service):
+        for name in filter(str.isupper, vars(module)):
+            if name not in ("TYPE_CHECKING", *dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)):
+                assert value(f"EB_EVENT_{name}") == getattr(module, name)
+    assert value("EB_EVENT_AGAIN") == _wait.AGAIN
+    assert [value(f"EB_EVENT_{name.upper()}") for name in _batch.OUTCOMES] == [*range(6)]
+    assert value("EB_LOG_SIZE") == _log.Entry.text.size
+
+
 def members_of(name: str) -> list[tuple[str, str]]:
     [members] = re.findall(rf"struct {name} {{(.*?)}}", HEADER, re.DOTALL)
     code = re.sub(r"/\*.*?\*/", "", members, flags=re.DOTALL).replace("const ", "")
@@ -106,6 +120,7 @@ OPTIONS = [
     ("eb_event_options", _ffi.Options),
     ("eb_message_options", _ffi.Options),
     ("eb_connect_options", _ffi.ConnectOptions),
+    ("eb_event_service_options", _ffi.ServiceOptions),
     ("eb_pubsub_options", _ffi.PubSubOptions),
     ("eb_pubsub_subscription", _ffi.PubSubSubscription),
 ]

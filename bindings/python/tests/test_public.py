@@ -15,10 +15,12 @@ from eventbroker import (
     ConsumerRecord,
     DeadLetter,
     Delivery,
+    HeldRecord,
     Message,
     Position,
     Settlement,
     Status,
+    Taken,
     assign,
 )
 from eventbroker.assign import Assignment, Member, Subscription, TopicPartitions
@@ -52,6 +54,18 @@ def test_a_public_name_is_documented_and_names_its_module(module: Any, name: str
     assert public.__doc__
     for method, function in inspect.getmembers(public, callable):
         assert method.startswith("_") or inspect.getdoc(function), method
+
+
+@pytest.mark.parametrize(("unit", "name"), [("é", "characters"), (b"\xff", "bytes")])
+def test_a_record_prints_only_the_beginning_of_its_payload(unit: Any, name: str) -> None:
+    def make(payload: Any) -> list[Any]:
+        found = [v._replace(payload=payload) for v in VALUES if hasattr(v, "payload")]  # type: ignore[attr-defined]
+        return [*found, HeldRecord(found[1], None), Taken([found[1]], [])]  # type: ignore[arg-type]
+
+    for whole, cut in zip(make(unit * 100), make(unit * 101), strict=True):
+        shown = f"payload={unit * 100!r}"
+        assert shown in repr(whole)
+        assert repr(cut) == repr(whole).replace(shown, f"{shown}... (101 {name})")
 
 
 @pytest.mark.parametrize("value", VALUES)

@@ -219,6 +219,7 @@ def test_the_interpreter_exits_with_a_broker_open(
     run_python: RunPython, dispatcher: str, handler: str
 ) -> None:
     done = run_python(f"""{HEAD}
+import logging; logging.disable()  # the exit counts the messages that are lost
 b = PubSub(dispatcher="{dispatcher}", max_attempts=0)
 b.create_topic("t")
 for n in range(4): b.subscribe("t", f"s{{n}}", {handler})
@@ -237,8 +238,8 @@ else: time.sleep(0.01)
 def test_the_exit_waits_for_handlers(run_python: RunPython) -> None:
     """The test gives handlers 60 seconds instead of one, because the machine may be busy."""
     done = run_python(f"""{HEAD}
-from eventbroker import _worker
-_worker._GRACE *= 60
+from eventbroker import _exit
+_exit._GRACE *= 60
 b = PubSub(dispatcher="lanes")
 b.create_topic("t")
 @b.subscriber("t", "a")

@@ -1,17 +1,21 @@
-"""Services: threads that call a handler with the records of a topic."""
+"""What Python adds to services: threads, exceptions and conventions. The cases judge the rules."""
 
 from __future__ import annotations
 
 import asyncio
+import gc
 import logging
+import os
+import signal
 import sys
 import threading
+import weakref
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, eventually
+from handlers import HANG, eventually, waits
 
-from eventbroker import EventBroker, HeldRecord, PubSub, Service, TimedOutError, _worker
+from eventbroker import EventBroker, HeldRecord, PubSub, Service, TimedOutError, _service
 
 if TYPE_CHECKING:
     import subprocess
@@ -27,7 +31,7 @@ def broker() -> Iterator[EventBroker]:
         broker.create("t", 4)
         broker.publish_many("t", [(n, str(n)) for n in range(4)])
         yield broker
-        eventually(lambda: not _worker.services)  # closing the broker has ended them
+        eventually(lambda: not _service.threads)  # closing the broker has ended them
 
 
 class Gate:
@@ -51,10 +55,9 @@ class Gate:
             assert self.entered.acquire(timeout=HANG)
 
 
-@pytest.mark.parametrize("kind", ["plain", "async"])
-def test_workers_handle_records_at_the_same_time(broker: EventBroker, kind: str) -> None:
+def test_async_handlers_run_at_the_same_time(broker: EventBroker) -> None:
     gate = Gate()
-    with broker.serve("t", "g", gate if kind == "plain" else gate.wait, workers=3) as service:
+    with broker.serve("t", "g", gate.wait, workers=3) as service:
         gate.until(3)
         with pytest.raises(TimedOutError):
             service.wait_idle(0.01)
@@ -64,24 +67,103 @@ def test_workers_handle_records_at_the_same_time(broker: EventBroker, kind: str)
     assert broker.describe("t").groups[0].members == []
 
 
-def test_a_failed_attempt(broker: EventBroker, caplog: pytest.LogCaptureFixture) -> None:
-    """It is logged, wait_idle raises it, and the last one makes a dead letter."""
+def test_the_logger_gets_levels_and_exceptions(
+    broker: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    error = LookupError("100%s")
 
     def fail(record: HeldRecord) -> None:
         if record.payload == "2":
-            raise ValueError(record.attempt)
+            raise error
 
-    with broker.serve("t", "g", fail, max_attempts=2, backoff=0.001) as service:
-        with pytest.raises(ValueError, match="1"):
+    service = broker.serve("t", "g", fail, max_attempts=1)
+    with pytest.raises(LookupError) as raised:
+        service.wait_idle(HANG)
+    assert raised.value is error
+    broker.delete_topic("t")
+    eventually(lambda: len(caplog.records) == 2)
+    failed, ended = caplog.records
+    assert (failed.name, failed.levelno) == ("eventbroker", logging.WARNING)
+    assert failed.getMessage().endswith('error="LookupError: 100%s"')
+    assert failed.exc_info
+    assert failed.exc_info[1] is error
+    assert (ended.levelno, ended.exc_info) == (logging.ERROR, None)
+
+
+def test_an_exception_without_a_text_is_a_failed_attempt(
+    broker: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    class Mute(BaseException):
+        def __str__(self) -> str:
+            raise self
+
+    def fail(_: HeldRecord) -> None:
+        raise Mute
+
+    caplog.set_level(logging.ERROR)  # pytest would print the exception
+    with broker.serve("t", "g", fail, max_attempts=1):
+        broker.wait_idle("t", "g", HANG)
+    assert len(broker.dead_letters("t", "g")) == 4
+
+
+def test_callbacks_may_be_async(broker: EventBroker) -> None:
+    calls: list[object] = []
+
+    async def note(*arguments: Any) -> None:
+        calls.append(repr(arguments[-1]))
+
+    callbacks = {"on_assigned": note, "on_revoked": note, "on_error": note}
+    service = broker.serve("t", "g", lambda r: {"0": 1, "1": 1, "2": 1}[r.payload], **callbacks)  # type: ignore[arg-type]
+    with pytest.raises(KeyError):
+        service.wait_idle(HANG)
+    service.close()
+    assert calls.count("[0, 1, 2, 3]") == 2
+    assert "KeyError('3')" in calls
+
+
+def test_a_worker_that_cannot_go_on() -> None:
+    """The record cannot be read, so the service or loop ends, and no attempt counts."""
+    with EventBroker(1, binary=True) as owner:
+        owner.create("t", 1)
+        owner.publish("t", 0, b"\xff")
+        broker: EventBroker = EventBroker.from_handle(owner.handle)
+        service = broker.serve("t", "g", print, workers=2)
+        with pytest.raises(UnicodeDecodeError):
+            service.wait(HANG)
+        with broker.consume("t", "g") as records:
+            with pytest.raises(UnicodeDecodeError):
+                next(iter(records))
+            [state] = owner.describe("t").groups[0].partitions
+        assert (state.committed, state.attempts, state.in_flight) == (0, 0, False)
+
+
+def test_threads_that_cannot_be_started(
+    broker: EventBroker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    start = threading.Thread.start
+
+    def start_one(thread: threading.Thread) -> None:
+        if len(_service.threads) > 1:
+            raise RuntimeError("can't start new thread")
+        start(thread)
+
+    monkeypatch.setattr(threading.Thread, "start", start_one)
+    with pytest.raises(RuntimeError, match="new thread"):
+        broker.serve("t", "g", id, workers=3)
+    assert broker.describe("t").groups[0].members == []
+    eventually(lambda: not _service.threads)
+
+
+def test_a_service_that_has_ended_is_freed(
+    broker: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    caplog.set_level(logging.ERROR)  # pytest keeps log entries, and so their tracebacks
+    with broker.serve("t", "g", lambda _: 1 / 0, on_revoked=id) as service:
+        member = weakref.ref(service._member)
+        with pytest.raises(ZeroDivisionError):
             service.wait_idle(HANG)
-        eventually(lambda: broker.dead_letters("t", "g"))
-    assert [record.levelno for record in caplog.records] == [logging.WARNING] * 2
-    assert {record.name for record in caplog.records} == {"eventbroker"}
-    first, second = caplog.messages
-    assert "topic t for group g has failed in attempt 1: partition 2, offset 0. " in first
-    assert first.endswith("delivered again after 0.001 s.")
-    assert second.endswith("dead letter now.")
-    assert "ValueError: 1" in caplog.text
+    del service
+    eventually(lambda: gc.collect() < 0 or member() is None)
 
 
 @pytest.mark.parametrize(
@@ -122,35 +204,72 @@ def test_a_handler_that_ends_its_thread(
     assert sorted(seen) == [1] * 4 + [2] * 4
 
 
-def test_stop_returns_the_records_of_late_handlers(broker: EventBroker) -> None:
+def test_stop_returns_a_late_record_once(broker: EventBroker) -> None:
     gate = Gate()
-    service = broker.serve("t", "g", gate, workers=2, max_attempts=1)
-    gate.until(2)
-    late = service.stop(0.01)
-    assert len({record.partition for record in late}) == 2
-    assert all(record.revoked for record in late)
-    assert service.stop() == []
-    group = broker.describe("t").groups[0]
-    assert group.members == []
-    assert [(p.committed, p.attempts, p.in_flight) for p in group.partitions] == [(0, 0, False)] * 4
-    gate.open.set()  # what the handlers do now has no effect
-    with broker.serve("t", "g", lambda record: record.ack()) as other:
-        other.wait_idle()
-
-
-def test_drain_handles_all_records_first(
-    broker: EventBroker, caplog: pytest.LogCaptureFixture
-) -> None:
-    handled, gate = [], Gate()
-    service = broker.serve("t", "g", lambda record: handled.append(record.payload))
-    assert service.drain() == []
-    assert sorted(handled) == ["0", "1", "2", "3"]
-    broker.publish_many("t", [(0, "4"), (1, "5")])
     service = broker.serve("t", "g", gate)
     gate.until(1)
-    assert len(service.drain(0.01)) == 1
-    assert ": 2 left" in caplog.text
+    [late] = service.stop(0)
+    assert (late.topic, late.payload, late.revoked) == ("t", str(late.partition), True)
+    assert service.stop() == []
     gate.open.set()
+
+
+def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker) -> None:
+    gate, late = Gate(), []
+
+    def handle(record: HeldRecord) -> None:
+        if record.partition != 1:
+            return gate(record)
+        gate.until(1)
+        eventually(lambda: services)
+        return late.append(services[0].stop(0.01))
+
+    services: list[Service] = []
+    services.append(broker.serve("t", "g", handle, workers=2))
+    eventually(lambda: late)
+    gate.open.set()
+    assert [record.partition for record in late[0]] == [0]
+
+
+@pytest.mark.parametrize("kind", ["plain", "async"])
+def test_handlers_do_not_wait_for_another_service(broker: EventBroker, kind: str) -> None:
+    """In any handler drain only stops. An async handler waits neither in stop nor in wait."""
+    gate, results = Gate(), []
+    other = broker.serve("t", "h", gate.wait)
+    gate.until(1)
+
+    def handle(_: HeldRecord) -> None:
+        results.append((other.drain(), other.running))
+
+    async def ahandle(record: HeldRecord) -> None:
+        with pytest.raises(TimedOutError):
+            other.wait()
+        assert other.stop() == []
+        handle(record)
+
+    with broker.serve("t", "g", handle if kind == "plain" else ahandle) as service:
+        service.wait_idle(HANG)
+    gate.open.set()
+    assert results == [([], False)] * 4
+
+
+@pytest.mark.parametrize("method", ["wait", "wait_idle", "drain", "stop"])
+def test_ctrl_c_ends_a_wait_and_takes_no_record_away(broker: EventBroker, method: str) -> None:
+    gate, main = Gate(), threading.get_ident()
+    service = broker.serve("t", "g", gate)
+    gate.until(1)
+
+    def press() -> None:
+        eventually(lambda: waits(main))
+        os.kill(os.getpid(), signal.SIGINT)
+
+    threading.Thread(target=press).start()
+    with pytest.raises(KeyboardInterrupt):
+        getattr(service, method)(None)
+    assert service.running is (method != "stop")
+    gate.open.set()
+    assert service.stop() == []
+    assert broker.describe("t").groups[0].partitions[0].committed == 1
 
 
 @pytest.mark.parametrize("kind", ["plain", "async", "async in a thread"])
@@ -179,35 +298,6 @@ def test_handlers_stop_their_service(broker: EventBroker, kind: str) -> None:
     eventually(lambda: not broker.describe("t").groups[0].members)
     assert stopped == [[]] * 4
     assert [p.committed for p in broker.describe("t").groups[0].partitions] == [1] * 4
-
-
-def test_the_partitions_of_a_service(broker: EventBroker) -> None:
-    changes: list[tuple[str, list[int]]] = []
-
-    async def assigned(partitions: list[int]) -> None:
-        changes.append(("assigned", partitions))
-
-    def revoked(partitions: list[int]) -> None:
-        changes.append(("revoked", partitions))
-
-    service = broker.serve(
-        "t", "g", lambda _: None, member="m", on_assigned=assigned, on_revoked=revoked
-    )
-    eventually(lambda: len(changes) == 1)
-    broker.join("t", "g", "n")
-    eventually(lambda: len(changes) == 2)
-    service.stop()
-    assert changes == [("assigned", [0, 1, 2, 3]), ("revoked", [1, 3]), ("revoked", [0, 2])]
-
-
-def test_the_deletion_of_the_topic_ends_a_service(
-    broker: EventBroker, caplog: pytest.LogCaptureFixture
-) -> None:
-    service = broker.serve("t", "g", lambda _: None)
-    broker.delete_topic("t")
-    eventually(lambda: not _worker.services)
-    assert "<Service of t for g> has ended: " in caplog.text
-    assert service.stop() == []
 
 
 def test_async_handlers_share_an_event_loop(broker: EventBroker) -> None:
@@ -279,19 +369,31 @@ assert entered.wait(60) and joined.wait(60)
 def test_the_exit_waits_for_handlers(run_python: RunPython) -> None:
     """The test gives them 60 seconds instead of one, because the machine may be busy.
 
-    They can still use the broker.
+    They can still use the broker. Then a warning counts the records that are left.
     """
     done = run_python(f"""{HEAD}
-from eventbroker import _worker
-_worker._GRACE *= 60
+from eventbroker import _exit
+_exit._GRACE *= 60
 def handle(record):
     entered.set()
     threading.main_thread().join()  # returns when the exit has begun
+    while s.running: time.sleep(0.001)
     print(b.topics())
-b.serve("t", "g", handle)
+s = b.serve("t", "g", handle)
 entered.wait(60)
 """)
-    assert ({*done.stdout.splitlines()}, done.stderr, done.returncode) == ({"['t']"}, "", 0)
+    assert (done.stdout, done.returncode) == ("['t']\n", 0)
+    assert done.stderr == "records were not handled: records=19 groups=t/g\n"
+
+
+def test_a_forgotten_broker_warns_of_lost_records(caplog: pytest.LogCaptureFixture) -> None:
+    broker = EventBroker(1)
+    broker.create("t", 1)
+    broker.serve("t", "g", id).stop()
+    broker.publish("t", 0, "x")
+    del broker
+    eventually(lambda: gc.collect() < 0 or caplog.messages)
+    assert caplog.messages == ["records were not handled: records=1 groups=t/g"]
 
 
 def test_a_signal_handler_stops_a_service(run_python: RunPython) -> None:
@@ -310,6 +412,7 @@ s = b.serve("t", "g", handle, workers=3)
 entered.wait(60)
 threading.Timer(0.05, os.kill, (os.getpid(), signal.SIGTERM)).start()
 s.stop()
+b.delete_topic("t")  # so that the exit loses no record
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("[]\n", "", 0)
 
@@ -337,6 +440,7 @@ with b.serve("t", "g", count.append, workers=2) as s, b.consume("t", "h") as rec
         s.wait_idle()
         break
 print(len(count))
+b.delete_topic("t")
 """,
         PYTHONWARNINGS="ignore",
     )

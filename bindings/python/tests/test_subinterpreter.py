@@ -98,8 +98,10 @@ read, write = os.pipe()
 for _ in range(5):
     interpreter = create("legacy")
     run(interpreter, {EVERYTHING + PUSHES!r} + f'''
-from eventbroker import _worker
-_worker._GRACE *= 60  # the process would crash if threads were left
+from eventbroker import _exit
+_exit._GRACE *= 60  # the process would crash if threads were left
+import logging; logging.disable()  # the end counts the messages that are lost
+e.create("u", 1); e.serve("u", "g", id, workers=2, on_revoked=id)
 def again(message): return pushed[message.offset % 2].publish("t", "y") > 0
 async def handle(_): return True
 for b in pushed:

@@ -29,6 +29,7 @@ def _load() -> ModuleType | None:
     except ImportError:
         return None
     try:
+        _ = _accel.Member  # which an older accelerator lacks
         _accel.connect([*map(address, _accel.FUNCTIONS)])
     except (AttributeError, TypeError, ValueError) as error:
         raise ImportError(
@@ -47,7 +48,8 @@ def accelerate(*made: type) -> Callable[[type[_T]], type[_T]]:
     """Decorate a class that has fast methods.
 
     made are the types of the named tuples that these methods make: first the items that poll
-    returns; then the result of send, or for a Consumer the items and the result of next.
+    returns; then the result of send, or for a Consumer the items and the result of next. A Member
+    only makes records.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from ._payload import Payload
 
 MAX_BATCH = 1024
-OUTCOMES = ("ack", "retry", "reject", "release", "keep")
+OUTCOMES = ("ack", "retry", "reject", "release", "keep", "fail")
 
 
 def encode_messages(messages: Iterable[tuple[int, Payload]], binary: bool) -> tuple[bytes, int]:

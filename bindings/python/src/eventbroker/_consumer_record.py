@@ -17,10 +17,10 @@ class Settlement(NamedTuple):
     partition: int
     delivery: int
     outcome: str = "ack"
-    """"ack", "retry", "reject", "release" or "keep", like the methods of ConsumerRecord."""
+    """"ack", "retry", "reject", "release", "keep" or "fail", like ConsumerRecord's methods."""
     rest: float = 0
     """For how many seconds next then takes nothing from the partition for this group, up to
-    86,400. With "keep" it must be 0."""
+    86,400. With "keep" and "fail" it must be 0."""
 
 
 class _Fields(NamedTuple, Generic[Payload]):
@@ -111,6 +111,10 @@ class ConsumerRecord(_Fields[Payload]):
         """The worker goes on: nothing changes, and the result says if the record is still yours."""
         return Settlement(self.partition, self.delivery, "keep")
 
+    def fail(self) -> Settlement:
+        """The attempt has failed: the rules of EventBroker.join_with decide what follows."""
+        return Settlement(self.partition, self.delivery, "fail")
+
 
 class Rebalance(NamedTuple):
     """The result of Consumer.next_rebalance: a named tuple."""
@@ -129,4 +133,4 @@ class Taken(NamedTuple, Generic[Payload]):
     """For each settlement 1, also if keep has found the delivery in flight; or 0 if that delivery
     had ended before, for example because the partition has another owner now; or -1 if there was
     no room for another dead letter. In the last case, the record will be delivered again, after
-    at least a second."""
+    at least a second. 2 means that the rules of EventBroker.join_with have made a dead letter."""

@@ -2,27 +2,28 @@
 
 from __future__ import annotations
 
-from ctypes import c_int64, c_uint8
+from ctypes import byref, c_int64, c_uint8, c_uint64
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
 
 from . import _abi
 from ._accelerate import accelerate
-from ._argument import check_int, check_timeout, encode
+from ._argument import check_int, check_timeout, encode, to_milliseconds
 from ._batch import encode_deliveries, encode_messages, encode_positions
 from ._broker import DEFAULT_PAYLOAD, Broker, raise_closed
 from ._buffer import call_with_buffer, read_bytes, read_consumer_records, read_records
 from ._description import read_description, read_names
 from ._errand import call, needs_helper, run
 from ._ffi import CONNECTED, TIMED_OUT, check
-from ._member import DEFAULT_ATTEMPTS, DEFAULT_BACKOFF, Member
+from ._log import report_unhandled
+from ._member import CALLBACKS, ON_ERROR, Member
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
 from ._send import ClusterSending, Position, Sending
 from ._service import Service
-from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back
+from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
 from ._wait import call_and_wait
 
 if TYPE_CHECKING:
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
     from ._consumer_record import ConsumerRecord
     from ._description import TopicDescription
     from ._send import Headers
-    from ._service import OnPartitions, RecordHandler
+    from ._service import OnError, OnPartitions, RecordHandler
     from ._topic import Child
 
 
@@ -126,7 +127,7 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
         """
         capacity = check_int("capacity_per_partition", capacity_per_partition)
-        create = (_abi.event_close, _abi.event_new, capacity)
+        create = (_close, _abi.event_new, capacity)
         self._create_broker(*create, max_payload, binary, kafka_limits)
 
     @overload
@@ -204,10 +205,8 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t = encode("topic", topic)
-        count = check_int("partition_count", partition_count)
-        return call(_abi.event_create, handle, t, len(t), count) == 1
+        names, count = self._encode(topic), check_int("partition_count", partition_count)
+        return call(_abi.event_create, *names, count) == 1
 
     def topic(self, name: str) -> Topic[Payload]:
         """Look up a topic once, for many calls.
@@ -239,11 +238,22 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
-        owned = Partitions()
-        names = (t, len(t), g, len(g), m, len(m))
-        return owned[: call(_abi.event_join, handle, *names, owned, MAX_PARTITIONS)]
+        names, owned = self._encode(topic, group, member), Partitions()
+        return owned[: call(_abi.event_join, *names, owned, MAX_PARTITIONS)]
+
+    def join_with(
+        self, topic: str, group: str, member: str, *, max_attempts: int = 0, backoff: float = 0
+    ) -> list[int]:
+        """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
+
+        consume describes max_attempts and backoff. A retry in the last attempt also makes a dead
+        letter. Raises ValueError if the member is in the group, or a rule is out of range.
+        """
+        names = self._encode(topic, group, member)
+        given = (check_int("max_attempts", max_attempts), to_milliseconds("backoff", backoff))
+        rules, owned = (c_int64 * 3)(24, *given), c_uint64()  # eb_event_rules begins with its size
+        call(_abi.event_join_with, *names, rules, byref(owned))
+        return to_partitions(owned.value)
 
     def leave(self, topic: str, group: str, member: str) -> bool:
         """Remove a member from a consumer group.
@@ -259,9 +269,7 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
-        return call(_abi.event_leave, handle, t, len(t), g, len(g), m, len(m)) == 1
+        return call(_abi.event_leave, *self._encode(topic, group, member)) == 1
 
     def delete_group(self, topic: str, group: str) -> bool:
         """Delete a consumer group with its members and its progress.
@@ -278,9 +286,7 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t, g = encode("topic", topic), encode("group", group)
-        return call(_abi.event_delete_group, handle, t, len(t), g, len(g)) == 1
+        return call(_abi.event_delete_group, *self._encode(topic, group)) == 1
 
     def delete_topic(self, topic: str) -> bool:
         """Delete a topic with its records and groups.
@@ -296,9 +302,7 @@ class EventBroker(Broker[Payload]):
             TypeError: topic is not a str.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t = encode("topic", topic)
-        return call(_abi.event_delete_topic, handle, t, len(t)) == 1
+        return call(_abi.event_delete_topic, *self._encode(topic)) == 1
 
     def publish(self, topic: str, partition: int, payload: Payload) -> int:
         """Append a payload to a partition and return its offset.
@@ -538,10 +542,7 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t, g = encode("topic", topic), encode("group", group)
-        arguments = (handle, t, len(t), g, len(g))
-        check(call_and_wait(_abi.event_wait_idle, arguments, timeout, TIMED_OUT))
+        check(call_and_wait(_abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
 
     def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
         """Return the records that the group has rejected, in the order of the rejections.
@@ -555,9 +556,8 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t, g = encode("topic", topic), encode("group", group)
-        arguments, how = (handle, t, len(t), g, len(g)), (t.decode(), self._binary)
+        arguments = self._encode(topic, group)
+        how = (arguments[1].decode(), self._binary)
         return call_with_buffer(_abi.event_dead_letters, arguments, read_consumer_records, *how)
 
     def redeliver(self, topic: str, group: str, deliveries: Iterable[int]) -> int:
@@ -588,10 +588,8 @@ class EventBroker(Broker[Payload]):
     def _call_with_deliveries(
         self, function: Callable[..., int], topic: str, group: str, deliveries: Iterable[int]
     ) -> int:
-        handle = self._handle or raise_closed()
-        t, g = encode("topic", topic), encode("group", group)
-        numbers = encode_deliveries(deliveries)
-        return call(function, handle, t, len(t), g, len(g), numbers, len(numbers))
+        names, numbers = self._encode(topic, group), encode_deliveries(deliveries)
+        return call(function, *names, numbers, len(numbers))
 
     def seek(self, topic: str, group: str, partition: int, offset: int) -> bool:
         """Make a group continue at an offset of a partition.
@@ -615,10 +613,9 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t, g = encode("topic", topic), encode("group", group)
+        names = self._encode(topic, group)
         p, o = check_int("partition", partition), check_int("offset", offset)
-        return call(_abi.event_seek, handle, t, len(t), g, len(g), p, o) == 1
+        return call(_abi.event_seek, *names, p, o) == 1
 
     def consume(
         self,
@@ -626,8 +623,8 @@ class EventBroker(Broker[Payload]):
         group: str,
         *,
         member: str | None = None,
-        max_attempts: int = DEFAULT_ATTEMPTS,
-        backoff: float = DEFAULT_BACKOFF,
+        max_attempts: int = 3,
+        backoff: float = 0.1,
         timeout: float | None = None,
     ) -> Records[Payload]:
         """Return a loop over the records of a topic, which waits for new ones.
@@ -686,10 +683,11 @@ class EventBroker(Broker[Payload]):
         *,
         workers: int = 1,
         member: str | None = None,
-        max_attempts: int = DEFAULT_ATTEMPTS,
-        backoff: float = DEFAULT_BACKOFF,
+        max_attempts: int = 3,
+        backoff: float = 0.1,
         on_assigned: OnPartitions | None = None,
         on_revoked: OnPartitions | None = None,
+        on_error: OnError[Payload] | None = None,
     ) -> Service[Payload]:
         """Call a handler with each record of a topic, on background threads.
 
@@ -713,6 +711,8 @@ class EventBroker(Broker[Payload]):
             on_assigned: function that is called with a list of partitions when the member has
                 got them, on a thread of the service.
             on_revoked: the same when it has lost them, also at the end of the service.
+            on_error: function that gets the record and the exception of a failed handler, in place
+                of the log. It may settle the record, which otherwise counts a failed attempt.
 
         Raises:
             ValueError: the topic does not exist, a name is malformed, or an option is out of
@@ -721,8 +721,10 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
             RuntimeError: the threads cannot be started.
         """
-        joining = Member(self, topic, group, member, max_attempts, backoff)
-        return Service(joining, handler, workers, on_assigned, on_revoked)
+        flags = 0 if on_assigned is None and on_revoked is None else CALLBACKS
+        flags |= 0 if on_error is None else ON_ERROR
+        joining = Member(self, topic, group, member, max_attempts, backoff, workers, flags)
+        return Service(joining, handler, workers, on_assigned, on_revoked, on_error)
 
     def topics(self) -> list[str]:
         """Return the names of all topics, sorted."""
@@ -737,30 +739,38 @@ class EventBroker(Broker[Payload]):
             TypeError: topic is not a str.
             ClosedError: the broker is closed.
         """
-        handle = self._handle or raise_closed()
-        t = encode("topic", topic)
-        return read_names(call_with_buffer(_abi.event_groups, (handle, t, len(t)), read_bytes))
+        return read_names(call_with_buffer(_abi.event_groups, self._encode(topic), read_bytes))
 
     def describe(self, topic: str) -> TopicDescription:
         """Return the state of a topic and its groups at one instant. Raises like groups()."""
-        handle = self._handle or raise_closed()
-        t = encode("topic", topic)
-        frame = call_with_buffer(_abi.event_describe, (handle, t, len(t)), read_bytes)
+        frame = call_with_buffer(_abi.event_describe, self._encode(topic), read_bytes)
         return read_description(frame)
 
     def close(self) -> None:
         """Close the broker and its Topic and Consumer objects; later calls raise ClosedError.
 
         Calls in progress on other threads finish. Closing twice is allowed. In a
-        forked child it does nothing.
+        forked child it does nothing. Lost records of services and loops are counted in a warning.
         """
         super().close()
         for reference in self._children().valuerefs():  # a copy, as other threads may add some
             if (child := reference()) is not None:
                 child.close()
 
+    def _encode(self, *names: str) -> tuple[Any, ...]:
+        """Return the handle, and then topic, group and member, each in UTF-8 with its length."""
+        arguments: tuple[Any, ...] = (self._handle or raise_closed(),)
+        for data in map(encode, ("topic", "group", "member"), names):
+            arguments += (data, len(data))
+        return arguments
+
     def _children(self) -> WeakValueDictionary[int, Child[Any]]:
         """Return the open Topic and Consumer objects by their handles."""
         children: WeakValueDictionary[int, Child[Any]]
         children = self.__dict__.setdefault("_open_children", WeakValueDictionary())
         return children
+
+
+def _close(broker: int) -> int:
+    report_unhandled(broker)
+    return int(_abi.event_close(broker))

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from . import _abi
 from ._argument import to_milliseconds
+from ._batch import OUTCOMES
 from ._payload import Generic, Payload
 
 if TYPE_CHECKING:
@@ -95,11 +97,11 @@ class HeldRecord(Generic[Payload]):
 
         Then another member gets it, so a long computation can stop early.
         """
-        return self._member.settle(self._record.keep()) == 0
+        return not self._settle("keep")
 
     def ack(self) -> bool:
         """Acknowledge the record: it is done."""
-        return bool(self._member.settle(self._record.ack()))
+        return self._settle("ack")
 
     def retry(self, rest: float | None = None) -> bool:
         """Count a failed attempt: deliver the record again, or keep it as a dead letter.
@@ -113,19 +115,16 @@ class HeldRecord(Generic[Payload]):
             ValueError: rest is out of range.
             TypeError: rest is not a float.
         """
-        if rest is not None:
-            to_milliseconds("rest", rest, 0)
-        return bool(self._member.settle(self._member.fail(self, rest)))
+        return self._settle("fail") if rest is None else self._settle("retry", rest)
 
     def reject(self) -> bool:
         """Keep the record as a dead letter now. EventBroker.dead_letters returns it."""
-        return bool(self._member.settle(self._record.reject()))
+        return self._settle("reject")
 
     def release(self, rest: float = 0) -> bool:
         """Give the record back without counting an attempt. See retry for rest."""
-        to_milliseconds("rest", rest, 0)
-        return bool(self._member.settle(self._record.release(rest)))
+        return self._settle("release", rest)
 
-    def __repr__(self) -> str:
-        fields = [f"{name}={getattr(self, name)!r}" for name in self.__match_args__]
-        return f"HeldRecord({', '.join(fields)})"
+    def _settle(self, outcome: str, rest: float = 0) -> bool:
+        how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0))
+        return self._member.call(_abi.event_service_settle, self._record.delivery, *how) == 1

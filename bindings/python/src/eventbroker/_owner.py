@@ -25,20 +25,21 @@ class Owner:
 
     def _own_new(
         self, close: Callable[[int], int], new: Callable[..., int], *arguments: Any
-    ) -> None:
-        """Own the handle that new(*arguments, address) writes to the address.
+    ) -> int:
+        """Own the handle that new(*arguments, address) writes to the address; return the result.
 
         close(handle) frees it, at the latest when self is collected.
         """
         handle = c_uint64()
         try:
-            check(new(*arguments, byref(handle)))
+            result = check(new(*arguments, byref(handle)))
             self._handle = handle.value
             self._finalizer = weakref.finalize(self, close, handle.value)
-            self._finalizer.atexit = False  # _worker closes the brokers at exit
+            self._finalizer.atexit = False  # _exit closes the brokers at exit
         except BaseException:  # Ctrl-C may come as soon as new has returned
             close(handle.value)
             raise
+        return result
 
     def close(self) -> None:
         """Close this object; later calls raise ClosedError. Closing twice is allowed.

@@ -1,8 +1,12 @@
-"""Named tuples that several brokers return."""
+"""Named tuples that several brokers return, and how all records are printed."""
 
 from __future__ import annotations
 
+from typing import Any
+
 from ._payload import Generic, NamedTuple, Payload
+
+_SHOWN = 100  # characters or bytes of a payload
 
 
 class BrokerRecord(NamedTuple, Generic[Payload]):
@@ -37,3 +41,16 @@ class DeadLetter(NamedTuple, Generic[Payload]):
 
     It is empty for a MessageBroker, because nack takes no reason.
     """
+
+
+def show(record: Any) -> str:
+    """Return the repr of a record, with only the beginning of a long payload, and its length."""
+    shown = []
+    for name in getattr(record, "_fields", record.__match_args__):
+        value = getattr(record, name)
+        if name == "payload" and isinstance(value, (str, bytes)) and len(value) > _SHOWN:
+            unit = "characters" if isinstance(value, str) else "bytes"
+            shown.append(f"payload={value[:_SHOWN]!r}... ({len(value)} {unit})")
+        else:
+            shown.append(f"{name}={value!r}")
+    return f"{type(record).__name__}({', '.join(shown)})"

@@ -5,13 +5,12 @@ from __future__ import annotations
 import asyncio
 import sys
 import threading
-from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
+from . import _abi
 from ._errand import arun
-from ._error import ForkedError
 from ._payload import Generic, Payload
 
 if TYPE_CHECKING:
@@ -47,7 +46,7 @@ class Records(Generic[Payload]):
         The records of these bodies are acknowledged. You can call it from any thread, from any
         task and from a signal handler.
         """
-        self._member.stop()
+        _abi.event_service_stop(self._member._handle)
 
     def _set_home(self) -> None:
         if self._home is not None:
@@ -65,21 +64,20 @@ class Records(Generic[Payload]):
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        failed = isinstance(error, Exception)
         try:
-            self._member.stop()
+            self.stop()
             for hand in self._hands:
-                hand.settle(failed=failed)
+                hand.settle(failed=isinstance(error, Exception))
         finally:
-            self._member.leave()
+            self._member.close()
             self._home = False  # not the task, which refers to this object
 
     async def __aenter__(self) -> Self:
         self._is_async = True
-        if not self._member.connected:
+        if not self._member._connected:
             return self.__enter__()
         self._set_home()
-        await arun(self._member.join, lambda _: self._member.leave())
+        await arun(self._member.join, lambda _: self._member.close())
         return self
 
     async def __aexit__(
@@ -88,7 +86,7 @@ class Records(Generic[Payload]):
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        if self._member.connected and kind is not GeneratorExit:  # which may forbid awaiting
+        if self._member._connected and kind is not GeneratorExit:  # which may forbid awaiting
             await arun(partial(self.__exit__, kind, error, traceback))
         else:
             self.__exit__(kind, error, traceback)
@@ -96,21 +94,21 @@ class Records(Generic[Payload]):
     def __iter__(self) -> Iterator[HeldRecord[Payload]]:
         if self._is_async:
             raise RuntimeError("use `async for` here: `for` would block the event loop")
-        return _Loop(self._member, self._timeout, *self._make_hand())
+        return _Loop(self._timeout, *self._make_hand())
 
     def __aiter__(self) -> AsyncIterator[HeldRecord[Payload]]:
-        return _Loop(self._member, self._timeout, *self._make_hand())
+        return _Loop(self._timeout, *self._make_hand())
 
     def _make_hand(self) -> tuple[_Hand, bool]:
         """Return a hand for a new loop, and whether the end of the `with` settles its record."""
         if self._home is None:
-            topic, group = self._member.topic, self._member.group
+            topic, group = self._member._name, self._member._group
             raise RuntimeError(
                 "a loop over consume needs a `with`, or an `async with` and `async for`:\n\n"
                 f"    with broker.consume({topic!r}, {group!r}) as records:\n"
                 "        for record in records:"
             )
-        hand, task = _Hand(), _find_task()
+        hand, task = _Hand(self._member), _find_task()
         if self._home != (task or threading.get_ident()):
             (_thread.hands if task is None else _hands_of(task)).add(hand)
             return hand, False
@@ -121,7 +119,7 @@ class Records(Generic[Payload]):
         return hand, True
 
     def __repr__(self) -> str:
-        return f"<Records of {self._member.topic} for {self._member.group}>"
+        return f"<Records of {self._member._name} for {self._member._group}>"
 
 
 class _Hand:
@@ -131,33 +129,26 @@ class _Hand:
     so a hand is also settled at the end of the `with`, of the thread and of the task.
     """
 
-    __slots__ = ("__weakref__", "done", "dropped", "held")
+    __slots__ = ("__weakref__", "done", "dropped", "held", "member")
 
-    def __init__(self) -> None:
-        self.held: HeldRecord[Any] | None = None
-        self.done: HeldRecord[Any] | None = None  # the same if the body has finished
+    def __init__(self, member: Member) -> None:
+        self.member = member
+        self.held = 0  # the delivery of the record
+        self.done = 0  # the same if the body has finished
         self.dropped = False  # whether the loop is abandoned
 
     def settle(self, *, failed: bool) -> None:
         """Settle the record, if there is one, because the loop has ended."""
-        record, self.held = self.held, None
-        if record is None:
-            return
-        if record is self.done:
-            settlement = record._record.ack()
-        else:
-            settlement = record._member.fail(record) if failed else record._record.release()
-        with suppress(ForkedError):  # in a forked child, it remains the parent's record
-            record._member.settle(settlement, last=True)
+        held, self.held = self.held, 0
+        self.member.finish(held, "ack" if held == self.done else "fail" if failed else "release")
 
 
 class _Loop:
     """The iterator of one loop."""
 
-    __slots__ = ("_hand", "_is_home", "_member", "_timeout")
+    __slots__ = ("_hand", "_is_home", "_timeout")
 
-    def __init__(self, member: Member, timeout: float | None, hand: _Hand, is_home: bool) -> None:
-        self._member = member
+    def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
         self._timeout = timeout
         self._hand = hand
         self._is_home = is_home
@@ -168,10 +159,10 @@ class _Loop:
     def __next__(self) -> HeldRecord[Any]:
         hand = self._hand
         hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
-        hand.held = self._member.take(hand.done, self._timeout)
-        if hand.held is None:
+        if (record := hand.member.take(hand.done, self._timeout)) is None:
             raise StopIteration
-        return hand.held
+        hand.held = record._record.delivery
+        return record
 
     def __aiter__(self) -> Self:
         return self
@@ -179,10 +170,10 @@ class _Loop:
     async def __anext__(self) -> HeldRecord[Any]:
         hand = self._hand
         hand.done = hand.held
-        hand.held = await self._member.atake(hand.done, self._timeout)
-        if hand.held is None:
+        if (record := await hand.member.atake(hand.done, self._timeout)) is None:
             raise StopAsyncIteration
-        return hand.held
+        hand.held = record._record.delivery
+        return record
 
     def __del__(self) -> None:
         if self._is_home:

@@ -3,40 +3,48 @@
 from __future__ import annotations
 
 import inspect
-import os
 import threading
-import time
+from contextlib import suppress
+from contextvars import ContextVar
+from ctypes import byref, c_uint64
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from . import _coroutines, _worker
-from ._argument import check_handler, check_int
-from ._error import ClosedError, TimedOutError, report
-from ._member import logger
+from . import _abi, _coroutines, _log
+from ._argument import check_handler, to_milliseconds
+from ._buffer import call_with_buffer, read_consumer_records
+from ._error import ClosedError, ForkedError
+from ._ffi import check
+from ._handlers import describe
+from ._held_record import HeldRecord
+from ._owner import Owner
 from ._payload import Generic, Payload
-from ._wait import find_end
+from ._topic import to_partitions
+from ._wait import repeat
 
 if TYPE_CHECKING:
     from collections.abc import Callable
-    from types import TracebackType
 
-    from typing_extensions import Self
-
-    from ._consumer_record import Settlement
-    from ._held_record import HeldRecord
     from ._member import Member
 
 RecordHandler: TypeAlias = "Callable[[HeldRecord[Payload]], object]"
 OnPartitions: TypeAlias = "Callable[[list[int]], object]"
+OnError: TypeAlias = "Callable[[HeldRecord[Payload], BaseException], object]"
 
-MAX_WORKERS = 1024
-_SLICE = 0.02  # s: how soon wait_idle notices an error
-_CLUSTER_SLICE = 0.25  # s: longer, because each slice costs entries in the log
-_PAUSE = 0.002  # s
+ASSIGNED = 3
+IN_HANDLER, IN_ON_ERROR, IN_CALLBACK, IN_WORKER = range(4)
+IGNORED, COUNTED_FIRST = 0, 2
+UNTIL_STOPPED, UNTIL_DRAINED, UNTIL_IDLE, UNTIL_ENDED = range(4)
+GAVE_UP, FAILED, CRASHED = 1, 8, 16
 
-_stopping: set[threading.Thread] = set()  # the threads that are waiting in Service.stop
+threads: dict[threading.Thread, Service[Any]] = {}  # of all services, until they end
+
+# The handle of the service that runs this code, and the delivery of its handler or 0. The
+# coroutine of an async handler inherits it.
+_caller: ContextVar[list[int] | None] = ContextVar("caller", default=None)
 
 
-class Service(Generic[Payload]):
+class Service(Owner, Generic[Payload]):
     """Threads that call a handler with the records of a topic, returned by EventBroker.serve.
 
     The service runs until you call stop, or close the broker. As a context manager it stops at
@@ -59,31 +67,29 @@ class Service(Generic[Payload]):
         workers: int,
         on_assigned: OnPartitions | None,
         on_revoked: OnPartitions | None,
+        on_error: OnError[Payload] | None = None,
     ) -> None:
         """Join the group and start the threads."""
-        self._member = member
+        self._member, self._handle = member, member._handle  # the member owns the handle
         self._handler = check_handler("handler", handler)
-        self._process = os.getpid()
-        self._error: BaseException | None = None  # the first since the last wait_idle
-        count = check_int("workers", workers, 1, MAX_WORKERS)
-        threads: list[threading.Thread] = [_Worker(self._work) for _ in range(count)]
-        # The threads that have not ended, and the last record of each.
-        self._held: dict[threading.Thread, HeldRecord[Payload] | None] = dict.fromkeys(threads)
-        self._watcher: threading.Thread | None = None
-        if on_assigned is not None or on_revoked is not None:
-            for name, function in (("on_assigned", on_assigned), ("on_revoked", on_revoked)):
-                if function is not None:
-                    check_handler(name, function)
-            self._watcher = _Worker(lambda: self._watch(on_assigned, on_revoked))
-            threads.append(self._watcher)
+        given: dict[str, Any]
+        given = {"on_assigned": on_assigned, "on_revoked": on_revoked, "on_error": on_error}
+        self._callbacks = {n: check_handler(n, f) for n, f in given.items() if f is not None}
+        self._errors: dict[int, BaseException] = {}  # for FAILED and CRASHED
         member.join()
-        _worker.services.add(self)
         try:
-            for thread in threads:
-                thread.start()
+            for _ in range(workers):
+                self._start(self._work, 0)
+            if on_assigned is not None or on_revoked is not None:
+                self._start(self._watch, -1)
         except BaseException:
-            self._leave()  # ends the threads that have started
+            member.close()  # ends the threads that have started
             raise
+
+    @property
+    def running(self) -> bool:
+        """Whether the service takes records: until it stops or fails, or its broker is closed."""
+        return check(_abi.event_service_running(self._handle)) == 1
 
     def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Take no more records, let the running handlers finish, and leave the group.
@@ -108,204 +114,136 @@ class Service(Generic[Payload]):
             ValueError: timeout is out of range.
             TypeError: timeout is not a float.
         """
-        end = find_end(timeout)
-        if os.getpid() != self._process:
-            return []
-        self._member.stop()
-        if _coroutines.inside.get():  # waiting would stop the event loop of the handlers
-            return []
-        late = self._wait_for_handlers(end)
-        if not self._held:
-            self._leave()
-            while (
-                self._watcher not in (None, threading.current_thread()) and time.monotonic() < end
-            ):
-                time.sleep(_PAUSE)
-        if timeout is not None:
-            self._member.flush(end)
-        return late
+        return self._wait(UNTIL_STOPPED, timeout, at_once=_coroutines.inside.get())
 
     def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Wait until the group has settled every record of the topic, and then stop.
 
         Use it at the end of a program, because the records that still wait would be lost with
-        the process. Stop publishing first. If the time is over before, it logs how many records
-        are left. In a handler it only stops. On a cluster, use stop: the records remain, and other
-        processes may go on publishing.
+        the process. Stop publishing first. If the time is over before, the service has stopped,
+        or full dead letters block the records, it logs how many are left. In a handler it only
+        stops. On a cluster, use stop: the records remain, and other processes may go on publishing.
 
         The argument, the result and the errors are those of stop.
         """
-        end = find_end(timeout)
-        inside = isinstance(threading.current_thread(), _Worker) or _coroutines.inside.get()
-        if not inside and os.getpid() == self._process:
-            try:
-                self._member.wait_idle(timeout)
-            except (ClosedError, TimedOutError, ValueError) as error:
-                logger.warning("%r stops before its group is idle: %s", self, error)
-        return self.stop(None if timeout is None else max(0.0, end - time.monotonic()))
+        inside = _coroutines.inside.get() or _caller.get() is not None
+        return self._wait(UNTIL_DRAINED, timeout, at_once=inside)
+
+    def close(self) -> None:
+        """Stop without a time limit."""
+        self.stop()
+
+    def wait(self, timeout: float | None = None) -> None:
+        """Wait until the service has ended, for example by stop, and its handlers have finished.
+
+        The argument and the errors are those of wait_idle, but a failed handler or a closed
+        broker is no error. In a handler of the service, or an async one, it times out at once.
+        """
+        self._wait(UNTIL_ENDED, timeout, at_once=_coroutines.inside.get())
 
     def wait_idle(self, timeout: float | None = 10.0) -> None:
         """Wait until the group has settled every record of the topic.
 
-        If a handler has failed since the last call, this raises its exception at once. So a
-        test that waits for its handlers fails early.
+        If a handler, on_assigned or on_revoked has failed since the last call, this raises its
+        exception at once. So a test that waits for its handlers fails early.
 
         Args:
             timeout: how many seconds to wait, up to 86,400. None means without limit.
 
         Raises:
             TimedOutError: the time is over; the message says what is left.
-            ValueError: timeout is out of range, or the topic was deleted.
+            ValueError: timeout is out of range, or the topic, group or member was removed.
             TypeError: timeout is not a float.
             ClosedError: the broker is closed.
         """
-        end = find_end(timeout)
-        idle, longest = False, _CLUSTER_SLICE if self._member.connected else _SLICE
-        while not idle:
-            left = max(0.0, end - time.monotonic())
-            try:
-                self._member.wait_idle(min(left, longest))
-                idle = True
-            except TimedOutError:
-                if left == 0 and self._error is None:
-                    raise
-            self._raise_error()
-
-    def _remember(self, error: BaseException) -> None:
-        if self._error is None:
-            self._error = error
-
-    def _raise_error(self) -> None:
-        error, self._error = self._error, None
-        if isinstance(error, Exception):
-            raise error
-        if error is not None:  # SystemExit would end the caller
-            raise RuntimeError(f"a handler raised {error!r}") from error
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        traceback: TracebackType | None,
-    ) -> None:
-        self.stop()
+        self._wait(UNTIL_IDLE, timeout, at_once=False)
 
     def __repr__(self) -> str:
-        return f"<Service of {self._member.topic} for {self._member.group}>"
+        return f"<Service of {self._member._name} for {self._member._group}>"
 
-    def _wait_for_handlers(self, end: float) -> list[HeldRecord[Payload]]:
-        """Wait until all other threads have ended. Give back the records of those that are late.
-
-        This sleeps instead of waiting for a lock, because a signal handler may interrupt it and
-        call it again.
-        """
-        me = threading.current_thread()
-        _stopping.add(me)
+    def _wait(self, until: int, timeout: float | None, at_once: bool) -> list[HeldRecord[Payload]]:
+        """Do what eb_event_service_wait does, in slices, and return the late records."""
+        member, waiter = self._member, c_uint64()
+        limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
+        caller = (self._handle, 0) if at_once else _caller.get() or (0, 0)
         try:
-            while (running := self._find_running(me)) and time.monotonic() < end:
-                time.sleep(_PAUSE)
+            check(_abi.event_service_waiter(self._handle, until, limit, *caller, byref(waiter)))
+            result = repeat(partial(_log.call, _abi.event_waiter_wait, waiter))
+            error = self._errors.get(result & FAILED or result & CRASHED)
+            if isinstance(error, Exception):
+                raise error
+            if error is not None:  # SystemExit would end the caller
+                raise RuntimeError(f"a handler raised {error!r}") from error
+            if not result & GAVE_UP:
+                return []
+            how = (read_consumer_records, member._name, member._binary)
+            late = call_with_buffer(_abi.event_waiter_late, (waiter,), *how)
+            return [HeldRecord(record, member) for record in late]
+        except (ForkedError, ClosedError):
+            if until in (UNTIL_STOPPED, UNTIL_DRAINED):
+                return []
+            raise
         finally:
-            _stopping.discard(me)
-        late = [record for thread in running if (record := self._held.pop(thread, None))]
-        return [record for record in late if self._member.settle(record._record.release()) != 0]
+            _abi.event_waiter_close(waiter)
 
-    def _find_running(self, me: threading.Thread) -> list[threading.Thread]:
-        """Return the threads for which me has to wait in stop."""
-        # Two handlers that call stop must not wait for each other.
-        skipped = {me, *_stopping} if isinstance(me, _Worker) else {me}
-        return [thread for thread in tuple(self._held) if thread not in skipped]
+    def _start(self, work: Callable[[list[int]], None], delivery: int) -> None:
+        """Start a thread. If its work fails, the library gets the error and this delivery."""
 
-    def _work(self) -> None:
-        """Handle records until stop."""
-        thread, done = threading.current_thread(), None
+        def run() -> None:
+            _caller.set(caller := [self._handle, 0])
+            try:
+                work(caller)
+            except BaseException as error:
+                self._errors.setdefault(CRASHED, error)
+                self._fail(IN_WORKER, caller[1] or delivery, error)
+            finally:
+                threads.pop(thread, None)
+
+        thread = threading.Thread(target=run, name="eventbroker-service", daemon=True)
+        threads[thread] = self
         try:
-            while (record := self._member.take(done)) is not None:
-                self._held[thread] = record
-                done = record if self._handle(record) else None
-        except ValueError as error:  # the topic or the group was deleted
-            self._remember(error)
-            logger.error("%r has ended: %s", self, error)
-        finally:
-            self._held.pop(thread, None)
-            if not self._held:
-                self._leave()
+            thread.start()
+        except RuntimeError:
+            del threads[thread]
+            raise
 
-    def _leave(self) -> None:
-        self._member.leave()
-        _worker.services.discard(self)
+    def _work(self, caller: list[int]) -> None:
+        """Handle records until the service ends."""
+        while (record := self._member.take(caller[1])) is not None:
+            caller[1] = delivery = record._record.delivery
+            try:
+                _await(self._handler(record))
+            except BaseException as error:  # SystemExit, too
+                if self._fail(IN_HANDLER, delivery, error):
+                    self._call(IN_ON_ERROR, delivery, "on_error", record, error)
 
-    def _handle(self, record: HeldRecord[Payload]) -> bool:
-        """Call the handler, and return whether it succeeded."""
-        try:
-            _call(self._handler, record)
-        except BaseException as error:  # SystemExit, too: a thread that ends would keep its record
-            self._remember(error)  # before wait_idle finds the record settled
-            settlement = self._member.fail(record)
-            fate = _describe(settlement, self._member.settle(settlement))
-            _log(
-                error,
-                "the handler of topic %s for group %s has failed in attempt %d: partition %d, "
-                "offset %d. %s",
-                *(record.topic, self._member.group, record.attempt, record.partition),
-                *(record.offset, fate),
-            )
-            return False
-        return True
-
-    def _watch(self, on_assigned: OnPartitions | None, on_revoked: OnPartitions | None) -> None:
+    def _watch(self, _: list[int]) -> None:
         """Report changes of the partitions until the member has left."""
-        owned: set[int] = set()
-        try:
-            while (change := self._member.next_rebalance()) is not None:
-                owned = owned.difference(change.revoked).union(change.assigned)
-                self._report(on_revoked, change.revoked)
-                self._report(on_assigned, change.assigned)
-            self._report(on_revoked, sorted(owned))
-        finally:
-            self._watcher = None
+        bits = c_uint64()
+        next_callback = partial(_abi.event_service_next_callback, self._handle)
+        while (step := repeat(lambda wait: next_callback(wait, byref(bits)))) > 0:
+            name = "on_assigned" if step == ASSIGNED else "on_revoked"
+            self._call(IN_CALLBACK, 0, name, to_partitions(bits.value))
 
-    def _report(self, function: OnPartitions | None, partitions: list[int]) -> None:
-        if function is None or not partitions:
-            return
+    def _call(self, source: int, delivery: int, name: str, *arguments: object) -> None:
         try:
-            _call(function, partitions)
+            if name in self._callbacks:
+                _await(self._callbacks[name](*arguments))
         except BaseException as error:
-            self._remember(error)
-            _log(error, "%r: %r failed", self, function)
+            self._fail(source, delivery, error)
+
+    def _fail(self, source: int, delivery: int, error: BaseException) -> bool:
+        """Tell the library of a failure, and return whether it counts."""
+        text = b"an exception without a text"
+        with suppress(BaseException):
+            text = describe(error)
+        arguments = (source, delivery, text, len(text))
+        result = self._member.call(_abi.event_service_fail, *arguments, error=error)
+        if result == COUNTED_FIRST:
+            self._errors[FAILED] = error
+        return result != IGNORED
 
 
-class _Worker(threading.Thread):
-    """A thread of a service."""
-
-    def __init__(self, work: Callable[[], None]) -> None:
-        super().__init__(target=work, name="eventbroker-service", daemon=True)
-
-
-def _call(function: Callable[[Any], object], argument: object) -> None:
-    returned = function(argument)
+def _await(returned: object) -> None:
     if returned is not None and inspect.isawaitable(returned):
         _coroutines.run(returned)
-
-
-def _log(error: BaseException, text: str, *arguments: object) -> None:
-    """Log the exception of a user's function."""
-    try:
-        logger.warning(text, *arguments, exc_info=error)
-    except BaseException as broken:  # of a log handler or filter; it must not end the thread
-        report(broken)
-
-
-def _describe(settlement: Settlement, result: int | None) -> str:
-    """Say what became of a record whose handler has failed."""
-    if result is None:
-        return "The record will be settled when the cluster is back."
-    if result == 0:
-        return "The record was settled before, or another member has it."
-    if result < 0:
-        return "There is no room for another dead letter, so the record will be delivered again."
-    if settlement.outcome == "reject":
-        return "The record is a dead letter now."
-    return f"The record will be delivered again after {settlement.rest:g} s."

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from math import ceil, inf
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from ._argument import check_timeout
 from ._greenlets import find_greenlet_package
@@ -13,7 +13,11 @@ from ._greenlets import find_greenlet_package
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
+_T = TypeVar("_T")
+
+AGAIN = 2  # EB_EVENT_AGAIN
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
+CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
 
 _LONGEST = 3_600_000  # ms: of one call of the library
 _PAUSE = 0.02  # s: how often a greenlet looks again
@@ -26,6 +30,11 @@ def find_end(timeout: float | None) -> float:
     """
     seconds = check_timeout(timeout)
     return inf if seconds is None else time.monotonic() + seconds
+
+
+def find_left(end: float) -> int:
+    """Return how many milliseconds are left until a result of find_end, or -1 for no limit."""
+    return -1 if end == inf else max(0, ceil(1000 * (end - time.monotonic())))
 
 
 def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
@@ -50,6 +59,14 @@ def _pause(left: float) -> int:
         return -1
     time.sleep(min(left, _PAUSE))  # gevent and eventlet have replaced it
     return 0
+
+
+def repeat(call: Callable[[int], _T], short: int = SLICE) -> _T:
+    """Call the library with the time that it may wait, until the result is not AGAIN."""
+    waits = slices(None, short)
+    while (result := call(next(waits))) == AGAIN:
+        pass
+    return result
 
 
 def call_and_wait(

@@ -2,26 +2,20 @@
 
 Each thread waits for deliveries in the library. While it waits it holds no
 reference to its PubSub, so that a forgotten broker can be collected. The threads
-are daemons, so that a handler that hangs does not keep the process alive. When the
-interpreter exits, this module closes all brokers and waits for the threads that
-are not in a handler.
+are daemons, so that a handler that hangs does not keep the process alive.
 """
 
 from __future__ import annotations
 
-import atexit
-import os
 import threading
-import time
 from functools import partial
 from queue import SimpleQueue
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from . import _abi, _coroutines, _ffi
-from ._broker import open_brokers
 from ._error import report
 from ._greenlets import require_threads
-from ._owner import Owner
+from ._log import report_unhandled
 from ._receiver import Receiver
 from ._wait import SLICE
 
@@ -31,21 +25,17 @@ if TYPE_CHECKING:
 
     from ._buffer import Buffer
     from ._handlers import Handlers
-    from ._service import Service
 
 _LANE_WAIT = 3_600_000  # ms: the library wakes a lane when there is something to do
 _POOL_WAIT = 1_000  # ms: how soon an idle pool frees the handlers of ended subscriptions
-_GRACE = 1.0  # s: how long the interpreter's exit waits for handlers
 
-_open: set[int] = set()  # handles of brokers
-services: set[Service[Any]] = set()  # that have not left their groups
+open_pubsubs: set[int] = set()  # handles that the interpreter's exit closes
 
 
 class WorkerThread(threading.Thread):
     """A thread that receives deliveries and calls their handlers."""
 
     busy = False  # running the user's code, which may take forever
-    receiver: Receiver | None = None
 
     def __init__(self, broker: int, handlers: weakref.ref[Handlers]) -> None:
         """Create a thread without starting it.
@@ -63,7 +53,7 @@ class WorkerThread(threading.Thread):
 
     def _serve(self, wait: Callable[[Buffer, int], int]) -> None:
         """Deliver until the thread has to end. The function wait receives the next delivery."""
-        receiver = self.receiver = Receiver(self._handlers, wait)
+        receiver = Receiver(self._handlers, wait)
         try:
             while self._receive(receiver):
                 pass
@@ -194,14 +184,10 @@ class _PoolThread(WorkerThread):
         self.busy = True
 
 
-def close_at_exit(broker: int) -> None:
-    """Close the broker when the interpreter exits, if it is still open."""
-    _open.add(broker)
-
-
-def close_forgotten(broker: int) -> None:
-    """Close a broker that was garbage-collected, without waiting."""
-    _open.discard(broker)
+def close_now(broker: int) -> None:
+    """Close a broker without waiting, because it is garbage or the interpreter exits."""
+    open_pubsubs.discard(broker)
+    report_unhandled(broker)
     _abi.pubsub_close(broker, 0)
 
 
@@ -220,19 +206,12 @@ def close_and_wait(broker: int) -> Exception | None:
         status = _abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
     error = None if status in (0, _ffi.TIMED_OUT) else _ffi.error_of(status)
     if not is_in_handler():
-        while ending := [thread for thread in _find_ending() if thread.broker == broker]:
+        while ending := [thread for thread in find_ending() if thread.broker == broker]:
             ending[0].join(SLICE / 1000)
     return error
 
 
-def count_deliveries(broker: int) -> int:
-    """Return how many deliveries the threads of a broker have not settled yet."""
-    threads = [thread for thread in threading.enumerate() if isinstance(thread, WorkerThread)]
-    receivers = [thread.receiver for thread in threads if thread.broker == broker]
-    return sum(receiver is not None and receiver.token.value != 0 for receiver in receivers)
-
-
-def _find_ending() -> list[WorkerThread]:
+def find_ending() -> list[WorkerThread]:
     """Return the threads that will end soon once their broker is closed.
 
     This leaves out busy threads, whose handler has exceeded its time-out or is closing
@@ -241,40 +220,3 @@ def _find_ending() -> list[WorkerThread]:
     """
     threads = [thread for thread in threading.enumerate() if isinstance(thread, WorkerThread)]
     return [thread for thread in threads if thread.is_alive() and not thread.busy]
-
-
-def _close_all() -> None:
-    """Close all brokers, because no thread may return from the library after the exit."""
-    brokers, running = tuple(_open), tuple(services)
-    for service in running:
-        service._member.stop()
-    for broker in brokers:
-        _abi.pubsub_close(broker, 0)
-    deadline = time.monotonic() + _GRACE
-    for broker in brokers:
-        _abi.pubsub_close(broker, max(0, int(1000 * (deadline - time.monotonic()))))
-    for service in running:
-        service.stop(max(0.0, deadline - time.monotonic()))
-    while (ending := _find_ending()) and time.monotonic() < deadline:
-        ending[0].join(SLICE / 1000)
-    _coroutines.end(max(0.0, deadline - time.monotonic()))
-    for reference in open_brokers.valuerefs():  # last, because running handlers can use them
-        if owner := reference():
-            Owner.close(owner)
-
-
-class _LastExit:
-    """Closes all brokers when atexit drops its functions, which is after it has called them all.
-
-    An exit function could not do so, because those that were registered earlier run later.
-    """
-
-    def __init__(self) -> None:
-        self._process = os.getpid()
-
-    def __del__(self) -> None:
-        if os.getpid() == self._process:  # in a forked child, calls must raise ForkedError
-            _close_all()
-
-
-atexit.register(id, _LastExit())
