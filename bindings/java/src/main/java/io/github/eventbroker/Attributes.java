@@ -21,6 +21,11 @@ public record Attributes(Instant time, String key, List<Header> headers) {
                 throw Check.invalid("headers", (name == null ? "a name" : "a value") + " is null");
             }
         }
+
+        @Override
+        public String toString() {
+            return "Header[name=" + name + ", value=" + Bytes.shorten(value) + "]";
+        }
     }
 
     /** Copies the list. */
@@ -36,6 +41,11 @@ public record Attributes(Instant time, String key, List<Header> headers) {
                 .map(Header::value)
                 .findFirst()
                 .orElse(null);
+    }
+
+    @Override
+    public String toString() {
+        return "Attributes[time=" + time + ", key=" + Bytes.shorten(key) + ", headers=" + headers + "]";
     }
 
     static Attributes read(FrameReader in) {

@@ -10,15 +10,27 @@ import java.nio.CharBuffer;
  * BrokerOptions#binary} accepts any bytes, and other languages get exactly these bytes:
  *
  * {@snippet :
- * broker.send("orders", Bytes.asString(order.toByteArray()));
- * Order received = Order.parseFrom(Bytes.of(record.payload()));
+ * broker.sendBytes("orders", order.toByteArray(), new SendOptions().key(Bytes.asString(id)));
+ * Order received = Order.parseFrom(record.payloadBytes());
  * }
  *
  * Valid UTF-8 becomes its text. In other data, the bytes 0x80 to 0xFF become U+DC80 to U+DCFF, which never stand alone
  * in a text. Do not use {@link String#getBytes} for such a string, because it replaces these characters.
  */
 public final class Bytes {
+    /** A record or a message. Its {@code toString} shows at most 100 characters of the payload. */
+    public interface Payload {
+        /** Returns the payload as a string. */
+        String payload();
+
+        /** Returns the bytes of the payload, in a new array. */
+        default byte[] payloadBytes() {
+            return of(payload());
+        }
+    }
+
     private static final int ESCAPE = 0xDC00;
+    private static final int SHOWN = 100;
 
     private Bytes() {}
 
@@ -38,6 +50,18 @@ public final class Bytes {
     /** Returns the bytes that a string stands for. It must be a valid text, or come from a broker or {@link #asString}. */
     public static byte[] of(String text) {
         return encode("text", Check.notNull("text", text));
+    }
+
+    /** Does the same as asString, but leaves it to the library to refuse null. */
+    static String payload(byte[] bytes) {
+        return bytes == null ? null : asString(bytes);
+    }
+
+    /** Returns the text for toString: a long text is cut, and followed by its length. */
+    static String shorten(String text) {
+        int length = text == null ? 0 : text.codePointCount(0, text.length());
+        int end = length <= SHOWN ? -1 : text.offsetByCodePoints(0, SHOWN);
+        return end < 0 ? text : text.substring(0, end) + "... (" + length + " characters)";
     }
 
     static byte[] encode(String argument, String text) {

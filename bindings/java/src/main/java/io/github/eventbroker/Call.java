@@ -44,6 +44,8 @@ final class Call extends Abi {
     private long outputSize;
     private int items; // that the output has room for
     private long copiedLength;
+    private long log; // address of an eb_log, or 0
+    private Throwable cause; // of its entry
 
     private Call() throws Throwable {
         block = Libc.malloc(BLOCK_SIZE);
@@ -79,6 +81,11 @@ final class Call extends Abi {
     }
 
     private void release(int slot) throws Throwable {
+        if (log != 0 && Libc.MEMORY.get(JAVA_LONG, log) != LOG_NONE) {
+            Log.entry(log, cause);
+        }
+        log = 0;
+        cause = null;
         while (!extraBlocks.isEmpty()) {
             Libc.free(extraBlocks.removeLast());
         }
@@ -96,6 +103,14 @@ final class Call extends Abi {
         long address = block + used;
         used += (size + 7) & -8;
         return address;
+    }
+
+    /** Returns the address of an eb_log. Its entry is logged when the body has ended, with the cause unless that is null. */
+    long log(Throwable cause) throws Throwable {
+        this.cause = cause;
+        log = allocate(16 + LOG_SIZE);
+        Libc.MEMORY.set(JAVA_LONG, log, LOG_NONE); // for a call that fails before it reaches the library
+        return log;
     }
 
     /** Copies an array or a struct of 64-bit fields, and returns its address. */

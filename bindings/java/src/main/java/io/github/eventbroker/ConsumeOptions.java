@@ -4,10 +4,8 @@ import java.time.Duration;
 
 /** Options of {@link EventBroker#consume}, for example {@code new ConsumeOptions().timeout(Duration.ofSeconds(1))}. */
 public final class ConsumeOptions {
-    int maxAttempts = Member.DEFAULT_ATTEMPTS;
-    long backoff = Member.DEFAULT_BACKOFF;
+    final ServeOptions service = new ServeOptions(); // for the library, a loop is a service
     long timeout = Deadline.NO_LIMIT;
-    String member;
 
     /** Creates the default options. */
     public ConsumeOptions() {}
@@ -20,19 +18,19 @@ public final class ConsumeOptions {
 
     /** Sets the number of attempts, like {@link ServeOptions#maxAttempts(int)}. */
     public ConsumeOptions maxAttempts(int maxAttempts) {
-        this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
+        service.maxAttempts(maxAttempts);
         return this;
     }
 
     /** Sets the rest after a failed attempt, like {@link ServeOptions#backoff(Duration)}. */
     public ConsumeOptions backoff(Duration backoff) {
-        this.backoff = Check.millis("backoff", backoff);
+        service.backoff(backoff);
         return this;
     }
 
     /** Sets the name of the member, which must be new in the group. By default it is random. */
     public ConsumeOptions member(String member) {
-        this.member = Check.notNull("member", member);
+        service.member(member);
         return this;
     }
 }

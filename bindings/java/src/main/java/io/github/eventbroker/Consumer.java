@@ -22,7 +22,9 @@ public final class Consumer implements AutoCloseable {
         /** There was no attempt: the record is delivered again, with the same attempt. */
         RELEASE,
         /** Nothing changes: the result says whether the delivery is still in flight. */
-        KEEP
+        KEEP,
+        /** The attempt has failed, and the rules of {@link EventBroker#joinWith} decide what follows. It takes no rest. */
+        FAIL
     }
 
     /**
@@ -45,8 +47,9 @@ public final class Consumer implements AutoCloseable {
     /**
      * The result of {@link #next}.
      *
-     * @param settled for each settlement 1; or 0 if its delivery had ended before; or -1 if there was no room for
-     *     another dead letter, so that the record will be delivered again after at least a second
+     * @param settled for each settlement 1; or 0 if its delivery had ended before; or 2 if the member's rules have made
+     *     a dead letter; or -1 if there was no room for another dead letter, so that the record will be delivered again
+     *     after at least a second
      */
     public record Taken(List<Integer> settled, List<ConsumerRecord> records) {
         /** Copies the lists. */
@@ -65,12 +68,9 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    /** Calls eb_event_consumer_next or eb_event_consumer_next_at. */
-    private interface Next {
-        long call(Call c, long settlements, long count, long maxRecords, long time) throws Throwable;
-    }
+    private static final long NOW = -1; // the time for which the library reads its clock
 
-    final Handle handle;
+    private final Handle handle;
     private final String topic;
     private volatile long owned; // the partitions that rebalances have reported, as bits
     private volatile long longest; // bytes of the longest record allowed; 0 until the library has said it
@@ -120,7 +120,7 @@ public final class Consumer implements AutoCloseable {
         handle.checkOpen();
         Check.range("max_records", maxRecords, 0, Abi.EVENT_MAX_RECORDS);
         Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
-        Taken first = take(settlements, Thread.currentThread().isInterrupted() ? 0 : maxRecords, 0);
+        Taken first = take(settlements, Thread.currentThread().isInterrupted() ? 0 : maxRecords, NOW);
         if (!first.records.isEmpty()) {
             return first;
         }
@@ -141,7 +141,7 @@ public final class Consumer implements AutoCloseable {
         List<ConsumerRecord> records = List.of();
         while (records.isEmpty() && Poller.await(handle.number, deadline)) {
             try {
-                records = take(List.of(), maxRecords, 0).records;
+                records = take(List.of(), maxRecords, NOW).records;
             } catch (UnreachableException | TimedOutException | UnknownOutcomeException _) {
                 // An outage does not end the wait.
             }
@@ -152,7 +152,7 @@ public final class Consumer implements AutoCloseable {
     /** Does the same as {@link #next}, but does not wait and reads no clock. Use it in tests, or to replay calls. */
     public Taken nextAt(List<Settlement> settlements, int maxRecords, Instant now) {
         handle.checkOpen();
-        return take(Call::eventConsumerNextAt, settlements, maxRecords, Check.millis("now", now));
+        return take(settlements, maxRecords, Check.millis("now", now));
     }
 
     /**
@@ -168,7 +168,9 @@ public final class Consumer implements AutoCloseable {
         try {
             return first != null ? first : Wait.inSlices(handle, deadline, this::takeRebalance);
         } catch (IllegalArgumentException | IllegalStateException _) { // the end has come between two slices
-            return owned == 0 || handle.wasClosed() ? null : new Rebalance(revokeRest(), List.of());
+            List<Integer> rest = partitions(owned);
+            owned = 0;
+            return rest.isEmpty() || handle.wasClosed() ? null : new Rebalance(rest, List.of());
         }
     }
 
@@ -178,24 +180,16 @@ public final class Consumer implements AutoCloseable {
         handle.close();
     }
 
-    /** Returns another consumer for the same member, which is closed and hurried separately. */
-    Consumer copy() {
-        return new Consumer(topic, handle, c -> c.eventConsumerClone(c.output()));
-    }
-
-    /** Does the same as next, but waits in the library, where no interrupt arrives. */
-    Taken take(List<Settlement> settlements, int maxRecords, long timeout) {
-        return take(Call::eventConsumerNext, settlements, maxRecords, timeout);
-    }
-
-    private Taken take(Next next, List<Settlement> settlements, int maxRecords, long time) {
+    private Taken take(List<Settlement> settlements, int maxRecords, long time) {
         List<Settlement> batch = Check.batch("settlements", settlements);
         long[] words = toWords(batch);
         return handle.call(c -> {
             long address = c.words(words);
             int room = Math.clamp(maxRecords, 0, Abi.EVENT_MAX_RECORDS);
             c.reserve(room, longest);
-            long count = next.call(c, address, batch.size(), maxRecords, time);
+            long count = time == NOW
+                    ? c.eventConsumerNext(address, batch.size(), maxRecords, 0)
+                    : c.eventConsumerNextAt(address, batch.size(), maxRecords, time);
             if (longest == 0 && room > 0) {
                 longest = c.outputSize() / room;
             }
@@ -215,7 +209,7 @@ public final class Consumer implements AutoCloseable {
             for (long i = 0; i < count; i++) {
                 FrameReader header = c.read().skip(ConsumerRecord.HEADER_SIZE * i + 8);
                 long delivery = header.int64();
-                take(List.of(new Settlement(header.int32(), delivery, Outcome.RELEASE, Duration.ZERO)), 0, 0);
+                take(List.of(new Settlement(header.int32(), delivery, Outcome.RELEASE, Duration.ZERO)), 0, NOW);
             }
             throw e;
         }
@@ -236,7 +230,7 @@ public final class Consumer implements AutoCloseable {
     }
 
     /** Does the same as nextRebalance, but waits in the library. */
-    Rebalance takeRebalance(long timeout) {
+    private Rebalance takeRebalance(long timeout) {
         return handle.call(c -> {
             if (c.eventConsumerNextRebalance(timeout, c.output(), c.output() + 8) == 0) {
                 return null;
@@ -249,14 +243,7 @@ public final class Consumer implements AutoCloseable {
         });
     }
 
-    /** Returns the partitions that were reported as assigned and not as revoked, and forgets them. */
-    List<Integer> revokeRest() {
-        List<Integer> rest = partitions(owned);
-        owned = 0;
-        return rest;
-    }
-
-    private static List<Integer> partitions(long bits) {
+    static List<Integer> partitions(long bits) {
         return BitSet.valueOf(new long[] {bits}).stream().boxed().toList();
     }
 }

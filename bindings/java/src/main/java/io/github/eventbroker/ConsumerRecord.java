@@ -10,8 +10,16 @@ import java.util.List;
  * @param attributes the key, the headers and the time
  */
 public record ConsumerRecord(
-        String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes) {
+        String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes)
+        implements Bytes.Payload {
     static final int HEADER_SIZE = 32;
+
+    @Override
+    public String toString() {
+        return "ConsumerRecord[topic=" + topic + ", partition=" + partition + ", offset=" + offset + ", payload="
+                + Bytes.shorten(payload) + ", attempt=" + attempt + ", delivery=" + delivery + ", attributes="
+                + attributes + "]";
+    }
 
     /** Reads eb_event_consumer_record. */
     static List<ConsumerRecord> read(String topic, long count, Call c) {

@@ -4,6 +4,7 @@ import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -25,7 +26,13 @@ import java.util.function.BiConsumer;
  */
 public final class EventBroker implements AutoCloseable {
     /** A record from {@link #poll}. Partitions, and the offsets in each partition, are counted from 0. */
-    public record BrokerRecord(String topic, int partition, long offset, String payload) {
+    public record BrokerRecord(String topic, int partition, long offset, String payload) implements Bytes.Payload {
+        @Override
+        public String toString() {
+            return "BrokerRecord[topic=" + topic + ", partition=" + partition + ", offset=" + offset + ", payload="
+                    + Bytes.shorten(payload) + "]";
+        }
+
         /** Reads eb_event_record, and gives the records back if they do not fit into the heap. */
         static List<BrokerRecord> read(String topic, long count, Call c, BiConsumer<Integer, Long> retry) {
             FrameReader headers = c.read();
@@ -46,8 +53,13 @@ public final class EventBroker implements AutoCloseable {
         }
     }
 
-    /** An item for {@link #publishMany}. */
-    public record Message(int partition, String payload) {}
+    /** An item for {@link #publishMany}. For bytes, use {@link Bytes#asString}. */
+    public record Message(int partition, String payload) implements Bytes.Payload {
+        @Override
+        public String toString() {
+            return "Message[partition=" + partition + ", payload=" + Bytes.shorten(payload) + "]";
+        }
+    }
 
     /** The position of a record in its topic. */
     public record Position(int partition, long offset) {
@@ -67,7 +79,8 @@ public final class EventBroker implements AutoCloseable {
     /** Creates a broker with other limits. */
     public EventBroker(int capacityPerPartition, BrokerOptions options) {
         Check.notNull("options", options);
-        handle = Handle.open(c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), Call::eventClose);
+        handle = Handle.open(
+                c -> c.eventNew(capacityPerPartition, options.write(c), c.output()), EventBroker::reportAndClose);
     }
 
     private EventBroker(Handle handle) {
@@ -124,6 +137,19 @@ public final class EventBroker implements AutoCloseable {
         return handle.call(c -> {
             long count = c.eventJoin(topic, group, member, c.output(), Abi.EVENT_MAX_PARTITIONS);
             return c.read().int32s(count);
+        });
+    }
+
+    /**
+     * Adds a new member like {@link #join}, with rules; its name must not be in the group yet. After {@link
+     * Consumer.Outcome#FAIL}, a record rests for the back-off, which doubles like {@link ServeOptions#backoff}. In attempt
+     * {@code maxAttempts}, unless that is 0, both {@code FAIL} and {@code RETRY} make it a dead letter.
+     */
+    public int[] joinWith(String topic, String group, String member, int maxAttempts, Duration backoff) {
+        return handle.call(c -> {
+            long rules = c.options(maxAttempts, Check.millis("backoff", backoff));
+            c.eventJoinWith(topic, group, member, rules, c.output());
+            return BitSet.valueOf(c.read().bytes(8)).stream().toArray();
         });
     }
 
@@ -247,6 +273,27 @@ public final class EventBroker implements AutoCloseable {
         }
     }
 
+    /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
+    public long publishBytes(String topic, int partition, byte[] payload) {
+        return publish(topic, partition, Bytes.payload(payload));
+    }
+
+    /** Does the same as {@link #send(String, String)}, with bytes. */
+    public Position sendBytes(String topic, byte[] payload) {
+        return send(topic, Bytes.payload(payload));
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions)}, with bytes. */
+    public Position sendBytes(String topic, byte[] payload, SendOptions options) {
+        return send(topic, Bytes.payload(payload), options);
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions, Duration)}, with bytes. */
+    public Position sendBytes(String topic, byte[] payload, SendOptions options, Duration timeout)
+            throws InterruptedException {
+        return send(topic, Bytes.payload(payload), options, timeout);
+    }
+
     /** Stops the sender however the wait ends, because only that tells whether the record was published. */
     private static Position awaitRoom(long sender, Deadline deadline) throws InterruptedException {
         Throwable failure = null;
@@ -274,8 +321,7 @@ public final class EventBroker implements AutoCloseable {
     public Records consume(String topic, String group, ConsumeOptions options) {
         handle.checkOpen();
         Check.notNull("options", options);
-        return new Records(
-                new Member(this, topic, group, options.member, options.maxAttempts, options.backoff), options.timeout);
+        return new Records(new Member(handle, topic, group, options.service, Abi.EVENT_LOOP), options.timeout);
     }
 
     /** Adds a new member to the group, and starts a thread that calls the handler with its records. */
@@ -286,15 +332,7 @@ public final class EventBroker implements AutoCloseable {
     /** Starts a service with options, for example with several workers. */
     public Service serve(String topic, String group, ServeOptions options, Service.Handler handler) {
         handle.checkOpen();
-        Check.notNull("options", options);
-        Check.notNull("handler", handler);
-        var member = new Member(this, topic, group, options.member, options.maxAttempts, options.backoff);
-        try {
-            return new Service(member, options, handler).start();
-        } catch (OutOfMemoryError e) { // also if the system has no thread left
-            member.leave();
-            throw e;
-        }
+        return new Service(handle, topic, group, Check.notNull("options", options), Check.notNull("handler", handler));
     }
 
     /**
@@ -388,11 +426,16 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * Closes the broker, deletes its records, and ends its loops and services. It does not wait for their handlers; to
-     * finish the work, call {@link Service#drain} first. A broker in a cluster remains, but the members of this
-     * connection leave. Closing twice is allowed.
+     * finish the work, call {@link Service#drain} first. A warning counts the records that they have not handled. A
+     * broker in a cluster remains, but the members of this connection leave. Closing twice is allowed.
      */
     @Override
     public void close() {
         handle.close();
+    }
+
+    private static long reportAndClose(Call c) throws Throwable {
+        c.reportUnhandled(c.log(null));
+        return c.eventClose();
     }
 }

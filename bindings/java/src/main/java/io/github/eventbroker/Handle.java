@@ -5,23 +5,23 @@ import java.lang.ref.Reference;
 
 /** A handle of the library. The garbage collector closes it if its owner has forgotten to. */
 final class Handle {
-    static final Cleaner CLEANER = Cleaner.create();
-
-    static {
-        Wait.prepare();
-    }
+    private static final Cleaner CLEANER = Cleaner.create();
 
     final long number;
-    private final Handle broker; // null for a broker; keeps the broker open while its topics and consumers are in use
+    private final Handle broker; // null for a broker or service; keeps the broker open while this handle is in use
     private final Call.Body<?> close;
     private final Cleaner.Cleanable cleanable;
     private volatile boolean closed;
 
-    private Handle(long number, Handle broker, Call.Body<?> close) {
+    Handle(long number, Handle broker, Call.Body<?> close) {
         this.number = number;
         this.broker = broker;
         this.close = close;
-        cleanable = CLEANER.register(this, () -> Call.run(number, close));
+        Log.countHandles(1); // also loads Log and Wait, while the heap has room
+        cleanable = CLEANER.register(this, () -> {
+            Call.run(number, close);
+            Log.countHandles(-1);
+        });
     }
 
     /** Opens a broker with a call that writes its handle to the output. */

@@ -1,8 +1,5 @@
 package io.github.eventbroker;
 
-import io.github.eventbroker.Consumer.Outcome;
-import io.github.eventbroker.Consumer.Settlement;
-import java.lang.ref.Reference;
 import java.time.Duration;
 
 /**
@@ -13,10 +10,9 @@ import java.time.Duration;
  * another member has it now. They also return false if a cluster does not answer in time; the record is then settled
  * if the cluster comes back before the broker is closed.
  */
-public final class HeldRecord {
-    private final Member member;
-    private final ConsumerRecord record;
-    Records loop; // null in a service; keeps the garbage collector from ending the loop while its body runs
+public final class HeldRecord implements Bytes.Payload {
+    private final Member member; // keeps the garbage collector from ending a loop while its body runs
+    final ConsumerRecord record;
 
     HeldRecord(Member member, ConsumerRecord record) {
         this.member = member;
@@ -38,7 +34,8 @@ public final class HeldRecord {
         return record.offset();
     }
 
-    /** Returns the payload. For binary data, see {@link Bytes}. */
+    /** Returns the payload. For binary data, see {@link #payloadBytes}. */
+    @Override
     public String payload() {
         return record.payload();
     }
@@ -55,28 +52,27 @@ public final class HeldRecord {
 
     /** Returns whether the record is no longer yours, for example because its partition has moved. */
     public boolean revoked() {
-        return !settle(new Settlement(record, Outcome.KEEP));
+        return !settle(Abi.EVENT_KEEP, 0);
     }
 
     /** Acknowledges the record: it is done. */
     public boolean ack() {
-        return settle(success());
+        return settle(Abi.EVENT_ACK, 0);
     }
 
     /** Counts a failed attempt. The record comes again after the back-off, or becomes a dead letter if it has no attempt left. */
     public boolean retry() {
-        return settle(failure());
+        return settle(Abi.EVENT_FAIL, 0);
     }
 
     /** Counts a failed attempt, with this rest instead of the back-off. */
     public boolean retry(Duration rest) {
-        Check.millis("rest", rest);
-        return settle(failure(rest));
+        return settle(Abi.EVENT_RETRY, Check.millis("rest", rest));
     }
 
     /** Makes the record a dead letter now, if there is room; see {@link EventBroker#deadLetters}. */
     public boolean reject() {
-        return settle(new Settlement(record, Outcome.REJECT));
+        return settle(Abi.EVENT_REJECT, 0);
     }
 
     /** Gives the record back without counting an attempt. */
@@ -86,8 +82,7 @@ public final class HeldRecord {
 
     /** Gives the record back without counting an attempt. It comes again after the rest. */
     public boolean release(Duration rest) {
-        Check.millis("rest", rest);
-        return settle(new Settlement(record, Outcome.RELEASE, rest));
+        return settle(Abi.EVENT_RELEASE, Check.millis("rest", rest));
     }
 
     /** Describes the record without its payload, which may be long or secret. */
@@ -97,25 +92,7 @@ public final class HeldRecord {
                 + attempt() + "]";
     }
 
-    private boolean settle(Settlement done) {
-        try {
-            return member.settle(done) != 0;
-        } finally {
-            Reference.reachabilityFence(this);
-        }
-    }
-
-    Settlement success() {
-        return new Settlement(record, Outcome.ACK);
-    }
-
-    Settlement failure() {
-        return failure(member.restAfter(attempt()));
-    }
-
-    private Settlement failure(Duration rest) {
-        return member.isLast(attempt())
-                ? new Settlement(record, Outcome.REJECT)
-                : new Settlement(record, Outcome.RETRY, rest);
+    private boolean settle(long outcome, long rest) {
+        return member.call(c -> c.eventServiceSettle(record.delivery(), outcome, rest, c.log(null))) == 1;
     }
 }

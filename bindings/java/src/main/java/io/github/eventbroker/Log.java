@@ -1,18 +1,65 @@
 package io.github.eventbroker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.System.Logger.Level;
+
 /** Reports failures that have no caller to throw to. */
 final class Log {
+    // Hooks run in no order, and a user's hook may still drain. So the library counts lost records after all hooks.
+    private static final Thread EXIT =
+            Wait.daemon("eventbroker-exit").unstarted(() -> Call.run(0, Call::reportUnhandledAtExit));
+
+    private static int handles; // that are open; guarded by the class
+
     private Log() {}
+
+    /** Counts the open handles. The hook is registered only while there are any, because it keeps the class loader alive. */
+    static synchronized void countHandles(int change) {
+        handles += change;
+        try {
+            if (handles == 0) {
+                Runtime.getRuntime().removeShutdownHook(EXIT);
+            } else if (handles == change) {
+                Runtime.getRuntime().addShutdownHook(EXIT);
+            }
+        } catch (IllegalStateException _) { // the hooks are already running
+            Call.run(0, Call::reportUnhandledAtExit);
+        }
+    }
 
     /** Logs a warning. The cause may be null. */
     static void warn(String message, Throwable cause) {
+        write(Level.WARNING, cause == null ? message : message + ": " + describe(cause), cause);
+    }
+
+    /** Logs the eb_log at the address. */
+    static void entry(long address, Throwable cause) {
+        try {
+            var in = new FrameReader(address);
+            write(in.int64() == Abi.LOG_ERROR ? Level.ERROR : Level.WARNING, in.text(in.int64()), cause);
+        } catch (VirtualMachineError _) {
+            // The call itself has succeeded.
+        }
+    }
+
+    /** Returns a short and valid text for any exception. */
+    static String describe(Throwable thrown) {
+        try {
+            return new String("%.2000s".formatted(thrown).getBytes(UTF_8), UTF_8);
+        } catch (Throwable _) {
+            return thrown.getClass().getName();
+        }
+    }
+
+    private static void write(Level level, String message, Throwable cause) {
         try {
             if (isShuttingDown()) { // loggers are closed by shutdown hooks of their own
-                System.err.println("eventbroker: " + message + (cause == null ? "" : ": " + cause));
+                System.err.println("eventbroker: " + message);
             } else {
-                System.getLogger("io.github.eventbroker").log(System.Logger.Level.WARNING, message, cause);
+                System.getLogger("io.github.eventbroker").log(level, message, cause);
             }
-        } catch (RuntimeException | Error _) {
+        } catch (Throwable _) {
             // A worker must go on, and there is no other place to report this.
         }
     }

@@ -11,10 +11,22 @@ import java.util.List;
  */
 public final class MessageBroker implements AutoCloseable {
     /** A message from {@link #poll}. Offsets are counted from 0, and attempts from 1. */
-    public record Delivery(String topic, long offset, String payload, int attempt) {}
+    public record Delivery(String topic, long offset, String payload, int attempt) implements Bytes.Payload {
+        @Override
+        public String toString() {
+            return "Delivery[topic=" + topic + ", offset=" + offset + ", payload=" + Bytes.shorten(payload)
+                    + ", attempt=" + attempt + "]";
+        }
+    }
 
     /** A message that a group has rejected in every attempt. */
-    public record DeadLetter(String topic, long offset, String payload, int attempts) {}
+    public record DeadLetter(String topic, long offset, String payload, int attempts) implements Bytes.Payload {
+        @Override
+        public String toString() {
+            return "DeadLetter[topic=" + topic + ", offset=" + offset + ", payload=" + Bytes.shorten(payload)
+                    + ", attempts=" + attempts + "]";
+        }
+    }
 
     private interface Maker<T> {
         T make(String topic, long offset, String payload, int attempts);
@@ -71,6 +83,11 @@ public final class MessageBroker implements AutoCloseable {
     /** Appends the payload and returns its offset. The topic keeps every message and is never full. */
     public long publish(String topic, String payload) {
         return handle.call(c -> c.messagePublish(topic, payload));
+    }
+
+    /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
+    public long publishBytes(String topic, byte[] payload) {
+        return publish(topic, Bytes.payload(payload));
     }
 
     /**

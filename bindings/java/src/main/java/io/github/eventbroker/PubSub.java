@@ -36,10 +36,22 @@ public final class PubSub implements AutoCloseable {
     }
 
     /** A message for a handler. Offsets are counted from 0, and attempts from 1. */
-    public record Message(long offset, String payload, int attempt) {}
+    public record Message(long offset, String payload, int attempt) implements Bytes.Payload {
+        @Override
+        public String toString() {
+            return "Message[offset=" + offset + ", payload=" + Bytes.shorten(payload) + ", attempt=" + attempt + "]";
+        }
+    }
 
     /** A message that has failed in every attempt, with the error of the last attempt. */
-    public record DeadLetter(String topic, long offset, String payload, int attempts, String error) {}
+    public record DeadLetter(String topic, long offset, String payload, int attempts, String error)
+            implements Bytes.Payload {
+        @Override
+        public String toString() {
+            return "DeadLetter[topic=" + topic + ", offset=" + offset + ", payload=" + Bytes.shorten(payload)
+                    + ", attempts=" + attempts + ", error=" + error + "]";
+        }
+    }
 
     /**
      * The status of a subscription.
@@ -78,7 +90,7 @@ public final class PubSub implements AutoCloseable {
     private final Handle handle;
     private final Subscriptions subscriptions;
     private final long blockTimeout;
-    private final boolean warns; // whether close warns that messages may be lost
+    private final boolean borrowed;
     private final Map<String, Lock> turns = new ConcurrentHashMap<>(); // topic => held by the first waiting publisher
 
     /** Creates a broker in memory, whose handlers run in {@link #drain}. */
@@ -94,7 +106,7 @@ public final class PubSub implements AutoCloseable {
      */
     public PubSub(PubSubOptions options) {
         blockTimeout = Check.notNull("options", options).blockTimeout;
-        warns = options.dispatcher != Dispatcher.SYNCHRONOUS && options.path == null;
+        borrowed = false;
         handle = Wait.offCarrier(() -> Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose));
         subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
         try {
@@ -103,6 +115,28 @@ public final class PubSub implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    private PubSub(long number) {
+        blockTimeout = -1; // the owner's
+        borrowed = true;
+        handle = Handle.borrow(number);
+        subscriptions = new Subscriptions(handle, false);
+    }
+
+    /**
+     * Returns an object for a broker that exists in this process, like {@link EventBroker#fromHandle}. Only the owner
+     * can call handlers, so {@link #subscribe} and {@link #drain} throw {@link UnsupportedOperationException}. An
+     * interrupt does not end the wait of {@link #publish}.
+     */
+    public static PubSub fromHandle(long handle) {
+        return new PubSub(handle);
+    }
+
+    /** Returns the number of the broker in this process, like {@link EventBroker#handle()}. */
+    public long handle() {
+        handle.checkOpen();
+        return handle.number;
     }
 
     /** Adds a topic that keeps all its messages. Returns false, and changes nothing, if the topic exists. */
@@ -125,8 +159,7 @@ public final class PubSub implements AutoCloseable {
 
     /** Adds a subscription with a group, a filter or a policy. */
     public void subscribe(String topic, String name, SubscribeOptions options, Subscriber handler) {
-        handle.checkOpen();
-        subscriptions.add(topic, name, Check.notNull("options", options), Check.notNull("handler", handler));
+        owned().add(topic, name, Check.notNull("options", options), Check.notNull("handler", handler));
     }
 
     /**
@@ -159,6 +192,11 @@ public final class PubSub implements AutoCloseable {
         }
     }
 
+    /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
+    public long publishBytes(String topic, byte[] payload) {
+        return publish(topic, Bytes.payload(payload));
+    }
+
     /**
      * Calls the handlers with all waiting messages, on this thread, and returns how many messages were confirmed.
      * Topics and subscriptions come in the order of their creation. If a handler fails, the next {@code drain} offers
@@ -168,7 +206,7 @@ public final class PubSub implements AutoCloseable {
      * <p>With lanes and pool, it returns 0 at once, and ends the rests after failures; see {@link #waitIdle}.
      */
     public int drain() {
-        return subscriptions.drain();
+        return owned().drain();
     }
 
     /**
@@ -246,19 +284,8 @@ public final class PubSub implements AutoCloseable {
     @Override
     public void close() {
         boolean first = !handle.isClosed();
-        try {
-            if (warns && !Subscriptions.isInsideHandler()) {
-                Call.run(handle.number, c -> c.pubsubWaitIdle(0));
-            }
-        } catch (TimedOutException e) {
-            String backlog = e.getMessage().replace("timed out: ", "");
-            Log.warn("closed before it was idle (" + backlog + "), so messages may be lost: call waitIdle first", null);
-        } catch (IllegalStateException _) {
-            // An earlier close has warned.
-        } finally {
-            handle.close();
-        }
-        if (Subscriptions.isInsideHandler()) {
+        handle.close();
+        if (borrowed || Subscriptions.isInsideHandler()) {
             return;
         }
         try {
@@ -276,7 +303,16 @@ public final class PubSub implements AutoCloseable {
         }
     }
 
+    private Subscriptions owned() {
+        handle.checkOpen();
+        if (borrowed) {
+            throw new UnsupportedOperationException("the broker is borrowed, and only its owner can call handlers");
+        }
+        return subscriptions;
+    }
+
     private static Void beginClose(Call c) throws Throwable {
+        c.reportUnhandled(c.log(null));
         try {
             c.pubsubClose(0);
         } catch (TimedOutException | StorageException _) {
@@ -287,6 +323,9 @@ public final class PubSub implements AutoCloseable {
 
     /** Waits for room in a queue, because platform threads would otherwise always be faster than virtual threads. */
     private long publishInTurn(String topic, String payload) throws InterruptedException {
+        if (borrowed && !Subscriptions.isInsideHandler()) { // only the library knows the timeout
+            return Wait.offCarrier(() -> handle.call(c -> c.pubsubPublishWait(topic, payload, blockTimeout)));
+        }
         Deadline deadline = deadline(blockTimeout);
         Lock turn = turns.computeIfAbsent(topic, _ -> new ReentrantLock(true));
         if (!turn.tryLock(deadline.millisLeft(), TimeUnit.MILLISECONDS)) {

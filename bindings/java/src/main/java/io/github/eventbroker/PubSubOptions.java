@@ -13,7 +13,7 @@ public final class PubSubOptions {
     private int workers;
     private long handlerTimeout;
     private int maxAttempts;
-    String path;
+    private String path;
     private boolean sync;
 
     /** Creates the default options. */

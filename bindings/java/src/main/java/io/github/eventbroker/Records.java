@@ -1,7 +1,5 @@
 package io.github.eventbroker;
 
-import io.github.eventbroker.Consumer.Settlement;
-import java.lang.ref.Cleaner;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
@@ -33,18 +31,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Records implements Iterable<HeldRecord>, AutoCloseable {
     private final Member member;
     private final long timeout;
-    private final Cleaner.Cleanable cleanable;
     private final AtomicBoolean used = new AtomicBoolean();
 
     Records(Member member, long timeout) {
         this.member = member;
         this.timeout = timeout;
-        cleanable = Handle.CLEANER.register(this, () -> {
-            if (!member.isStopped()) {
-                Log.warn("a loop of " + member + " was not closed and has kept its partitions; use try", null);
-            }
-            member.leave();
-        });
     }
 
     /**
@@ -88,7 +79,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
             try {
                 action.accept(record);
             } catch (Throwable e) {
-                member.settleLast(record.failure());
+                member.call(c -> c.eventServiceFinish(record.record.delivery(), Abi.EVENT_FAIL, c.log(null)));
                 close();
                 throw e;
             }
@@ -97,56 +88,28 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
 
     /** Ends the loop when its body has finished, and the record is acknowledged. Any thread may call it. */
     public void stop() {
-        member.stop();
+        member.call(Call::eventServiceStop);
     }
 
     /** Leaves the group at once. A record that the loop holds is given back, without counting an attempt. */
     @Override
     public void close() {
-        member.leave();
-        cleanable.clean();
-    }
-
-    /** Settles a delivery, unless done is null, and returns the next record, or null at the end of the loop. */
-    private HeldRecord take(Settlement done) {
-        if (Thread.currentThread().isInterrupted()) {
-            stop();
-        }
-        if (member.broker.isConnected()) { // the library knows how to wait during an outage
-            return Wait.onHelper(() -> member.next(done, timeout), this::stop);
-        }
-        HeldRecord record = member.next(done, 0);
-        if (record != null) {
-            return record;
-        }
-        Deadline deadline = Deadline.after(timeout);
-        try {
-            while (record == null && !member.isStopped() && Poller.await(member.waiting.handle.number, deadline)) {
-                record = member.next(null, 0);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return record;
+        member.close();
     }
 
     private final class Loop implements Iterator<HeldRecord> {
-        private HeldRecord ahead; // taken by hasNext, and not yet returned by next
-        private Settlement done; // acknowledges the record that next has returned
+        private final Member.Cursor cursor = new Member.Cursor(member);
+        private boolean ahead; // whether hasNext has taken a record that next has not returned yet
 
         @Override
         public boolean hasNext() {
-            if (ahead == null) {
-                try {
-                    ahead = take(done);
-                } finally {
-                    done = null;
-                    if (ahead == null) {
-                        close();
-                    }
+            try {
+                return ahead = ahead || take();
+            } finally {
+                if (!ahead) {
+                    close();
                 }
             }
-            return ahead != null;
         }
 
         @Override
@@ -154,11 +117,32 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
             if (!hasNext()) {
                 throw new NoSuchElementException("the loop has ended");
             }
-            HeldRecord record = ahead;
-            ahead = null;
-            done = record.success();
-            record.loop = Records.this;
-            return record;
+            ahead = false;
+            return cursor.record;
+        }
+
+        /** Finishes the last record, and waits for the next record. Returns false at the end of the loop. */
+        private boolean take() {
+            Deadline deadline = Deadline.after(timeout);
+            for (long left = timeout; ; left = Math.min(timeout, deadline.millisLeft())) {
+                if (Thread.currentThread().isInterrupted()) {
+                    stop();
+                }
+                long limit = left;
+                long step = member.broker.isConnected() // the library knows how to wait during an outage
+                        ? Wait.onHelper(() -> cursor.advance(limit, Deadline.NO_LIMIT), Records.this::stop)
+                        : cursor.advance(limit, 0);
+                if (step != Abi.EVENT_AGAIN) {
+                    return step == Abi.EVENT_RECORD;
+                }
+                try {
+                    if (!member.broker.isConnected()) {
+                        Poller.await(member.handle.number, deadline);
+                    }
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                }
+            }
         }
     }
 }

@@ -6,9 +6,9 @@ import java.util.function.BiConsumer;
 /** Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3).maxAttempts(5)}. */
 public final class ServeOptions {
     int workers = 1;
-    int maxAttempts = Member.DEFAULT_ATTEMPTS;
-    long backoff = Member.DEFAULT_BACKOFF;
-    String member;
+    private int maxAttempts = 3;
+    private long backoff = 100;
+    private String member;
     BiConsumer<HeldRecord, Throwable> onError;
     Service.PartitionListener onAssigned;
     Service.PartitionListener onRevoked;
@@ -62,5 +62,11 @@ public final class ServeOptions {
     public ServeOptions onRevoked(Service.PartitionListener onRevoked) {
         this.onRevoked = Check.notNull("on_revoked", onRevoked);
         return this;
+    }
+
+    /** Writes eb_event_service_options. */
+    long write(Call c, long flags) throws Throwable {
+        long name = c.copy("member", member);
+        return c.options(workers, maxAttempts, backoff, flags | Abi.EVENT_NO_DEFAULTS, name, c.copiedLength());
     }
 }

@@ -1,26 +1,15 @@
 package io.github.eventbroker;
 
-import io.github.eventbroker.Consumer.Outcome;
-import io.github.eventbroker.Consumer.Rebalance;
-import io.github.eventbroker.Consumer.Settlement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
  * Platform threads that call a handler with the records of a topic, from {@link EventBroker#serve}. They share one
- * member of the group, and keep the JVM alive until you stop the service or close the broker. A service also ends, with
- * a warning, if its member is removed, its topic is deleted, or the heap is exhausted outside the handler.
+ * member of the group, and keep the JVM alive until you stop the service or close the broker. A service also ends, and
+ * logs why, if its member is removed, its topic is deleted, or the heap is exhausted outside the handler.
  *
  * <p>Handlers and listeners may stop their own service. Then {@link #stop}, {@link #drain} and {@link #close} do not
  * wait, and the service leaves the group when its handlers have finished. Likewise, handlers of two services that stop
@@ -41,36 +30,48 @@ public final class Service implements AutoCloseable {
         void accept(List<Integer> partitions) throws Exception;
     }
 
-    // A thread in stop, drain or close => the service for which it waits.
-    private static final Map<Thread, Service> AWAITED = new ConcurrentHashMap<>();
+    /** The results of stop and of drain. */
+    private record Waited(List<HeldRecord> late, boolean drained) {}
+
+    // The worker of any service that runs on this thread. With it, the library knows whether a wait could end.
+    private static final ThreadLocal<Worker> CALLER = new ThreadLocal<>();
 
     private final Member member;
     private final Handler handler;
     private final BiConsumer<HeldRecord, Throwable> onError; // null for a warning
-    private final List<Worker> workers = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>(); // of the workers and of the listeners
-    private final Thread listening; // null without listeners
-    private final AtomicInteger working; // workers that have not ended
-    private final AtomicReference<Throwable> failure = new AtomicReference<>(); // the first since the last waitIdle
+    private final PartitionListener onAssigned; // may be null
+    private final PartitionListener onRevoked; // may be null
+    private final List<Worker> workers = new ArrayList<>(); // the last one calls the listeners, if there are any
+    private volatile Throwable crash; // for EB_EVENT_CRASHED
+    private volatile Throwable failure; // for EB_EVENT_FAILED
 
-    Service(Member member, ServeOptions options, Handler handler) {
-        this.member = member;
+    Service(Handle broker, String topic, String group, ServeOptions options, Handler handler) {
         this.handler = handler;
         onError = options.onError;
-        while (workers.size() < options.workers) {
-            workers.add(new Worker());
+        onAssigned = options.onAssigned;
+        onRevoked = options.onRevoked;
+        boolean listens = onAssigned != null || onRevoked != null;
+        long flags = (listens ? Abi.EVENT_CALLBACKS : 0) | (onError != null ? Abi.EVENT_ON_ERROR : 0);
+        member = new Member(broker, topic, group, options, flags);
+        try {
+            while (workers.size() < options.workers + (listens ? 1 : 0)) {
+                workers.add(new Worker(workers.size() == options.workers));
+            }
+            workers.forEach(worker -> worker.thread.start());
+        } catch (OutOfMemoryError e) { // also if the system has no thread left
+            member.close();
+            throw e;
         }
-        working = new AtomicInteger(workers.size());
-        PartitionListener onAssigned = options.onAssigned;
-        PartitionListener onRevoked = options.onRevoked;
-        listening = onAssigned == null && onRevoked == null
-                ? null
-                : addThread(() -> reportRebalances(onAssigned, onRevoked));
     }
 
-    Service start() {
-        threads.forEach(Thread::start);
-        return this;
+    /** Returns whether the service takes records: until it is stopped or fails, or its broker is closed. */
+    public boolean isRunning() {
+        return member.call(Call::eventServiceRunning) == 1;
+    }
+
+    /** Does the same as {@link #stop(Duration)}, but waits for handlers and listeners without limit. */
+    public void stop() throws InterruptedException {
+        waitUntil(Abi.EVENT_UNTIL_STOPPED, Deadline.NO_LIMIT);
     }
 
     /**
@@ -79,265 +80,203 @@ public final class Service implements AutoCloseable {
      * handlers. Other members then get their records, and no attempt counts. It also interrupts a running listener, and
      * does not wait for the last {@code onRevoked}.
      *
-     * @return the records of the handlers that were too late
+     * @return the records of the handlers that were too late, sorted by partition
      */
     public List<HeldRecord> stop(Duration timeout) throws InterruptedException {
-        return stop(Deadline.after(Check.millis("timeout", timeout)));
+        return waitUntil(Abi.EVENT_UNTIL_STOPPED, Check.millis("timeout", timeout)).late;
+    }
+
+    /** Does the same as {@link #drain(Duration)}, but without limit. */
+    public boolean drain() throws InterruptedException {
+        return waitUntil(Abi.EVENT_UNTIL_DRAINED, Deadline.NO_LIMIT).drained;
     }
 
     /**
      * Waits until the group has settled every record, and then stops. Use it at the end of a program, after the last
      * publish, because waiting records would be lost with the process. On a cluster they remain, so use {@link #stop}.
+     * It also ends if the service has stopped, or if full dead letters block all remaining records.
      *
      * @return whether all records were settled and all handlers finished in time; a warning counts unsettled records
      */
     public boolean drain(Duration timeout) throws InterruptedException {
-        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
-        boolean idle = true;
-        try {
-            Wait.inSlices(member.broker, mayWait() ? deadline : Deadline.after(0), this::waitInLibrary);
-        } catch (BrokerException | IllegalArgumentException | IllegalStateException e) {
-            Log.warn("a service stops before " + member + " is idle: " + e.getMessage(), null);
-            idle = false;
-        } finally {
-            AWAITED.remove(Thread.currentThread());
-        }
-        return stop(deadline).isEmpty() && idle;
+        return waitUntil(Abi.EVENT_UNTIL_DRAINED, Check.millis("timeout", timeout)).drained;
     }
 
     /**
      * Waits until the group has settled every record. Use it in tests, before you check the work of your handler.
      * If you expect the handler to fail, use {@link EventBroker#waitIdle} instead.
      *
-     * @throws CompletionException as soon as a handler has thrown, with the first exception since the last call
+     * @throws CompletionException as soon as a handler or listener has thrown, with the first exception since the last call
      * @throws TimedOutException after the timeout; the message says how many records are left
      */
     public void waitIdle(Duration timeout) throws InterruptedException {
-        Wait.inSlices(member.broker, Deadline.after(Check.millis("timeout", timeout)), slice -> {
-            throwFailure();
-            return waitInLibrary(slice);
-        });
-        throwFailure();
+        waitUntil(Abi.EVENT_UNTIL_IDLE, Check.millis("timeout", timeout));
+    }
+
+    /** Does the same as {@link #await(Duration)}, but without limit. */
+    public void await() throws InterruptedException {
+        waitUntil(Abi.EVENT_UNTIL_ENDED, Deadline.NO_LIMIT);
+    }
+
+    /**
+     * Waits until the service has ended, and its handlers and listeners have finished. It does not stop the service.
+     *
+     * @throws IllegalArgumentException if the member was removed, or its group or topic deleted
+     * @throws CompletionException if a worker could not go on, for example without heap
+     * @throws TimedOutException after the timeout
+     */
+    public void await(Duration timeout) throws InterruptedException {
+        waitUntil(Abi.EVENT_UNTIL_ENDED, Check.millis("timeout", timeout));
     }
 
     /**
      * Stops the service, and waits for its running handlers without limit. Unlike an executor, it leaves the records that
-     * wait; see {@link #drain}. An interrupt has the same effect as the timeout of {@link #stop}, and remains set. Closing
-     * twice is allowed.
+     * wait; see {@link #drain}. An interrupt has the same effect as the timeout of {@link #stop(Duration)}, and remains
+     * set. Closing twice is allowed.
      */
     @Override
     public void close() {
+        for (long timeout = Deadline.NO_LIMIT; ; timeout = 0) {
+            try {
+                waitUntil(Abi.EVENT_UNTIL_STOPPED, timeout);
+                return;
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Waits for an eb_event_until. With the timeout 0, it ignores interrupts. */
+    private Waited waitUntil(long until, long timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
+        Worker caller = CALLER.get();
+        long service = caller == null ? 0 : caller.member.handle.number;
+        long delivery = caller == null ? 0 : caller.delivery;
+        Handle waiter = member.handle.derive(
+                c -> c.eventServiceWaiter(until, timeout, service, delivery, c.output()), Call::eventWaiterClose);
         try {
-            awaitEnd(Deadline.after(Deadline.NO_LIMIT));
-        } catch (InterruptedException _) {
-            giveUp();
-            Thread.currentThread().interrupt();
+            long slice = timeout == 0 ? Deadline.NO_LIMIT : 0;
+            long flags;
+            while ((flags = waiter.call(c -> c.eventWaiterWait(slice, c.log(null)))) == Abi.EVENT_AGAIN) {
+                Poller.await(waiter.number, Deadline.after(Deadline.NO_LIMIT));
+            }
+            if ((flags & (Abi.EVENT_FAILED | Abi.EVENT_CRASHED)) != 0) {
+                String message = "a worker of group " + member.group + " of " + member.topic + " has failed";
+                throw new CompletionException(message, (flags & Abi.EVENT_FAILED) != 0 ? failure : crash);
+            }
+            if ((flags & Abi.EVENT_GAVE_UP) != 0) {
+                workers.forEach(worker -> worker.interrupt(deadline));
+            }
+            List<ConsumerRecord> late = waiter.call(c -> ConsumerRecord.read(member.topic, c.eventWaiterLate(), c));
+            return new Waited(
+                    late.stream().map(this::held).toList(), late.isEmpty() && (flags & Abi.EVENT_NOT_IDLE) == 0);
         } finally {
-            AWAITED.remove(Thread.currentThread());
+            waiter.close();
         }
     }
 
-    private List<HeldRecord> stop(Deadline deadline) throws InterruptedException {
-        try {
-            if (!awaitEnd(deadline)) {
-                return giveUp();
-            }
-            if (mayWait()) {
-                member.flush(deadline);
-            }
-            return List.of();
-        } finally {
-            AWAITED.remove(Thread.currentThread());
+    /** Returns the object that the handler of a late record has got. */
+    private HeldRecord held(ConsumerRecord late) {
+        return workers.stream()
+                .map(worker -> worker.record)
+                .filter(held -> held != null && held.record.delivery() == late.delivery())
+                .findAny()
+                .orElse(new HeldRecord(member, late));
+    }
+
+    /** A thread that calls the handler, or the listeners. */
+    private final class Worker extends Member.Cursor {
+        final Thread thread;
+        private final boolean listens;
+        private boolean late; // whether stop has given up; guarded by this
+        private long began; // System.nanoTime at the start of the last listener; guarded by this
+
+        Worker(boolean listens) {
+            super(Service.this.member);
+            this.listens = listens;
+            String name = "eventbroker-" + member.topic + "-" + member.group + "-" + workers.size();
+            thread = Thread.ofPlatform().name(name).daemon(false).unstarted(this::work);
         }
-    }
-
-    /** Stops taking records, and waits for the threads. Returns false if the deadline comes first. */
-    private boolean awaitEnd(Deadline deadline) throws InterruptedException {
-        member.stop();
-        if (mayWait()) {
-            for (Thread thread : threads) {
-                if (!thread.join(Duration.ofMillis(deadline.millisLeft()))) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    /** Leaves the group while handlers are running, and returns their records. */
-    private List<HeldRecord> giveUp() {
-        if (listening != null) {
-            listening.interrupt(); // before leave, which starts the last onRevoked
-        }
-        List<HeldRecord> late =
-                workers.stream().map(Worker::takeAway).filter(Objects::nonNull).toList();
-        member.leave(); // first, so that an interrupted handler counts no attempt
-        workers.forEach(worker -> worker.thread.interrupt());
-        return late;
-    }
-
-    /** Notes the caller in AWAITED, and returns false if it would wait for itself, also through other services. */
-    private boolean mayWait() {
-        AWAITED.put(Thread.currentThread(), this); // first, so that the last thread of a cycle sees the cycle
-        return !needsCaller(new HashSet<>());
-    }
-
-    private boolean needsCaller(Set<Service> visited) {
-        return visited.add(this)
-                && threads.stream()
-                        .anyMatch(thread -> thread == Thread.currentThread()
-                                || AWAITED.get(thread) instanceof Service other && other.needsCaller(visited));
-    }
-
-    private long waitInLibrary(long timeout) {
-        return member.broker.call(c -> c.eventWaitIdle(member.topic, member.group, timeout));
-    }
-
-    private void throwFailure() {
-        Throwable first = failure.getAndSet(null);
-        if (first != null) {
-            throw new CompletionException("a worker of " + member + " has failed", first);
-        }
-    }
-
-    private Thread addThread(Runnable task) {
-        String name = "eventbroker-" + member.topic + "-" + member.group + "-" + threads.size();
-        threads.add(Thread.ofPlatform().name(name).daemon(false).unstarted(task));
-        return threads.getLast();
-    }
-
-    /** Counts a failed attempt, and logs what becomes of the record. */
-    private void fail(HeldRecord record, Throwable error) {
-        Settlement failed = record.failure();
-        String fate = failed.outcome() == Outcome.REJECT
-                ? " is a dead letter now"
-                : " comes again after " + failed.rest().toMillis() + " ms";
-        if (member.broker.isConnected()) { // an outage must not delay the warning
-            logFailure(record.toString(), error);
-            member.settle(failed);
-        } else {
-            logFailure(record + (member.settle(failed) == 1 ? fate : ""), error);
-        }
-    }
-
-    private void logFailure(String record, Throwable error) {
-        if (onError == null) {
-            Log.warn("a handler of group " + member.group + " has failed: " + record, error);
-        }
-    }
-
-    /** Calls the listeners until the service stops, and once more when it has left the group. */
-    private void reportRebalances(PartitionListener onAssigned, PartitionListener onRevoked) {
-        try {
-            for (Rebalance change; (change = member.waiting.takeRebalance(Deadline.NO_LIMIT)) != null; ) {
-                report(onRevoked, change.revoked());
-                report(onAssigned, change.assigned());
-            }
-        } catch (IllegalArgumentException | IllegalStateException _) {
-            // The service has stopped, or its member was removed.
-        }
-        member.awaitLeave();
-        Thread.interrupted(); // an interrupt from giveUp was meant for an earlier listener
-        report(onRevoked, member.waiting.revokeRest());
-    }
-
-    private void report(PartitionListener listener, List<Integer> partitions) {
-        try {
-            if (listener != null && !partitions.isEmpty()) {
-                listener.accept(partitions);
-            }
-        } catch (Throwable e) {
-            Log.warn("onAssigned or onRevoked of " + member + " has failed", e);
-        }
-    }
-
-    private final class Worker {
-        final Thread thread = addThread(this::work);
-        private final AtomicReference<HeldRecord> handling = new AtomicReference<>(); // while the user's code runs
-        private volatile boolean late; // whether giveUp has taken its record
 
         private void work() {
-            Throwable error = null;
             try {
-                handleRecords();
-            } catch (RuntimeException | Error e) {
-                error = e;
-            }
-            boolean last = working.decrementAndGet() == 0;
-            while (true) {
-                try {
-                    end(error, last);
-                    return;
-                } catch (OutOfMemoryError _) { // the member must not keep its partitions
-                    Wait.forMemory();
+                CALLER.set(this);
+                while ((listens ? callListener() : callHandler()) != Abi.EVENT_END) {}
+            } catch (RuntimeException | Error error) {
+                crash = crash == null ? error : crash;
+                delivery = listens ? -1 : delivery;
+                while (true) {
+                    try {
+                        fail(Abi.EVENT_IN_WORKER, error);
+                        return;
+                    } catch (OutOfMemoryError _) { // the member must not keep its partitions
+                        Wait.forMemory();
+                    }
                 }
             }
         }
 
-        private void handleRecords() {
-            Settlement done = null;
-            for (HeldRecord record; (record = member.next(done, Deadline.NO_LIMIT)) != null; ) {
-                Thread.interrupted(); // an interrupt that a handler has left would make the next attempt fail
-                handling.set(record);
-                Throwable error = handle(record);
-                if (handling.getAndSet(null) == null) { // stop has reported the record as late, so it is not settled
-                    return;
-                }
-                if (error == null) {
-                    done = record.success();
-                } else {
-                    done = null;
-                    fail(record, error);
-                }
-            }
-        }
-
-        private void end(Throwable error, boolean last) {
-            member.stop(); // after an error, a record may be in flight, which only leaving gives back
-            if (last) {
-                member.leave();
-            }
-            if (error != null) {
-                failure.compareAndSet(null, error);
-                Log.warn("a service of " + member + " has ended", error);
-            }
-        }
-
-        /** Calls the user's code, and returns the exception of the handler, or null. */
-        private Throwable handle(HeldRecord record) {
+        /** Waits for a record, calls the handler, and returns an eb_event_step. */
+        private long callHandler() {
+            long step = advance(Deadline.NO_LIMIT, Deadline.NO_LIMIT);
             try {
-                handler.handle(record);
-                return null;
+                if (step == Abi.EVENT_RECORD) {
+                    begin();
+                    handler.handle(record);
+                }
             } catch (Throwable error) {
-                if (handling.get() != null) { // a handler that stop has interrupted has not failed
-                    failure.compareAndSet(null, error);
-                    callOnError(record, error);
+                if (fail(Abi.EVENT_IN_HANDLER, error) != Abi.EVENT_IGNORED && onError != null) {
+                    try {
+                        onError.accept(record, error);
+                    } catch (Throwable another) {
+                        fail(Abi.EVENT_IN_ON_ERROR, another);
+                    }
                 }
-                return error;
+            }
+            return step;
+        }
+
+        /** Waits for a rebalance, calls its listener, and returns an eb_event_step. */
+        private long callListener() {
+            return member.call(c -> {
+                long step = c.eventServiceNextCallback(Deadline.NO_LIMIT, c.output());
+                var listener = step == Abi.EVENT_ASSIGNED ? onAssigned : step == Abi.EVENT_REVOKED ? onRevoked : null;
+                try {
+                    if (listener != null) {
+                        begin();
+                        listener.accept(Consumer.partitions(c.read().int64()));
+                    }
+                } catch (Throwable error) {
+                    fail(Abi.EVENT_IN_CALLBACK, error);
+                }
+                return step;
+            });
+        }
+
+        /** Reports a failure to the library, and returns an eb_event_failure. */
+        private long fail(long source, Throwable error) {
+            String text = Log.describe(error);
+            long result = member.call(c -> c.eventServiceFail(source, delivery, text, c.log(error)));
+            if (result == Abi.EVENT_COUNTED_FIRST) {
+                failure = error;
+            }
+            return result;
+        }
+
+        /** Clears an interrupt that was meant for earlier code, because it would make this attempt fail. */
+        private synchronized void begin() {
+            began = listens ? System.nanoTime() : 0; // a record needs no clock
+            if (listens || !late) {
+                Thread.interrupted();
             }
         }
 
-        private void callOnError(HeldRecord record, Throwable error) {
-            try {
-                if (onError != null) {
-                    onError.accept(record, error);
-                }
-            } catch (Throwable another) {
-                Log.warn("onError of " + member + " has failed", another);
+        /** Interrupts a late handler or listener. It spares the last onRevoked if that began after the deadline. */
+        synchronized void interrupt(Deadline deadline) {
+            late = true;
+            if (!listens || began - deadline.nanoTime() < 0) {
+                thread.interrupt();
             }
-        }
-
-        /** After stop, takes the record from a running handler, or returns null when the worker has ended. */
-        HeldRecord takeAway() {
-            while (!late && thread.isAlive()) {
-                HeldRecord record = handling.getAndSet(null);
-                if (record != null) {
-                    late = true;
-                    return record;
-                }
-                LockSupport.parkNanos(1_000_000); // the worker settles its last record
-            }
-            return null;
         }
     }
 }

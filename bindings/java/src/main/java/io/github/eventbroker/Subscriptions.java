@@ -1,7 +1,6 @@
 package io.github.eventbroker;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.ref.Reference;
 import java.util.HashMap;
@@ -299,15 +298,10 @@ final class Subscriptions {
 
     /** Returns a valid text for any exception, because a delivery must always be settled. */
     private static String describeFailure(Hand hand) {
-        Throwable thrown = hand.thrown;
-        if (thrown == null) {
-            return hand.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
+        if (hand.thrown != null) {
+            return Log.describe(hand.thrown);
         }
-        try {
-            return new String(thrown.toString().getBytes(UTF_8), UTF_8);
-        } catch (Throwable _) {
-            return thrown.getClass().getName();
-        }
+        return hand.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
     }
 
     private Subscription find(long cookie, Ended since) {

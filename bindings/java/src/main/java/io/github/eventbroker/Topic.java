@@ -56,11 +56,6 @@ public final class Topic implements AutoCloseable {
         return consumer;
     }
 
-    /** Adds a member whose name must be new. The consumer never stands for a later member with that name. */
-    Consumer joinNew(String group, String member) {
-        return new Consumer(name, handle, c -> c.eventTopicJoinNew(group, member, c.output()));
-    }
-
     /** Closes this object before the garbage collector does. The topic and its consumers remain. */
     @Override
     public void close() {

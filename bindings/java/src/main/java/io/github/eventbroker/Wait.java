@@ -23,6 +23,10 @@ final class Wait {
     // Limits the helpers of inSlices. Further virtual threads sleep between their attempts.
     private static final Semaphore WAITING_HELPERS = new Semaphore(256);
 
+    static {
+        LockSupport.parkNanos(0); // loads the classes of forMemory, which is impossible when the heap is full
+    }
+
     private Wait() {}
 
     static Thread.Builder daemon(String name) {
@@ -32,11 +36,6 @@ final class Wait {
     /** Pauses a thread of the binding after an OutOfMemoryError, from which the program may recover. */
     static void forMemory() {
         LockSupport.parkNanos(100_000_000);
-    }
-
-    /** Loads the classes of forMemory, which is impossible when the heap is full. */
-    static void prepare() {
-        LockSupport.parkNanos(0);
     }
 
     static void checkInterrupt() throws InterruptedException {

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -128,6 +129,7 @@ class ApiTest {
                 Instant.EPOCH,
                 Path.of("t"),
                 new long[0],
+                new byte[0],
                 (Service.Handler) _ -> {},
                 (PubSub.Subscriber) (_, _) -> true)) {
             if (type.isInstance(value)) {
@@ -160,6 +162,58 @@ class ApiTest {
             assertTrue(payloads.equals(
                     records.stream().map(ConsumerRecord::payload).toList()));
             assertArrayEquals(data, Bytes.of(records.getFirst().payload()));
+        }
+    }
+
+    @Test
+    void everyBrokerCarriesBytes() throws Exception {
+        byte[] data = {0, -1, 'a', -61};
+        var binary = new BrokerOptions().binary(true);
+        var received = new ArrayList<Bytes.Payload>();
+        try (var events = new EventBroker(9, binary);
+                var messages = new MessageBroker(1, binary);
+                var pubsub = new PubSub(new PubSubOptions().limits(binary))) {
+            events.create("t", 4);
+            events.sendBytes("t", data);
+            events.publishBytes("t", 1, data);
+            events.sendBytes("t", data, new SendOptions().partition(2));
+            events.sendBytes("t", data, new SendOptions().partition(3), Duration.ZERO);
+            events.join("t", "g", "m");
+            received.addAll(events.poll("t", "g", "m", 4));
+            messages.createTopic("t");
+            messages.publishBytes("t", data);
+            received.add(messages.poll("t", "g"));
+            pubsub.createTopic("t");
+            pubsub.subscribe("t", "s", (_, message) -> received.add(message));
+            pubsub.publishBytes("t", data);
+            pubsub.drain();
+        }
+        assertEquals(6, received.size());
+        received.forEach(record -> assertArrayEquals(data, record.payloadBytes()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 101})
+    void recordsPrintAtMostAHundredCharacters(int length) throws Exception {
+        String text = "\uD83D\uDE00".repeat(length);
+        String shown = length == 100 ? text : text.substring(0, 200) + "... (101 characters)";
+        List<Record> records = List.of(
+                new BrokerRecord("t", 1, 2, text),
+                new ConsumerRecord("t", 1, 2, text, 3, 4, new Attributes(Instant.EPOCH, text, List.of())),
+                new Attributes(null, null, List.of(new Attributes.Header("h", text))),
+                new EventBroker.Message(1, text),
+                new MessageBroker.Delivery("t", 1, text, 2),
+                new MessageBroker.DeadLetter("t", 1, text, 2),
+                new PubSub.Message(1, text, 2),
+                new PubSub.DeadLetter("t", 1, text, 2, "e"));
+        for (Record record : records) {
+            var usual = new StringJoiner(", ", record.getClass().getSimpleName() + "[", "]");
+            for (var component : record.getClass().getRecordComponents()) {
+                Object value = component.getAccessor().invoke(record);
+                usual.add(component.getName() + "=" + (value == text ? shown : value));
+            }
+            assertEquals(usual.toString(), record.toString());
+            assertTrue(record.toString().contains(shown), record.toString());
         }
     }
 

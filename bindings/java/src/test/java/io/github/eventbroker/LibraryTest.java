@@ -13,7 +13,9 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,41 @@ class LibraryTest {
         assertThrows(OutOfMemoryError.class, () -> consumer.next(List.of(), 64, Duration.ZERO));
         assertEquals(1, consumer.poll(1).size(), "records that do not fit are given back");
         aLaneWaitsForMemory();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> Log.warn("the child has ended", null)));
+        aServiceEndsWithoutMemory();
+        Records last = broker.consume("t", "last", new ConsumeOptions().timeout(Duration.ZERO));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            last.forEach(_ -> {});
+            Log.warn("the child has ended", null);
+        }));
+    }
+
+    /** Leaves 2 MB of the heap, but a payload of 1 MB that is not UTF-8 needs more than 5. */
+    static void fillHeap(Queue<byte[]> ballast) {
+        try {
+            while (true) {
+                ballast.add(new byte[1 << 16]);
+            }
+        } catch (OutOfMemoryError _) {
+            for (int i = 0; i < 32; i++) {
+                ballast.poll();
+            }
+        }
+    }
+
+    static void aServiceEndsWithoutMemory() throws Exception {
+        var ballast = new ConcurrentLinkedQueue<byte[]>();
+        try (var broker = new EventBroker(1, new BrokerOptions().binary(true).maxPayload(1 << 20))) {
+            broker.create("t", 1);
+            broker.publish("t", 0, "\uDCFF".repeat(1 << 20));
+            fillHeap(ballast);
+            Service service = broker.serve("t", "g", _ -> {});
+            Threads.eventually(() -> !service.isRunning());
+            ballast.clear();
+            Throwable reason =
+                    assertThrows(CompletionException.class, service::await).getCause();
+            assertEquals(OutOfMemoryError.class, reason.getClass());
+            assertEquals(List.of(), broker.describe("t").groups().getFirst().members());
+        }
     }
 
     /** The handler of the first message fills the heap, so that the second message does not fit. */
@@ -51,14 +87,8 @@ class LibraryTest {
             broker.createTopic("t");
             broker.subscribe("t", "s", (_, message) -> {
                 published.await();
-                try {
-                    while (message.offset() == 0) {
-                        ballast.add(new byte[1 << 16]);
-                    }
-                } catch (OutOfMemoryError _) {
-                    for (int i = 0; i < 32; i++) { // leaves 2 MB, but the message needs more than 5
-                        ballast.poll();
-                    }
+                if (message.offset() == 0) {
+                    fillHeap(ballast);
                     lane.complete(Thread.currentThread());
                 }
                 return true;
@@ -95,8 +125,10 @@ class LibraryTest {
     }
 
     @Test
-    void aProgramUnpacksTheLibraryAndSurvivesAFullHeap(@TempDir Path folder) throws Exception {
-        assertContains("eventbroker: the child has ended", runChild("", folder));
+    void aProgramUnpacksTheLibrarySurvivesAFullHeapAndCountsLostRecords(@TempDir Path folder) throws Exception {
+        String output = runChild("", folder);
+        // The warning comes after all hooks, so it lacks the records of the group "last".
+        assertContains("eventbroker: the child has ended\neventbroker: records were not handled: records=64 ", output);
         assertArrayEquals(new String[0], folder.toFile().list());
     }
 

@@ -97,21 +97,20 @@ class PubSubTest {
     }
 
     @Test
-    void closeWarnsOnceIfTheBrokerIsNotIdle() throws Exception {
-        open(with("POOL"));
-        broker.close();
-        open(with("POOL"));
-        broker.subscribe("t", "slow", this::block);
-        broker.publish("t", "a");
-        called.take();
-        var closing = start(true, Executors.callable(broker::close)).parked();
-        finish.release();
-        closing.result();
-        broker.close();
-        assertEquals(
-                List.of(
-                        "closed before it was idle (t/slow has 1 message), so messages may be lost: call waitIdle first"),
-                warnings.with("closed before"));
+    void aBorrowedBrokerPublishesButCallsNoHandlers() throws Exception {
+        open(with("LANES").blockTimeout(Duration.ofMillis(30)));
+        broker.subscribe("t", "s", new SubscribeOptions().policy(PubSub.Policy.BLOCK), this::block);
+        try (var borrowed = PubSub.fromHandle(broker.handle())) {
+            assertEquals(0, borrowed.publish("t", "a"));
+            called.take();
+            assertThrows(TimedOutException.class, () -> borrowed.publish("t", "b"));
+            assertThrows(UnsupportedOperationException.class, () -> borrowed.subscribe("t", "other", this::block));
+            assertThrows(UnsupportedOperationException.class, borrowed::drain);
+        } finally {
+            finish.release();
+        }
+        broker.waitIdle(HANG_LIMIT);
+        assertEquals(1, broker.offset("t", "s"));
     }
 
     @Test

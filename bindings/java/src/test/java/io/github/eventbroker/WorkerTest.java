@@ -6,6 +6,7 @@ import static io.github.eventbroker.Threads.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +24,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,8 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Loops and services. The topic has the records a and b in its only partition. */
+/** What the corpus cannot say about loops and services. The topic has the records a and b in its only partition. */
 class WorkerTest {
+    interface Step {
+        void run() throws InterruptedException;
+    }
+
     @AutoClose
     final EventBroker broker = new EventBroker(10);
 
@@ -67,28 +73,31 @@ class WorkerTest {
     }
 
     @Test
-    void breakGivesBackAndStopAcknowledges() {
-        try (var records = broker.consume("t", "g")) {
-            for (var _ : records) {
-                break;
-            }
-            assertThrows(IllegalStateException.class, records::iterator);
-        }
+    void aForLoopCountsNoException() {
         Records records = broker.consume("t", "g");
-        for (var record : records) {
-            see(record);
-            records.stop();
-        }
-        assertEquals(List.of("a1"), List.copyOf(seen));
-        assertRemaining("b1");
-        assertRemaining();
+        assertThrows(NumberFormatException.class, () -> {
+            try (records) {
+                for (var record : records) {
+                    Integer.parseInt(record.payload());
+                }
+            }
+        });
+        assertThrows(IllegalStateException.class, records::iterator);
+        assertRemaining("a1", "b1");
     }
 
     @Test
-    void forEachCountsAnException() {
-        Records records = broker.consume("t", "g", new ConsumeOptions().backoff(Duration.ZERO));
-        assertThrows(NumberFormatException.class, () -> records.forEach(record -> Integer.parseInt(record.payload())));
-        assertRemaining("a2", "b1");
+    void zeroMeansNoLimitAndNoBackoff() {
+        try (var records = broker.consume(
+                "t",
+                "g",
+                new ConsumeOptions().maxAttempts(0).backoff(Duration.ZERO).timeout(Duration.ZERO))) {
+            var loop = records.iterator();
+            for (int i = 0; i < 4; i++) {
+                assertTrue(loop.next().retry());
+            }
+        }
+        assertRemaining("a5", "b1");
     }
 
     @Test
@@ -119,36 +128,6 @@ class WorkerTest {
     }
 
     @Test
-    void theBackoffDoublesUpToTenSeconds() {
-        var member = new Member(broker, "t", "g", null, 0, 100);
-        assertEquals(
-                List.of(100L, 200L, 6400L, 10_000L),
-                Stream.of(1, 2, 7, 65).map(n -> member.restAfter(n).toMillis()).toList());
-        assertFalse(member.isLast(Integer.MAX_VALUE));
-    }
-
-    @Test
-    void aServiceLogsWhatBecomesOfARecord() throws Exception {
-        try (var small = new EventBroker(1)) {
-            small.create("small", 1);
-            var options = new ServeOptions().backoff(Duration.ofMillis(2));
-            small.serve("small", "logs", options, record -> Integer.parseInt(record.payload()));
-            small.send("small", "a");
-            small.send("small", "b", new SendOptions(), HANG_LIMIT);
-            eventually(() -> !warnings.with("logs of small has no room for another dead letter")
-                    .isEmpty());
-        }
-        assertEquals(
-                List.of(
-                        "attempt=1] comes again after 2 ms",
-                        "attempt=2] comes again after 4 ms",
-                        "attempt=3] is a dead letter now"),
-                warnings.with("small, partition=0, offset=0").stream()
-                        .map(text -> text.replaceAll(".*, ", ""))
-                        .toList());
-    }
-
-    @Test
     void anInterruptEndsABusyLoopAndAWaitingLoop() throws Exception {
         broker.consume("t", "g").forEach(_ -> Thread.currentThread().interrupt());
         assertTrue(Thread.interrupted());
@@ -162,32 +141,30 @@ class WorkerTest {
     }
 
     @Test
+    void closeEndsAWaitingLoop() throws Exception {
+        broker.create("empty", 1);
+        Records records = broker.consume("empty", "g");
+        var loop = start(true, records.iterator()::hasNext).parked();
+        records.close();
+        assertFalse(loop.result());
+        assertEquals(List.of(), warnings.with("of empty was not closed"));
+    }
+
+    @Test
     void aForgottenLoopLeavesAfterItsRecord() throws Exception {
         var held = new AtomicReference<>(broker.consume("t", "g").iterator().next());
-        var loop = new WeakReference<>(held.get().loop);
         System.gc();
-        assertFalse(loop.refersTo(null));
         assertFalse(held.getAndSet(null).revoked());
         eventually(() -> {
             System.gc();
             return members().isEmpty();
         });
+        assertFalse(warnings.with("a loop of group g of t was not closed").isEmpty());
         assertRemaining("a1", "b1");
     }
 
     @Test
-    void aRemovedMemberLeavesItsSuccessorAlone() {
-        var named = new ConsumeOptions().member("m");
-        Records records = broker.consume("t", "g", named);
-        assertThrows(IllegalArgumentException.class, () -> broker.consume("t", "g", named));
-        broker.leave("t", "g", "m");
-        broker.join("t", "g", "m");
-        assertThrows(IllegalArgumentException.class, () -> records.forEach(this::see));
-        assertEquals(List.of("m"), members());
-    }
-
-    @Test
-    void aServiceRetriesAndGivesUp() throws Exception {
+    void anInterruptThatAHandlerLeavesFailsNoOtherAttempt() throws Exception {
         var options = new ServeOptions().backoff(Duration.ofMillis(1)).onError((record, _) -> see(record));
         Service service = broker.serve("t", "g", options, record -> {
             Wait.checkInterrupt();
@@ -220,17 +197,79 @@ class WorkerTest {
     }
 
     @Test
-    void closeWaitsForTheHandler() throws Exception {
+    void entriesHaveTheirExceptionAndLevel() throws Exception {
+        var thrown = new Exception("half a pair: \uD83D");
+        Service service = broker.serve("t", "logs", new ServeOptions().maxAttempts(1), _ -> {
+            throw thrown;
+        });
+        assertSame(
+                thrown,
+                assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT))
+                        .getCause());
+        assertSame(thrown, warnings.await("handler failed: topic=t group=logs").getThrown());
+        broker.deleteTopic("t");
+        assertEquals(
+                Level.SEVERE,
+                warnings.await("service ended: topic=t group=logs").getLevel());
+    }
+
+    @Test
+    void aFailureCountsEvenIfItCannotBeDescribedOrLogged() throws Exception {
+        Logger.getLogger("io.github.eventbroker").setFilter(_ -> {
+            throw new AssertionError();
+        });
+        Service service = broker.serve("t", "g", new ServeOptions().maxAttempts(1), _ -> {
+            throw new Exception() {
+                @Override
+                public String getMessage() {
+                    throw new StackOverflowError();
+                }
+            };
+        });
+        assertTrue(service.drain());
+        assertEquals(2, broker.deadLetters("t", "g").size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptEndsEveryWaitForAService(boolean virtual) throws Exception {
         var finish = new Semaphore(0);
         Service service = broker.serve("t", "g", record -> {
             see(record);
             finish.acquire();
         });
         seen.take();
-        var closing = start(true, Executors.callable(service::close)).parked();
+        List<Step> waits = List.of(service::await, service::drain, () -> service.waitIdle(HANG_LIMIT), service::stop);
+        for (Step wait : waits) {
+            assertTrue(service.isRunning());
+            var task = start(virtual, () -> {
+                wait.run();
+                return null;
+            });
+            assertInstanceOf(
+                    InterruptedException.class, task.parked().interrupt().failure());
+        }
+        assertFalse(service.isRunning());
+        var closing = start(virtual, Executors.callable(service::close)).parked();
         finish.release();
         closing.result();
         assertRemaining("b1");
+    }
+
+    @Test
+    void aLateListenerIsInterrupted() throws Exception {
+        broker.create("empty", 1);
+        var options = new ServeOptions()
+                .onAssigned(_ -> {
+                    seen.add("assigned");
+                    Thread.sleep(HANG_LIMIT);
+                })
+                .onRevoked(_ -> seen.add("revoked, interrupted: " + Thread.interrupted()));
+        Service service = broker.serve("empty", "g", options, this::see);
+        seen.take();
+        assertEquals(List.of(), service.stop(Duration.ZERO));
+        service.await();
+        assertEquals(List.of("revoked, interrupted: false"), List.copyOf(seen));
     }
 
     @ParameterizedTest
@@ -244,7 +283,9 @@ class WorkerTest {
                     Wait.checkInterrupt();
                     seen.add("revoked");
                 });
+        var held = new CompletableFuture<HeldRecord>();
         Service service = broker.serve("t", "g", options, record -> {
+            held.complete(record);
             see(record);
             Thread.sleep(HANG_LIMIT);
         });
@@ -254,56 +295,12 @@ class WorkerTest {
             service.close();
             assertTrue(Thread.interrupted());
         } else {
-            assertEquals(
-                    List.of("a"),
-                    service.stop(Duration.ZERO).stream()
-                            .map(HeldRecord::payload)
-                            .toList());
+            assertEquals(List.of(held.get()), service.stop(Duration.ZERO));
         }
         service.close();
         assertEquals(List.of("revoked"), List.copyOf(seen));
         assertFalse(service.drain(Duration.ZERO));
         assertRemaining("a1", "b1");
-    }
-
-    @Test
-    void aHandlerStopsItsService() throws Exception {
-        var service = new CompletableFuture<Service>();
-        service.complete(broker.serve("t", "g", _ -> service.get().drain(HANG_LIMIT)));
-        eventually(() -> members().isEmpty());
-        assertRemaining("b1");
-    }
-
-    @Test
-    void handlersStopTheServicesOfEachOther() throws Exception {
-        var both = new CyclicBarrier(2);
-        var services = new CompletableFuture<List<Service>>();
-        Service.Handler stopAll = _ -> {
-            both.await();
-            services.get().forEach(Service::close);
-        };
-        services.complete(List.of(broker.serve("t", "g", stopAll), broker.serve("t", "h", stopAll)));
-        eventually(() -> broker.describe("t").groups().stream()
-                .allMatch(group -> group.members().isEmpty()));
-        assertRemaining("b1");
-    }
-
-    @Test
-    void aHandlerWaitsForAServiceThatWaitsForAThird() throws Exception {
-        var busy = new CompletableFuture<Thread>();
-        Service third = broker.serve("t", "h", record -> {
-            see(record);
-            Thread.sleep(HANG_LIMIT);
-        });
-        seen.take();
-        Service second = broker.serve("t", "g", _ -> {
-            busy.complete(Thread.currentThread());
-            third.close();
-        });
-        eventually(() -> busy.get().getState() == Thread.State.TIMED_WAITING);
-        var late = new CompletableFuture<List<HeldRecord>>();
-        broker.serve("t", "f", _ -> late.complete(second.stop(Duration.ofMillis(1))));
-        assertEquals(1, late.get().size());
     }
 
     @Test
@@ -318,21 +315,6 @@ class WorkerTest {
     }
 
     @Test
-    void aServiceOutlastsItsListenersButNotItsTopic() throws Exception {
-        var options = new ServeOptions()
-                .maxAttempts(1)
-                .onAssigned(List::clear)
-                .onError((_, _) -> List.of().clear());
-        Service service = broker.serve("t", "g", options, record -> Integer.parseInt(record.payload()));
-        broker.waitIdle("t", "g", HANG_LIMIT);
-        eventually(() -> !warnings.with("onAssigned").isEmpty());
-        assertEquals(2, warnings.with("onError").size());
-        broker.deleteTopic("t");
-        eventually(() -> !warnings.with("a service of group g of t has ended").isEmpty());
-        service.close();
-    }
-
-    @Test
     void closingABorrowedBrokerLeavesItsServicesAndTopicsOpen() throws Exception {
         var borrowed = EventBroker.fromHandle(broker.handle());
         Topic topic = borrowed.topic("t");
@@ -341,21 +323,5 @@ class WorkerTest {
         topic.send("c", new SendOptions(), HANG_LIMIT);
         assertTrue(service.drain(HANG_LIMIT));
         assertEquals(List.of("a1", "b1", "c1"), List.copyOf(seen));
-    }
-
-    @Test
-    void listenersGetEveryRebalance() throws Exception {
-        var options = new ServeOptions()
-                .member("z")
-                .onAssigned(p -> seen.add("+" + p))
-                .onRevoked(p -> seen.add("-" + p));
-        try (var _ = broker.serve("t", "g", options, _ -> {})) {
-            assertEquals("+[0]", seen.take());
-            broker.join("t", "g", "a");
-            assertEquals("-[0]", seen.take());
-            broker.leave("t", "g", "a");
-            assertEquals("+[0]", seen.take());
-        }
-        assertEquals(List.of("-[0]"), List.copyOf(seen));
     }
 }
