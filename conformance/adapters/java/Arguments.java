@@ -23,9 +23,11 @@ final class Arguments {
     private static final Map<Type, Function<JsonElement, Object>> READERS = Map.ofEntries(
             Map.entry(String.class, Arguments::string),
             Map.entry(boolean.class, JsonElement::getAsBoolean),
+            Map.entry(Boolean.class, JsonElement::getAsBoolean),
             Map.entry(int.class, json -> Math.toIntExact(integer(json))),
             Map.entry(Integer.class, json -> Math.toIntExact(integer(json))),
             Map.entry(long.class, Arguments::integer),
+            Map.entry(Long.class, Arguments::integer),
             Map.entry(
                     long[].class,
                     json -> json.getAsJsonArray().asList().stream()

@@ -40,8 +40,12 @@ final class Calls {
 
     static List<?> inTurn(Target target, JsonElement calls) {
         return calls.getAsJsonArray().asList().stream()
-                .map(call -> attempt(target, call).toResult(false))
+                .map(call -> one(target, call))
                 .toList();
+    }
+
+    static Map<String, Object> one(Target target, JsonElement call) {
+        return attempt(target, call).toResult(false);
     }
 
     /** Makes the calls of each list on a thread of its own. */

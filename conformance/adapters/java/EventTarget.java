@@ -12,15 +12,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The system event. It looks up each topic and consumer only once. */
-final class EventTarget extends Target {
-    private final EventBroker broker;
+final class EventTarget extends ServiceTarget {
     private final boolean handles; // prefer the methods of Topic and Consumer to those of the broker
     private final Map<JsonElement, Topic> topics = new ConcurrentHashMap<>(); // by name
     private final Map<List<JsonElement>, Consumer> consumers = new ConcurrentHashMap<>(); // by topic, group and member
 
-    EventTarget(EventBroker broker, boolean handles) {
-        super(broker);
-        this.broker = broker;
+    EventTarget(EventBroker broker, boolean handles, boolean virtual) {
+        super(broker, virtual);
         this.handles = handles;
     }
 
@@ -59,6 +57,11 @@ final class EventTarget extends Target {
         }
         String name = Arguments.string(topic);
         return timeout == null ? broker.send(name, payload, options) : broker.send(name, payload, options, timeout);
+    }
+
+    public int[] joinWith(String topic, String group, String member, Map<String, Long> rules) {
+        int maxAttempts = Math.toIntExact(rules.getOrDefault("max_attempts", 0L));
+        return broker.joinWith(topic, group, member, maxAttempts, Duration.ofMillis(rules.getOrDefault("backoff", 0L)));
     }
 
     public void waitIdle(String topic, String group) throws InterruptedException {

@@ -7,6 +7,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.FullException;
 import io.github.eventbroker.MessageBroker;
@@ -14,6 +15,7 @@ import io.github.eventbroker.TimedOutException;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +30,11 @@ import java.util.concurrent.Executors;
  * @param virtual make concurrent calls on virtual threads
  */
 record Main(boolean handles, boolean virtual) {
+    private static final List<String> FEATURES = List.of(
+            ("null_strings raw_bytes send delete_group batch next wait_idle seek delete_topic describe redeliver "
+                            + "status binary kafka_limits block_timeout join_with services close_warning")
+                    .split(" "));
+
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();
     private static final ExecutorService PLATFORM =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
@@ -47,6 +54,7 @@ record Main(boolean handles, boolean virtual) {
     private Map<String, Object> hello() {
         var errors = Map.of(
                 "invalid_argument", IllegalArgumentException.class.getName(),
+                "closed", IllegalStateException.class.getName(),
                 "timed_out", TimedOutException.class.getName(),
                 "full", FullException.class.getName());
         return Map.ofEntries(
@@ -55,7 +63,7 @@ record Main(boolean handles, boolean virtual) {
                 Map.entry("implementation", "eventbroker"),
                 Map.entry("runtime", "Java " + Runtime.version()),
                 Map.entry("systems", handles ? List.of("event") : List.of("event", "message", "pubsub", "assign")),
-                Map.entry("features", List.of("null_strings", "raw_bytes")),
+                Map.entry("features", FEATURES),
                 Map.entry("errors", errors));
     }
 
@@ -63,6 +71,7 @@ record Main(boolean handles, boolean virtual) {
     private Map<String, Object> run(JsonObject request) throws Throwable {
         var results = new ArrayList<Object>();
         var answer = new HashMap<String, Object>(Map.of("id", request.get("id"), "results", results));
+        Log.reset();
         Target target;
         try {
             target = open(
@@ -72,7 +81,7 @@ record Main(boolean handles, boolean virtual) {
             answer.put("new", Calls.describe(e));
             return answer;
         }
-        try (target) {
+        try {
             if (request.has("before")) {
                 results.add(Calls.inTurn(target, request.get("before")));
             }
@@ -86,13 +95,15 @@ record Main(boolean handles, boolean virtual) {
             } else {
                 threads.forEach(calls -> results.add(Calls.inTurn(target, calls)));
             }
+        } finally {
+            target.end();
         }
         return answer;
     }
 
     private Target open(String system, List<JsonElement> arguments) throws Exception {
         return switch (system) {
-            case "event" -> new EventTarget(Reflection.construct(EventBroker.class, arguments), handles);
+            case "event" -> new EventTarget(openEventBroker(arguments), handles, virtual);
             case "message" -> new Target(Reflection.construct(MessageBroker.class, arguments));
             case "pubsub" ->
                 PubSubTarget.open(
@@ -102,5 +113,18 @@ record Main(boolean handles, boolean virtual) {
             case "assign" -> new AssignTarget();
             default -> throw new UnsupportedOperationException("unknown system: " + system);
         };
+    }
+
+    /** Creates the broker in memory, or connects to the cluster that the kit has started. */
+    private static EventBroker openEventBroker(List<JsonElement> arguments) throws Exception {
+        String url = System.getenv("CONFORM_CLUSTER_URL");
+        if (url == null) {
+            return Reflection.construct(EventBroker.class, arguments);
+        }
+        var options = new ConnectOptions().lease(Duration.ofHours(1));
+        if (arguments.size() > 1) {
+            Reflection.call(options, "limits", arguments.subList(1, 2));
+        }
+        return EventBroker.connect(url, "corpus", arguments.getFirst().getAsInt(), options);
     }
 }

@@ -82,20 +82,11 @@ final class PubSubTarget extends Target {
         return calls.computeIfAbsent(Arrays.asList(topic, name), _ -> new ConcurrentLinkedQueue<>());
     }
 
-    /** Returns a handler that follows the first rule that matches the message and is not used up. */
-    private PubSub.Subscriber handler(String name, List<JsonObject> rules) {
-        int[] used = new int[rules.size()];
+    private PubSub.Subscriber handler(String name, List<JsonObject> list) {
+        var rules = new Rules(list);
         return (topic, message) -> {
             callsOf(topic, name).add(List.of(message.offset(), message.payload(), message.attempt()));
-            for (int i = 0; i < used.length; i++) {
-                JsonObject rule = rules.get(i);
-                boolean matches = !rule.has("match") || message.payload().equals(Arguments.string(rule.get("match")));
-                if (matches
-                        && (!rule.has("times") || used[i]++ < rule.get("times").getAsInt())) {
-                    return follow(rule);
-                }
-            }
-            return true;
+            return follow(rules.choose(message.payload()));
         };
     }
 
@@ -103,7 +94,7 @@ final class PubSubTarget extends Target {
         if (rule.has("do")) {
             Calls.inTurn(this, rule.get("do"));
         }
-        if (new JsonPrimitive("throw").equals(rule.get("ret"))) {
+        if (Rules.ends(rule, "throw")) {
             throw new RuntimeException("the handler throws");
         }
         return !rule.has("ret") || rule.get("ret").getAsBoolean();

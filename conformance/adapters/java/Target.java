@@ -7,7 +7,7 @@ import java.util.List;
  * Receives the calls of one case. An operation is the broker's method of the same name. If the signatures differ,
  * a subclass has a public method with the signature of the protocol.
  */
-class Target implements AutoCloseable {
+class Target {
     private final AutoCloseable broker;
 
     Target(AutoCloseable broker) {
@@ -19,8 +19,12 @@ class Target implements AutoCloseable {
         return Reflection.call(receiver, operation, arguments);
     }
 
-    @Override
-    public void close() throws Exception {
+    public List<String> log(int count) {
+        return Log.await(count);
+    }
+
+    /** Ends the case. */
+    void end() throws Exception {
         broker.close();
     }
 }

@@ -1,0 +1,268 @@
+package adapter;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.github.eventbroker.ConsumeOptions;
+import io.github.eventbroker.EventBroker;
+import io.github.eventbroker.HeldRecord;
+import io.github.eventbroker.Records;
+import io.github.eventbroker.ServeOptions;
+import io.github.eventbroker.Service;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The operations of the system event for services and loops. Rules say what their handlers and listeners do. */
+abstract class ServiceTarget extends Target {
+    /** What a rule throws. */
+    private static final class Failure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Failure(String text) {
+            super(text);
+        }
+    }
+
+    private record Gate(AtomicInteger arrivals, CompletableFuture<Void> opened) {}
+
+    /** The arguments of the handler or listener that follows a rule. */
+    private record Scope(HeldRecord record, Object argument) {}
+
+    private static final ThreadLocal<Scope> SCOPE = new ThreadLocal<>();
+
+    final EventBroker broker;
+    private final Thread.Builder threads;
+    private final Map<String, Service> services = new ConcurrentHashMap<>();
+    private final Map<String, Records> loops = new ConcurrentHashMap<>();
+    private final Map<String, List<HeldRecord>> handled = new ConcurrentHashMap<>();
+    private final Map<String, List<List<?>>> notes = new ConcurrentHashMap<>();
+    private final Map<String, Gate> gates = new ConcurrentHashMap<>();
+    private final List<Thread> started = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>(); // opens all gates
+
+    ServiceTarget(EventBroker broker, boolean virtual) {
+        super(broker);
+        this.broker = broker;
+        threads = virtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    }
+
+    public void serve(String name, String topic, String group, List<JsonObject> rules) throws Exception {
+        serve(name, topic, group, rules, new JsonObject());
+    }
+
+    public void serve(String name, String topic, String group, List<JsonObject> rules, JsonObject fields)
+            throws Exception {
+        var options = new ServeOptions();
+        for (String field : fields.keySet()) {
+            JsonElement value = fields.get(field);
+            Service.PartitionListener listener =
+                    partitions -> follow(value.getAsJsonObject(), new Scope(null, partitions), field);
+            switch (field) {
+                case "on_assigned" -> options.onAssigned(listener);
+                case "on_revoked" -> options.onRevoked(listener);
+                case "on_error" ->
+                    options.onError((record, e) -> follow(value.getAsJsonObject(), new Scope(record, text(e)), field));
+                default -> Reflection.call(options, field, List.of(value));
+            }
+        }
+        var body = new Rules(rules);
+        services.put(name, broker.serve(topic, group, options, record -> handle(name, body, record)));
+    }
+
+    public String consume(String name, String topic, String group, List<JsonObject> rules) {
+        return consume(name, topic, group, rules, new ConsumeOptions());
+    }
+
+    public String consume(String name, String topic, String group, List<JsonObject> rules, ConsumeOptions options) {
+        var body = new Rules(rules);
+        try (var records = broker.consume(topic, group, options)) {
+            loops.put(name, records);
+            if (rules.stream().anyMatch(rule -> Rules.ends(rule, "throw"))) { // only forEach sees an exception
+                records.forEach(record -> handle(name, body, record));
+                return null;
+            }
+            for (HeldRecord record : records) {
+                if (!handle(name, body, record)) {
+                    break;
+                }
+            }
+            return null;
+        } catch (Failure e) {
+            return e.getMessage();
+        }
+    }
+
+    public void stopLoop(String name) {
+        find(loops, name).stop();
+    }
+
+    public List<List<?>> stop(String name, Duration limit) throws InterruptedException {
+        Service service = find(services, name);
+        if (limit == null) {
+            service.stop();
+            return List.of();
+        }
+        return service.stop(limit).stream()
+                .<List<?>>map(record -> List.of(record.partition(), record.offset()))
+                .toList();
+    }
+
+    public boolean drain(String name, Duration limit) throws InterruptedException {
+        Service service = find(services, name);
+        return limit == null ? service.drain() : service.drain(limit);
+    }
+
+    public String serviceIdle(String name, Duration limit) throws InterruptedException {
+        try {
+            find(services, name).waitIdle(limit == null ? Duration.ofDays(1) : limit); // the longest limit
+            return null;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof Failure failure) {
+                return failure.getMessage();
+            }
+            throw e;
+        }
+    }
+
+    public void serviceWait(String name, Duration limit) throws InterruptedException {
+        if (limit == null) {
+            find(services, name).await();
+        } else {
+            find(services, name).await(limit);
+        }
+    }
+
+    public boolean running(String name) {
+        return find(services, name).isRunning();
+    }
+
+    public void closeService(String name) {
+        find(services, name).close();
+    }
+
+    public Map<String, Object> progress(String topic, String name) {
+        var group = broker.describe(topic).groups().stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .findAny()
+                .orElseThrow();
+        var partitions = group.partitions().stream()
+                .map(p -> List.of(p.committed(), p.attempts(), p.deadLetters()))
+                .toList();
+        return Map.of("members", group.members().size(), "partitions", partitions);
+    }
+
+    public List<?> handled(String name) {
+        return list(handled, name).stream()
+                .sorted(Comparator.comparing(HeldRecord::partition))
+                .map(record -> List.of(record.partition(), record.offset(), record.payload(), record.attempt()))
+                .toList();
+    }
+
+    public void gate(String name) {
+        gateOf(name).arrivals.incrementAndGet();
+        CompletableFuture.anyOf(gateOf(name).opened, ended).join();
+    }
+
+    public void reached(String name, int arrivals) {
+        Patience.require("the gate " + name, () -> gateOf(name).arrivals.get() >= arrivals);
+    }
+
+    public void open(String name) {
+        gateOf(name).opened.complete(null);
+    }
+
+    public void until(JsonArray step, Boolean value) {
+        Patience.require(step.toString(), () -> Calls.one(this, step).equals(Collections.singletonMap("ok", value)));
+    }
+
+    public void start(JsonArray step) {
+        synchronized (threads) {
+            started.add(threads.start(() -> Calls.one(this, step)));
+        }
+    }
+
+    public void note(String name, JsonArray step) {
+        var note = List.of(step.get(0).getAsString(), Calls.one(this, step));
+        list(notes, name).add(note);
+    }
+
+    public List<List<?>> notes(String name, int count) {
+        return Patience.forSize(list(notes, name), count);
+    }
+
+    public boolean settle(String outcome, Duration rest) {
+        HeldRecord record = SCOPE.get().record;
+        return switch (outcome) {
+            case "ack" -> record.ack();
+            case "reject" -> record.reject();
+            case "release" -> record.release();
+            case "retry" -> record.retry(rest);
+            default -> throw new UnsupportedOperationException("unknown outcome: " + outcome);
+        };
+    }
+
+    public boolean revoked() {
+        return SCOPE.get().record.revoked();
+    }
+
+    public Object argument() {
+        return SCOPE.get().argument;
+    }
+
+    @Override
+    void end() throws Exception {
+        ended.complete(null);
+        loops.values().forEach(Records::stop);
+        services.values().forEach(Service::close);
+        for (Thread thread : started) {
+            thread.join();
+        }
+        super.end();
+    }
+
+    /** Follows the rule for a record, and returns false for a break. */
+    private boolean handle(String name, Rules rules, HeldRecord record) {
+        list(handled, name).add(record);
+        JsonObject rule = rules.choose(record.payload());
+        follow(rule, new Scope(record, null), record.payload() + "#" + record.attempt());
+        return !Rules.ends(rule, "break");
+    }
+
+    private void follow(JsonObject rule, Scope scope, String failure) {
+        Scope outer = SCOPE.get();
+        SCOPE.set(scope);
+        if (rule.has("do")) {
+            Calls.inTurn(this, rule.get("do"));
+        }
+        SCOPE.set(outer);
+        if (Rules.ends(rule, "throw")) {
+            throw new Failure(failure);
+        }
+    }
+
+    private Gate gateOf(String name) {
+        return gates.computeIfAbsent(name, _ -> new Gate(new AtomicInteger(), new CompletableFuture<>()));
+    }
+
+    private static String text(Throwable error) {
+        return error instanceof Failure ? error.getMessage() : "unexpected " + error;
+    }
+
+    /** Waits for the name, because a handler may run before serve has returned. */
+    private static <T> T find(Map<String, T> named, String name) {
+        Patience.require(name, () -> named.containsKey(name));
+        return named.get(name);
+    }
+
+    private static <T> List<T> list(Map<String, List<T>> lists, String name) {
+        return lists.computeIfAbsent(name, _ -> new CopyOnWriteArrayList<>());
+    }
+}
