@@ -23,7 +23,7 @@ public record Attributes(Instant time, String key, List<Header> headers) {
         }
 
         @Override
-        public String toString() {
+        public final String toString() {
             return "Header[name=" + name + ", value=" + Bytes.shorten(value) + "]";
         }
     }
@@ -44,7 +44,7 @@ public record Attributes(Instant time, String key, List<Header> headers) {
     }
 
     @Override
-    public String toString() {
+    public final String toString() {
         return "Attributes[time=" + time + ", key=" + Bytes.shorten(key) + ", headers=" + headers + "]";
     }
 

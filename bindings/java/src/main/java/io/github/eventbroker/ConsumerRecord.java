@@ -15,7 +15,7 @@ public record ConsumerRecord(
     static final int HEADER_SIZE = 32;
 
     @Override
-    public String toString() {
+    public final String toString() {
         return "ConsumerRecord[topic=" + topic + ", partition=" + partition + ", offset=" + offset + ", payload="
                 + Bytes.shorten(payload) + ", attempt=" + attempt + ", delivery=" + delivery + ", attributes="
                 + attributes + "]";

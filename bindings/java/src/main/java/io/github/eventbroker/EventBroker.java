@@ -28,7 +28,7 @@ public final class EventBroker implements AutoCloseable {
     /** A record from {@link #poll}. Partitions, and the offsets in each partition, are counted from 0. */
     public record BrokerRecord(String topic, int partition, long offset, String payload) implements Bytes.Payload {
         @Override
-        public String toString() {
+        public final String toString() {
             return "BrokerRecord[topic=" + topic + ", partition=" + partition + ", offset=" + offset + ", payload="
                     + Bytes.shorten(payload) + "]";
         }
@@ -56,7 +56,7 @@ public final class EventBroker implements AutoCloseable {
     /** An item for {@link #publishMany}. For bytes, use {@link Bytes#asString}. */
     public record Message(int partition, String payload) implements Bytes.Payload {
         @Override
-        public String toString() {
+        public final String toString() {
             return "Message[partition=" + partition + ", payload=" + Bytes.shorten(payload) + "]";
         }
     }

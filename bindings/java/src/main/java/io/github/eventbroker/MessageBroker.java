@@ -13,7 +13,7 @@ public final class MessageBroker implements AutoCloseable {
     /** A message from {@link #poll}. Offsets are counted from 0, and attempts from 1. */
     public record Delivery(String topic, long offset, String payload, int attempt) implements Bytes.Payload {
         @Override
-        public String toString() {
+        public final String toString() {
             return "Delivery[topic=" + topic + ", offset=" + offset + ", payload=" + Bytes.shorten(payload)
                     + ", attempt=" + attempt + "]";
         }
@@ -22,7 +22,7 @@ public final class MessageBroker implements AutoCloseable {
     /** A message that a group has rejected in every attempt. */
     public record DeadLetter(String topic, long offset, String payload, int attempts) implements Bytes.Payload {
         @Override
-        public String toString() {
+        public final String toString() {
             return "DeadLetter[topic=" + topic + ", offset=" + offset + ", payload=" + Bytes.shorten(payload)
                     + ", attempts=" + attempts + "]";
         }

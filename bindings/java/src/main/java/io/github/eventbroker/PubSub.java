@@ -38,7 +38,7 @@ public final class PubSub implements AutoCloseable {
     /** A message for a handler. Offsets are counted from 0, and attempts from 1. */
     public record Message(long offset, String payload, int attempt) implements Bytes.Payload {
         @Override
-        public String toString() {
+        public final String toString() {
             return "Message[offset=" + offset + ", payload=" + Bytes.shorten(payload) + ", attempt=" + attempt + "]";
         }
     }
@@ -47,7 +47,7 @@ public final class PubSub implements AutoCloseable {
     public record DeadLetter(String topic, long offset, String payload, int attempts, String error)
             implements Bytes.Payload {
         @Override
-        public String toString() {
+        public final String toString() {
             return "DeadLetter[topic=" + topic + ", offset=" + offset + ", payload=" + Bytes.shorten(payload)
                     + ", attempts=" + attempts + ", error=" + error + "]";
         }
