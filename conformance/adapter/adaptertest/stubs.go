@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -15,13 +16,15 @@ import (
 // Error is the native type for invalid_argument.
 const Error = "StubError"
 
-// Hello is the hello of most stubs. They have every system and feature.
+// Hello is the hello of most stubs. They have every system, and every feature of the reference model.
 var Hello = hello("event", "message", "pubsub", "assign")
 
 func hello(systems ...string) string {
 	return fmt.Sprintf(`{"hello":{"protocol":1,"surface":"stub","systems":%s,"features":%s,`+
-		`"errors":{"invalid_argument":"StubError","timed_out":"StubTimeout","full":"StubFull"},"serial":true,"mood":0.5}}`+"\n", jsonList(systems), jsonList(surface.Features))
+		`"errors":{"invalid_argument":"StubError","timed_out":"StubTimeout","full":"StubFull"},"serial":true,"mood":0.5}}`+"\n", jsonList(systems), jsonList(modelled))
 }
+
+var modelled = slices.DeleteFunc(slices.Clone(surface.Features), func(f string) bool { return slices.Contains(surface.UnmodelledFeatures, f) })
 
 func jsonList(names []string) string { return strings.ReplaceAll(fmt.Sprintf("%q", names), " ", ",") }
 

@@ -1,0 +1,33 @@
+package corpus_test
+
+import (
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/stretchr/testify/assert"
+)
+
+func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
+	for step, needs := range map[string][]string{
+		`{call: [log, 1], returns: [service ended]}`:                 {"services"},
+		`{call: [log, 1], returns: ["records were not handled: 2"]}`: {"services", "close_warning"},
+		`{call: [start, [topics]], returns: null}`:                   {"describe", "services"},
+	} {
+		c := read(t, withStep("event", step))
+		assert.Equal(t, needs, c.Needs, step)
+		assert.False(t, c.IsModelled(), step)
+	}
+}
+
+func TestLoad_RefusesMistakesAboutServices(t *testing.T) {
+	for rest, problem := range map[string]string{
+		`steps: [{call: [notes, a, 1], returns: [[stop, true]]}]`:                "list expected",
+		`steps: [{call: [notes, a, 1], returns: [[halt, true]]}]`:                "event has no operation halt",
+		`steps: [{call: [notes, a, 1], returns: [[stop]]}]`:                      "note expected",
+		`steps: [{call: [notes, a, 1], returns: [[stop, {raises: late}]]}]`:      "there is no kind of error late",
+		`threads: [[[close]], [[create, t, 1]]], rounds: 1, check: linearizable`: "may only call operations of the reference model",
+	} {
+		_, err := corpus.Load(files("a.yaml", `{system: event, cases: [{id: a, spec: [SV-01], why: b, new: [2], `+rest+`}]}`))
+		assert.ErrorContains(t, err, problem, rest)
+	}
+}
