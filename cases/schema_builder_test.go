@@ -281,8 +281,10 @@ func scalar(t surface.Scalar) object {
 		return tuple(2, list{object{"type": "string"}, object{"description": "The result of this operation, or {raises: KIND}."}})
 	case surface.Entry:
 		return object{"type": "string"}
+	case surface.Thrown:
+		return object{"type": "string", "pattern": "#[0-9]+$|^on_"}
 	case surface.Argument:
-		return object{"anyOf": list{array(ref("integer"), nil), ref("string")}}
+		return object{"anyOf": list{array(ref("integer"), nil), scalar(surface.Thrown)}}
 	}
 	panic("the schema has no form for " + t.String())
 }

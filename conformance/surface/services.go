@@ -25,8 +25,10 @@ const (
 	// Entry is an entry of the log. A case has its message, and after a colon the value of its key
 	// then, records or callback.
 	Entry Scalar = "log entry"
-	// Argument is what a callback was given: partitions, or the text of an error.
-	Argument Scalar = "list of int32, or string"
+	// Thrown is the text of the adapter's own exception: PAYLOAD#ATTEMPT, or the name of a callback.
+	Thrown Scalar = "thrown text"
+	// Argument is what a callback was given: partitions, or a [Thrown].
+	Argument Scalar = "list of int32, or thrown text"
 )
 
 // Unhandled is the message of the log entry that needs [CloseWarning].
@@ -63,7 +65,7 @@ func serviceOperations() []Operation {
 		count   = Param{"count", Int32}
 		begin   = []Param{label, topic, group, {"rules", List{ServiceRule}}}
 		retries = []Param{member, {"max_attempts", Int32}, {"backoff", Time}}
-		thrown  = Optional{String} // the text of the adapter's own exception
+		thrown  = Optional{Thrown}
 	)
 	return withFeature(Services, []Operation{
 		{Name: "serve", Params: begin, Returns: Null, Options: slices.Concat([]Param{{"workers", Int32}}, retries,
