@@ -303,15 +303,19 @@ broker/docs/troubleshooting.md:
   - starts: 'RuntimeWarning: closed before handlers got all messages'
     fails: |
       py - <<'END'
+      import threading
       from eventbroker import PubSub
+      begun = threading.Event()
       def bill(message):
+          begun.set()
           while True:
               broker.offset("orders", "billing")  # fails when the broker is closed
       with PubSub(dispatcher="lanes") as broker:
           broker.create_topic("orders")
           broker.subscribe("orders", "billing", bill)
-          for _ in range(37):
+          for _ in range(1 + 37):  # the message of a running handler is not counted
               broker.publish("orders", "a")
+          begun.wait()
       raise SystemExit(1)
       END
     also:
