@@ -91,6 +91,7 @@ TEST(Error, ForkedChildThrowsForLoopsAndServices) {
         EXPECT_EQ(in_child([&] {
                       eventbroker::Service inherited(std::move(service)); // its destructor runs in the child
                       EXPECT_NE(thrown<eventbroker::forked_error>([&] { inherited.stop(); }), "");
+                      EXPECT_NE(thrown<eventbroker::forked_error>([&] { inherited.wait(); }), "");
                       EXPECT_NE(thrown<eventbroker::forked_error>([&] { inherited.wait_idle(); }), "");
                       EXPECT_NE(thrown<eventbroker::forked_error>([&] { record.ack(); }), "");
                       EXPECT_NE(thrown<eventbroker::forked_error>([&] {

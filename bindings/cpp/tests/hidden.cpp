@@ -31,4 +31,8 @@ std::vector<const std::type_info *> error_types() {
 
 int handlers_entered() { return eventbroker::detail::handlers_entered; }
 
+std::pair<std::uint64_t, std::int64_t> caller() {
+    return {eventbroker::detail::current_service, eventbroker::detail::current_delivery};
+}
+
 } // namespace hidden

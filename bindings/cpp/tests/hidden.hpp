@@ -1,7 +1,9 @@
 // A shared library that is compiled with hidden visibility.
 #pragma once
 
+#include <cstdint>
 #include <typeinfo>
+#include <utility>
 #include <vector>
 
 namespace hidden {
@@ -22,6 +24,9 @@ std::vector<const std::type_info *> error_types();
 
 /// Returns how many handlers this thread is running, according to the library.
 int handlers_entered();
+
+/// Returns the service and the delivery that this thread handles, according to the library.
+std::pair<std::uint64_t, std::int64_t> caller();
 
 #pragma GCC visibility pop
 

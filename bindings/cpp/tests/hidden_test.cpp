@@ -1,6 +1,7 @@
 // A program and its shared library use the same error types, although both are compiled with hidden visibility.
 #include "hidden.hpp"
 
+#include <eventbroker/event.hpp>
 #include <eventbroker/pubsub.hpp>
 #include <gtest/gtest.h>
 
@@ -33,6 +34,16 @@ TEST(Hidden, SharesTheHandlerCount) {
     broker.publish("t", "x");
     EXPECT_EQ(broker.drain(), 1);
     EXPECT_EQ(hidden::handlers_entered(), 0);
+}
+
+TEST(Hidden, SharesTheCaller) {
+    eventbroker::EventBroker broker(1);
+    broker.create("t", 1);
+    broker.send("t", "x");
+    std::pair<std::uint64_t, std::int64_t> caller;
+    broker.serve("t", "g", [&](const auto &) { caller = hidden::caller(); }).drain();
+    EXPECT_NE(caller.first, 0U);
+    EXPECT_NE(caller.second, 0);
 }
 
 } // namespace

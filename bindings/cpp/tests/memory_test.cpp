@@ -120,9 +120,7 @@ TEST(Memory, NextReturnsWhatItHasSettled) {
 TEST(Memory, LoopNeedsNoMemoryForARecord) {
     EventBroker broker(10);
     broker.create("t", 1);
-    EXPECT_GE(failures_until_success([&] { (void)broker.consume("t", "g"); }), 2);
     eventbroker::Records records = broker.consume("t", "g");
-    EXPECT_EQ(broker.describe("t").groups.at(0).members.size(), 1U) << "a failed call has joined";
     for (const std::size_t size : {1U, 1000U, 1024U}) {
         EXPECT_GE(broker.publish("t", 0, std::string(size, 'x')), 0);
     }
@@ -193,6 +191,7 @@ TEST(Memory, FailedJoinHasNoEffect) {
     ASSERT_EQ(broker.poll("t", "g", "a", 1).size(), 1U);
     allowance = 0;
     EXPECT_THROW(broker.join("t", "g", "A"), std::bad_alloc);
+    EXPECT_THROW(broker.join_with("t", "g", "A"), std::bad_alloc);
     allowance = -1;
     EXPECT_TRUE(broker.ack("t", "g", "a", 0, 0)) << "the member has joined";
 }

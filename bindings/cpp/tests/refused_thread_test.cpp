@@ -125,6 +125,7 @@ TEST(RefusedThread, WorkerThatCannotBeReplacedLosesNoRecord) {
     });
     EXPECT_TRUE(eventually([&] { return broker.describe("t").groups.at(0).members.empty(); }));
     allowance = -1;
+    EXPECT_THROW(service.wait(), std::system_error);
     EXPECT_THROW(service.wait_idle(), std::runtime_error);
     for (const eventbroker::HeldRecord &record : broker.consume("t", "g")) {
         EXPECT_EQ(record.attempt, 2);

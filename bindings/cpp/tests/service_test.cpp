@@ -1,4 +1,4 @@
-// Services of EventBroker::serve.
+// Services of EventBroker::serve: threads, exceptions and destructors. The corpus has the rules of all languages.
 #include "seen.hpp"
 #include "throws.hpp"
 
@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cstdlib>
+#include <iostream>
 #include <optional>
 
 namespace {
@@ -23,6 +25,8 @@ ServeOptions quiet(std::int64_t workers = 1, std::int64_t max_attempts = 3) {
     options.on_error = [](const HeldRecord &, const std::exception_ptr &) {};
     return options;
 }
+
+void ignore(const HeldRecord &) {}
 
 EventBroker with_records(int partitions) {
     EventBroker broker(1000);
@@ -70,48 +74,60 @@ TEST(Service, SettlesTheRecordAsTheHandlerEnds) {
     EXPECT_TRUE(broker.describe("t").groups.at(0).members.empty());
 }
 
-TEST(Service, StopReturnsTheRecordsOfLateHandlers) {
-    EventBroker broker = with_records(2);
-    Event began;
-    Event go_on;
-    std::atomic<bool> ended{false};
-    const auto handler = [&](const HeldRecord &record) {
-        if (record.payload == "0") {
-            began.set();
-            go_on.wait();
-            EXPECT_TRUE(record.revoked());
-            ended = true;
-        }
+TEST(Service, CountsAFailureThatCannotBePrinted) {
+    struct Nameless : std::exception {
+        const char *what() const noexcept override { return nullptr; }
     };
-    {
-        Service service = broker.serve("t", "g", handler, {2, 3, 0ms, "m"});
-        began.wait();
-        EXPECT_TRUE(eventually([&] { return broker.describe("t").partitions[1].retained == 0; }));
-        for (int call = 0; call < 2; ++call) {
-            const std::vector<HeldRecord> late = service.stop(1ms);
-            ASSERT_EQ(late.size(), 1U);
-            EXPECT_EQ(late[0].payload, "0");
-        }
-        for (const HeldRecord &record : broker.consume("t", "g", {3, 0ms, std::nullopt, "m"})) {
-            EXPECT_EQ(record.attempt, 1);
-            go_on.set();
-            EXPECT_TRUE(service.stop().empty());
-            EXPECT_TRUE(record.ack()) << "the late handler has settled it, or removed the new member";
-            break;
-        }
-    }
-    EXPECT_TRUE(ended);
+    struct Broken : std::streambuf {
+        int_type overflow(int_type) override { throw 17; }
+    } broken;
+    EventBroker broker = with_records(1);
+    std::streambuf *const original = std::cerr.rdbuf(&broken);
+    std::cerr.exceptions(std::ios::badbit);
+    broker.serve("t", "g", [](const HeldRecord &) { throw Nameless(); }, {1, 2, 0ms}).drain();
+    std::cerr.rdbuf(original);
+    std::cerr.exceptions(std::ios::goodbit);
+    EXPECT_EQ(broker.dead_letters("t", "g").at(0).attempt, 2);
 }
 
-TEST(Service, DrainHandlesAllRecordsFirst) {
-    EventBroker broker = with_records(9);
-    std::atomic<int> handled{0};
-    const auto fails_first = [&](const HeldRecord &record) {
-        record.attempt == 1 ? static_cast<void>(record.retry()) : static_cast<void>(++handled);
+TEST(Service, GoesOnIfACallbackEndsItsThread) {
+    EventBroker broker = with_records(1);
+    Event assigned;
+    std::atomic<int> revoked{0};
+    ServeOptions options;
+    options.on_assigned = [&](const auto &) {
+        assigned.set();
+        pthread_exit(nullptr);
     };
-    Service service = broker.serve("t", "g", fails_first, {2, 3, 1ms});
-    EXPECT_TRUE(service.drain().empty());
-    EXPECT_EQ(handled, 9);
+    options.on_revoked = [&](const auto &) {
+        ++revoked;
+        pthread_exit(nullptr);
+    };
+    Service service = broker.serve("t", "g", ignore, options);
+    assigned.wait();
+    service.close();
+    EXPECT_EQ(revoked, 1);
+}
+
+TEST(Service, LateRecordsOutliveIt) {
+    EventBroker broker(1);
+    broker.create("t", 2);
+    broker.send("t", "a", {"key", {}, 0});
+    broker.send("t", "bb", {"", {{"name", "value"}}, 1});
+    std::vector<HeldRecord> late;
+    {
+        Event go_on;
+        std::atomic<int> inside{0};
+        Service service = broker.serve("t", "g", [&](const HeldRecord &) { ++inside, go_on.wait(); }, {2});
+        EXPECT_TRUE(eventually([&] { return inside == 2; }));
+        late = service.stop(0ms);
+        go_on.set();
+    }
+    ASSERT_EQ(late.size(), 2U);
+    EXPECT_EQ(late[0].topic + late[0].payload + late[0].attributes.key(), "takey");
+    EXPECT_EQ(late[1].payload + late[1].attributes.header("name"), "bbvalue");
+    EXPECT_FALSE(late[0].ack());
+    EXPECT_TRUE(late[1].revoked());
 }
 
 TEST(Service, DestructorWaitsForLateHandlers) {
@@ -130,84 +146,127 @@ TEST(Service, DestructorWaitsForLateHandlers) {
     EXPECT_TRUE(ended);
 }
 
-TEST(Service, HandlersStopTheService) {
-    EventBroker broker = with_records(3);
-    std::atomic<int> inside{0};
-    std::atomic<Service *> running{nullptr};
-    Service service = broker.serve("t", "g",
-                                   [&](const HeldRecord &) {
-                                       ++inside;
-                                       EXPECT_TRUE(eventually([&] { return inside == 3 && running != nullptr; }));
-                                       EXPECT_TRUE(running.load()->stop().empty());
-                                   },
-                                   {3});
-    running = &service;
-    EXPECT_TRUE(eventually([&] { return broker.describe("t").groups.at(0).members.empty(); }));
-    for (const auto &partition : broker.describe("t").partitions) {
-        EXPECT_EQ(partition.retained, 0) << "a record was not acknowledged";
-    }
-}
-
-// A handler that calls exit() does this to a static Service.
-TEST(Service, EndsIfAHandlerDestroysIt) {
-    EventBroker broker = with_records(1);
-    Event created;
-    Event destroyed;
-    std::optional<Service> service;
-    ServeOptions options;
-    options.on_revoked = [](const auto &) {};
-    service = broker.serve(
-        "t", "g",
-        [&](const HeldRecord &record) {
-            created.wait();
-            service.reset();
-            EXPECT_TRUE(record.revoked());
-            destroyed.set();
-        },
-        options);
-    created.set();
-    destroyed.wait();
-    EXPECT_TRUE(broker.describe("t").groups.at(0).members.empty());
-}
-
-TEST(Service, WaitIdleThrowsTheFirstError) {
-    EventBroker broker = with_records(1);
-    ServeOptions options = quiet();
-    options.backoff = 24h;
-    Service service = broker.serve(
-        "t", "g", [](const HeldRecord &) { throw std::domain_error("no route"); }, options);
-    EXPECT_EQ(thrown<std::domain_error>([&] { service.wait_idle(); }), "no route");
-    EXPECT_NE(thrown<eventbroker::timed_out_error>([&] { service.wait_idle(20ms); }), "");
-    broker.delete_topic("t");
-    EXPECT_TRUE(refuses("topic", [&] { service.wait_idle(); }));
-}
-
-TEST(Service, ReportsRebalances) {
-    using Partitions = std::vector<std::int32_t>;
-    for (const bool leaves_during_a_report : {false, true}) {
-        EventBroker broker = with_records(2);
-        std::vector<Partitions> changes;
-        Event assigned;
-        Event left;
-        ServeOptions options;
-        options.on_assigned = [&](const Partitions &partitions) {
-            changes.push_back(partitions);
-            assigned.set();
-            if (leaves_during_a_report) {
-                left.wait();
+TEST(Service, EndsIfAHandlerOrACallbackDestroysIt) {
+    for (const std::string who : {"handler", "on_error", "on_assigned", "on_revoked"}) {
+        EventBroker broker = with_records(1);
+        Event created;
+        Event destroyed;
+        std::optional<Service> service;
+        const auto destroy_in = [&, who](const char *place) {
+            if (who == place) {
+                created.wait();
+                service.reset();
+                destroyed.set();
             }
         };
-        options.on_revoked = [&](const Partitions &partitions) { changes.push_back(partitions); };
-        options.member = "m";
-        std::optional<Service> service = broker.serve(
-            "t", "g", [](const HeldRecord &) {}, options);
-        assigned.wait();
-        service->stop();
-        const eventbroker::Consumer next = broker.topic("t").join("g", "m");
-        left.set();
-        service.reset(); // does not wait for the next member with this name
-        EXPECT_EQ(changes, (std::vector<Partitions>{{0, 1}, {0, 1}}));
+        ServeOptions options{2, 1, 0ms, "m"};
+        options.on_error = [=](const auto &, const auto &) { destroy_in("on_error"); };
+        options.on_assigned = [=](const auto &) { destroy_in("on_assigned"); };
+        options.on_revoked = [=](const auto &) { destroy_in("on_revoked"); };
+        service = broker.serve(
+            "t", "g", [=](const HeldRecord &) { destroy_in("handler"), throw 17; }, options);
+        if (who == "on_revoked") {
+            service->stop(0ms);
+        }
+        created.set();
+        destroyed.wait();
+        EXPECT_TRUE(broker.describe("t").groups.at(0).members.empty()) << who;
     }
+}
+
+TEST(Service, EndsIfAHandlerThatItWaitsForDestroysIt) {
+    EventBroker broker = with_records(1);
+    Event created;
+    Event began;
+    std::optional<Service> first, second;
+    first = broker.serve("t", "g", [&](const HeldRecord &) {
+        created.wait();
+        began.wait();
+        second->close();
+    });
+    second = broker.serve("t", "h", [&](const HeldRecord &) {
+        began.set();
+        created.wait();
+        EXPECT_TRUE(eventually([&] { return !second->running(); }));
+        first.reset();
+    });
+    created.set();
+    second->wait(hang_limit);
+    broker.wait_idle("t", "g", hang_limit); // the handler of the destroyed service still counts
+}
+
+TEST(Service, WaitIdleThrowsTheExceptionOfTheHandler) {
+    EventBroker broker = with_records(1);
+    Service service = broker.serve(
+        "t", "g", [](const HeldRecord &) { throw std::domain_error("no route"); }, quiet());
+    EXPECT_EQ(thrown<std::domain_error>([&] { service.wait_idle(hang_limit); }), "no route");
+}
+
+TEST(Service, HasEndedAfterAMove) {
+    EventBroker broker = with_records(1);
+    Service moved = broker.serve("t", "g", ignore);
+    const Service service = std::move(moved);
+    moved.close();
+    moved.wait();
+    EXPECT_FALSE(moved.running());
+    EXPECT_THROW(moved.wait_idle(), eventbroker::closed_error);
+    EXPECT_TRUE(service.running());
+}
+
+/// Expects that the program ends with the code 0, and that all its output matches the pattern.
+void expect_output(void (*program)(), const char *pattern) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
+    EXPECT_EXIT(program(), testing::ExitedWithCode(0), pattern);
+}
+
+constexpr const char *two_unhandled = "^eventbroker: records were not handled: records=2 [^\n]*\n$";
+
+TEST(Exit, ReportsTheRecordsOfOpenBrokers) {
+    expect_output(
+        [] {
+            EventBroker broker = with_records(2);
+            (void)broker.consume("t", "g");
+            std::exit(0);
+        },
+        two_unhandled);
+}
+
+std::optional<EventBroker> static_broker;
+std::optional<Service> static_service;
+
+TEST(Exit, ReportsOnceIfAHandlerCallsIt) {
+    expect_output(
+        [] {
+            Event created;
+            static_broker = with_records(2);
+            static_service = static_broker->serve("t", "g", [&](const HeldRecord &) { created.wait(), std::exit(0); });
+            created.set();
+            std::this_thread::sleep_for(hang_limit);
+        },
+        two_unhandled);
+}
+
+/// Handles the records of its broker when it is destroyed, but leaves the broker open.
+struct HandlesAtExit {
+    ~HandlesAtExit() {
+        if (broker != nullptr) {
+            broker->serve("t", "g", ignore).drain();
+            std::cerr << "handled";
+        }
+    }
+
+    EventBroker *broker = nullptr;
+} handles_at_exit;
+
+TEST(Exit, ReportsAfterTheDestructorsOfStaticObjects) {
+    expect_output(
+        [] {
+            EventBroker broker = with_records(2);
+            (void)broker.consume("t", "g");
+            handles_at_exit.broker = &broker;
+            std::exit(0);
+        },
+        "^handled$");
 }
 
 TEST(Service, LeavesALaterMemberOfItsNameAlone) {
@@ -222,20 +281,11 @@ TEST(Service, LeavesALaterMemberOfItsNameAlone) {
 
 TEST(Service, RefusesWrongOptions) {
     EventBroker broker = with_records(1);
-    const auto handler = [](const HeldRecord &) {};
-    const std::pair<const char *, ServeOptions> wrong[] = {
-        {"workers", {0}},          {"workers", {1025}},         {"max_attempts", {1, -1}},
-        {"backoff", {1, 3, -1ms}}, {"member", {1, 3, 0ms, ""}},
-    };
-    for (const auto &[option, options] : wrong) {
-        EXPECT_TRUE(refuses(option, [&, &given = options] { (void)broker.serve("t", "g", handler, given); }));
-    }
+    EXPECT_TRUE(refuses("workers", [&] { (void)broker.serve("t", "g", ignore, {0}); }));
+    EXPECT_TRUE(refuses("group", [&] { (void)broker.serve("t", nullptr, ignore); }));
     EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", nullptr); }));
     EXPECT_TRUE(broker.groups("t").empty()) << "a member has joined";
-    EXPECT_TRUE(refuses("timeout", [&] { broker.serve("t", "g", handler).stop(-1ms); }));
-    broker.join("t", "g", "m");
-    EXPECT_TRUE(refuses("member", [&] { (void)broker.serve("t", "g", handler, {1, 3, 0ms, "m"}); }));
-    EXPECT_TRUE(refuses("member", [&] { (void)broker.consume("t", "g", {3, 0ms, std::nullopt, "m"}); }));
+    EXPECT_TRUE(refuses("timeout", [&] { broker.serve("t", "g", ignore).stop(-1ms); }));
 }
 
 } // namespace

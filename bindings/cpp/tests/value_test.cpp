@@ -102,4 +102,25 @@ TEST(Value, Prints) {
     EXPECT_EQ(printed(Member{"m1", {"orders"}, std::nullopt}), R"(Member("m1", ["orders"], null))");
 }
 
+TEST(Value, PrintsOnlyTheBeginningOfLongTexts) {
+    const std::string fits(100, 'x'), longer(5000, 'x'), cut = '"' + fits + "\"... (5000 bytes)";
+    EXPECT_EQ(printed(BrokerRecord{"t", 0, 1, fits}), "BrokerRecord(\"t\", 0, 1, \"" + fits + "\")");
+    EXPECT_EQ(printed(Header{"n", fits.substr(1) + "ä"}), "Header(\"n\", \"" + fits.substr(1) + "\"... (101 bytes))");
+    std::vector<std::string> lines{printed(BrokerRecord{"t", 0, 1, longer}),
+                                   printed(ConsumerRecord{"t", 0, 1, longer, 1, 1}),
+                                   printed(Delivery{"t", 1, longer, 1}), printed(DeadLetter{"t", 1, longer, 1}),
+                                   printed(Message{"t", 1, longer, 1})};
+    EventBroker broker(1, {20000});
+    broker.create("t", 1);
+    broker.send("t", longer, {longer, {{"n", longer}}});
+    for (const HeldRecord &record : broker.consume("t", "g", {3, 0ms, 0ms})) {
+        lines.push_back(printed(record));
+    }
+    ASSERT_EQ(lines.size(), 6U);
+    for (const std::string &line : lines) {
+        EXPECT_NE(line.find(cut), std::string::npos) << line;
+        EXPECT_EQ(line.find(fits + "x"), std::string::npos) << line;
+    }
+}
+
 } // namespace

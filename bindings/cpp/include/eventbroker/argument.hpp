@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -106,6 +107,11 @@ inline std::chrono::milliseconds check_time(const char *option, std::chrono::mil
         refuse(option, std::to_string(time.count()) + " ms is outside 0 through 24 hours");
     }
     return time;
+}
+
+/// Returns the timeout for the C interface: milliseconds, or -1 for no limit.
+inline std::int64_t check_timeout(std::optional<std::chrono::milliseconds> timeout) {
+    return timeout ? check_time("timeout", *timeout).count() : -1;
 }
 
 } // namespace detail

@@ -21,7 +21,7 @@
 namespace eventbroker {
 
 namespace detail {
-class Hand;
+class RecordBuffer;
 
 /// A frame that eb_event_send describes.
 struct AttributesFrame {
@@ -43,7 +43,7 @@ struct Header {
 
 /// Prints Header("traceparent", "00-…").
 inline std::ostream &operator<<(std::ostream &out, const Header &header) {
-    return out << "Header(" << detail::Printed{header.name} << ", " << detail::Printed{header.value} << ")";
+    return out << "Header(" << detail::Excerpt{header.name} << ", " << detail::Excerpt{header.value} << ")";
 }
 
 /// The key, the headers and the time of a record. A record that was not published with send() has none of them.
@@ -89,7 +89,7 @@ class Attributes {
     friend bool operator!=(const Attributes &a, const Attributes &b) { return !(a == b); }
 
   private:
-    friend detail::Hand;
+    friend detail::RecordBuffer;
 
     void assign(std::string_view frame) {
         frame_.resize(detail::words_of(frame.size()));
@@ -103,7 +103,7 @@ class Attributes {
 
 /// Prints Attributes("customer-7", [Header("traceparent", "00-…")], 1700000000000).
 inline std::ostream &operator<<(std::ostream &out, const Attributes &attributes) {
-    return out << "Attributes(" << detail::Printed{attributes.key()} << ", " << detail::Printed{attributes.headers()}
+    return out << "Attributes(" << detail::Excerpt{attributes.key()} << ", " << detail::Printed{attributes.headers()}
                << ", " << attributes.time().time_since_epoch().count() << ")";
 }
 

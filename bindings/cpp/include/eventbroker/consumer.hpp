@@ -36,8 +36,6 @@ class Topic;
 
 namespace detail {
 
-class Member;
-
 /// An atomic number that can be moved.
 struct MovableNumber : std::atomic<std::int64_t> {
     using std::atomic<std::int64_t>::atomic;
@@ -127,7 +125,6 @@ class Consumer : public detail::DeprecatedConsumer {
 
   private:
     friend Topic;
-    friend detail::Member;
 
     Consumer(std::uint64_t handle, std::string topic) noexcept
         : DeprecatedConsumer(handle, true), topic_(std::move(topic)) {}
@@ -135,16 +132,7 @@ class Consumer : public detail::DeprecatedConsumer {
     Rebalance wait_for_rebalance(std::int64_t timeout) {
         std::uint64_t revoked = 0, assigned = 0;
         detail::check(eb_event_consumer_next_rebalance(handle(), timeout, &revoked, &assigned));
-        const auto partitions = [](std::uint64_t set) {
-            std::vector<std::int32_t> list;
-            for (std::int32_t p = 0; set != 0; ++p, set >>= 1U) {
-                if ((set & 1U) != 0) {
-                    list.push_back(p);
-                }
-            }
-            return list;
-        };
-        return {partitions(revoked), partitions(assigned)};
+        return {detail::partitions_of(revoked), detail::partitions_of(assigned)};
     }
 
     Taken take(decltype(eb_event_consumer_next) *function, const std::vector<Settlement> &settlements,

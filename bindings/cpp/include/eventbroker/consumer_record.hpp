@@ -39,7 +39,7 @@ struct ConsumerRecord {
 /// Prints ConsumerRecord("orders", 0, 17, "payload", 1, 42).
 inline std::ostream &operator<<(std::ostream &out, const ConsumerRecord &record) {
     out << "ConsumerRecord(" << detail::Printed{record.topic} << ", " << record.partition << ", " << record.offset
-        << ", " << detail::Printed{record.payload} << ", " << record.attempt << ", " << record.delivery;
+        << ", " << detail::Excerpt{record.payload} << ", " << record.attempt << ", " << record.delivery;
     return detail::print_end(out, record.attributes);
 }
 
@@ -49,7 +49,8 @@ enum class Outcome {
     retry = EB_EVENT_RETRY,     ///< the attempt has failed: the record is delivered again
     reject = EB_EVENT_REJECT,   ///< the attempt has failed: the record becomes a dead letter, and the group continues
     release = EB_EVENT_RELEASE, ///< there was no attempt: the record is delivered again, with the same attempt
-    keep = EB_EVENT_KEEP        ///< nothing changes: the result says whether the delivery is still in flight
+    keep = EB_EVENT_KEEP,       ///< nothing changes: the result says whether the delivery is still in flight
+    fail = EB_EVENT_FAIL        ///< the attempt has failed: the rules of EventBroker::join_with choose retry or reject
 };
 
 /// Settles a delivery, except with Outcome::keep. A ConsumerRecord converts to a Settlement that acknowledges it.
@@ -65,7 +66,7 @@ struct Settlement {
     Outcome outcome;
 
     /// How long Consumer::next then takes nothing from the partition for this group, up to 24 h. With
-    /// Outcome::keep it must be 0.
+    /// Outcome::keep and Outcome::fail it must be 0.
     std::chrono::milliseconds rest;
 };
 
@@ -75,7 +76,7 @@ struct Taken {
 
     /// For each settlement 1, or still in flight with Outcome::keep; or 0 if that delivery had ended before; or -1 if
     /// there was no room for another dead letter. In the last case, the record will be delivered again, after at least
-    /// a second.
+    /// a second. It is 2 if the rules of the member have turned Outcome::fail or Outcome::retry into a dead letter.
     std::vector<std::int32_t> settled;
 };
 
@@ -86,6 +87,16 @@ struct Rebalance {
 };
 
 namespace detail {
+
+/// Appends the partitions whose bits are set to the list, and returns it.
+inline std::vector<std::int32_t> partitions_of(std::uint64_t set, std::vector<std::int32_t> list = {}) {
+    for (std::int32_t p = 0; set != 0; ++p, set >>= 1U) {
+        if ((set & 1U) != 0) {
+            list.push_back(p);
+        }
+    }
+    return list;
+}
 
 /// Returns the records in a buffer that the C interface has written.
 inline std::vector<ConsumerRecord> read_records(Text topic, const eb_event_consumer_record *frame, std::int64_t count) {

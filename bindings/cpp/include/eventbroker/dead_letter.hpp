@@ -1,6 +1,8 @@
 /// dead_letter.hpp - DeadLetter: what a MessageBroker and a PubSub return for messages that they gave up.
 #pragma once
 
+#include <eventbroker/print.hpp>
+
 #include <cstdint>
 #include <iomanip>
 #include <ostream>
@@ -27,7 +29,8 @@ struct DeadLetter {
 /// Prints DeadLetter("orders", 17, "payload", 3, "no such order").
 inline std::ostream &operator<<(std::ostream &out, const DeadLetter &letter) {
     return out << "DeadLetter(" << std::quoted(letter.topic) << ", " << letter.offset << ", "
-               << std::quoted(letter.payload) << ", " << letter.attempts << ", " << std::quoted(letter.error) << ")";
+               << detail::Excerpt{letter.payload} << ", " << letter.attempts << ", " << std::quoted(letter.error)
+               << ")";
 }
 
 } // namespace eventbroker

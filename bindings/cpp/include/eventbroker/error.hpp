@@ -87,11 +87,6 @@ class [[gnu::visibility("default")]] unknown_outcome_error : public std::runtime
 
 namespace detail {
 
-/// Returns whether the status says that a cluster has not answered.
-constexpr bool is_outage(std::int64_t status) noexcept {
-    return status == EB_UNREACHABLE || status == EB_TIMED_OUT || status == EB_UNKNOWN_OUTCOME;
-}
-
 /// Returns the message of the last call that failed in this thread. If there is none, describes the status.
 inline std::string message(std::int64_t status) {
     const std::int64_t size = eb_last_error(nullptr, 0);

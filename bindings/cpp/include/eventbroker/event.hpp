@@ -19,6 +19,7 @@
 #include <eventbroker/error.hpp>
 #include <eventbroker/frame.hpp>
 #include <eventbroker/handle.hpp>
+#include <eventbroker/log.hpp>
 #include <eventbroker/options.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
@@ -37,6 +38,14 @@
 #include <vector>
 
 namespace eventbroker {
+
+namespace detail {
+/// It has default visibility, because GCC otherwise warns about EventBroker with -fvisibility-inlines-hidden.
+[[gnu::visibility("default")]] inline void close_event_broker(std::uint64_t broker) noexcept {
+    report_unhandled(broker);
+    eb_event_close(broker);
+}
+} // namespace detail
 
 /// An in-process event broker. A topic consists of partitions, which are bounded logs. The members of a
 /// consumer group divide the partitions among them, poll records in order, and acknowledge them or have them
@@ -59,7 +68,10 @@ namespace eventbroker {
 ///
 /// Workers that wait for records, retry them and give up use consume() or serve(). If you use the same names many
 /// times, look them up once with topic() and Topic::consumer().
-class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
+///
+/// If a group with a service or a loop has not handled all records, close(), the destructor or the end of the process
+/// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A cluster keeps its records.
+class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker> {
   public:
     using Options = BrokerOptions;
 
@@ -100,6 +112,19 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
             return eb_event_join(handle(), topic.data(), topic.size(), group.data(), group.size(), member.data(),
                                  member.size(), partitions, room);
         });
+    }
+
+    /// Does the same as join() for a new member that has rules for failed attempts. In Consumer::next, Outcome::fail
+    /// then retries a record after the back-off, and Outcome::retry after its own rest. In the last attempt, both make
+    /// the record a dead letter. Throws std::invalid_argument if the member is already in the group.
+    std::vector<std::int32_t> join_with(Text topic, Text group, Text member, const JoinOptions &options = {}) {
+        std::vector<std::int32_t> partitions;
+        partitions.reserve(EB_EVENT_MAX_PARTITIONS); // otherwise std::bad_alloc could hide that the member has joined
+        const eb_event_rules rules{sizeof rules, options.max_attempts, options.backoff.count()};
+        std::uint64_t set = 0;
+        detail::check(eb_event_join_with(handle(), topic.data(), topic.size(), group.data(), group.size(),
+                                         member.data(), member.size(), &rules, &set));
+        return detail::partitions_of(set, std::move(partitions));
     }
 
     /// Removes the member from the group, divides the partitions among the remaining members as join() does, and
@@ -296,7 +321,7 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     /// your work is done. The loop ends after Records::stop(), after ConsumeOptions::timeout, and if the broker is
     /// closed. It throws std::invalid_argument if the member was removed or the topic deleted.
     [[nodiscard]] Records consume(Text topic, Text group, const ConsumeOptions &options = {}) {
-        return Records(this->topic(topic), group, options);
+        return Records(handle(), topic, group, options);
     }
 
     /// Joins the group as a new member, and starts threads that call the handler with the records of the topic:
@@ -310,8 +335,8 @@ class EventBroker : public detail::Owner<EventBroker, eb_event_close> {
     ///
     /// Throws std::system_error if the system has no thread left.
     [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler, ServeOptions options = {}) {
-        return Service(std::make_shared<detail::Crew>(handle(), this->topic(topic), group, std::move(handler),
-                                                      std::move(options)));
+        return Service(
+            std::make_shared<detail::Workers>(handle(), topic, group, std::move(handler), std::move(options)));
     }
 
     /// Looks up a topic once, for many calls.

@@ -1,6 +1,8 @@
 /// handler.hpp - the handlers of a PubSub.
 #pragma once
 
+#include <eventbroker/print.hpp>
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -34,7 +36,7 @@ struct Message {
 /// Prints Message("orders", 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const Message &message) {
     return out << "Message(" << std::quoted(message.topic) << ", " << message.offset << ", "
-               << std::quoted(message.payload) << ", " << message.attempt << ")";
+               << detail::Excerpt{message.payload} << ", " << message.attempt << ")";
 }
 
 /// Processes a message and returns true to confirm it. If it returns false or throws, the attempt has failed and

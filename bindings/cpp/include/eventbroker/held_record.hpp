@@ -13,21 +13,22 @@
 #include <eventbroker/attributes.hpp>
 #include <eventbroker/consumer_record.hpp>
 #include <eventbroker/error.hpp>
+#include <eventbroker/log.hpp>
 #include <eventbroker/member.hpp>
 #include <eventbroker/print.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <memory>
 #include <ostream>
 #include <string>
-#include <string_view>
-#include <utility>
+#include <vector>
 
 namespace eventbroker {
 
 namespace detail {
-class Hand;
+class RecordBuffer;
 }
 
 /// A record that your code is handling, in a loop over EventBroker::consume or in a handler of EventBroker::serve. The
@@ -56,116 +57,110 @@ class HeldRecord {
 
     /// Counts a failed attempt: the record is delivered again after the back-off, or after the rest, up to 24 h. If
     /// this was the last attempt, it becomes a dead letter.
-    bool retry() const { return settle(failure()); }
-    bool retry(std::chrono::milliseconds rest) const {
-        detail::check_time("rest", rest);
-        return member_->rest_after(attempt) ? settle(Outcome::retry, rest) : reject();
-    }
+    bool retry() const { return settle(Outcome::fail); }
+    bool retry(std::chrono::milliseconds rest) const { return settle(Outcome::retry, rest); }
 
     /// Makes the record a dead letter now; see EventBroker::dead_letters.
     bool reject() const { return settle(Outcome::reject); }
 
     /// Gives the record back without counting an attempt. It is delivered again after the rest, up to 24 h.
-    bool release(std::chrono::milliseconds rest = {}) const {
-        return settle(Outcome::release, detail::check_time("rest", rest));
-    }
+    bool release(std::chrono::milliseconds rest = {}) const { return settle(Outcome::release, rest); }
 
   private:
-    friend detail::Hand;
+    friend detail::RecordBuffer;
 
     HeldRecord() = default;
 
-    [[nodiscard]] eb_event_settlement settlement(Outcome outcome, std::chrono::milliseconds rest = {}) const noexcept {
-        return {partition, delivery_, static_cast<std::int64_t>(outcome), rest.count(), 0};
-    }
-
-    [[nodiscard]] eb_event_settlement failure() const noexcept {
-        const auto rest = member_->rest_after(attempt);
-        return rest ? settlement(Outcome::retry, *rest) : settlement(Outcome::reject);
-    }
-
     [[nodiscard]] bool settle(Outcome outcome, std::chrono::milliseconds rest = {}) const {
-        return settle(settlement(outcome, rest));
+        const std::int64_t result = eb_event_service_settle(service_, delivery_, static_cast<std::int64_t>(outcome),
+                                                            rest.count(), detail::Log().entry());
+        return result != EB_CLOSED && detail::check(result) == 1; // a record may outlive its service
     }
 
-    [[nodiscard]] bool settle(eb_event_settlement done) const {
-        const std::int64_t status = member_->settle(done);
-        if (status == EB_CLOSED || status == EB_INVALID_ARGUMENT) { // the member has left, or its topic is deleted
-            return false;
-        }
-        if (detail::is_outage(status)) { // does not revoke the record
-            return done.outcome == EB_EVENT_KEEP;
-        }
-        detail::check(status);
-        return done.result != 0;
-    }
-
+    std::uint64_t service_ = 0;
     std::int64_t delivery_ = 0;
-    std::shared_ptr<detail::Member> member_;
 };
 
 /// Prints HeldRecord("orders", 0, 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const HeldRecord &record) {
     out << "HeldRecord(" << detail::Printed{record.topic} << ", " << record.partition << ", " << record.offset << ", "
-        << detail::Printed{record.payload} << ", " << record.attempt;
+        << detail::Excerpt{record.payload} << ", " << record.attempt;
     return detail::print_end(out, record.attributes);
 }
 
 namespace detail {
 
 /// Takes one record at a time, always into the same memory, for a loop or a worker.
-class Hand {
+class RecordBuffer {
   public:
-    explicit Hand(std::shared_ptr<Member> member)
-        : size_(member->longest),
+    explicit RecordBuffer(const Member &member)
+        : size_(member.buffer_size),
           frame_(new eb_event_consumer_record[static_cast<std::size_t>(size_) / sizeof(eb_event_consumer_record) + 1]) {
-        record_.topic = member->topic;
+        record_.topic = member.topic;
         record_.payload.reserve(static_cast<std::size_t>(size_)); // so that next() needs no memory
         record_.attributes.frame_.reserve(static_cast<std::size_t>(size_) / sizeof(std::int64_t));
-        record_.member_ = std::move(member);
+        record_.service_ = member.handle;
     }
 
     [[nodiscard]] const HeldRecord &record() const noexcept { return record_; }
+    [[nodiscard]] std::int64_t delivery() const noexcept { return record_.delivery_; } ///< 0 before the first record
 
-    /// Return how to settle the record.
-    [[nodiscard]] eb_event_settlement success() const noexcept { return record_.settlement(Outcome::ack); }
-    [[nodiscard]] eb_event_settlement failure() const noexcept { return record_.failure(); }
-    [[nodiscard]] eb_event_settlement release() const noexcept { return record_.settlement(Outcome::release); }
-
-    /// Settles the record, if there is one, and waits for the next one, at most for the timeout in milliseconds; -1
-    /// means no limit. Returns false if the time is over, after Member::stop(), or if the broker is closed. Throws
-    /// std::invalid_argument if the member was removed or its topic deleted.
-    bool next(eb_event_settlement done, std::int64_t timeout) {
-        const std::int64_t result = record_.member_->next(done, held_, timeout, frame_.get(), size_);
-        held_ = result == 1;
-        if (check(result) == 0) {
+    /// Finishes the record, if there is one, and waits for the next one, at most for the timeout in milliseconds; -1
+    /// means no limit. Returns false if the loop is over.
+    bool next(std::int64_t timeout) {
+        using std::chrono::steady_clock;
+        const auto began = timeout > 0 ? steady_clock::now() : steady_clock::time_point();
+        std::int64_t left = timeout, step = 0;
+        while ((step = eb_event_service_next(record_.service_, delivery(), left, -1, frame_.get(), size_,
+                                             Log().entry())) == EB_EVENT_AGAIN) {
+            if (timeout > 0) {
+                const std::int64_t spent = (steady_clock::now() - began) / std::chrono::milliseconds(1);
+                left = std::max<std::int64_t>(0, timeout - spent);
+            }
+        }
+        if (step == EB_CLOSED || check(step) == EB_EVENT_END) {
             return false;
         }
-        const eb_event_consumer_record &header = frame_[0];
-        record_.partition = header.partition;
-        record_.offset = header.offset;
-        record_.attempt = header.attempt;
-        record_.delivery_ = header.delivery;
-        const std::string_view text(reinterpret_cast<const char *>(&frame_[1]),
-                                    static_cast<std::size_t>(header.payload_len) +
-                                        static_cast<std::size_t>(header.attributes_len));
-        record_.payload = text.substr(0, static_cast<std::size_t>(header.payload_len));
-        record_.attributes.assign(text.substr(static_cast<std::size_t>(header.payload_len)));
+        const char *text = reinterpret_cast<const char *>(&frame_[1]);
+        read(frame_[0], text, record_);
         return true;
     }
 
-    /// Settles the record, if there is one.
-    void settle(eb_event_settlement done) noexcept {
-        if (std::exchange(held_, 0) == 1) {
-            record_.member_->settle_last(done);
+    /// Finishes the record, if there is one, when a loop is left.
+    void finish(eb_event_outcome outcome) const noexcept {
+        eb_event_service_finish(record_.service_, delivery(), outcome, Log().entry());
+    }
+
+    /// Returns the records that eb_event_waiter_late has written.
+    static std::vector<HeldRecord> read_all(const Member &member, const eb_event_consumer_record *frame,
+                                            std::int64_t count) {
+        HeldRecord blank;
+        blank.topic = member.topic;
+        blank.service_ = member.handle;
+        std::vector<HeldRecord> records(static_cast<std::size_t>(count), blank);
+        const char *text = reinterpret_cast<const char *>(frame + count);
+        for (HeldRecord &record : records) {
+            read(*frame++, text, record);
         }
+        return records;
     }
 
   private:
+    /// Fills the record, and moves text behind its payload and its attributes.
+    static void read(const eb_event_consumer_record &header, const char *&text, HeldRecord &record) {
+        record.partition = header.partition;
+        record.offset = header.offset;
+        record.attempt = header.attempt;
+        record.delivery_ = header.delivery;
+        record.payload.assign(text, static_cast<std::size_t>(header.payload_len));
+        text += header.payload_len;
+        record.attributes.assign({text, static_cast<std::size_t>(header.attributes_len)});
+        text += header.attributes_len;
+    }
+
     std::int64_t size_; // bytes of frame_
     std::unique_ptr<eb_event_consumer_record[]> frame_;
     HeldRecord record_;
-    std::int64_t held_ = 0; // 1 if record_ is not settled
 };
 
 } // namespace detail

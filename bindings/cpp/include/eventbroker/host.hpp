@@ -6,6 +6,7 @@
 #include <eventbroker/delivery.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/handler.hpp>
+#include <eventbroker/log.hpp>
 #include <eventbroker/threads.hpp>
 
 #include <atomic>
@@ -94,6 +95,7 @@ class Host : public std::enable_shared_from_this<Host> {
         if (threads_.is_forked()) {
             return;
         }
+        report_unhandled(broker_);
         std::int64_t status = EB_TIMED_OUT;
         while (status == EB_TIMED_OUT) {
             status = eb_pubsub_close(broker_, EB_PUBSUB_MAX_TIMEOUT);

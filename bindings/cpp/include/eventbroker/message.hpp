@@ -21,6 +21,7 @@
 #include <eventbroker/frame.hpp>
 #include <eventbroker/handle.hpp>
 #include <eventbroker/options.hpp>
+#include <eventbroker/print.hpp>
 
 #include <cstdint>
 #include <iomanip>
@@ -49,7 +50,7 @@ struct Delivery {
 /// Prints Delivery("orders", 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const Delivery &delivery) {
     return out << "Delivery(" << std::quoted(delivery.topic) << ", " << delivery.offset << ", "
-               << std::quoted(delivery.payload) << ", " << delivery.attempt << ")";
+               << detail::Excerpt{delivery.payload} << ", " << delivery.attempt << ")";
 }
 
 /// An in-process message broker. A topic is a log that keeps every message. Each group reads it from the

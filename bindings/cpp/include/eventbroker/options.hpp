@@ -1,4 +1,4 @@
-/// options.hpp - BrokerOptions and ConnectOptions: the options of an EventBroker and of a MessageBroker.
+/// options.hpp - the options of an EventBroker and of a MessageBroker.
 #pragma once
 
 #include <eventbroker.h>
@@ -35,6 +35,16 @@ struct ConnectOptions : BrokerOptions {
     std::string ca{};          ///< path of the certificates that TLS trusts
     std::string certificate{}; ///< path of this client's TLS certificate
     std::string key{};         ///< path of the certificate's private key
+};
+
+/// The rules of a member, for EventBroker::join_with.
+struct JoinOptions {
+    /// How often a record may fail before it becomes a dead letter. The default, 0, means no limit.
+    std::int64_t max_attempts = 0;
+
+    /// How long a record rests after the first failed attempt, up to 24 h. It doubles with each further one, up to ten
+    /// seconds. By default there is no rest.
+    std::chrono::milliseconds backoff{0};
 };
 
 } // namespace eventbroker

@@ -6,6 +6,7 @@
 #include <optional>
 #include <ostream>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace eventbroker::detail {
@@ -26,6 +27,23 @@ std::ostream &operator<<(std::ostream &out, Printed<Value> printed) {
 
 inline std::ostream &operator<<(std::ostream &out, Printed<std::string> printed) {
     return out << std::quoted(printed.value);
+}
+
+/// Prints at most 100 bytes of a text, for example "short", or "very lo"... (5000 bytes).
+struct Excerpt {
+    std::string_view text;
+};
+
+inline std::ostream &operator<<(std::ostream &out, Excerpt excerpt) {
+    constexpr std::size_t limit = 100;
+    if (excerpt.text.size() <= limit) {
+        return out << std::quoted(excerpt.text);
+    }
+    std::size_t size = limit;
+    while (size > limit - 3 && (excerpt.text[size] & 0xc0) == 0x80) { // inside a character of UTF-8
+        --size;
+    }
+    return out << std::quoted(excerpt.text.substr(0, size)) << "... (" << excerpt.text.size() << " bytes)";
 }
 
 template <typename Value>

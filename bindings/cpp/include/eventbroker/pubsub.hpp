@@ -183,9 +183,10 @@ class PubSub {
     [[nodiscard]] std::uint64_t handle() const noexcept { return handle_.load(std::memory_order_relaxed); }
 
     /// Closes the broker: no other handler starts, and calls that wait fail. With lanes and pool, call wait_idle()
-    /// first, otherwise messages that are still waiting are not handled. close() returns when the running handlers
-    /// have returned, except for those that have exceeded handler_timeout. Inside a handler it does not wait.
-    /// Closing twice is allowed. If the object was created with from_handle(), its owner can continue to use it.
+    /// first, otherwise messages that are still waiting are not handled; close() prints their number to std::cerr,
+    /// unless the broker has a file. It returns when the running handlers have returned, except for those that have
+    /// exceeded handler_timeout. Inside a handler it does not wait. Closing twice is allowed. If the object was created
+    /// with from_handle(), its owner can continue to use it.
     ///
     /// Throws storage_error, disk_full_error or damaged_error if the broker is closed but its file may lack changes.
     /// Only the first call throws, and the destructor never does.

@@ -5,6 +5,7 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/frame.hpp>
+#include <eventbroker/print.hpp>
 
 #include <cstdint>
 #include <iomanip>
@@ -32,7 +33,7 @@ struct BrokerRecord {
 /// Prints BrokerRecord("orders", 0, 17, "payload").
 inline std::ostream &operator<<(std::ostream &out, const BrokerRecord &record) {
     return out << "BrokerRecord(" << std::quoted(record.topic) << ", " << record.partition << ", " << record.offset
-               << ", " << std::quoted(record.payload) << ")";
+               << ", " << detail::Excerpt{record.payload} << ")";
 }
 
 /// A message for EventBroker::publish_many. It does not copy the payload.

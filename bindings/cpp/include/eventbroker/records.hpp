@@ -5,15 +5,15 @@
 ///     }
 #pragma once
 
+#include <eventbroker.h>
 #include <eventbroker/argument.hpp>
+#include <eventbroker/error.hpp>
 #include <eventbroker/held_record.hpp>
 #include <eventbroker/member.hpp>
-#include <eventbroker/topic.hpp>
 
 #include <chrono>
 #include <cstdint>
 #include <exception>
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -30,7 +30,8 @@ struct ConsumeOptions {
     /// seconds.
     std::chrono::milliseconds backoff{100};
 
-    /// Ends the loop if no record comes for this long, up to 24 h. By default it waits without limit.
+    /// Ends the loop if no record comes for this long, up to 24 h. By default it waits without limit. If records still
+    /// wait then, for example for the end of their back-off, the loop prints their number to std::cerr.
     std::optional<std::chrono::milliseconds> timeout = std::nullopt;
 
     /// The name of the member, which must be new in the group. By default it is random.
@@ -44,11 +45,10 @@ class Records {
   public:
     Records(const Records &) = delete;
     Records &operator=(const Records &) = delete;
-    ~Records() { member_->leave(); }
 
     /// Ends all loops: a loop that waits at once, the others when their bodies have finished. The records of these
     /// bodies are acknowledged. Any thread may call it.
-    void stop() noexcept { member_->stop(); }
+    void stop() noexcept { eb_event_service_stop(member_.handle); }
 
     struct End {};
 
@@ -59,14 +59,14 @@ class Records {
         Iterator &operator=(const Iterator &) = delete;
 
         /// If the body is left by an exception, the attempt has failed; otherwise, no attempt counts.
-        ~Iterator() { hand_.settle(std::uncaught_exceptions() > exceptions_ ? hand_.failure() : hand_.release()); }
+        ~Iterator() { buffer_.finish(std::uncaught_exceptions() > exceptions_ ? EB_EVENT_FAIL : EB_EVENT_RELEASE); }
 
-        const HeldRecord &operator*() const noexcept { return hand_.record(); }
-        const HeldRecord *operator->() const noexcept { return &hand_.record(); }
+        const HeldRecord &operator*() const noexcept { return buffer_.record(); }
+        const HeldRecord *operator->() const noexcept { return &buffer_.record(); }
 
         /// Acknowledges the record and waits for the next one.
         Iterator &operator++() {
-            more_ = hand_.next(hand_.success(), timeout_);
+            more_ = buffer_.next(timeout_);
             return *this;
         }
 
@@ -75,15 +75,12 @@ class Records {
       private:
         friend Records;
 
-        Iterator(const std::shared_ptr<detail::Member> &member, std::int64_t timeout)
-            : timeout_(timeout), hand_(member) {
-            ++*this;
-        }
+        Iterator(const detail::Member &member, std::int64_t timeout) : timeout_(timeout), buffer_(member) { ++*this; }
 
         std::int64_t timeout_;
         int exceptions_ = std::uncaught_exceptions();
         bool more_ = false;
-        detail::Hand hand_;
+        detail::RecordBuffer buffer_;
     };
 
     /// Waits for the first record.
@@ -93,14 +90,12 @@ class Records {
   private:
     friend EventBroker;
 
-    Records(Topic &&topic, Text group, const ConsumeOptions &options)
-        : member_(std::make_shared<detail::Member>(std::move(topic), group, options.member, options.max_attempts,
-                                                   options.backoff)),
-          timeout_(options.timeout ? detail::check_time("timeout", *options.timeout).count() : -1) {
-        member_->join();
+    Records(std::uint64_t broker, Text topic, Text group, const ConsumeOptions &options)
+        : member_(broker, topic, group, options, 1, EB_EVENT_LOOP), timeout_(detail::check_timeout(options.timeout)) {
+        detail::check(eb_event_service_join(member_.handle));
     }
 
-    std::shared_ptr<detail::Member> member_;
+    detail::Member member_;
     std::int64_t timeout_; // in milliseconds; -1 means no limit
 };
 

@@ -14,7 +14,7 @@ namespace eventbroker {
 
 namespace detail {
 
-inline void cancel_sender(std::uint64_t sender) noexcept {
+[[gnu::visibility("default")]] inline void cancel_sender(std::uint64_t sender) noexcept {
     std::int64_t offset = 0;
     eb_event_sender_stop(sender, &offset);
 }

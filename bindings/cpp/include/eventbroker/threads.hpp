@@ -32,22 +32,23 @@ class Threads {
     Threads(const Threads &) = delete;
     Threads &operator=(const Threads &) = delete;
 
-    /// Starts a thread that calls body(thread), unless the broker is closing. Throws std::system_error if the
-    /// system has no thread left. body must keep this object alive and should own nothing else, because other
+    /// Starts a thread that calls body(thread), or returns false if the broker is closing. Throws std::system_error if
+    /// the system has no thread left. body must keep this object alive and should own nothing else, because other
     /// threads may already be joining this thread when body is destroyed.
     template <typename Body>
-    void start(Body body) {
+    bool start(Body body) {
         std::list<Thread> fresh(1);
         Thread &thread = fresh.front();
         const std::lock_guard guard(mutex_);
         if (ending_) {
-            return;
+            return false;
         }
         thread.thread_ = std::thread([this, &thread, body = std::move(body)]() mutable {
             const Ending ending(*this, thread);
             body(thread);
         });
         threads_.splice(threads_.end(), fresh);
+        return true;
     }
 
     /// Joins the threads that have ended, without waiting.

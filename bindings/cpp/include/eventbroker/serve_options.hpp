@@ -1,0 +1,47 @@
+/// serve_options.hpp - the handler and the options of a Service.
+#pragma once
+
+#include <eventbroker/held_record.hpp>
+
+#include <chrono>
+#include <cstdint>
+#include <exception>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace eventbroker {
+
+/// Handles a record. If it returns, the record is acknowledged. If it throws, or ends its thread, the attempt has
+/// failed.
+using RecordHandler = std::function<void(const HeldRecord &)>;
+
+/// Options of EventBroker::serve.
+struct ServeOptions {
+    /// How many records the service handles at the same time, from 1 through 1,024. More workers than partitions are of
+    /// no use.
+    std::int64_t workers = 1;
+
+    /// How often a record may fail before it becomes a dead letter. 0 means no limit.
+    std::int64_t max_attempts = 3;
+
+    /// How long a record rests after the first failed attempt, up to 24 h. It doubles with each further one, up to ten
+    /// seconds.
+    std::chrono::milliseconds backoff{100};
+
+    /// The name of the member, which must be new in the group. By default it is random.
+    std::optional<std::string> member = std::nullopt;
+
+    /// Called after each failed attempt, on a thread of the service: that of the handler, unless the handler has ended
+    /// it. The record is not settled yet, so on_error may settle it. By default, the service prints a line to
+    /// std::cerr.
+    std::function<void(const HeldRecord &, std::exception_ptr)> on_error = nullptr;
+
+    /// Called with the partitions that the service has got or lost, also when it starts and stops. Both run on a thread
+    /// of their own, never at the same time. If they throw, the service prints the error and goes on.
+    std::function<void(const std::vector<std::int32_t> &)> on_assigned = nullptr;
+    std::function<void(const std::vector<std::int32_t> &)> on_revoked = nullptr;
+};
+
+} // namespace eventbroker
