@@ -23,7 +23,7 @@ set(CMAKE_NO_SYSTEM_FROM_IMPORTED ON) # check our headers like our code
 add_compile_options(-Wall -Wextra -Wpedantic -Werror)
 link_libraries(nlohmann_json::nlohmann_json eventbroker::eventbroker Threads::Threads ${CMAKE_DL_LIBS})
 
-add_library(adapter OBJECT native/protocol.cpp)
+add_library(adapter OBJECT native/protocol.cpp native/services.cpp)
 target_precompile_headers(adapter PRIVATE native/adapter.hpp)
 foreach(surface c cpp)
   file(GLOB sources native/${surface}_*.cpp)

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <cstdlib>
 #include <functional>
 #include <map>
 #include <memory>
@@ -29,6 +30,21 @@ class NamedError : public std::runtime_error {
 
     const std::string name;
 };
+
+/// Returns {"error": name, "message": text}.
+json failure(const std::exception &error);
+
+/// How long the adapter waits for something that a case expects.
+constexpr std::chrono::seconds patience(8);
+
+/// Adds an entry of the library to the log of the current case.
+void add_to_log(std::string entry);
+
+/// Takes ["log", n]. Waits until the case has n log entries, and returns all of them.
+json read_log(const json &call);
+
+/// Returns the URL of the cluster to which event brokers connect, or null if they are in this process.
+inline const char *cluster_url() { return std::getenv("CONFORM_CLUSTER_URL"); }
 
 /// The time of a call, in nanoseconds of the system's monotonic clock.
 class Span {

@@ -1,5 +1,6 @@
 // c_event.cpp - the functions eb_event_*.
 #include "c_frame.hpp"
+#include "services.hpp"
 
 #include <algorithm>
 #include <map>
@@ -8,8 +9,28 @@
 namespace adapter {
 namespace {
 
+/// Creates a broker, or connects to it if the adapter runs on a cluster.
+std::int64_t open_broker(std::int64_t capacity, const eb_event_options *given, std::uint64_t *broker) {
+    if (cluster_url() == nullptr) {
+        return eb_event_new(capacity, given, broker);
+    }
+    const String url(cluster_url()), name("corpus");
+    eb_connect_options options{};
+    options.size = sizeof options;
+    options.max_payload = given->max_payload;
+    options.binary = given->binary;
+    options.kafka_limits = given->kafka_limits;
+    options.lease = 3600000;
+    return eb_event_connect(url.data(), url.size(), name.data(), name.size(), capacity, &options, broker);
+}
+
+void close_broker(std::uint64_t broker) {
+    eb_report_unhandled(broker, Logged().entry());
+    eb_event_close(broker);
+}
+
 /// Creates a handle for each topic and each consumer when it is first used, and keeps it.
-class Broker : public NewBroker<eb_event_options, eb_event_new, eb_event_close> {
+class Broker : public NewBroker<eb_event_options, open_broker, close_broker> {
   public:
     using NewBroker::NewBroker;
 
@@ -18,6 +39,8 @@ class Broker : public NewBroker<eb_event_options, eb_event_new, eb_event_close> 
             names.size() == 1 ? eb_event_topic_close(handle) : eb_event_consumer_close(handle);
         }
     }
+
+    [[nodiscard]] std::uint64_t id() const { return handle; }
 
     std::uint64_t topic(const json &call, Span &span) {
         return find({call.at(1)}, eb_event_topic, handle, {"topic", call.at(1)}, span);
@@ -49,6 +72,19 @@ class Broker : public NewBroker<eb_event_options, eb_event_new, eb_event_close> 
 json partitions(std::int64_t count, Output &output, const json &) {
     const auto *all = output.read<std::int32_t>(output.size() / 4);
     return std::vector(all, all + count);
+}
+
+json join_with(Broker &broker, const json &call, Span &span) {
+    const String topic(call.at(1)), group(call.at(2)), member(call.at(3));
+    const json &given = call.at(4);
+    const eb_event_rules rules{sizeof rules, given.value("max_attempts", std::int64_t{0}),
+                               given.value("backoff", std::int64_t{0})};
+    std::uint64_t set = 0;
+    check(span.measure([&] {
+        return eb_event_join_with(broker.handle, topic.data(), topic.size(), group.data(), group.size(), member.data(),
+                                  member.size(), &rules, &set);
+    }));
+    return partitions_of(set);
 }
 
 json records(std::int64_t count, Output &output, const json &call) {
@@ -163,8 +199,7 @@ json consumer_records(std::int64_t count, Output &output, const json &call) {
 json take(decltype(eb_event_consumer_next) *function, Broker &broker, const json &call, std::int64_t time, Span &span) {
     std::vector<eb_event_settlement> list;
     for (const json &s : call.at(4)) {
-        list.push_back({integer(s.at(0)), integer(s.at(1)),
-                        choose(s.at(2), {"ack", "retry", "reject", "release", "keep"}), integer(s.at(3)), 0});
+        list.push_back({integer(s.at(0)), integer(s.at(1)), outcome(s.at(2)), integer(s.at(3)), 0});
     }
     const std::uint64_t consumer = broker.consumer(call, span);
     const auto next = [&](Output &output) {
@@ -223,6 +258,7 @@ const ordered_json description = ordered_json::parse(R"({
 const Operations<Broker> operations = {
     {"create", function(eb_event_create, truth)},
     {"join", function(eb_event_join, partitions)},
+    {"join_with", join_with},
     {"leave", function(eb_event_leave, truth)},
     {"delete_group", function(eb_event_delete_group, truth)},
     {"publish", function(eb_event_publish, number)},
@@ -243,6 +279,7 @@ const Operations<Broker> operations = {
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
+    {"close", [](Broker &broker, const json &, Span &) { return close_broker(broker.handle), json(); }},
 };
 
 template <typename Function>
@@ -278,6 +315,6 @@ const Operations<Broker> by_handle = handle_operations();
 
 } // namespace
 
-const Construct event = system(operations), event_by_handle = system(by_handle);
+const Construct event = system_with_services(operations), event_by_handle = system_with_services(by_handle);
 
 } // namespace adapter

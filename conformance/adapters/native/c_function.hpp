@@ -32,6 +32,32 @@ inline std::int64_t check(std::int64_t result) {
     throw NamedError(name, message);
 }
 
+/// Receives the log entry of one call, and adds it to the log of the case in its destructor.
+class Logged {
+  public:
+    ~Logged() {
+        if (entry_.level != EB_LOG_NONE) {
+            add_to_log(std::string(entry_.text, static_cast<std::size_t>(entry_.len)));
+        }
+    }
+
+    eb_log *entry() { return &entry_; }
+
+  private:
+    eb_log entry_{};
+};
+
+/// Returns the partitions whose bits are set.
+inline std::vector<std::int32_t> partitions_of(std::uint64_t set) {
+    std::vector<std::int32_t> partitions;
+    for (std::int32_t p = 0; p < EB_EVENT_MAX_PARTITIONS; ++p) {
+        if ((set >> p & 1) != 0) {
+            partitions.push_back(p);
+        }
+    }
+    return partitions;
+}
+
 /// The buffer that a function writes to. It is read from front to back.
 class Output {
   public:

@@ -19,13 +19,18 @@ class Running : public Received {
     Running(const Running &) = delete;
     Running &operator=(const Running &) = delete;
     ~Running() {
-        eb_pubsub_close(handle, EB_PUBSUB_MAX_TIMEOUT);
+        close();
         for (std::thread &thread : threads_) {
             thread.join();
         }
         for (const std::uint64_t worker : workers_) {
             eb_pubsub_end(worker);
         }
+    }
+
+    std::int64_t close() const {
+        eb_report_unhandled(handle, Logged().entry());
+        return eb_pubsub_close(handle, EB_PUBSUB_MAX_TIMEOUT);
     }
 
     /// Keeps the subscriber. Returns its cookie, which is its address.
@@ -181,6 +186,8 @@ const Operations<Broker> operations = {
     {"calls_of", calls_of},
     {"redeliver", function(eb_pubsub_redeliver, number)},
     {"status", function(eb_pubsub_status, status)},
+    {"close", [](Broker &broker, const json &, Span &) { return check(broker.close()), json(); }},
+    {"log", [](Broker &, const json &call, Span &) { return read_log(call); }},
 };
 
 json subscribe(Broker &broker, const json &call, Span &) {

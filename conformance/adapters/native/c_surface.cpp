@@ -4,7 +4,9 @@
 namespace adapter {
 
 const std::string surface_name = "c";
-const std::map<std::string, std::string> error_names = {
-    {"invalid_argument", "EB_INVALID_ARGUMENT"}, {"timed_out", "EB_TIMED_OUT"}, {"full", "EB_FULL"}};
+const std::map<std::string, std::string> error_names = {{"invalid_argument", "EB_INVALID_ARGUMENT"},
+                                                        {"timed_out", "EB_TIMED_OUT"},
+                                                        {"full", "EB_FULL"},
+                                                        {"closed", "EB_CLOSED"}};
 
 } // namespace adapter

@@ -1,5 +1,6 @@
 // cpp_event.cpp - eventbroker::EventBroker.
 #include "cpp_method.hpp"
+#include "services.hpp"
 
 #include <eventbroker/event.hpp>
 
@@ -95,8 +96,8 @@ static std::vector<BrokerPosition> read(const json &value, As<std::vector<Broker
 static std::vector<Settlement> read(const json &value, As<std::vector<Settlement>>) {
     std::vector<Settlement> settlements;
     for (const json &s : value) {
-        const auto outcome = static_cast<Outcome>(choose(s.at(2), {"ack", "retry", "reject", "release", "keep"}));
-        settlements.emplace_back(integer(s.at(0)), integer(s.at(1)), outcome, milliseconds(integer(s.at(3))));
+        settlements.emplace_back(integer(s.at(0)), integer(s.at(1)), static_cast<Outcome>(outcome(s.at(2))),
+                                 milliseconds(integer(s.at(3))));
     }
     return settlements;
 }
@@ -122,10 +123,21 @@ static milliseconds read(const json &value, As<milliseconds>) { return milliseco
 
 namespace {
 
+/// Creates a broker, or connects to it if the adapter runs on a cluster.
+EventBroker open_broker(const json &arguments) {
+    auto options = broker_limits<ConnectOptions>(arguments);
+    options.lease = std::chrono::hours(1);
+    const std::int64_t capacity = integer(arguments.at(0));
+    return cluster_url() == nullptr ? EventBroker(capacity, options)
+                                    : EventBroker::connect(cluster_url(), "corpus", capacity, options);
+}
+
 /// Creates a Topic and a Consumer for all names when they are first used, and keeps them.
-class Broker : public NewBroker<EventBroker> {
+class Broker : public EventBroker {
   public:
-    using NewBroker::NewBroker;
+    explicit Broker(const json &arguments) : EventBroker(open_broker(arguments)) {}
+
+    [[nodiscard]] std::uint64_t id() const { return handle(); }
 
     Taken next_at(Text topic, Text group, Text member, const std::vector<Settlement> &settlements, Integer max_records,
                   milliseconds now) {
@@ -189,9 +201,19 @@ class Broker : public NewBroker<EventBroker> {
     std::map<std::vector<std::string>, Consumer> consumers_;
 };
 
+json join_with(Broker &broker, const json &call, Span &span) {
+    const TextArgument topic(call.at(1)), group(call.at(2)), member(call.at(3));
+    const json &given = call.at(4);
+    JoinOptions options;
+    options.max_attempts = given.value("max_attempts", options.max_attempts);
+    options.backoff = milliseconds(given.value("backoff", options.backoff.count()));
+    return span.measure([&] { return broker.join_with(topic, group, member, options); });
+}
+
 const Operations<Broker> operations = {
     {"create", method(&EventBroker::create)},
     {"join", method(&EventBroker::join)},
+    {"join_with", join_with},
     {"leave", method(&EventBroker::leave)},
     {"delete_group", method(&EventBroker::delete_group)},
     {"publish", method(&EventBroker::publish)},
@@ -212,6 +234,7 @@ const Operations<Broker> operations = {
     {"topics", method(&EventBroker::topics)},
     {"groups", method(&EventBroker::groups)},
     {"describe", method(&EventBroker::describe)},
+    {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},
 };
 
 /// Uses handles for the operations that they have, and the broker itself for all others.
@@ -229,6 +252,6 @@ const Operations<Broker> by_handle = handle_operations();
 
 } // namespace
 
-const Construct event = system(operations), event_by_handle = system(by_handle);
+const Construct event = system_with_services(operations), event_by_handle = system_with_services(by_handle);
 
 } // namespace adapter

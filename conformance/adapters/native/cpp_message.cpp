@@ -16,7 +16,10 @@ static void to_json(adapter::json &value, const Delivery &d) {
 
 namespace adapter {
 
-using Broker = NewBroker<eventbroker::MessageBroker>;
+struct Broker : eventbroker::MessageBroker {
+    explicit Broker(const json &arguments)
+        : MessageBroker(integer(arguments.at(0)), broker_limits<Options>(arguments)) {}
+};
 
 static const Operations<Broker> operations = {
     {"create_topic", method(&Broker::create_topic)},

@@ -74,19 +74,14 @@ void read_limits(const json &given, Options &options) {
     options.kafka_limits = given.value("kafka_limits", false);
 }
 
-/// A broker whose constructor takes an integer and options.
-template <typename Base>
-struct NewBroker : Base {
-    explicit NewBroker(const json &arguments) : Base(integer(arguments.at(0)), options(arguments)) {}
-
-  private:
-    static typename Base::Options options(const json &arguments) {
-        typename Base::Options options;
-        if (arguments.size() > 1) {
-            read_limits(arguments[1], options);
-        }
-        return options;
+/// Reads the options of a constructor that takes an integer and options.
+template <typename Options>
+Options broker_limits(const json &arguments) {
+    Options options;
+    if (arguments.size() > 1) {
+        read_limits(arguments[1], options);
     }
-};
+    return options;
+}
 
 } // namespace adapter

@@ -92,6 +92,8 @@ const Operations<Broker> operations = {
     {"calls_of", calls_of},
     {"redeliver", method(&PubSub::redeliver)},
     {"status", method(&PubSub::status)},
+    {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},
+    {"log", [](Broker &, const json &call, Span &) { return read_log(call); }},
 };
 
 json subscribe(Broker &broker, const json &call, Span &) {

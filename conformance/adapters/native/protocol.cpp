@@ -7,8 +7,10 @@
 #include <dlfcn.h>
 #include <pthread.h>
 
+#include <condition_variable>
 #include <cstdlib>
 #include <iostream>
+#include <mutex>
 #include <optional>
 #include <thread>
 #include <typeinfo>
@@ -16,6 +18,10 @@
 
 namespace adapter {
 namespace {
+
+std::mutex log_mutex; // guards log_entries
+std::condition_variable log_changed;
+std::vector<std::string> log_entries; // of the current case
 
 using Systems = std::map<std::string, Construct>;
 
@@ -31,18 +37,11 @@ json hello(const std::string &surface, const Systems &systems) {
              "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
             {"runtime", "C++17, compiler " __VERSION__},
             {"systems", names},
-            {"features", {"null_strings", "long_integers", "raw_bytes"}},
+            {"features",
+             {"null_strings", "long_integers", "raw_bytes", "send", "delete_group", "batch", "next", "wait_idle",
+              "seek", "delete_topic", "describe", "redeliver", "status", "binary", "kafka_limits", "block_timeout",
+              "join_with", "services", "close_warning"}},
             {"errors", error_names}};
-}
-
-json failure(const std::exception &error) {
-    if (const auto *named = dynamic_cast<const NamedError *>(&error)) {
-        return {{"error", named->name}, {"message", error.what()}};
-    }
-    int status = 0;
-    const std::unique_ptr<char, void (*)(void *)> name(
-        abi::__cxa_demangle(typeid(error).name(), nullptr, nullptr, &status), std::free);
-    return {{"error", status == 0 ? name.get() : typeid(error).name()}, {"message", error.what()}};
 }
 
 json result(const System &system, const json &call, bool concurrently) {
@@ -111,6 +110,10 @@ void run_concurrently(const System &system, const json &request, json &reply) {
 
 json run_case(const Systems &systems, const json &request) {
     json reply = {{"id", request.at("id")}, {"results", json::array()}};
+    {
+        const std::lock_guard guard(log_mutex);
+        log_entries.clear();
+    }
     try {
         const System system = systems.at(request.at("system"))(request.at("new"));
         if (request.value("record", false)) {
@@ -125,6 +128,29 @@ json run_case(const Systems &systems, const json &request) {
 }
 
 } // namespace
+
+json failure(const std::exception &error) {
+    if (const auto *named = dynamic_cast<const NamedError *>(&error)) {
+        return {{"error", named->name}, {"message", error.what()}};
+    }
+    int status = 0;
+    const std::unique_ptr<char, void (*)(void *)> name(
+        abi::__cxa_demangle(typeid(error).name(), nullptr, nullptr, &status), std::free);
+    return {{"error", status == 0 ? name.get() : typeid(error).name()}, {"message", error.what()}};
+}
+
+void add_to_log(std::string entry) {
+    const std::lock_guard guard(log_mutex);
+    log_entries.push_back(std::move(entry));
+    log_changed.notify_all();
+}
+
+json read_log(const json &call) {
+    std::unique_lock guard(log_mutex);
+    log_changed.wait_for(guard, patience, [&] { return log_entries.size() >= call.at(1).get<std::size_t>(); });
+    return log_entries;
+}
+
 } // namespace adapter
 
 int main(int argc, char **argv) {

@@ -47,6 +47,11 @@ inline std::int64_t choose(const json &name, const std::vector<std::string> &nam
     return found == names.end() ? -1 : found - names.begin();
 }
 
+/// Returns the value of eb_event_outcome.
+inline std::int64_t outcome(const json &name) {
+    return choose(name, {"ack", "retry", "reject", "release", "keep", "fail"});
+}
+
 /// Returns {"hex": "ff00"}.
 inline json bytes(const std::string &bytes) {
     std::string hex;

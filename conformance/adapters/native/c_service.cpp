@@ -1,0 +1,195 @@
+// c_service.cpp - the functions eb_event_service_*, with the threads that a program in C would start.
+#include "c_function.hpp"
+#include "services.hpp"
+
+#include <mutex>
+#include <thread>
+
+namespace adapter {
+namespace {
+
+/// The service to which this thread belongs, and the delivery that it handles.
+thread_local std::uint64_t caller = 0;
+thread_local std::int64_t caller_delivery = 0;
+
+/// Only C gives -1 a meaning.
+std::int64_t timeout(Started::Limit limit) { return !limit ? -1 : *limit == -1 ? -2 : *limit; }
+
+/// A handle that is closed at the end of its scope.
+template <auto Close>
+struct Owned {
+    Owned() = default;
+    Owned(const Owned &) = delete;
+    Owned &operator=(const Owned &) = delete;
+    ~Owned() { Close(handle); }
+
+    std::uint64_t handle = 0;
+};
+
+/// A service or a loop.
+struct Member : Owned<eb_event_service_close> {
+    Member(std::uint64_t broker, const Job &job, std::int64_t flags)
+        : workers(job.options.value("workers", std::int64_t{1})) {
+        const String topic(job.topic), group(job.group), member(job.options.value("member", json()));
+        const eb_event_service_options options{sizeof options,
+                                               workers,
+                                               job.options.value("max_attempts", std::int64_t{3}),
+                                               job.options.value("backoff", std::int64_t{100}),
+                                               flags | EB_EVENT_NO_DEFAULTS,
+                                               member.data(),
+                                               member.size()};
+        size =
+            check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
+    }
+
+    /// Finishes the delivery, and replaces it by that of the next record. Returns nothing if the loop is over.
+    std::optional<Record> next(std::int64_t &delivery, std::int64_t limit) const {
+        Output output(size);
+        const std::int64_t began = Span::now();
+        std::int64_t step = EB_EVENT_AGAIN;
+        for (std::int64_t left = limit; step == EB_EVENT_AGAIN;) {
+            step = check(eb_event_service_next(handle, delivery, left, -1, output.data(), size, Logged().entry()));
+            left = limit <= 0 ? limit : std::max<std::int64_t>(0, limit - (Span::now() - began) / 1000000);
+        }
+        if (step == EB_EVENT_END) {
+            return std::nullopt;
+        }
+        const auto &r = *output.read<eb_event_consumer_record>();
+        delivery = r.delivery;
+        return Record{r.partition, r.offset, output.read_text(r.payload_len), r.attempt,
+                      [this, delivery](std::int64_t outcome, std::int64_t rest) {
+                          return check(eb_event_service_settle(handle, delivery, outcome, rest, Logged().entry())) == 1;
+                      }};
+    }
+
+    const std::int64_t workers;
+    std::int64_t size = 0; // of a worker's buffer
+};
+
+class CService : public Started {
+  public:
+    CService(std::uint64_t broker, const Job &job)
+        : job_(job),
+          member_(broker, job, (has_callbacks() ? EB_EVENT_CALLBACKS : 0) | (job.on_error ? EB_EVENT_ON_ERROR : 0)) {
+        check(eb_event_service_join(member_.handle));
+        for (std::int64_t i = 0; i < member_.workers; ++i) {
+            threads_.emplace_back(&CService::handle_records, this);
+        }
+        if (has_callbacks()) {
+            threads_.emplace_back(&CService::handle_rebalances, this);
+        }
+    }
+
+    ~CService() override {
+        eb_event_service_stop(member_.handle);
+        for (std::thread &thread : threads_) {
+            thread.join();
+        }
+    }
+
+    json stop(Limit limit) override { return use_waiter(EB_EVENT_UNTIL_STOPPED, limit); }
+    json drain(Limit limit) override { return use_waiter(EB_EVENT_UNTIL_DRAINED, limit); }
+    void wait_idle(Limit limit) override { use_waiter(EB_EVENT_UNTIL_IDLE, limit); }
+    void wait(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_ENDED, limit); }
+    void close() override { wait_at_once(EB_EVENT_UNTIL_STOPPED, std::nullopt); }
+    bool running() override { return check(eb_event_service_running(member_.handle)) == 1; }
+
+  private:
+    [[nodiscard]] bool has_callbacks() const { return job_.on_assigned || job_.on_revoked; }
+
+    void wait_at_once(std::int64_t until, Limit limit) const {
+        check(eb_event_service_wait(member_.handle, until, timeout(limit), caller, caller_delivery, Logged().entry()));
+    }
+
+    /// Returns the positions of late records, or throws the first failure.
+    json use_waiter(std::int64_t until, Limit limit) {
+        Owned<eb_event_waiter_close> waiter;
+        check(eb_event_service_waiter(member_.handle, until, timeout(limit), caller, caller_delivery, &waiter.handle));
+        const std::int64_t result = check(eb_event_waiter_wait(waiter.handle, -1, Logged().entry()));
+        if ((result & EB_EVENT_FAILED) != 0) {
+            const std::lock_guard guard(mutex_);
+            throw HandlerError(failure_);
+        }
+        Span span(true);
+        Output output;
+        const std::int64_t count = (result & EB_EVENT_GAVE_UP) == 0
+                                       ? 0
+                                       : invoke(eb_event_waiter_late, waiter.handle, json::array(), 0, output, span);
+        return read_frame<eb_event_consumer_record>(count, output, [](const eb_event_consumer_record &r) -> json {
+            return {r.partition, r.offset};
+        });
+    }
+
+    /// Calls code of the case. Returns the text of its failure, if the library has counted one.
+    template <typename Call>
+    std::optional<std::string> attempt(std::int64_t source, Call call) {
+        try {
+            call();
+            return std::nullopt;
+        } catch (const HandlerError &error) {
+            const std::string text = error.what();
+            const std::int64_t result =
+                check(eb_event_service_fail(member_.handle, source, caller_delivery, text.data(),
+                                            static_cast<std::int64_t>(text.size()), Logged().entry()));
+            if (result == EB_EVENT_COUNTED_FIRST) {
+                const std::lock_guard guard(mutex_);
+                failure_ = text;
+            }
+            return result == EB_EVENT_IGNORED ? std::nullopt : std::optional(text);
+        }
+    }
+
+    void handle_records() {
+        caller = member_.handle;
+        while (const std::optional<Record> record = member_.next(caller_delivery, -1)) {
+            const auto error = attempt(EB_EVENT_IN_HANDLER, [&] { job_.handler(*record); });
+            if (error && job_.on_error) {
+                attempt(EB_EVENT_IN_ON_ERROR, [&] { job_.on_error(*record, *error); });
+            }
+        }
+    }
+
+    void handle_rebalances() {
+        caller = member_.handle;
+        std::uint64_t set = 0;
+        while (const std::int64_t step = check(eb_event_service_next_callback(member_.handle, -1, &set))) {
+            if (const auto &callback = step == EB_EVENT_ASSIGNED ? job_.on_assigned : job_.on_revoked) {
+                attempt(EB_EVENT_IN_CALLBACK, [&] { callback(partitions_of(set)); });
+            }
+        }
+    }
+
+    const Job job_;
+    const Member member_;
+    std::vector<std::thread> threads_;
+    std::mutex mutex_; // guards failure_
+    std::string failure_;
+};
+
+} // namespace
+
+std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) { return std::make_shared<CService>(broker, job); }
+
+void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
+    const Member member(broker, job, EB_EVENT_LOOP);
+    const std::int64_t limit = job.options.contains("timeout") ? timeout(integer(job.options["timeout"])) : -1;
+    if (limit >= -1 &&
+        limit <= 86400000) { // otherwise the library refuses it, but only in the call that takes a record
+        check(eb_event_service_join(member.handle));
+    }
+    announce([handle = member.handle] { eb_event_service_stop(handle); });
+    std::int64_t delivery = 0;
+    try {
+        while (const std::optional<Record> record = member.next(delivery, limit)) {
+            if (!job.handler(*record)) {
+                check(eb_event_service_finish(member.handle, delivery, EB_EVENT_RELEASE, Logged().entry()));
+                return;
+            }
+        }
+    } catch (const HandlerError &) {
+        check(eb_event_service_finish(member.handle, delivery, EB_EVENT_FAIL, Logged().entry()));
+        throw;
+    }
+}
+
+} // namespace adapter

@@ -1,0 +1,105 @@
+// cpp_service.cpp - eventbroker::Service and eventbroker::Records.
+#include "services.hpp"
+#include "values.hpp"
+
+#include <eventbroker/event.hpp>
+
+namespace adapter {
+namespace {
+
+using namespace eventbroker;
+using std::chrono::milliseconds;
+
+Record convert(const HeldRecord &held) {
+    return {held.partition, held.offset, held.payload, held.attempt, [&held](std::int64_t outcome, std::int64_t rest) {
+                switch (outcome) {
+                case EB_EVENT_ACK: return held.ack();
+                case EB_EVENT_RETRY: return held.retry(milliseconds(rest));
+                case EB_EVENT_REJECT: return held.reject();
+                case EB_EVENT_RELEASE: return held.release(milliseconds(rest));
+                case EB_EVENT_KEEP: return !held.revoked();
+                default: throw Misuse("a record has no method for this outcome");
+                }
+            }};
+}
+
+/// Reads the options that services and loops have.
+template <typename Options>
+Options read_options(const json &given) {
+    Options options;
+    options.max_attempts = given.value("max_attempts", options.max_attempts);
+    options.backoff = milliseconds(given.value("backoff", options.backoff.count()));
+    if (given.contains("member")) {
+        options.member = String(given["member"]).bytes();
+    }
+    return options;
+}
+
+class CppService : public Started {
+  public:
+    explicit CppService(Service service) : service_(std::move(service)) {}
+
+    json stop(Limit limit) override { return positions(service_.stop(timeout(limit))); }
+    json drain(Limit limit) override { return positions(service_.drain(timeout(limit))); }
+    void wait_idle(Limit limit) override { limit ? service_.wait_idle(*timeout(limit)) : service_.wait_idle(); }
+    void wait(Limit limit) override { service_.wait(timeout(limit)); }
+    void close() override { service_.close(); }
+    bool running() override { return service_.running(); }
+
+  private:
+    static std::optional<milliseconds> timeout(Limit limit) {
+        return limit ? std::optional(milliseconds(*limit)) : std::nullopt;
+    }
+
+    static json positions(const std::vector<HeldRecord> &records) {
+        json list = json::array();
+        for (const HeldRecord &record : records) {
+            list.push_back({record.partition, record.offset});
+        }
+        return list;
+    }
+
+    Service service_;
+};
+
+} // namespace
+
+std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) {
+    auto options = read_options<ServeOptions>(job.options);
+    options.workers = job.options.value("workers", options.workers);
+    options.on_assigned = job.on_assigned;
+    options.on_revoked = job.on_revoked;
+    if (job.on_error) {
+        options.on_error = [on_error = job.on_error](const HeldRecord &record, const std::exception_ptr &error) {
+            try {
+                std::rethrow_exception(error);
+            } catch (const HandlerError &own) {
+                on_error(convert(record), own.what());
+            }
+        };
+    }
+    return std::make_shared<CppService>(EventBroker::from_handle(broker).serve(
+        job.topic, job.group, [handler = job.handler](const HeldRecord &record) { handler(convert(record)); },
+        options));
+}
+
+void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
+    auto options = read_options<ConsumeOptions>(job.options);
+    if (job.options.contains("timeout")) {
+        options.timeout = milliseconds(integer(job.options["timeout"]));
+    }
+    const std::shared_ptr<Records> records(
+        new Records(EventBroker::from_handle(broker).consume(job.topic, job.group, options)));
+    announce([weak = std::weak_ptr(records)] {
+        if (const std::shared_ptr<Records> running = weak.lock()) {
+            running->stop();
+        }
+    });
+    for (const HeldRecord &record : *records) {
+        if (!job.handler(convert(record))) {
+            break;
+        }
+    }
+}
+
+} // namespace adapter
