@@ -4,17 +4,16 @@ system: pubsub
 cases:
   - id: close-counts-the-messages-of-lanes
     spec: [SV-13]
-    why: these messages are lost with the broker, which warns once
+    why: the messages that wait are lost, but not that of the running call; the broker warns once
     new: [{dispatcher: lanes}]
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, a, [{ret: false}]], returns: null}
+      - {call: [subscribe, t, a, [{do: [[publish, t, m2], [publish, t, m3], [close]]}]], returns: null}
       - {call: [publish, t, m1], returns: 0}
-      - {call: [publish, t, m2], returns: 1}
-      - {call: [close], returns: null}
+      - {call: [log, 1], returns: ["records were not handled: 2"]}
       - {call: [close], returns: null}
       - {call: [log, 0], returns: ["records were not handled: 2"]}
-      - {call: [publish, t, m3], raises: closed}
+      - {call: [publish, t, m4], raises: closed}
 
   - id: close-is-silent-after-a-pool-has-finished
     spec: [SV-13]

@@ -60,7 +60,7 @@ func (s Surface) check(hello adapter.Hello) error {
 		}
 		required = append(required, s.Own.Required()...)
 		for kind, native := range s.Own.Errors {
-			if hello.Errors[kind] != native && (kind != surface.Closed || hello.Has(surface.Services)) {
+			if hello.Errors[kind] != native {
 				return fmt.Errorf("its hello has %q for %s instead of %q", hello.Errors[kind], kind, native)
 			}
 		}

@@ -130,12 +130,12 @@ var stubs = map[string]stub{
 // own returns a hello of the surface go, with one thing wrong.
 func own(systems, features []string, invalid string) string {
 	return fmt.Sprintf(`{"hello":{"protocol":1,"surface":"go","systems":%s,"features":%s,`+
-		`"errors":{"invalid_argument":"%s","timed_out":"broker.ErrTimedOut","full":"broker.ErrFull"}}}`+"\n", jsonList(systems), jsonList(features), invalid)
+		`"errors":{"invalid_argument":"%s","timed_out":"broker.ErrTimedOut","full":"broker.ErrFull","closed":"broker.ErrClosed"}}}`+"\n", jsonList(systems), jsonList(features), invalid)
 }
 
 var (
 	ownGo, _    = surface.Find("go")
-	ownFeatures = ownGo.Features
+	ownFeatures = ownGo.AllFeatures()
 	ownSystems  = ownGo.Systems
 )
 
