@@ -44,7 +44,8 @@ func newServiceWait(s *eventService, until, timeout C.int64_t, caller C.uint64_t
 		checkLimit("timeout", timeout), s.CheckWait())
 }
 
-// run waits. If ctx ends, its cause must be service.ErrAbandoned.
+// run waits. ctx ends when the wait is abandoned, and when the service's handle is closed, because its
+// workers can then finish no record.
 func (w *serviceWait) run(ctx context.Context) {
 	limited := !w.limit.IsZero()
 	if limited {
@@ -76,7 +77,7 @@ func (w *serviceWait) result(log *C.eb_log) (flags int64, err error) {
 	case errors.As(w.err, &crash):
 		return C.EB_EVENT_CRASHED, nil
 	case errors.Is(w.err, context.Canceled):
-		return 0, closedError[*serviceWait]()
+		return 0, closedError[*eventService]()
 	}
 	if w.stopped.GaveUp {
 		flags |= C.EB_EVENT_GAVE_UP
@@ -115,12 +116,12 @@ func (w *serviceWait) Close() error {
 
 //export shim_go_event_service_wait
 func shim_go_event_service_wait(handle C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, log *C.eb_log) C.int64_t {
-	return call(handle, func(s *eventService) (int64, error) {
+	return callEntry(handle, func(e *entry, s *eventService) (int64, error) {
 		w, err := newServiceWait(s, until, timeout, caller, delivery)
 		if err != nil {
 			return 0, err
 		}
-		w.run(context.Background())
+		w.run(e.open)
 		flags, err := w.result(log)
 		return flags, cmp.Or(err, w.Close())
 	})
@@ -143,6 +144,9 @@ func shim_go_event_service_waiter(handle C.uint64_t, until, timeout C.int64_t, c
 			var status C.int64_t
 			enterCall()
 			defer e.recover(&status)
+			ctx, cancel := context.WithCancel(ctx)
+			defer cancel()
+			defer context.AfterFunc(e.open, cancel)()
 			w.run(ctx)
 		}()
 		return C.EB_OK, nil

@@ -58,7 +58,7 @@ func (c changes) stamp(stamp int64) {
 }
 
 // giveBack ends the chosen deliveries without counting an attempt. It is only for deliveries that
-// nobody handles, because their call was abandoned or their client is away.
+// no worker handles, because their call was abandoned or their client is away.
 func (g *group) giveBack(chosen func(partitionClaim) bool) {
 	for i, p := range g.claims.Partitions {
 		if chosen(p) {

@@ -137,7 +137,7 @@ func TestMachine_AMemberReturnsWithItsRules(t *testing.T) {
 func TestFail_OfARemovedMemberBlamesTheMember(t *testing.T) {
 	onMachine, _ := directWithRecord(t)
 	for home, b := range map[string]*Broker{"memory": brokerWithRecords(t), "cluster": onMachine} {
-		c, err := b.joinWith(t.Context(), "t", "g", "new", Rules{})
+		c, _, err := b.addMember(t.Context(), "t", "g", "new", &Rules{})
 		require.NoError(t, err)
 		_, err = b.Leave("t", "g", "new")
 		require.NoError(t, err)

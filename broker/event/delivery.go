@@ -177,8 +177,8 @@ func (p *place) fail(letter bool) {
 	*failures = min(*failures+1, math.MaxInt32-1) // mutation: no case fails so often
 }
 
-// failuresOf returns the count of failed attempts: that of the first dead letter that is offered
-// again if letter is true, and otherwise that of the record at the committed offset.
+// failuresOf returns the count of failed attempts of the record at the committed offset, or, if
+// letter is true, of the first dead letter that is offered again.
 func (p *place) failuresOf(letter bool) *int {
 	if letter {
 		return &p.offered[0].Attempt

@@ -40,12 +40,6 @@ func (b *Broker) joinNew(ctx context.Context, topic, group, member string) (*Con
 	return c, err
 }
 
-// joinWith is [Broker.JoinWith], but returns a consumer like that of [Topic.JoinNew].
-func (b *Broker) joinWith(ctx context.Context, topic, group, member string, rules Rules) (*Consumer, error) {
-	c, _, err := b.addMember(ctx, topic, group, member, &rules)
-	return c, err
-}
-
 // addMember adds a new member. It returns a fixed consumer, which refers to the given names, and,
 // unless rules is nil, the member's set of partitions.
 func (b *Broker) addMember(ctx context.Context, topic, group, member string, rules *Rules) (*Consumer, uint64, error) {

@@ -87,6 +87,9 @@ func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOpti
 			return step.Err
 		}
 		if d := step.Delivery; d != nil {
+			if ctx.Err() != nil {
+				return nil // Close gives the record back
+			}
 			last = d.Delivery
 			if record := heldRecord(loop, topic, d); !record.yield(yield) {
 				return nil

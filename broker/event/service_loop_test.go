@@ -98,3 +98,15 @@ func TestConsume_Errors(t *testing.T) {
 		}
 	}
 }
+
+func TestConsume_DeliversNothingAfterItsContextHasEnded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newTopic(t, 1)
+		ctx, cancel := context.WithCancel(t.Context())
+		time.AfterFunc(time.Second, func() { cancel(); _, _ = b.Publish("t", 0, "too late") })
+		for r, err := range b.Consume(ctx, "t", "g", ConsumeOptions{}) {
+			require.NoError(t, err)
+			assert.Equal(t, "x", r.Payload)
+		}
+	})
+}

@@ -52,7 +52,7 @@ type serviceMember struct {
 }
 
 func (m *serviceMember) Join(ctx context.Context) (err error) {
-	if m.consumer, err = m.broker.joinWith(ctx, m.topic, m.group, m.name, m.rules); err != nil || m.broker.remote != nil {
+	if m.consumer, _, err = m.broker.addMember(ctx, m.topic, m.group, m.name, &m.rules); err != nil || m.broker.remote != nil {
 		return err
 	}
 	if t, joined, err := m.consumer.lockMember(nil); err == nil {

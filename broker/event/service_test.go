@@ -240,6 +240,21 @@ func TestService_SameMemberAgain(t *testing.T) {
 	}
 }
 
+// A record that the program has seen revoked stays revoked when its handler has returned.
+func TestService_RevokedStays(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, held := newTopic(t, 1), make(chan *HeldRecord, 1)
+		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
+			_, _ = b.Seek("t", "g", 0, 1)
+			<-ctx.Done()
+			held <- r
+			return nil
+		}, ServeOptions{})
+		assert.Empty(t, s.Drain(t.Context()))
+		assert.True(t, (<-held).Revoked())
+	})
+}
+
 // Each callback may end its goroutine, and the service goes on.
 func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 	text := logged(t)

@@ -84,6 +84,17 @@ static void test_an_abandoned_stop_waits_for_the_handler(void) {
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
+/* The worker can no longer finish its record. */
+static void test_closing_the_service_ends_its_waits(void) {
+    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    uint64_t waiter = 0;
+    CHECK_EQ(eb_event_service_waiter(service, EB_EVENT_UNTIL_ENDED, -1, 0, 0, &waiter), EB_OK);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_FAILS(eb_event_waiter_wait(waiter, -1, NULL), EB_CLOSED, "service is closed");
+    CHECK_EQ(eb_event_waiter_close(waiter), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
 static void test_a_worker_that_cannot_go_on(void) {
     const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_WORKER, 1, S("no memory"), &entry), EB_EVENT_COUNTED);
@@ -118,6 +129,7 @@ int main(int count, char **arguments) {
     test_defaults_and_entries();
     test_wrong_calls_change_nothing();
     test_an_abandoned_stop_waits_for_the_handler();
+    test_closing_the_service_ends_its_waits();
     test_a_worker_that_cannot_go_on();
     return 0;
 }

@@ -34,6 +34,22 @@ cases:
       - {call: [stop, s, null], returns: []}
       - {call: [log, 1], returns: [service ended]}
 
+  - id: service-fails-while-its-workers-are-busy
+    spec: [SV-10]
+    why: a later stop does not hide the reason
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [delete_topic, t], returns: true}
+      - {call: [until, [running, s], false], returns: null}
+      - {call: [stop, s, 0], returns: [[0, 0]]}
+      - {call: [open, x], returns: null}
+      - {call: [service_wait, s, null], raises: invalid_argument}
+      - {call: [log, 1], returns: [service ended]}
+
   - id: service-ends-when-its-group-is-deleted
     spec: [SV-07, SV-10, SV-12]
     why: it does not create the group again

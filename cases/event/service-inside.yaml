@@ -74,6 +74,30 @@ cases:
       - {call: [service_idle, s, null], returns: null}
       - {call: [running, s], returns: true}
 
+  - id: service-handler-waits-for-its-own-service-after-a-settlement
+    spec: [SV-05]
+    why: the next record needs the handler's thread
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [serve, s, t, g, [{match: a, do: [[settle, ack, 0], [note, own, [service_idle, s, null]]]}]], returns: null}
+      - {call: [notes, own, 1], returns: [[service_idle, {raises: timed_out}]]}
+      - {call: [service_idle, s, null], returns: null}
+
+  - id: service-last-on-revoked-waits-for-records-that-are-left
+    spec: [SV-07]
+    why: the service has left, so the wait could never end
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{ret: throw}], {backoff: 3600000, on_revoked: {do: [[note, own, [service_idle, s, null]]]}}], returns: null}
+      - {call: [service_idle, s, null], returns: "a#1"}
+      - {call: [stop, s, null], returns: []}
+      - {call: [notes, own, 1], returns: [[service_idle, {raises: timed_out}]]}
+
   - id: service-handler-stops-another-service
     spec: [SV-03, SV-05]
     why: the handler of the other service finishes its record

@@ -9,22 +9,17 @@ type Caller struct {
 	Delivery int64 // of the handler, or 0 for a callback
 }
 
-// blocksGroup reports whether a wait for the caller's group to be idle would wait for the caller.
+// blocksGroup reports whether a wait for the caller's group to be idle may wait for the caller. That
+// holds even if it has settled its record, because the next record may need its thread.
 func (c Caller) blocksGroup() bool {
 	if c.Service == nil {
 		return false
 	}
 	s := c.Service
 	s.mu.Lock()
+	defer s.mu.Unlock()
 	d := s.held[c.Delivery]
-	failed := d != nil && d.failure != nil
-	s.mu.Unlock()
-	if d == nil || d.late.Load() {
-		return false
-	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return failed || !d.settled
+	return d != nil && !d.late.Load()
 }
 
 // A wait is a call that waits for a service.

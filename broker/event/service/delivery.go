@@ -23,8 +23,9 @@ type Delivery struct {
 	handled  bool     // only the log entry of the failure is left to do
 	stopping bool     // its handler has stopped the service
 
-	mu      sync.Mutex // held while a call settles the record; guards settled
+	mu      sync.Mutex // held while a call settles the record; guards the rest
 	settled bool       // by its worker, not by the end of the delivery
+	revoked bool       // a check has found that the delivery ended before that
 }
 
 func (d *Delivery) settlement(outcome Outcome, rest time.Duration) Settlement {
@@ -32,14 +33,14 @@ func (d *Delivery) settlement(outcome Outcome, rest time.Duration) Settlement {
 }
 
 // acknowledgement marks the record as settled, and returns the settlement that the caller must carry
-// out. That is none if d is nil or was settled before.
+// out. That is none if d is nil or its delivery is known to be over.
 func (d *Delivery) acknowledgement() Settlement {
 	if d == nil {
 		return Settlement{}
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.settled {
+	if d.settled || d.revoked {
 		return Settlement{}
 	}
 	d.settled = true
@@ -83,6 +84,9 @@ func (s *Service) check(ctx context.Context, d *Delivery) Result {
 	defer d.mu.Unlock()
 	if d.settled {
 		return settledBefore
+	}
+	if d.revoked = d.revoked || result == late; d.revoked {
+		return late
 	}
 	return result
 }

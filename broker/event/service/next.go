@@ -1,7 +1,6 @@
 package service
 
 import (
-	"context"
 	"errors"
 	"log/slog"
 	"time"
@@ -181,42 +180,4 @@ func (s *Service) Finish(number int64, outcome Outcome) *notice.Entry {
 		return nil
 	}
 	return s.checkRoom(d, s.settle(expired(), d, outcome, 0))
-}
-
-// watch cancels the handlers whose deliveries have ended without them. When the workers have
-// finished, it leaves the group.
-func (s *Service) watch() {
-	for {
-		var moved <-chan struct{}
-		if s.options.Attach != nil {
-			moved = s.member.WatchDeliveries() // before the look, so that no change is missed
-			for !s.hasLeft() && !s.cancelRevoked() {
-			}
-		}
-		select {
-		case <-moved:
-		case <-s.present.Done():
-			return
-		case <-s.finished:
-			s.leave()
-			return
-		}
-	}
-}
-
-// cancelRevoked reports whether it has checked all records. It stops if a cluster does not answer.
-func (s *Service) cancelRevoked() bool {
-	s.mu.Lock()
-	s.scans++
-	running := s.running()
-	s.mu.Unlock()
-	for _, d := range running {
-		switch s.check(context.Background(), d) {
-		case unanswered:
-			return false
-		case late:
-			d.Handler.Cancel()
-		}
-	}
-	return true
 }

@@ -27,8 +27,8 @@ type Options struct {
 	ForgetLate    bool // a handler that was too late for one stop does not delay the next stop
 	Flush         bool // a stop with a limit waits for a cluster until the limit, not only for one call
 
-	// Attach, if not nil, returns the Handler of each new delivery. The service then watches for
-	// deliveries that end without their handlers.
+	// Attach, if not nil, returns the Handler of each new delivery. The service cancels it if the
+	// delivery ends without it.
 	Attach func(*Delivery) Handler
 }
 

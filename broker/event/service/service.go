@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -36,19 +37,19 @@ type Service struct {
 	stopTaking context.CancelFunc
 	present    context.Context // ends when the member has left; canceled under mu
 	noteLeft   context.CancelFunc
-	finished   chan struct{} // closed when the service has stopped, and no worker needs the member
+	mayLeave   chan struct{} // closed when the service has stopped, and no worker needs the member
 
-	mu       sync.Mutex // guards everything below; never held during a call of member, except Hurry
+	mu       sync.Mutex // guards everything below; never held during a call of member, except Hurry and Closed
 	phase    phase
 	closed   bool
 	held     map[int64]*Delivery // by number
 	calls    int                 // calls of workers that may still settle or take a record
-	scans    int                 // counts the looks for revoked records
+	scans    int                 // counts the checks for revoked records
 	failing  int                 // failures that a worker is still reporting
 	failure  *Failure            // the first since the last ClearFailure
 	reason   error               // why the service has failed
 	unlogged *notice.Entry       // about reason, until a worker takes it
-	unsent   bool                // a cluster has not answered the leave
+	unsent   error               // of a leave that a cluster has not answered
 	callback callbacks
 	changed  chan struct{} // closed to wake await; nil if no call waits
 }
@@ -65,7 +66,7 @@ const (
 
 // New returns a service that has not joined its group. The options must be valid.
 func New(member Member, group Group, options Options) *Service {
-	s := &Service{member: member, group: group, options: options, finished: make(chan struct{}), held: map[int64]*Delivery{}}
+	s := &Service{member: member, group: group, options: options, mayLeave: make(chan struct{}), held: map[int64]*Delivery{}}
 	s.taking, s.stopTaking = context.WithCancel(context.Background())
 	s.present, s.noteLeft = context.WithCancel(context.Background())
 	s.callback.done = !options.Callbacks
@@ -145,9 +146,9 @@ func (s *Service) locked(change func()) {
 
 // update follows every change for which a call may wait. The caller holds the lock.
 func (s *Service) update() {
-	if s.phase == joined && s.isStopping() && s.calls == 0 && len(s.held) == 0 {
+	if s.phase == joined && s.isStopping() && s.calls == 0 && !s.isBusy() {
 		s.phase = finished
-		close(s.finished)
+		close(s.mayLeave)
 	}
 	if s.changed != nil {
 		close(s.changed)
@@ -176,6 +177,16 @@ func (s *Service) await(ctx context.Context, condition func() bool) bool {
 		s.mu.Lock()
 	}
 	return true
+}
+
+// checkMember stops the service if its member is gone.
+func (s *Service) checkMember(ctx context.Context) {
+	if s.isStopping() {
+		return
+	}
+	if _, err := s.member.Settle(ctx, Settlement{}); err != nil && !remote.IsOutage(err) {
+		s.noteGone(err)
+	}
 }
 
 // noteGone stops the service because its member is gone. That is a failure, unless the service has

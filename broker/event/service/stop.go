@@ -86,19 +86,19 @@ func (s *Service) isBusy() bool {
 
 func (s *Service) isForgotten(d *Delivery) bool { return s.options.ForgetLate && d.late.Load() }
 
-// running returns the deliveries whose handlers are running, sorted by partition. The caller holds the
+// handling returns the deliveries whose handlers are running, sorted by partition. The caller holds the
 // lock.
-func (s *Service) running() []*Delivery {
-	var running []*Delivery
+func (s *Service) handling() []*Delivery {
+	var handling []*Delivery
 	for _, d := range s.held {
 		if !d.handled && !s.isForgotten(d) {
-			running = append(running, d)
+			handling = append(handling, d)
 		}
 	}
-	slices.SortFunc(running, func(a, b *Delivery) int {
+	slices.SortFunc(handling, func(a, b *Delivery) int {
 		return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Delivery, b.Delivery))
 	})
-	return running
+	return handling
 }
 
 // markLate takes the records from the running handlers. It first lets the calls in progress end, so that
@@ -109,7 +109,7 @@ func (s *Service) markLate(exceptStopping bool) (result Stopped) {
 		if s.calls > 0 {
 			return false
 		}
-		result.Late = slices.DeleteFunc(s.running(), func(d *Delivery) bool { return exceptStopping && d.stopping })
+		result.Late = slices.DeleteFunc(s.handling(), func(d *Delivery) bool { return exceptStopping && d.stopping })
 		for _, d := range result.Late {
 			d.late.Store(true)
 		}
@@ -141,7 +141,7 @@ func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 		}
 	})
 	done := s.await(ctx, func() bool {
-		return s.calls == 0 && !slices.ContainsFunc(s.running(), func(d *Delivery) bool { return !d.stopping })
+		return s.calls == 0 && !slices.ContainsFunc(s.handling(), func(d *Delivery) bool { return !d.stopping })
 	})
 	if done || isAbandoned(ctx) {
 		return Stopped{}
@@ -160,7 +160,9 @@ func (s *Service) leave() {
 	if first {
 		err := s.member.Leave() // also fails if the topic does not exist any more
 		s.locked(func() {
-			s.unsent = remote.IsOutage(err)
+			if remote.IsOutage(err) {
+				s.unsent = err
+			}
 			s.noteLeft()
 		})
 	}
@@ -169,13 +171,18 @@ func (s *Service) leave() {
 
 // flush waits until a cluster has carried out the leave, or ctx has ended.
 func (s *Service) flush(ctx context.Context) {
-	s.mu.Lock()
-	unsent := s.unsent
-	s.mu.Unlock()
-	for unsent && ctx.Err() == nil {
-		_, err := s.member.Settle(ctx, Settlement{})
-		unsent = remote.IsOutage(err)
+	for s.outage() != nil && ctx.Err() == nil {
+		if _, err := s.member.Settle(ctx, Settlement{}); !remote.IsOutage(err) {
+			s.locked(func() { s.unsent = nil })
+		}
 	}
+}
+
+// outage returns the error of the leave, if a cluster has not answered it.
+func (s *Service) outage() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.unsent
 }
 
 // Drain waits until the group has settled every record or waiting is of no use, and then does the same
@@ -186,6 +193,11 @@ func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stoppe
 		s.StopWithin(limited)
 		return s.countLeft(Stopped{}, Partition.waiting)
 	}
+	defer context.AfterFunc(ctx, func() { // at once, although a cluster may delay the end of the wait
+		if !isAbandoned(ctx) {
+			s.Stop()
+		}
+	})()
 	idle := s.awaitDrained(ctx, w)
 	waits.end(w)
 	if isAbandoned(ctx) {
@@ -221,7 +233,10 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) bool {
 // countLeft adds to the result of a drain what the group has not settled.
 func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped {
 	const message = "service stops before its group is idle"
-	backlog, err := s.member.Backlog(expired())
+	backlog, err := Backlog{}, s.outage()
+	if err == nil {
+		backlog, err = s.member.Backlog(expired())
+	}
 	result.NotIdle = err != nil || backlog.count(Partition.unsettled) > 0
 	if err != nil {
 		result.Entry = s.warning(message, slog.Any("error", err))

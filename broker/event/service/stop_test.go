@@ -21,8 +21,9 @@ type slowMember struct {
 	delivery   int64
 }
 
-func (m *slowMember) Join(context.Context) error { return nil }
-func (m *slowMember) Hurry()                     {}
+func (m *slowMember) Join(context.Context) error       { return nil }
+func (m *slowMember) WatchDeliveries() <-chan struct{} { return make(chan struct{}) }
+func (m *slowMember) Hurry()                           {}
 
 func (m *slowMember) Settle(_ context.Context, s Settlement) (Result, error) {
 	time.Sleep(time.Second)

@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // CheckWait returns an error if the service cannot be waited for. Once it has returned nil, it always does.
@@ -56,13 +55,13 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	}
 	waiting, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	go s.cancelInVain(waiting, cancel)
+	go s.cancelEarly(waiting, cancel, caller)
 	err := s.member.WaitIdle(waiting)
 	var found failureFound
-	if vain := context.Cause(waiting); errors.As(vain, &found) {
+	if early := context.Cause(waiting); errors.As(early, &found) {
 		return found.Failure, nil
-	} else if err != nil && errors.Is(vain, errNoMember) {
-		err = vain
+	} else if err != nil && errors.Is(early, errNoMember) {
+		err = early
 	}
 	if err == nil {
 		err = s.checkIdle(ctx)
@@ -75,21 +74,21 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 	return nil, cmp.Or(s.reason, err)
 }
 
-var errNoMember = fmt.Errorf("%w: the service has ended, and its group has records but no member", broker.ErrTimedOut)
+var errNoMember = fmt.Errorf("%w: the service has left, and its group has records but no member", broker.ErrTimedOut)
 
 // failureFound is the cause with which a failure ends a wait.
 type failureFound struct{ *Failure }
 
 func (failureFound) Error() string { return "the user's code has failed" }
 
-// cancelInVain cancels a wait for an idle group as soon as it has another result.
-func (s *Service) cancelInVain(ctx context.Context, cancel context.CancelCauseFunc) {
+// cancelEarly cancels a wait for an idle group as soon as it has another result.
+func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFunc, caller Caller) {
 	var result error
 	s.await(ctx, func() bool {
 		if result = s.reason; s.hasFailure() {
 			result = failureFound{s.failure}
 		}
-		return result != nil || s.hasEnded()
+		return result != nil || s.hasLeft() && (s.callback.done || caller.Service == s)
 	})
 	if result != nil {
 		cancel(result)
@@ -106,10 +105,6 @@ func (s *Service) checkIdle(ctx context.Context) error {
 	if !s.awaitReports(ctx) {
 		return fmt.Errorf("%w: a failure is still being reported", cause(ctx))
 	}
-	if !s.isStopping() {
-		if _, err := s.member.Settle(ctx, Settlement{}); err != nil && !remote.IsOutage(err) {
-			s.noteGone(err)
-		}
-	}
+	s.checkMember(ctx)
 	return nil
 }
