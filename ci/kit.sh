@@ -28,8 +28,8 @@ java_adapter() {
     hashes=$(cksum "${sources[@]}" "$GSON_JAR")
     if [[ $hashes != "$(cat "$classes/hashes" 2>/dev/null)" ]]; then
         rm -rf "$classes"
-        # Exempt: Target.close throws any exception (try), and the jar of Gson is not ours (path, classfile).
-        javac --release 22 -Xlint:all,-restricted,-try,-path,-classfile -Werror -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
+        # Exempt: the jar of Gson is not ours (path, classfile).
+        javac --release 22 -Xlint:all,-restricted,-path,-classfile -Werror -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
         echo "$hashes" >"$classes/hashes"
     fi
     # -Xlog keeps warnings of the JVM out of the protocol. The -XX options make short runs faster.
