@@ -18,6 +18,12 @@
 #include <utility>
 #include <vector>
 
+// Programs may rely on these headers, because releases include them.
+#include <condition_variable>
+#include <random>
+#include <set>
+#include <sstream>
+
 namespace eventbroker {
 
 class EventBroker;
