@@ -19,7 +19,7 @@ func TestHandles_AreLargeAndPositive(t *testing.T) {
 	for _, h := range []uint64{0, 1, 2, 1 << 32, 1 << 40, 1<<32 | 101, 1<<64 - 1} {
 		assert.Nil(t, table.get(h), "%#x", h)
 	}
-	assert.Equal(t, 100, len(table.all()))
+	assert.Len(t, table.all(), 100)
 }
 
 func TestHandles_ReuseSlot(t *testing.T) {
@@ -56,5 +56,5 @@ func TestHandles_ConcurrentUse(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	assert.Zero(t, len(table.all()))
+	assert.Empty(t, table.all())
 }
