@@ -18,7 +18,7 @@ func (c Caller) blocksGroup() bool {
 	s := c.Service
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	d := s.held[c.Delivery]
+	d := s.find(c.Delivery)
 	return d != nil && !d.late.Load()
 }
 

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -47,16 +48,25 @@ func (d *Delivery) acknowledgement() Settlement {
 	return d.settlement(Ack, 0)
 }
 
+// indexOf returns the index of a delivery in held, or -1. The caller holds the lock.
+func (s *Service) indexOf(number int64) int {
+	return slices.IndexFunc(s.held, func(d *Delivery) bool { return d.Delivery == number })
+}
+
+// find returns the delivery if a worker holds it, or else nil. The caller holds the lock.
 func (s *Service) find(number int64) *Delivery {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.held[number]
+	if i := s.indexOf(number); i >= 0 {
+		return s.held[i]
+	}
+	return nil
 }
 
 // Settle settles a record that a worker holds, and reports whether that is known to count. With
 // [Keep], it reports whether the record may still be in flight. The outcome and the rest must be valid.
 func (s *Service) Settle(number int64, outcome Outcome, rest time.Duration) (bool, *notice.Entry) {
+	s.mu.Lock()
 	d := s.find(number)
+	s.mu.Unlock()
 	if d == nil {
 		return false, nil
 	}

@@ -32,7 +32,7 @@ const (
 // With Options.OnError, there is no entry, and only Next settles the record.
 func (s *Service) FailHandler(number int64, err error) (Verdict, *notice.Entry) {
 	s.mu.Lock()
-	d := s.held[number]
+	d := s.find(number)
 	if d == nil || d.late.Load() || d.failure != nil || d.handled {
 		s.mu.Unlock()
 		return Ignored, nil
@@ -51,7 +51,7 @@ func (s *Service) FailHandler(number int64, err error) (Verdict, *notice.Entry) 
 	s.locked(func() {
 		s.endCall()
 		d.handled = result == late || !s.options.OnError
-		if result == late || s.held[number] != d || d.failure != nil {
+		if result == late || s.find(number) != d || d.failure != nil {
 			s.failing--
 			return
 		}
@@ -88,7 +88,7 @@ func (s *Service) consequence(d *Delivery, result Result) []slog.Attr {
 // settleReported settles a failure that the binding has reported itself.
 func (s *Service) settleReported(number int64) *notice.Entry {
 	s.mu.Lock()
-	d := s.held[number]
+	d := s.find(number)
 	if d == nil || d.failure == nil || d.handled || d.late.Load() {
 		s.mu.Unlock()
 		return nil

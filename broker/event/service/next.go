@@ -3,6 +3,7 @@ package service
 import (
 	"errors"
 	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -137,7 +138,7 @@ func (s *Service) hold(record Record, scans int) Step {
 		s.tell(s.taking, d.settlement(Release, 0))
 		return s.endNext(Step{End: true})
 	}
-	s.held[d.Delivery] = d
+	s.held = append(s.held, d)
 	s.calls--
 	missed := s.scans != scans
 	s.mu.Unlock()
@@ -151,11 +152,12 @@ func (s *Service) hold(record Record, scans int) Step {
 // drop removes a delivery from held. It returns nil if there is nothing to settle. The caller holds
 // the lock, and calls update later.
 func (s *Service) drop(number int64) *Delivery {
-	d := s.held[number]
-	if d == nil {
+	i := s.indexOf(number)
+	if i < 0 {
 		return nil
 	}
-	delete(s.held, number)
+	d := s.held[i]
+	s.held = slices.Delete(s.held, i, i+1)
 	if d.Handler != nil {
 		d.Handler.Cancel()
 	}

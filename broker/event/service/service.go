@@ -42,14 +42,14 @@ type Service struct {
 	mu       sync.Mutex // guards everything below; never held during a call of member, except Hurry and Closed
 	phase    phase
 	closed   bool
-	held     map[int64]*Delivery // by number
-	calls    int                 // calls of workers that may still settle or take a record
-	scans    int                 // counts the checks for revoked records
-	failing  int                 // failures that a worker is still reporting
-	failure  *Failure            // the first since the last ClearFailure
-	reason   error               // why the service has failed
-	unlogged *notice.Entry       // about reason, until a worker takes it
-	unsent   error               // of a leave that a cluster has not answered
+	held     []*Delivery   // at most one for each thread; faster than a map
+	calls    int           // calls of workers that may still settle or take a record
+	scans    int           // counts the checks for revoked records
+	failing  int           // failures that a worker is still reporting
+	failure  *Failure      // the first since the last ClearFailure
+	reason   error         // why the service has failed
+	unlogged *notice.Entry // about reason, until a worker takes it
+	unsent   error         // of a leave that a cluster has not answered
 	callback callbacks
 	changed  chan struct{} // closed to wake await; nil if no call waits
 }
@@ -66,7 +66,7 @@ const (
 
 // New returns a service that has not joined its group. The options must be valid.
 func New(member Member, group Group, options Options) *Service {
-	s := &Service{member: member, group: group, options: options, mayLeave: make(chan struct{}), held: map[int64]*Delivery{}}
+	s := &Service{member: member, group: group, options: options, mayLeave: make(chan struct{})}
 	s.taking, s.stopTaking = context.WithCancel(context.Background())
 	s.present, s.noteLeft = context.WithCancel(context.Background())
 	s.callback.done = !options.Callbacks

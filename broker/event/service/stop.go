@@ -76,12 +76,7 @@ func isAbandoned(ctx context.Context) bool { return errors.Is(context.Cause(ctx)
 
 // isBusy reports whether a stop must wait for a worker. The caller holds the lock.
 func (s *Service) isBusy() bool {
-	for _, d := range s.held {
-		if !s.isForgotten(d) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.held, func(d *Delivery) bool { return !s.isForgotten(d) })
 }
 
 func (s *Service) isForgotten(d *Delivery) bool { return s.options.ForgetLate && d.late.Load() }
@@ -89,12 +84,7 @@ func (s *Service) isForgotten(d *Delivery) bool { return s.options.ForgetLate &&
 // handling returns the deliveries whose handlers are running, sorted by partition. The caller holds the
 // lock.
 func (s *Service) handling() []*Delivery {
-	var handling []*Delivery
-	for _, d := range s.held {
-		if !d.handled && !s.isForgotten(d) {
-			handling = append(handling, d)
-		}
-	}
+	handling := slices.DeleteFunc(slices.Clone(s.held), func(d *Delivery) bool { return d.handled || s.isForgotten(d) })
 	slices.SortFunc(handling, func(a, b *Delivery) int {
 		return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Delivery, b.Delivery))
 	})
@@ -136,7 +126,7 @@ func (s *Service) giveUp() Stopped {
 // service do not wait for each other. The service cannot leave, because the caller's record must count.
 func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	s.locked(func() {
-		if d := s.held[caller.Delivery]; d != nil {
+		if d := s.find(caller.Delivery); d != nil {
 			d.stopping = true
 		}
 	})

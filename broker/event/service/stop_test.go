@@ -52,7 +52,7 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 		"an acknowledgement under way counts, and the record that it brings is given back": {func(t *testing.T, s *Service, _ *slowMember) {
 			go func() { assert.True(t, s.Next(1, Forever, Forever).End) }()
 			synctest.Wait()
-			assert.Zero(t, s.StopAndWait(expired(), true, Caller{}))
+			assert.False(t, s.StopAndWait(expired(), true, Caller{}).GaveUp)
 		}, []string{"next ack", "settle release", "leave"}},
 		"a handler that ends while the service leaves is late, and settles nothing": {func(t *testing.T, s *Service, _ *slowMember) {
 			go func() { assert.Len(t, s.StopAndWait(expired(), true, Caller{}).Late, 1) }()
