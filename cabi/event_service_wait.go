@@ -139,7 +139,7 @@ func shim_go_event_service_waiter(handle C.uint64_t, until, timeout C.int64_t, c
 		}
 		ctx, abandon := context.WithCancelCause(context.Background())
 		*out = C.uint64_t(handles.store(&entry{value: w, broker: e.broker, poison: e.poison, open: ctx, close: func() { abandon(service.ErrAbandoned) }}))
-		go func() {
+		run := func() {
 			defer close(w.done)
 			var status C.int64_t
 			enterCall()
@@ -148,7 +148,12 @@ func shim_go_event_service_waiter(handle C.uint64_t, until, timeout C.int64_t, c
 			defer cancel()
 			defer context.AfterFunc(e.open, cancel)()
 			w.run(ctx)
-		}()
+		}
+		if until == C.EB_EVENT_UNTIL_STOPPED && s.StopsAtOnce(w.caller) { // so that an interrupted thread need not wait for the result
+			run()
+		} else {
+			go run()
+		}
 		return C.EB_OK, nil
 	})
 }

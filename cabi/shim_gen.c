@@ -318,14 +318,6 @@ int64_t eb_event_service_settle(uint64_t service, int64_t delivery, int64_t outc
     return shim_go_event_service_settle(service, delivery, outcome, rest_ms, log);
 }
 
-int64_t eb_event_service_fail(uint64_t service, int64_t source, int64_t delivery, const char *error, int64_t error_len, eb_log *log) {
-    SHIM_CLEAR_LOG(log);
-    SHIM_ENTER();
-    SHIM_CHECK_ON(shim_go_event_service_check, service, "error", shim_check_string(error, error_len));
-    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
-    return shim_go_event_service_fail(service, source, delivery, SHIM_STRING(error), log);
-}
-
 int64_t eb_event_service_next_callback(uint64_t service, int64_t slice_ms, uint64_t *partitions) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_service_check, service, "partitions", shim_check_pointer(partitions, 8));

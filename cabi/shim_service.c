@@ -1,4 +1,5 @@
-/* shim_service.c - functions for services that differ from those in shim_gen.c, because they have options. */
+/* shim_service.c - functions for services that differ from those in shim_gen.c, because they have options
+ * or take NULL. */
 #include "_cgo_export.h"
 #include "shim.h"
 
@@ -34,6 +35,16 @@ int64_t eb_event_service(uint64_t broker, const char *topic, int64_t topic_len, 
                                           SHIM_OPTION(options, member_len)};
     CHECK("member", all.member == NULL ? NULL : shim_check_string(all.member, all.member_len));
     return shim_go_event_service(broker, SHIM_STRING(topic), SHIM_STRING(group), all, service);
+}
+
+/* Takes any text, because a worker that ignores a refusal would go on to acknowledge the record. */
+int64_t eb_event_service_fail(uint64_t service, int64_t source, int64_t delivery, const char *error, int64_t error_len,
+                              eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    const GoString text = {error, error == NULL || error_len < 0 ? 0 : error_len};
+    return shim_go_event_service_fail(service, source, delivery, text, log);
 }
 
 int64_t eb_report_unhandled(uint64_t broker, eb_log *log) {

@@ -267,6 +267,8 @@ func (t *topicState) checkSettlement(s *Settlement, hasRules bool) error {
 		if s.Rest != 0 {
 			return &broker.ArgumentError{Argument: "rest", Reason: s.Rest.String() + " is not 0, but the outcome is " + string(o)}
 		}
+	case o == Fail:
+		return &broker.ArgumentError{Argument: "outcome", Reason: `"fail" is only for members that have joined with rules (join_with)`}
 	case hasRules:
 		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, fail, retry, reject, release or keep"}
 	default:

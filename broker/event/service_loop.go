@@ -26,7 +26,7 @@ type ConsumeOptions struct {
 	// doubles with each further one, up to 10 seconds. The default, 0, means 100 ms.
 	Backoff time.Duration
 	// Timeout ends the loop if no record comes for this long, at most [MaxWait]. The default, 0,
-	// means never. The loop logs a warning if its records only wait for the end of a back-off. If a
+	// and [Forever] mean never. The loop logs a warning if its records only wait for the end of a back-off. If a
 	// call to a cluster gets no answer, a loop with a timeout ends with that error, because records
 	// may be left. A loop without a timeout waits for the cluster.
 	Timeout time.Duration
@@ -69,7 +69,10 @@ func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOpti
 	options := service.Options{Loop: true, Member: nameOrNil(o.Member), MaxAttempts: o.MaxAttempts, Backoff: o.Backoff}
 	options.SetDefaults()
 	loop, _, err := b.NewService(topic, group, options)
-	if err := cmp.Or(err, checkWait("timeout", o.Timeout)); err != nil {
+	if err == nil && o.Timeout != Forever {
+		err = checkWait("timeout", o.Timeout)
+	}
+	if err != nil {
 		return err
 	}
 	if err := loop.Join(ctx); err != nil {

@@ -85,7 +85,7 @@ func TestConsume_Errors(t *testing.T) {
 		})
 	}
 	b := newTopic(t, 1)
-	refused := map[string]ConsumeOptions{"timeout": {Timeout: -1}, "max_attempts": {MaxAttempts: -1}, "member": {Member: "ö"}}
+	refused := map[string]ConsumeOptions{"timeout": {Timeout: -2}, "max_attempts": {MaxAttempts: -1}, "member": {Member: "ö"}}
 	for argument, o := range refused {
 		for _, err := range b.Consume(t.Context(), "t", "g", o) {
 			assert.Equal(t, argument, argumentOf(err))

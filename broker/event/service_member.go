@@ -4,6 +4,8 @@ package event
 import (
 	"context"
 	"crypto/rand"
+	"errors"
+	"fmt"
 	"strings"
 	"time"
 
@@ -81,6 +83,9 @@ func (m *serviceMember) next(ctx context.Context, s service.Settlement, maxRecor
 		settlements = nil
 	}
 	taken, err := m.consumer.AppendNext(ctx, Taken{settled[:0], records[:0]}, settlements, maxRecords, &NextOptions{Timeout: timeout})
+	if err != nil {
+		return 0, record, explainMissing(err)
+	}
 	if len(taken.Settled) > 0 {
 		result = service.Result(taken.Settled[0])
 	}
@@ -89,14 +94,22 @@ func (m *serviceMember) next(ctx context.Context, s service.Settlement, maxRecor
 		record = service.Record{Partition: r.Partition, Offset: r.Offset, Payload: r.Payload, Attributes: string(r.Attributes),
 			Attempt: r.Attempt, Delivery: r.Delivery}
 	}
-	return result, record, err
+	return result, record, nil
+}
+
+// explainMissing adds the cause to an error about the member, because the user may not know its random name.
+func explainMissing(err error) error {
+	if wrong, ok := errors.AsType[*broker.ArgumentError](err); ok && wrong.Argument == "member" {
+		return fmt.Errorf("%w; it was removed, or its group was deleted", err)
+	}
+	return err
 }
 
 func (m *serviceMember) Wait(ctx context.Context) error { return m.consumer.Wait(ctx) }
 
 func (m *serviceMember) NextRebalance(ctx context.Context) (revoked, assigned []int, err error) {
 	r, err := m.consumer.NextRebalance(ctx)
-	return r.Revoked, r.Assigned, err
+	return r.Revoked, r.Assigned, explainMissing(err)
 }
 
 func (m *serviceMember) WatchDeliveries() <-chan struct{} { return m.consumer.watchDeliveries() }

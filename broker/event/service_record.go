@@ -14,7 +14,8 @@ import (
 // [HeldRecord.Retry], [HeldRecord.Reject] or [HeldRecord.Release]. The first of these calls
 // counts. Each returns false if it came too late, because the record was already settled or
 // belongs to another member now. On a cluster it also returns false if no answer came in time; the
-// settlement is then carried out if the cluster comes back before the broker is closed.
+// settlement is then carried out if the cluster comes back before the broker is closed. For a record that
+// you have made yourself, for example to test a handler, all methods return false.
 type HeldRecord struct {
 	Topic      string
 	Partition  int   // from 0
@@ -58,9 +59,12 @@ func (r *HeldRecord) Release(rest time.Duration) bool { return r.settle(Release,
 // another member, or because of a seek, a deletion or [Broker.Close]. Somebody else may handle
 // the record now, so stop if you can. In a handler, the context has then ended, too. While
 // a cluster does not answer, Revoked returns false.
-func (r *HeldRecord) Revoked() bool { return r.rules.Revoked(r.delivery) }
+func (r *HeldRecord) Revoked() bool { return r.rules != nil && r.rules.Revoked(r.delivery) }
 
 func (r *HeldRecord) settle(outcome Outcome, rest time.Duration) bool {
+	if r.rules == nil {
+		return false
+	}
 	counts, entry := r.rules.Settle(r.delivery.Delivery, service.Outcome(outcome), min(max(rest, 0), MaxWait))
 	entry.Log()
 	return counts

@@ -255,6 +255,19 @@ func TestService_RevokedStays(t *testing.T) {
 	})
 }
 
+type panickingLog struct{ slog.Handler }
+
+func (panickingLog) Handle(context.Context, slog.Record) error { panic("oh") }
+
+func TestService_OutlivesItsLog(t *testing.T) {
+	logged(t)
+	slog.SetDefault(slog.New(panickingLog{slog.Default().Handler()}))
+	s := serve(t, newTopic(t, 1), func(context.Context, *HeldRecord) error { return errNo }, ServeOptions{MaxAttempts: 1})
+	assert.Empty(t, s.Drain(t.Context()))
+	assert.ErrorIs(t, s.WaitIdle(t.Context()), errNo)
+	assert.False(t, new(HeldRecord).Ack() || new(HeldRecord).Revoked(), "a record without a service")
+}
+
 // Each callback may end its goroutine, and the service goes on.
 func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 	text := logged(t)

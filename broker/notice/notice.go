@@ -21,6 +21,7 @@ type Entry struct {
 // Log writes the entry, with further attributes, to [slog.Default]. It does nothing if e is nil.
 func (e *Entry) Log(more ...slog.Attr) {
 	if e != nil {
+		defer func() { _ = recover() }() // a worker must go on, and there is no other place to report the panic
 		slog.LogAttrs(context.Background(), e.Level, e.Message, slices.Concat(e.Attributes, more)...)
 	}
 }

@@ -5,7 +5,8 @@
 
 /* These may be NULL. */
 static bool is_optional(const Function &f, const Parameter &p) {
-    return p.name == "options" || p.name == "rules" || p.name == "log" || (f.name == "eb_pubsub_subscribe" && p.name == "worker");
+    return p.name == "options" || p.name == "rules" || p.name == "log" ||
+           (f.name == "eb_pubsub_subscribe" && p.name == "worker");
 }
 
 static void check_refuses(const Function &f, const Arguments &valid, size_t i, int64_t value, const Parameter &p) {
@@ -23,14 +24,14 @@ static void check_pointers(const Function &f, uint64_t handle) {
             check_refuses(f, valid, i, -1, p);
             check_refuses(f, valid, i, INT64_MIN, p);
         }
-        if (!p.is_pointer() || p.name == "text") /* is not read */
+        if (!p.is_pointer() || p.name == "text" || p.name == "error") /* these take anything */
             continue;
         if (!is_optional(f, p))
             check_refuses(f, valid, i, 0, p);
         if (f.has_length(i)) {
             check_refuses(f, valid, i + 1, -1, p);
             check_refuses(f, valid, i + 1, INT64_MIN, p);
-            if (p.type == "const char *" && p.name != "bytes" && p.name != "error") /* these have no limit */
+            if (p.type == "const char *" && p.name != "bytes") /* reads nothing beyond the longest name or payload */
                 check_refuses(f, valid, i + 1, INT64_MAX, p);
         } else {
             for (int byte = 1; byte < p.alignment(); byte++)

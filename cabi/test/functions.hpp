@@ -164,18 +164,10 @@ inline std::map<std::string, uint64_t> open_handles() {
     CHECK(eb_pubsub_pool(pubsub[EB_PUBSUB_POOL], &worker) > 0);
     CHECK_EQ(eb_pubsub_wait(worker, 60000, &d, sizeof d), 1);
 
-    return {{"event broker", event},
-            {"event topic", topic},
-            {"event consumer", consumer},
-            {"event sender", sender},
-            {"event poller", poller},
-            {"event service", services[0]},
-            {"event waiter", waiter},
-            {"message broker", message},
-            {"pubsub broker", pubsub[EB_PUBSUB_SYNCHRONOUS]},
-            {"pubsub walk", walk},
-            {"pubsub worker", worker},
-            {"pubsub token", d.header.token}};
+    return {{"event broker", event},  {"event topic", topic},      {"event consumer", consumer},
+            {"event sender", sender}, {"event poller", poller},    {"event service", services[0]},
+            {"event waiter", waiter}, {"message broker", message}, {"pubsub broker", pubsub[EB_PUBSUB_SYNCHRONOUS]},
+            {"pubsub walk", walk},    {"pubsub worker", worker},   {"pubsub token", d.header.token}};
 }
 
 #endif

@@ -33,7 +33,7 @@ static void test_defaults_and_entries(void) {
     CHECK_EQ(entry.level, EB_LOG_WARNING);
     CHECK(strcmp(entry.text, "handler failed: topic=t group=g partition=0 offset=0 attempt=1 then=retry backoff=100ms "
                              "error=\"no\\n\\xff\"") == 0);
-    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, S("twice"), &entry), EB_EVENT_IGNORED);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, NULL, -1, &entry), EB_EVENT_IGNORED);
     CHECK_EQ(entry.level, EB_LOG_NONE);
     for (int64_t delivery = 2; delivery <= 3; delivery++) {
         CHECK_EQ(next(service, delivery - 1, -1), EB_EVENT_RECORD);

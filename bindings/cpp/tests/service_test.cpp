@@ -109,6 +109,32 @@ TEST(Service, GoesOnIfACallbackEndsItsThread) {
     EXPECT_EQ(revoked, 1);
 }
 
+TEST(Service, DrainsInACallback) {
+    EventBroker broker = with_records(1);
+    Event created;
+    Event drained;
+    std::optional<Service> service;
+    ServeOptions options;
+    options.on_assigned = [&](const auto &) {
+        created.wait();
+        broker.publish("t", 0, "late");
+        service->drain();
+        EXPECT_NO_THROW(broker.wait_idle("t", "g", 0ms));
+        drained.set();
+    };
+    service = broker.serve(
+        "t", "g",
+        [](const HeldRecord &record) {
+            if (record.attempt == 1) {
+                record.retry(20ms);
+            }
+        },
+        options);
+    created.set();
+    drained.wait();
+    service->close();
+}
+
 TEST(Service, LateRecordsOutliveIt) {
     EventBroker broker(1);
     broker.create("t", 2);

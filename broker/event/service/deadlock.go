@@ -6,8 +6,12 @@ import "sync"
 // binding finds it out, because a thread of the system says nothing about coroutines or virtual threads.
 type Caller struct {
 	Service  *Service
-	Delivery int64 // of the handler, or 0 for a callback
+	Delivery int64 // of the handler; 0 or CallbackThread for a callback
 }
+
+// CallbackThread stands for the thread of the callbacks in place of a delivery. As a caller, it waits
+// for the handlers of its own service, whereas 0 does not.
+const CallbackThread = -1
 
 // blocksGroup reports whether a wait for the caller's group to be idle may wait for the caller. That
 // holds even if it has settled its record, because the next record may need its thread.
@@ -30,6 +34,8 @@ type wait struct {
 	forGroup bool // waits for all records of the target's group
 	blocks   bool // see Caller.blocksGroup
 
+	skipsCallback bool // the caller is the target's callback, and waits only for the handlers
+
 	// Only a drain has these.
 	refused chan struct{} // gets a value when a record of the group has found no room among the dead letters
 	full    map[int]int64 // partition => offset of that record; guarded by the lock of waits
@@ -38,7 +44,10 @@ type wait struct {
 // waitsFor reports whether w cannot end before the caller of other goes on.
 func (w *wait) waitsFor(other *wait) bool {
 	caller := other.caller.Service
-	return caller != nil && (w.forEnd && caller == w.target || w.forGroup && other.blocks && caller.group == w.target.group)
+	if caller == nil || w.skipsCallback && other.caller == w.caller {
+		return false
+	}
+	return w.forEnd && caller == w.target || w.forGroup && other.blocks && caller.group == w.target.group
 }
 
 // waits has the waits of all services of the process, because handlers may wait for services of any broker.

@@ -126,9 +126,6 @@ type Crash struct{ Err error }
 
 func (c *Crash) Error() string { return c.Err.Error() }
 
-// CallbackThread is what the thread of the callbacks passes to [Service.FailWorker].
-const CallbackThread = -1
-
 // FailWorker ends the service because a thread cannot go on. number is the delivery that the thread
 // holds, 0, or [CallbackThread].
 func (s *Service) FailWorker(number int64, err error) (entry *notice.Entry) {

@@ -170,16 +170,20 @@ func (s *Service) drop(number int64) *Delivery {
 	return d
 }
 
-// Finish finishes a delivery with this outcome, unless it is settled, and takes no other record. It
-// waits only briefly for a cluster.
+// Finish finishes a delivery with this outcome, unless it is settled or has failed, and takes no other
+// record. It waits only briefly for a cluster.
 func (s *Service) Finish(number int64, outcome Outcome) *notice.Entry {
 	s.mu.Lock()
 	s.calls++
 	d := s.drop(number)
+	failed := d != nil && d.failure != nil
 	s.mu.Unlock()
 	defer s.locked(s.endCall)
 	if d == nil {
 		return nil
+	}
+	if failed {
+		outcome = Fail
 	}
 	return s.checkRoom(d, s.settle(expired(), d, outcome, 0))
 }

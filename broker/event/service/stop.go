@@ -52,15 +52,15 @@ func (s *Service) Close() {
 // waits only briefly for a cluster. [Service.CheckWait] must have succeeded.
 func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) Stopped {
 	s.StopWithin(limited)
-	if s.options.WaitForOthers && caller.Service == s && caller.Delivery != 0 {
+	if s.options.WaitForOthers && caller.Service == s && caller.Delivery > 0 {
 		return s.waitForOthers(ctx, caller)
 	}
-	w := &wait{caller: caller, target: s, forEnd: true}
+	w := s.newStop(caller)
 	if !waits.begin(w) {
 		return Stopped{}
 	}
 	defer waits.end(w)
-	if s.await(ctx, func() bool { return s.hasLeft() && s.callback.done && !s.isBusy() }) {
+	if s.await(ctx, func() bool { return s.hasLeft() && (s.callback.done || w.skipsCallback) && !s.isBusy() }) {
 		if limited && s.options.Flush {
 			s.flush(ctx)
 		}
@@ -70,6 +70,20 @@ func (s *Service) StopAndWait(ctx context.Context, limited bool, caller Caller) 
 		return Stopped{}
 	}
 	return s.giveUp()
+}
+
+func (s *Service) newStop(caller Caller) *wait {
+	return &wait{caller: caller, target: s, forEnd: true, skipsCallback: caller == Caller{s, CallbackThread}}
+}
+
+// StopsAtOnce reports whether [Service.StopAndWait] is certain to return without waiting.
+func (s *Service) StopsAtOnce(caller Caller) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if caller.Service == s {
+		return caller.Delivery == 0 || caller.Delivery > 0 && !s.options.WaitForOthers
+	}
+	return s.hasEnded() && s.unsent == nil
 }
 
 func isAbandoned(ctx context.Context) bool { return errors.Is(context.Cause(ctx), ErrAbandoned) }
@@ -178,7 +192,8 @@ func (s *Service) outage() error {
 // Drain waits until the group has settled every record or waiting is of no use, and then does the same
 // as [Service.StopAndWait].
 func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stopped {
-	w := &wait{caller: caller, target: s, forEnd: true, forGroup: true, refused: make(chan struct{}, 1)}
+	w := s.newStop(caller)
+	w.forGroup, w.refused = true, make(chan struct{}, 1)
 	if !waits.begin(w) {
 		s.StopWithin(limited)
 		return s.countLeft(Stopped{}, Partition.waiting)

@@ -32,9 +32,10 @@ class EventBroker;
 /// the group. The destructor calls close(), so what the handler refers to must live at least as long as the Service.
 ///
 /// Handlers and callbacks may call all methods, also those of other services. If the caller would then wait for itself,
-/// stop(), drain() and close() return at once, and the service leaves the group when its handlers have finished; wait()
-/// and wait_idle() throw timed_out_error. If a handler destroys its own Service, the records of all running handlers
-/// are given back, and the destructor waits for the other handlers.
+/// stop(), drain(), close() and the destructor return at once, and the service leaves the group when its handlers have
+/// finished; wait() and wait_idle() throw timed_out_error. In on_assigned and on_revoked, stop() and drain() wait for
+/// the handlers. If a handler destroys its own Service, the records of all running handlers are given back, and the
+/// destructor waits for the other handlers.
 ///
 /// Any number of threads may use the same object. But do not move or destroy it during another call.
 class Service {

@@ -32,7 +32,7 @@ inline const char *describe(const std::exception_ptr &error) noexcept {
     try {
         std::rethrow_exception(error);
     } catch (const std::exception &known) {
-        return known.what() == nullptr ? "" : known.what(); // the library would refuse null, and not count the failure
+        return known.what();
     } catch (...) {
         return "unknown exception";
     }
@@ -143,7 +143,7 @@ class Workers : public std::enable_shared_from_this<Workers> {
             return;
         }
         current_service = handle();
-        current_delivery = worker.buffer ? worker.delivery() : 0;
+        current_delivery = worker.delivery();
         try {
             do {
                 report(worker); // also if the previous thread has ended

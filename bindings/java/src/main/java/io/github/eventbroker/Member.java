@@ -18,7 +18,7 @@ final class Member {
         Call.Body<?> open = c -> recordSize = c.eventService(topic, group, options.write(c, flags), c.output());
         handle = new Handle(broker.call(Handle.numberFrom(open)), null, c -> {
             try {
-                if (c.eventServiceRunning() == 1) { // close stops first, so the garbage collector has found a loop
+                if (c.eventServiceRunning() == 1) { // only for the garbage collector, because close stops first
                     String loop = "a loop of group " + group + " of " + topic;
                     Log.warn(loop + " was not closed and has kept its partitions; use try", null);
                 }

@@ -108,6 +108,7 @@ public final class Service implements AutoCloseable {
      *
      * @throws CompletionException as soon as a handler or listener has thrown, with the first exception since the last call
      * @throws TimedOutException after the timeout; the message says how many records are left
+     * @throws IllegalArgumentException if the member was removed, or its group or topic deleted
      */
     public void waitIdle(Duration timeout) throws InterruptedException {
         waitUntil(Abi.EVENT_UNTIL_IDLE, Check.millis("timeout", timeout));
