@@ -101,9 +101,11 @@ def test_choices() -> None:
 
 
 def test_the_numbers_of_services() -> None:
+    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD"]
+    others += [*dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)]
     for module in (_member, _service):
         for name in filter(str.isupper, vars(module)):
-            if name not in ("TYPE_CHECKING", *dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)):
+            if name not in others:
                 assert value(f"EB_EVENT_{name}") == getattr(module, name)
     assert value("EB_EVENT_AGAIN") == _wait.AGAIN
     assert [value(f"EB_EVENT_{name.upper()}") for name in _batch.OUTCOMES] == [*range(6)]
@@ -120,6 +122,7 @@ OPTIONS = [
     ("eb_event_options", _ffi.Options),
     ("eb_message_options", _ffi.Options),
     ("eb_connect_options", _ffi.ConnectOptions),
+    ("eb_event_rules", _ffi.Rules),
     ("eb_event_service_options", _ffi.ServiceOptions),
     ("eb_pubsub_options", _ffi.PubSubOptions),
     ("eb_pubsub_subscription", _ffi.PubSubSubscription),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import gc
 import logging
 import os
@@ -15,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually, waits
 
-from eventbroker import EventBroker, HeldRecord, PubSub, Service, TimedOutError, _service
+from eventbroker import EventBroker, HeldRecord, PubSub, Service, TimedOutError, _member, _service
 
 if TYPE_CHECKING:
     import subprocess
@@ -39,8 +40,10 @@ class Gate:
 
     def __init__(self) -> None:
         self.entered, self.open = threading.Semaphore(0), threading.Event()
+        self.records: list[HeldRecord] = []
 
-    def __call__(self, _: HeldRecord) -> None:
+    def __call__(self, record: HeldRecord) -> None:
+        self.records.append(record)
         self.entered.release()
         assert self.open.wait(HANG)
 
@@ -137,6 +140,34 @@ def test_a_worker_that_cannot_go_on() -> None:
         assert (state.committed, state.attempts, state.in_flight) == (0, 0, False)
 
 
+def test_a_record_that_cannot_be_wrapped_is_released(
+    broker: EventBroker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail(*_: object) -> None:
+        raise MemoryError
+
+    async def take() -> None:
+        await anext(aiter(records))
+
+    monkeypatch.setattr(_member, "HeldRecord", fail)
+    with pytest.raises(MemoryError):
+        broker.serve("t", "g", id).wait(HANG)
+    with broker.consume("t", "g") as records:
+        with pytest.raises(MemoryError):
+            asyncio.run(take())
+        states = broker.describe("t").groups[0].partitions
+    assert {(state.attempts, state.in_flight) for state in states} == {(0, False)}
+
+
+def test_a_loop_that_fails_leaves_the_record_of_another_loop(broker: EventBroker) -> None:
+    """Both use the same buffer."""
+    with broker.consume("t", "g") as records:
+        record = next(iter(records))
+        with pytest.raises(ValueError, match="timeout"):
+            records._member.step(0, -2, 0)
+        assert not record.revoked
+
+
 def test_threads_that_cannot_be_started(
     broker: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -209,6 +240,7 @@ def test_stop_returns_a_late_record_once(broker: EventBroker) -> None:
     service = broker.serve("t", "g", gate)
     gate.until(1)
     [late] = service.stop(0)
+    assert late is gate.records[0]
     assert (late.topic, late.payload, late.revoked) == ("t", str(late.partition), True)
     assert service.stop() == []
     gate.open.set()
@@ -229,6 +261,37 @@ def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker) -> 
     eventually(lambda: late)
     gate.open.set()
     assert [record.partition for record in late[0]] == [0]
+
+
+def test_stop_in_a_callback_waits_for_the_handlers(broker: EventBroker) -> None:
+    gate, late = Gate(), []
+
+    def stop(_: list[int]) -> None:
+        gate.until(1)
+        eventually(lambda: services)
+        late.append(services[0].stop(0.01))
+
+    services: list[Service] = []
+    services.append(broker.serve("t", "g", gate, on_assigned=stop))
+    eventually(lambda: late)
+    gate.open.set()
+    assert late == [gate.records]
+
+
+@pytest.mark.parametrize("method", ["stop", "drain"])
+def test_a_copy_of_the_context_of_a_handler_is_no_handler(broker: EventBroker, method: str) -> None:
+    """asyncio.to_thread and run_coroutine_threadsafe make such copies."""
+    gate, contexts = Gate(), []
+
+    def handle(record: HeldRecord) -> None:
+        contexts.append(contextvars.copy_context())
+        gate(record)
+
+    service = broker.serve("t", "g", handle)
+    gate.until(1)
+    late = contexts[0].run(getattr(service, method), 0.01)
+    gate.open.set()
+    assert late == gate.records[:1]
 
 
 @pytest.mark.parametrize("kind", ["plain", "async"])

@@ -22,7 +22,7 @@ True
 True
 """
 
-from . import _exit, _record, assign  # noqa: F401 - importing _exit registers it
+from . import _exit, assign  # noqa: F401 - importing _exit registers it
 from ._accelerate import accelerated
 from ._consumer_record import ConsumerRecord, Rebalance, Settlement, Taken
 from ._deprecated import Letter
@@ -97,10 +97,8 @@ __all__ = [
 ]
 __version__ = "0.2.0"
 
-# Tracebacks, pickles and help() show the name that users import. Records print briefly.
+# Tracebacks, pickles and help() show the name that users import.
 for _name in __all__:
     if isinstance(_class := globals()[_name], type):
         _class.__module__ = __name__
-        if hasattr(_class, "payload"):
-            _class.__repr__ = _record.show  # type: ignore[assignment]
 del _name, _class

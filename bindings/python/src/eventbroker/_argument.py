@@ -184,7 +184,8 @@ def to_milliseconds(
         raise type_error(name, seconds, "float")
     if seconds != 0 and not low <= seconds <= high:
         shown = _shorten(seconds) if isinstance(seconds, int) else float.__repr__(seconds)
-        raise value_error(name, f"{shown} is outside {low} through {high} seconds")
+        zero = ", and is not 0" if low else ""
+        raise value_error(name, f"{shown} is outside {low} through {high} seconds{zero}")
     return round(float(seconds) * 1000)
 
 

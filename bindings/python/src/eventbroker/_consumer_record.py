@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from ._payload import Generic, NamedTuple, Payload
+from ._record import show
 from ._words import WordReader
 
 if TYPE_CHECKING:
@@ -90,6 +91,9 @@ class ConsumerRecord(_Fields[Payload]):
 
     def __setattr__(self, name: str, value: object) -> NoReturn:
         raise AttributeError(f"a {type(self).__name__} cannot be changed")
+
+    def __repr__(self) -> str:
+        return show(self)
 
     def ack(self) -> Settlement:
         """The record is done: the group continues with the next one."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ctypes import byref, c_int64, c_uint8, c_uint64
+from ctypes import byref, c_int64, c_uint8, c_uint64, sizeof
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
@@ -15,7 +15,7 @@ from ._broker import DEFAULT_PAYLOAD, Broker, raise_closed
 from ._buffer import call_with_buffer, read_bytes, read_consumer_records, read_records
 from ._description import read_description, read_names
 from ._errand import call, needs_helper, run
-from ._ffi import CONNECTED, TIMED_OUT, check
+from ._ffi import CONNECTED, TIMED_OUT, Rules, check
 from ._log import report_unhandled
 from ._member import CALLBACKS, ON_ERROR, Member
 from ._payload import Payload
@@ -246,13 +246,22 @@ class EventBroker(Broker[Payload]):
     ) -> list[int]:
         """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
 
-        consume describes max_attempts and backoff. A retry in the last attempt also makes a dead
-        letter. Raises ValueError if the member is in the group, or a rule is out of range.
+        Args:
+            topic: the name of the topic.
+            group: the name of the group.
+            member: the name of the new member.
+            max_attempts: see consume. A retry in the last attempt also makes a dead letter.
+            backoff: see consume.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, a rule is out of range, or
+                the member is already in the group.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
         """
-        names = self._encode(topic, group, member)
+        names, owned = self._encode(topic, group, member), c_uint64()
         given = (check_int("max_attempts", max_attempts), to_milliseconds("backoff", backoff))
-        rules, owned = (c_int64 * 3)(24, *given), c_uint64()  # eb_event_rules begins with its size
-        call(_abi.event_join_with, *names, rules, byref(owned))
+        call(_abi.event_join_with, *names, byref(Rules(sizeof(Rules), *given)), byref(owned))
         return to_partitions(owned.value)
 
     def leave(self, topic: str, group: str, member: str) -> bool:

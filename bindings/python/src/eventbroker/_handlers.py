@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from . import _coroutines
 from ._payload import Generic, NamedTuple, Payload
+from ._record import show
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -41,6 +42,9 @@ class Message(NamedTuple, Generic[Payload]):
     payload: Payload
     attempt: int
     """How often the message was offered, including this time."""
+
+    def __repr__(self) -> str:
+        return show(self)
 
 
 Handler: TypeAlias = "Callable[[Message[Payload]], bool | Awaitable[bool]]"

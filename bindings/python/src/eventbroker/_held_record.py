@@ -8,6 +8,7 @@ from . import _abi
 from ._argument import to_milliseconds
 from ._batch import OUTCOMES
 from ._payload import Generic, Payload
+from ._record import show
 
 if TYPE_CHECKING:
     from ._consumer_record import ConsumerRecord
@@ -124,6 +125,9 @@ class HeldRecord(Generic[Payload]):
     def release(self, rest: float = 0) -> bool:
         """Give the record back without counting an attempt. See retry for rest."""
         return self._settle("release", rest)
+
+    def __repr__(self) -> str:
+        return show(self)
 
     def _settle(self, outcome: str, rest: float = 0) -> bool:
         how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0))

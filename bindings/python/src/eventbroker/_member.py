@@ -12,7 +12,7 @@ from . import _abi, _log
 from ._accelerate import accelerate
 from ._argument import check_int, encode, to_milliseconds
 from ._batch import OUTCOMES
-from ._buffer import CONSUMER_RECORD, read_consumer_records
+from ._buffer import CONSUMER_RECORD, Buffer, read_consumer_records
 from ._consumer_record import ConsumerRecord
 from ._errand import arun, call, needs_helper, run
 from ._error import ClosedError, ForkedError
@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 
 RECORD = 1
 LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
+
+_NO_RECORD = bytes(CONSUMER_RECORD.size)
 
 
 @accelerate(ConsumerRecord)
@@ -61,6 +63,7 @@ class Member(Owner):
         self._broker = broker  # keeps it open
         self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
         self._connected = handle >= CONNECTED
+        self._spare: list[Buffer] = []  # each step takes one out; pop and append are atomic
         arguments = (*names, byref(options))
         self._room = self._own_new(_abi.event_service_close, _abi.event_service, *arguments)
 
@@ -78,7 +81,7 @@ class Member(Owner):
         if taken == AGAIN:
             end, short = find_end(timeout), CLUSTER_SLICE if self._connected else SLICE
             taken = repeat(lambda wait: self.step(last, find_left(end), wait), short)
-        return None if isinstance(taken, int) else HeldRecord(taken, self)
+        return self._hold(taken)
 
     async def atake(self, last: int, timeout: float | None) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""
@@ -87,7 +90,7 @@ class Member(Owner):
             step = partial(self.step, last, find_left(end), 0)
             taken = await arun(step, self._release) if self._connected else step()
             if taken != AGAIN:  # await nothing now: a cancelled task would lose the record
-                return None if isinstance(taken, int) else HeldRecord(taken, self)
+                return self._hold(taken)
             with suppress(ClosedError):
                 await Poller.of_running_loop().wait(self._handle, end - time.monotonic())
 
@@ -95,7 +98,11 @@ class Member(Owner):
         """Return the record or the status of eb_event_service_next. An exception gives it back."""
         if self._connected and needs_helper():
             return run(partial(self.step, last, timeout, wait), self._release)
-        buffer = (c_char * self._room)()
+        try:
+            buffer = self._spare.pop()
+        except IndexError:
+            buffer = (c_char * self._room)()
+        buffer[: len(_NO_RECORD)] = _NO_RECORD  # another loop may hold the previous record
         arguments = (last, timeout, wait, buffer, self._room)
         try:
             if (status := self.call(_abi.event_service_next, *arguments)) != RECORD:
@@ -103,6 +110,16 @@ class Member(Owner):
             return read_consumer_records(buffer, 1, self._name, self._binary)[0]
         except BaseException:
             self.finish(CONSUMER_RECORD.unpack_from(buffer)[1], "release")
+            raise
+        finally:
+            self._spare.append(buffer)
+
+    def _hold(self, taken: ConsumerRecord[Any] | int) -> HeldRecord[Any] | None:
+        """Wrap the record of a step, if it has one. An exception gives it back."""
+        try:
+            return None if isinstance(taken, int) else HeldRecord(taken, self)
+        except BaseException:
+            self._release(taken)
             raise
 
     def _release(self, taken: ConsumerRecord[Any] | int) -> None:

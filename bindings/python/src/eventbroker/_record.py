@@ -23,6 +23,9 @@ class BrokerRecord(NamedTuple, Generic[Payload]):
     offset: int
     payload: Payload
 
+    def __repr__(self) -> str:
+        return show(self)
+
 
 class DeadLetter(NamedTuple, Generic[Payload]):
     """A message that failed in every attempt: a named tuple.
@@ -41,6 +44,9 @@ class DeadLetter(NamedTuple, Generic[Payload]):
 
     It is empty for a MessageBroker, because nack takes no reason.
     """
+
+    def __repr__(self) -> str:
+        return show(self)
 
 
 def show(record: Any) -> str:

@@ -36,12 +36,27 @@ IN_HANDLER, IN_ON_ERROR, IN_CALLBACK, IN_WORKER = range(4)
 IGNORED, COUNTED_FIRST = 0, 2
 UNTIL_STOPPED, UNTIL_DRAINED, UNTIL_IDLE, UNTIL_ENDED = range(4)
 GAVE_UP, FAILED, CRASHED = 1, 8, 16
+CALLBACK_THREAD = -1  # in place of a delivery
 
 threads: dict[threading.Thread, Service[Any]] = {}  # of all services, until they end
 
-# The handle of the service that runs this code, and the delivery of its handler or 0. The
-# coroutine of an async handler inherits it.
-_caller: ContextVar[list[int] | None] = ContextVar("caller", default=None)
+
+class _Worker:
+    """What a thread of a service is doing."""
+
+    def __init__(self, service: int, delivery: int) -> None:
+        self.service = service  # the handle
+        self.delivery = delivery  # of the record; 0 before the first one, or CALLBACK_THREAD
+        self.record: HeldRecord[Any] | None = None  # the last one that the handler got
+
+
+_worker: ContextVar[_Worker] = ContextVar("worker")  # an async handler inherits it
+
+
+def _find_worker() -> _Worker | None:
+    """Return the worker that runs this code. Other threads may have a copy of its context."""
+    is_worker = threading.current_thread() in threads or _coroutines.inside.get()
+    return _worker.get(None) if is_worker else None
 
 
 class Service(Owner, Generic[Payload]):
@@ -75,13 +90,15 @@ class Service(Owner, Generic[Payload]):
         given: dict[str, Any]
         given = {"on_assigned": on_assigned, "on_revoked": on_revoked, "on_error": on_error}
         self._callbacks = {n: check_handler(n, f) for n, f in given.items() if f is not None}
-        self._errors: dict[int, BaseException] = {}  # for FAILED and CRASHED
+        self._workers: list[_Worker] = []
+        self._failure: BaseException | None = None  # for FAILED
+        self._crash: BaseException | None = None  # for CRASHED
         member.join()
         try:
             for _ in range(workers):
                 self._start(self._work, 0)
             if on_assigned is not None or on_revoked is not None:
-                self._start(self._watch, -1)
+                self._start(self._watch, CALLBACK_THREAD)
         except BaseException:
             member.close()  # ends the threads that have started
             raise
@@ -126,7 +143,7 @@ class Service(Owner, Generic[Payload]):
 
         The argument, the result and the errors are those of stop.
         """
-        inside = _coroutines.inside.get() or _caller.get() is not None
+        inside = _coroutines.inside.get() or _find_worker() is not None
         return self._wait(UNTIL_DRAINED, timeout, at_once=inside)
 
     def close(self) -> None:
@@ -136,8 +153,16 @@ class Service(Owner, Generic[Payload]):
     def wait(self, timeout: float | None = None) -> None:
         """Wait until the service has ended, for example by stop, and its handlers have finished.
 
-        The argument and the errors are those of wait_idle, but a failed handler or a closed
-        broker is no error. In a handler of the service, or an async one, it times out at once.
+        A failed handler or a closed broker is no error. In a handler of the service, or an async
+        one, it times out at once.
+
+        Args:
+            timeout: how many seconds to wait, up to 86,400. None means without limit.
+
+        Raises:
+            TimedOutError: the time is over.
+            ValueError: timeout is out of range, or the topic, group or member was removed.
+            TypeError: timeout is not a float.
         """
         self._wait(UNTIL_ENDED, timeout, at_once=_coroutines.inside.get())
 
@@ -163,22 +188,17 @@ class Service(Owner, Generic[Payload]):
 
     def _wait(self, until: int, timeout: float | None, at_once: bool) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does, in slices, and return the late records."""
-        member, waiter = self._member, c_uint64()
+        waiter = c_uint64()
         limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
-        caller = (self._handle, 0) if at_once else _caller.get() or (0, 0)
+        caller = (self._handle, 0) if at_once else _find_caller(until)
         try:
             check(_abi.event_service_waiter(self._handle, until, limit, *caller, byref(waiter)))
             result = repeat(partial(_log.call, _abi.event_waiter_wait, waiter))
-            error = self._errors.get(result & FAILED or result & CRASHED)
-            if isinstance(error, Exception):
-                raise error
-            if error is not None:  # SystemExit would end the caller
-                raise RuntimeError(f"a handler raised {error!r}") from error
-            if not result & GAVE_UP:
-                return []
-            how = (read_consumer_records, member._name, member._binary)
-            late = call_with_buffer(_abi.event_waiter_late, (waiter,), *how)
-            return [HeldRecord(record, member) for record in late]
+            if result & FAILED:
+                _raise(self._failure)
+            if result & CRASHED:
+                _raise(self._crash)
+            return self._find_late(waiter) if result & GAVE_UP else []
         except (ForkedError, ClosedError):
             if until in (UNTIL_STOPPED, UNTIL_DRAINED):
                 return []
@@ -186,16 +206,25 @@ class Service(Owner, Generic[Payload]):
         finally:
             _abi.event_waiter_close(waiter)
 
-    def _start(self, work: Callable[[list[int]], None], delivery: int) -> None:
-        """Start a thread. If its work fails, the library gets the error and this delivery."""
+    def _find_late(self, waiter: c_uint64) -> list[HeldRecord[Payload]]:
+        """Return the objects that the late handlers got, or new ones if they have none yet."""
+        how = (read_consumer_records, self._member._name, self._member._binary)
+        late = call_with_buffer(_abi.event_waiter_late, (waiter,), *how)
+        held = {worker.delivery: worker.record for worker in self._workers}
+        return [held.get(record.delivery) or HeldRecord(record, self._member) for record in late]
+
+    def _start(self, work: Callable[[_Worker], None], delivery: int) -> None:
+        """Start a thread. If its work fails, the library gets the error."""
+        self._workers.append(worker := _Worker(self._handle, delivery))
 
         def run() -> None:
-            _caller.set(caller := [self._handle, 0])
+            _worker.set(worker)
             try:
-                work(caller)
+                work(worker)
             except BaseException as error:
-                self._errors.setdefault(CRASHED, error)
-                self._fail(IN_WORKER, caller[1] or delivery, error)
+                if self._crash is None:
+                    self._crash = error
+                self._fail(IN_WORKER, worker.delivery, error)
             finally:
                 threads.pop(thread, None)
 
@@ -207,17 +236,18 @@ class Service(Owner, Generic[Payload]):
             del threads[thread]
             raise
 
-    def _work(self, caller: list[int]) -> None:
+    def _work(self, worker: _Worker) -> None:
         """Handle records until the service ends."""
-        while (record := self._member.take(caller[1])) is not None:
-            caller[1] = delivery = record._record.delivery
+        while (record := self._member.take(worker.delivery)) is not None:
+            worker.record = record
+            worker.delivery = delivery = record._record.delivery
             try:
                 _await(self._handler(record))
             except BaseException as error:  # SystemExit, too
                 if self._fail(IN_HANDLER, delivery, error):
                     self._call(IN_ON_ERROR, delivery, "on_error", record, error)
 
-    def _watch(self, _: list[int]) -> None:
+    def _watch(self, _: _Worker) -> None:
         """Report changes of the partitions until the member has left."""
         bits = c_uint64()
         next_callback = partial(_abi.event_service_next_callback, self._handle)
@@ -240,8 +270,24 @@ class Service(Owner, Generic[Payload]):
         arguments = (source, delivery, text, len(text))
         result = self._member.call(_abi.event_service_fail, *arguments, error=error)
         if result == COUNTED_FIRST:
-            self._errors[FAILED] = error
+            self._failure = error
         return result != IGNORED
+
+
+def _find_caller(until: int) -> tuple[int, int]:
+    """Return caller and caller_delivery for eb_event_service_waiter."""
+    if (worker := _find_worker()) is None:
+        return 0, 0
+    if worker.delivery == CALLBACK_THREAD and until != UNTIL_STOPPED:
+        return worker.service, 0  # a callback waits for the handlers only in stop
+    return worker.service, worker.delivery
+
+
+def _raise(error: BaseException | None) -> None:
+    if isinstance(error, Exception):
+        raise error
+    if error is not None:  # SystemExit would end the caller
+        raise RuntimeError(f"a handler raised {error!r}") from error
 
 
 def _await(returned: object) -> None:
