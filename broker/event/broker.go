@@ -80,9 +80,9 @@ type Broker struct {
 	createdAt  int64       // the same in milliseconds since 1970
 	remote     *connection // nil unless the topics are in a cluster
 	topics     table
-	warned     bool    // about records that were not handled; guarded by topics.writers
-	deliveries counter // the number of the last delivery by Next (EX-03)
-	changes    changes
+	warned     bool     // about records that were not handled; guarded by topics.writers
+	deliveries counter  // the number of the last delivery by Next (EX-03)
+	changes    *changes // nil unless a machine has the broker; a map would make Broker incomparable
 }
 
 // New returns a broker without topics. Each partition will hold at most

@@ -122,7 +122,7 @@ func (t *topicState) restore(saved topicImage) {
 	}
 	for name, group := range saved.Groups {
 		g := group.restore(name)
-		g.changes = t.changes // only now, because the joins of restore are no changes
+		g.changes = *t.changes // only now, because the joins of restore are no changes
 		for i := range t.partitions {
 			t.partitions[i].addGroup(g, g.committed[i], bit(i))
 		}

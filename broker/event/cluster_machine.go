@@ -46,7 +46,7 @@ func NewMachine(capacityPerPartition int, options Options) (remote.Machine, erro
 	if err != nil {
 		return nil, err
 	}
-	b.changes = changes{}
+	b.changes = &changes{}
 	return &machine{broker: b, senders: map[int64]ownedSender{}}, nil
 }
 

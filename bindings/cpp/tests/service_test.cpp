@@ -117,7 +117,7 @@ TEST(Service, DrainsInACallback) {
     ServeOptions options;
     options.on_assigned = [&](const auto &) {
         created.wait();
-        broker.publish("t", 0, "late");
+        EXPECT_EQ(broker.publish("t", 0, "late"), 1);
         service->drain();
         EXPECT_NO_THROW(broker.wait_idle("t", "g", 0ms));
         drained.set();

@@ -47,7 +47,7 @@ TYPES = {
 
 
 def value(name: str) -> int:
-    [found] = re.findall(rf"(?:#define {name} +|\b{name} =\s+)(-?\d+)", HEADER)
+    [found] = re.findall(rf"(?:#define {name} +|\b{name} = )(-?\d+)", HEADER)
     return int(found)
 
 

@@ -143,8 +143,10 @@ class Service(Owner, Generic[Payload]):
 
         The argument, the result and the errors are those of stop.
         """
-        inside = _coroutines.inside.get() or _find_worker() is not None
-        return self._wait(UNTIL_DRAINED, timeout, at_once=inside)
+        if _coroutines.inside.get() or _find_worker() is not None:
+            self._wait(UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
+            return self.stop(timeout)
+        return self._wait(UNTIL_DRAINED, timeout, at_once=False)
 
     def close(self) -> None:
         """Stop without a time limit."""
