@@ -295,14 +295,14 @@ def test_a_copy_of_the_context_of_a_handler_is_no_handler(broker: EventBroker, m
 
 
 @pytest.mark.parametrize("kind", ["plain", "async"])
-def test_handlers_do_not_wait_for_another_service(broker: EventBroker, kind: str) -> None:
-    """In any handler drain only stops. An async handler waits neither in stop nor in wait."""
+def test_handlers_do_not_drain_another_service(broker: EventBroker, kind: str) -> None:
+    """In any handler drain is stop. An async handler waits neither in stop nor in wait."""
     gate, results = Gate(), []
     other = broker.serve("t", "h", gate.wait)
     gate.until(1)
 
     def handle(_: HeldRecord) -> None:
-        results.append((other.drain(), other.running))
+        results.append((len(other.drain(0 if kind == "plain" else None)), other.running))
 
     async def ahandle(record: HeldRecord) -> None:
         with pytest.raises(TimedOutError):
@@ -313,7 +313,7 @@ def test_handlers_do_not_wait_for_another_service(broker: EventBroker, kind: str
     with broker.serve("t", "g", handle if kind == "plain" else ahandle) as service:
         service.wait_idle(HANG)
     gate.open.set()
-    assert results == [([], False)] * 4
+    assert results == [(1 if kind == "plain" else 0, False)] + [(0, False)] * 3
 
 
 @pytest.mark.parametrize("method", ["wait", "wait_idle", "drain", "stop"])
