@@ -166,22 +166,15 @@ func shim_go_event_waiter_check(handle C.uint64_t) C.int64_t {
 //export shim_go_event_waiter_wait
 func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, log *C.eb_log) C.int64_t {
 	return callEntry(handle, func(e *entry, w *serviceWait) (int64, error) {
-		if err := checkLimit("slice", slice); err != nil {
-			return 0, err
-		}
-		ctx := e.open
-		if slice != -1 {
-			var cancel context.CancelFunc
-			ctx, cancel = context.WithTimeout(ctx, duration(slice))
-			defer cancel()
-		}
-		if _ = w.Wait(ctx); e.open.Err() != nil {
-			return 0, closedError[*serviceWait]()
-		}
-		if !w.isOver() {
-			return C.EB_EVENT_AGAIN, nil
-		}
-		return w.result(log)
+		return within(e.open, "slice", slice, func(ctx context.Context) (int64, error) {
+			if _ = w.Wait(ctx); e.open.Err() != nil {
+				return 0, closedError[*serviceWait]()
+			}
+			if !w.isOver() {
+				return C.EB_EVENT_AGAIN, nil
+			}
+			return w.result(log)
+		})
 	})
 }
 

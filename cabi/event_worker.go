@@ -127,18 +127,23 @@ func shim_go_event_consumer_next_rebalance(handle C.uint64_t, timeout C.int64_t,
 	})
 }
 
-// waitFor calls f with a context that ends after the timeout in milliseconds; -1 means no limit.
+// waitFor is within for a call that needs an open broker.
 func waitFor(parent context.Context, e *entry, timeout C.int64_t, f func(context.Context) (int64, error)) (int64, error) {
 	if err := e.checkOpen(); err != nil {
 		return 0, err
 	}
-	if timeout == -1 {
+	return within(parent, "timeout", timeout, f)
+}
+
+// within calls f with a context that ends after the argument's milliseconds; -1 means no limit.
+func within(parent context.Context, argument string, ms C.int64_t, f func(context.Context) (int64, error)) (int64, error) {
+	if ms == -1 {
 		return f(parent)
 	}
-	if err := checkMilliseconds("timeout", timeout); err != nil {
+	if err := checkMilliseconds(argument, ms); err != nil {
 		return 0, err
 	}
-	ctx, cancel := context.WithTimeout(parent, duration(timeout))
+	ctx, cancel := context.WithTimeout(parent, duration(ms))
 	defer cancel()
 	return f(ctx)
 }
