@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"fmt"
 	"runtime"
-	"slices"
 )
 
 // PanicText returns the text of a panic. fmt handles a String method that
@@ -26,28 +25,28 @@ func GoroutineID() string {
 	return string(bytes.Fields(trace[:runtime.Stack(trace[:], false)])[1])
 }
 
-// OnStack reports whether the caller runs inside a handler, that is, whether one of the functions
-// that call handlers is on the stack. Such a call must not wait for handlers, because it might
-// wait for itself. The name of a function has its import path, for example
+// OnStack reports whether the caller runs inside a handler, that is, whether the function
+// that calls handlers is on the stack. Such a call must not wait for handlers, because it might
+// wait for itself. The name of the function has its import path, for example
 // "example.com/p.(*T).f".
-func OnStack(functions ...string) bool {
+func OnStack(function string) bool {
 	pcs := make([]uintptr, 64)
 	for skip := 2; ; skip += len(pcs) {
 		n := runtime.Callers(skip, pcs)
 		if n == 0 {
 			return false
 		}
-		if contains(pcs[:n], functions) {
+		if contains(pcs[:n], function) {
 			return true
 		}
 	}
 }
 
-func contains(pcs []uintptr, functions []string) bool {
+func contains(pcs []uintptr, function string) bool {
 	frames := runtime.CallersFrames(pcs)
 	for {
 		frame, more := frames.Next()
-		if slices.Contains(functions, frame.Function) {
+		if frame.Function == function {
 			return true
 		}
 		if !more {
