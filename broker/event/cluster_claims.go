@@ -12,7 +12,7 @@ type claims struct {
 
 type memberClaim struct {
 	Session remote.Session // that joined last
-	Joined  int64          // stamp; differs from that of earlier members with this name
+	Joined  int64          // stamp; earlier members with this name had other stamps
 	Rules   *Rules         `level:"2"` // kept here, so that the member has them when its client comes back
 }
 

@@ -41,7 +41,7 @@ type scope struct {
 	argument any
 }
 
-// withServices returns the system event with these operations and those of services.
+// withServices returns the system event with the given operations and the operations of services.
 func withServices(b *event.Broker, operations map[string]any) system {
 	s := &stage{broker: b, plain: operations, services: map[string]*event.Service{}, loops: map[string]context.CancelFunc{},
 		handled: map[string][]*event.HeldRecord{}, gates: map[string]*gate{}, notes: map[string][]any{}}

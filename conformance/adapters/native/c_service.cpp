@@ -42,7 +42,7 @@ struct Member : Owned<eb_event_service_close> {
             check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
     }
 
-    /// Finishes the delivery, and replaces it by that of the next record. Returns nothing if the loop is over.
+    /// Finishes the delivery, and sets it to the next delivery. Returns nothing if the loop is over.
     std::optional<Record> next(std::int64_t &delivery, std::int64_t limit) const {
         Output output(size);
         const std::int64_t began = Span::now();
