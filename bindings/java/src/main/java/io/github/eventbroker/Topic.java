@@ -44,6 +44,26 @@ public final class Topic implements AutoCloseable {
         return broker.send(name, payload, options, timeout);
     }
 
+    /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
+    public long publishBytes(int partition, byte[] payload) {
+        return publish(partition, Bytes.payload(payload));
+    }
+
+    /** Does the same as {@link #send(String)}, with bytes. */
+    public Position sendBytes(byte[] payload) {
+        return send(Bytes.payload(payload));
+    }
+
+    /** Does the same as {@link #send(String, SendOptions)}, with bytes. */
+    public Position sendBytes(byte[] payload, SendOptions options) {
+        return send(Bytes.payload(payload), options);
+    }
+
+    /** Does the same as {@link #send(String, SendOptions, Duration)}, with bytes. */
+    public Position sendBytes(byte[] payload, SendOptions options, Duration timeout) throws InterruptedException {
+        return send(Bytes.payload(payload), options, timeout);
+    }
+
     /** Returns the consumer for a member of a group. The member does not join. */
     public Consumer consumer(String group, String member) {
         return new Consumer(name, handle, c -> c.eventConsumer(group, member, c.output()));

@@ -198,13 +198,22 @@ class ApiTest {
         try (var events = new EventBroker(9, binary);
                 var messages = new MessageBroker(1, binary);
                 var pubsub = new PubSub(new PubSubOptions().limits(binary))) {
-            events.create("t", 4);
+            events.create("t", 8);
             events.sendBytes("t", data);
             events.publishBytes("t", 1, data);
             events.sendBytes("t", data, new SendOptions().partition(2));
             events.sendBytes("t", data, new SendOptions().partition(3), Duration.ZERO);
-            events.join("t", "g", "m");
-            received.addAll(events.poll("t", "g", "m", 4));
+            Topic topic = events.topic("t");
+            topic.sendBytes(data);
+            topic.publishBytes(5, data);
+            assertEquals(
+                    6, topic.sendBytes(data, new SendOptions().partition(6)).partition());
+            assertEquals(
+                    7,
+                    topic.sendBytes(data, new SendOptions().partition(7), Duration.ZERO)
+                            .partition());
+            events.consume("t", "g", new ConsumeOptions().timeout(Duration.ZERO))
+                    .forEach(received::add);
             messages.createTopic("t");
             messages.publishBytes("t", data);
             received.add(messages.poll("t", "g"));
@@ -213,7 +222,7 @@ class ApiTest {
             pubsub.publishBytes("t", data);
             pubsub.drain();
         }
-        assertEquals(6, received.size());
+        assertEquals(10, received.size());
         received.forEach(record -> assertArrayEquals(data, record.payloadBytes()));
     }
 
