@@ -5,9 +5,11 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.lang.ref.Reference;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -54,6 +56,10 @@ final class Subscriptions {
     private final Set<Hand> hands = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // of the pool, because they could not be started
 
+    // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
+    // creates a spare before its first handler can change them.
+    private final Queue<Thread> spares = new ConcurrentLinkedQueue<>();
+
     private final Lock lock = new ReentrantLock(); // guards all changes of the fields below
     private final Map<Key, Subscription> byName = new HashMap<>();
     private final Map<Long, Subscription> byCookie = new ConcurrentHashMap<>();
@@ -73,7 +79,7 @@ final class Subscriptions {
     void startPool() {
         broker.call(c -> {
             for (long threads = c.pubsubPool(c.output()); threads > 0; threads--) {
-                startPoolThread(c.read().int64());
+                newPoolThread(c.read().int64()).start();
             }
             return null;
         });
@@ -82,7 +88,7 @@ final class Subscriptions {
     void add(String topic, String name, SubscribeOptions options, PubSub.Subscriber handler) {
         var lane = new CompletableFuture<Long>();
         if (lanes) { // first, so that every subscription has its thread
-            startThread(topic + "-" + name, () -> work(lane.join()));
+            newThread(topic + "-" + name, () -> work(lane.join())).start();
         }
         lock.lock();
         long cookie = ++lastCookie;
@@ -170,10 +176,11 @@ final class Subscriptions {
     /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
     private void work(long worker) {
         var hand = new Hand();
+        var settings = new ThreadSettings();
         while (true) {
             try {
                 if (hand.token == 0) {
-                    serve(worker, hand);
+                    serve(worker, hand, settings);
                 } else if (!settleOrLog(hand) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
                     return;
                 }
@@ -187,20 +194,24 @@ final class Subscriptions {
     }
 
     /** Waits for a delivery and calls its handler, on a thread of the broker. */
-    private void serve(long worker, Hand hand) {
+    private void serve(long worker, Hand hand, ThreadSettings settings) {
         Delivery delivery = take(worker, c -> c.pubsubWait(WAIT), hand);
         if (delivery == null) {
             return;
         }
         if (delivery.startWorker) {
             try {
-                startPoolThread(worker);
+                Thread spare = spares.poll(); // null only after an OutOfMemoryError
+                (spare != null ? spare : newPoolThread(worker)).start();
             } catch (OutOfMemoryError _) {
                 missingThreads.incrementAndGet();
             }
         }
+        settings.save();
+        Thread.interrupted(); // an interrupt that came too late for the last handler would make this attempt fail
         callHandler(delivery, hand);
-        Thread.interrupted(); // an interrupt that the handler has left would make the next attempt fail
+        Thread.interrupted(); // otherwise the logger and the pauses for memory would be interrupted
+        settings.restore();
         if (hand.thrown instanceof Error error) { // drain throws it, but this thread has no caller
             Log.warn("a handler of topic " + delivery.topic + " has failed", error);
         }
@@ -320,11 +331,18 @@ final class Subscriptions {
         }
     }
 
-    private void startPoolThread(long worker) {
-        startThread("pool", () -> work(worker));
+    private Thread newPoolThread(long worker) {
+        return newThread("pool", () -> {
+            try {
+                spares.add(newPoolThread(worker));
+            } catch (OutOfMemoryError _) {
+                // The pool needs this thread more than the spare.
+            }
+            work(worker);
+        });
     }
 
-    private static void startThread(String name, Runnable task) {
-        Thread.ofPlatform().name("eventbroker-" + name).daemon(false).start(task);
+    private static Thread newThread(String name, Runnable task) {
+        return Thread.ofPlatform().name("eventbroker-" + name).daemon(false).unstarted(task);
     }
 }
