@@ -63,6 +63,9 @@ type Message struct {
 // message is offered again. It may call all methods of the broker. The context
 // ends when the subscription ends, when the broker closes, or after
 // Options.HandlerTimeout.
+//
+// Calls share goroutines, so undo [runtime.LockOSThread] and profiler labels
+// before the handler returns.
 type Handler func(context.Context, Message) error
 
 // A DeadLetter is a message that failed in every attempt.

@@ -14,7 +14,7 @@
 namespace eventbroker {
 
 /// Handles a record. If it returns, the record is acknowledged. If it throws, or ends its thread, the attempt has
-/// failed.
+/// failed. A returned future or coroutine is dropped, so wait for it inside the handler.
 using RecordHandler = std::function<void(const HeldRecord &)>;
 
 /// Options of EventBroker::serve.
