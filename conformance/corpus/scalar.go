@@ -125,6 +125,9 @@ func (r *reader) choice(n *yaml.Node, c *surface.Choice) any {
 		if surface.IsFail(c, v) {
 			r.need(surface.JoinWith)
 		}
+		if v == surface.ThrowIfCancelled {
+			r.need(surface.Cancellation)
+		}
 		return v
 	case c.Open && r.fails:
 		return r.text(n)

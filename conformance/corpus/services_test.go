@@ -9,9 +9,11 @@ import (
 
 func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
 	for step, needs := range map[string][]string{
-		`{call: [log, 1], returns: [service ended]}`:                 {"services"},
-		`{call: [log, 1], returns: ["records were not handled: 2"]}`: {"services", "close_warning"},
-		`{call: [start, [topics]], returns: null}`:                   {"describe", "services"},
+		`{call: [log, 1], returns: [service ended]}`:                           {"services"},
+		`{call: [log, 1], returns: ["records were not handled: 2"]}`:           {"services", "close_warning"},
+		`{call: [start, [topics]], returns: null}`:                             {"describe", "services"},
+		`{call: [serve, s, t, g, [{do: [[cancelled]]}]], returns: null}`:       {"services", "cancellation"},
+		`{call: [serve, s, t, g, [{ret: throw_if_cancelled}]], returns: null}`: {"services", "cancellation"},
 	} {
 		c := read(t, withStep("event", step))
 		assert.Equal(t, needs, c.Needs, step)

@@ -256,7 +256,7 @@ func TestRun_OwnSurfaceMustSayAllThatIsWrittenDown(t *testing.T) {
 	for stub, reason := range map[string]string{
 		"true":        `its hello has the surface "stub"`,
 		"own-systems": "its hello lacks event, pubsub, assign",
-		"own-feature": "its hello lacks long_integers, raw_bytes, " + strings.Join(surface.OperationFeatures, ", ") + ", services, close_warning",
+		"own-feature": "its hello lacks long_integers, raw_bytes, " + strings.Join(surface.OperationFeatures, ", ") + ", services, close_warning, cancellation",
 		"own-error":   `its hello has "broker.ErrOther" for invalid_argument instead of "broker.ErrInvalidArgument"`,
 	} {
 		s := runner.Process("go", adaptertest.Command(stub), ample)

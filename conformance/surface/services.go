@@ -7,10 +7,11 @@ import "slices"
 const (
 	Services     = "services"      // services and loops exist, and the adapter has the steps that test them
 	CloseWarning = "close_warning" // closing a broker logs the records that are lost; not on a cluster
+	Cancellation = "cancellation"  // a service can cancel its handlers
 )
 
 // UnmodelledFeatures lists these features.
-var UnmodelledFeatures = []string{Services, CloseWarning}
+var UnmodelledFeatures = []string{Services, CloseWarning, Cancellation}
 
 // Closed is the kind of error after the operation close. The reference model never returns it.
 const Closed = "closed"
@@ -34,12 +35,16 @@ const (
 // Unhandled is the message of the log entry that needs [CloseWarning].
 const Unhandled = "records were not handled"
 
+// ThrowIfCancelled is the result of a rule that needs [Cancellation].
+const ThrowIfCancelled = "throw_if_cancelled"
+
 var (
 	step = Param{"step", Call{"event"}}
 
 	// ServiceRule is [Rule] for the handler of a service or the body of a loop.
 	ServiceRule = &Options{"service rule", []Param{
-		{"match", Text}, {"times", Count}, {"do", List{step.Type}}, {"ret", &Choice{"service outcome", []any{true, "throw", "break"}, false}},
+		{"match", Text}, {"times", Count}, {"do", List{step.Type}},
+		{"ret", &Choice{"service outcome", []any{true, "throw", "break", ThrowIfCancelled}, false}},
 	}}
 	// Callback says what on_assigned, on_revoked or on_error does.
 	Callback = &Options{"callback", []Param{{"do", List{step.Type}}, {"ret", &Choice{"callback outcome", []any{true, "throw"}, false}}}}
@@ -72,7 +77,7 @@ func serviceOperations() []Operation {
 		from    = Param{"from", &Choice{"source of dead letters", []any{"failures", "dead_letters"}, false}}
 		thrown  = Optional{Thrown}
 	)
-	return withFeature(Services, []Operation{
+	operations := withFeature(Services, []Operation{
 		{Name: "serve", Params: begin, Returns: Null, Options: slices.Concat([]Param{{"workers", Int32}}, retries,
 			[]Param{{"on_assigned", Callback}, {"on_revoked", Callback}, {"on_error", Callback}})},
 		{Name: "consume", Params: begin, Returns: thrown, Options: slices.Concat(retries, []Param{{"timeout", Time}})},
@@ -103,6 +108,7 @@ func serviceOperations() []Operation {
 		{Name: "notes", Params: []Param{list, count}, Returns: List{Note}},
 		{Name: "log", Params: []Param{count}, Returns: List{Entry}},
 	})
+	return append(operations, Operation{Name: "cancelled", Returns: Bool, Feature: Cancellation})
 }
 
 func closeOperations() []Operation {

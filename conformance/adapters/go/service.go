@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 )
 
 // thrown is the adapter's own failure of a handler or callback.
@@ -69,8 +70,9 @@ func (s *stage) serviceOperations(in scope) map[string]any {
 			}
 			return service.Close()
 		},
-		"close":   s.broker.Close,
-		"revoked": func() (bool, error) { return in.record.Revoked(), nil },
+		"close":     s.broker.Close,
+		"revoked":   func() (bool, error) { return in.record.Revoked(), nil },
+		"cancelled": func() (bool, error) { return in.ctx.Err() != nil, nil },
 		"settle": func(outcome event.Outcome, rest time.Duration, reason ...*string) (bool, error) {
 			return settle(in.record, outcome, rest, append(reason, nil)[0]), nil
 		},
@@ -163,8 +165,11 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 	service, err := s.broker.Serve(topic, group, func(ctx context.Context, r *event.HeldRecord) error {
 		s.handlers.Add(1)
 		defer s.handlers.Add(-1)
-		if body(ctx, r) == "throw" {
+		switch body(ctx, r) {
+		case "throw":
 			return thrownBy(r.Payload, r.Attempt)
+		case surface.ThrowIfCancelled:
+			return ctx.Err()
 		}
 		return nil
 	}, native)

@@ -75,7 +75,11 @@ abstract class ServiceTarget extends Target {
             }
         }
         var body = new Rules(rules);
-        services.put(name, broker.serve(topic, group, options, record -> handle(name, body, record)));
+        services.put(name, broker.serve(topic, group, options, record -> {
+            if (Rules.ends(handle(name, body, record), "throw_if_cancelled") && Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }));
     }
 
     public String consume(String name, String topic, String group, List<JsonObject> rules) {
@@ -91,7 +95,7 @@ abstract class ServiceTarget extends Target {
                 return null;
             }
             for (HeldRecord record : records) {
-                if (!handle(name, body, record)) {
+                if (Rules.ends(handle(name, body, record), "break")) {
                     break;
                 }
             }
@@ -243,6 +247,10 @@ abstract class ServiceTarget extends Target {
         return SCOPE.get().record.revoked();
     }
 
+    public boolean cancelled() {
+        return Thread.currentThread().isInterrupted();
+    }
+
     public Object argument() {
         return SCOPE.get().argument;
     }
@@ -258,12 +266,12 @@ abstract class ServiceTarget extends Target {
         super.end();
     }
 
-    /** Follows the rule for a record, and returns false for a break. */
-    private boolean handle(String name, Rules rules, HeldRecord record) {
+    /** Follows the rule for a record, and returns this rule. */
+    private JsonObject handle(String name, Rules rules, HeldRecord record) {
         list(handled, name).add(record);
         JsonObject rule = rules.choose(record.payload());
         follow(rule, new Scope(record, null), record.payload() + "#" + record.attempt());
-        return !Rules.ends(rule, "break");
+        return rule;
     }
 
     private void follow(JsonObject rule, Scope scope, String failure) {
