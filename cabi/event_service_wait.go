@@ -40,7 +40,7 @@ func newServiceWait(s *eventService, thread C.uint64_t, until, timeout C.int64_t
 			w.caller.Service, w.caller.Delivery = calling.Service, int64(delivery)
 		}
 	}
-	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_ENDED),
+	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_CALLBACK),
 		checkLimit("timeout", timeout), s.CheckWait())
 }
 
@@ -60,8 +60,12 @@ func (w *serviceWait) run(ctx context.Context) {
 		w.stopped = w.service.Drain(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_IDLE:
 		w.failure, w.err = w.service.WaitIdle(ctx, w.caller)
-	default:
+	case C.EB_EVENT_UNTIL_ENDED:
 		w.err = w.service.WaitEnd(ctx, w.caller)
+	case C.EB_EVENT_UNTIL_NOTICE:
+		w.service.NoticeReady(ctx)
+	default:
+		w.service.CallbackReady(ctx)
 	}
 }
 

@@ -50,8 +50,28 @@ func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
 	}
 	ctx, cancel := within(s.present, slice)
 	defer cancel()
+	s.awaitRebalance(ctx)
+	return s.takeCallback()
+}
+
+// CallbackReady returns when [Service.NextCallback] need not wait, or ctx has ended. The two must not
+// overlap, otherwise callbacks could change their order.
+func (s *Service) CallbackReady(ctx context.Context) {
+	s.mu.Lock()
+	ready := len(s.callback.due) > 0 || s.callback.gone || s.callback.done
+	s.mu.Unlock()
+	if !ready {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		defer context.AfterFunc(s.present, cancel)()
+		s.awaitRebalance(ctx)
+	}
+}
+
+// awaitRebalance adds the callbacks for the next change of the partitions. ctx must end when the member has left.
+func (s *Service) awaitRebalance(ctx context.Context) {
 	revoked, assigned, err := s.member.NextRebalance(ctx)
-	gone := err != nil && (s.hasLeft() || !errors.Is(err, context.DeadlineExceeded))
+	gone := err != nil && (s.hasLeft() || !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, context.Canceled))
 	if gone {
 		s.noteGone(err)
 	}
@@ -61,7 +81,6 @@ func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
 		}
 		s.callback.add(revoked, assigned)
 	})
-	return s.takeCallback()
 }
 
 func (s *Service) takeCallback() (next Callback, err error) {

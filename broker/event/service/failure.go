@@ -117,11 +117,11 @@ func (s *Service) settleReported(number int64) *notice.Entry {
 }
 
 // FailOnError returns the entry for a failure of the code that reports failures. There is none if that code is
-// overdue with this delivery, because it may have failed by being interrupted.
+// overdue or late with this delivery, because it may have failed by being interrupted.
 func (s *Service) FailOnError(number int64, err error) *notice.Entry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.limits.findOverdue(number) >= 0 {
+	if d := s.find(number); d != nil && d.late.Load() || s.limits.findOverdue(number) >= 0 {
 		return nil
 	}
 	return s.describeCallback("on_error", err)

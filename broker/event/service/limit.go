@@ -73,12 +73,20 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 			l.notices = slices.Delete(l.notices, 0, 1)
 			return true
 		}
-		if next.End = l.expiring == 0 && (s.closed || s.hasEnded()); next.End && l.timer != nil {
+		if next.End = s.noticesAreOver(); next.End && l.timer != nil {
 			l.timer.Stop()
 		}
 		return next.End
 	})
 	return next
+}
+
+// noticesAreOver reports whether no handler can cause another notice. The caller holds the lock.
+func (s *Service) noticesAreOver() bool { return s.limits.expiring == 0 && (s.closed || s.hasEnded()) }
+
+// NoticeReady returns when [Service.Supervise] need not wait, or ctx has ended.
+func (s *Service) NoticeReady(ctx context.Context) {
+	s.await(ctx, func() bool { return len(s.limits.notices) > 0 || s.noticesAreOver() })
 }
 
 // AwaitNotices returns when the supervisor has dealt with all notices, so that a program that then ends has

@@ -74,6 +74,8 @@ abstract class Abi {
     static final int EVENT_UNTIL_DRAINED = 1;
     static final int EVENT_UNTIL_IDLE = 2;
     static final int EVENT_UNTIL_ENDED = 3;
+    static final int EVENT_UNTIL_NOTICE = 4;
+    static final int EVENT_UNTIL_CALLBACK = 5;
     static final int EVENT_GAVE_UP = 1;
     static final int EVENT_NOT_IDLE = 4;
     static final int EVENT_FAILED = 8;
