@@ -145,6 +145,7 @@ typedef struct {
 #define RECORD(r) (r).partition, STRING((r).payload), (r).attributes.data, (int64_t)(r).attributes.size
 
 int get_record(PyObject *self, const Call *call, PyObject *payload, Record *record);
+int get_record_from(PyObject *self, PyObject *payload, PyObject *const *given, Record *record);
 PyObject *make_position(PyObject *self, int64_t partition, int64_t offset);
 
 /* event.c, topic.c, message.c */

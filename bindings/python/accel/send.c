@@ -47,10 +47,15 @@ int get_record(PyObject *self, const Call *call, PyObject *payload, Record *reco
     const char *const names[] = {"key", "headers", "partition", "timeout"};
     const Call options = {call->args + call->count, 0, call->keywords};
     PyObject *given[4];
+    return get_arguments(&options, 4, names, given) && get_record_from(self, payload, given, record);
+}
+
+/* given has key, headers, partition and timeout, each of which may be NULL. */
+int get_record_from(PyObject *self, PyObject *payload, PyObject *const *given, Record *record) {
     Text key = {"", 0};
     record->partition = -1;
     record->attributes.size = 0;
-    return get_payload(self, payload, &record->payload) && get_arguments(&options, 4, names, given) &&
+    return get_payload(self, payload, &record->payload) &&
            (given[0] == NULL || given[0] == Py_None || get_payload(self, given[0], &key)) &&
            add_number(&record->attributes, EB_EVENT_NOW) && add_text(&record->attributes, &key) &&
            add_headers(&record->attributes, self, given[1]) &&

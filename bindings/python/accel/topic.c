@@ -205,7 +205,17 @@ METHOD(step) {
     return result;
 }
 
-PyMethodDef member_methods[] = {ENTRY("step", step), {NULL, NULL, 0, NULL}};
+METHOD(succeed) {
+    CALL;
+    int64_t delivery;
+    eb_log log;
+    if (!has_positional(&call, 1) || !get_integer(args[0], &delivery) ||
+        library.eb_event_service_finish(HANDLE(self), delivery, EB_EVENT_ACK, NULL, 0, &log) != EB_OK)
+        return call_python(self, &call, "succeed");
+    return Py_NewRef(Py_None); /* an acknowledgement logs nothing */
+}
+
+PyMethodDef member_methods[] = {ENTRY("step", step), ENTRY("succeed", succeed), {NULL, NULL, 0, NULL}};
 
 PyMethodDef topic_methods[] = {
     ENTRY("publish", publish),

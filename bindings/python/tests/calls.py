@@ -34,20 +34,13 @@ GOOD: dict[str, Any] = {
     "path": str(Path(_folder.name, "backup")),
 }
 _NOT_CALLED = (
-    *(
-        "anext",
-        "asend",
-        "close",
-        "connect",
-        "from_handle",
-        "subscriber",
-    ),  # they do not use the library at once
-    *("consume", "serve", "wait_idle"),  # what they do goes on, and needs a group
+    *("close", "connect", "from_handle", "subscriber"),  # they do not use the library at once
+    *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
 )
 
 
 def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
-    """Return the arguments of each public method of a class, without options.
+    """Return the arguments of each public method that is not async, without options.
 
     A Consumer has all of them, so that next does not wait.
     """
@@ -59,7 +52,7 @@ def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
             if p.name != "self" and (p.default is p.empty or kind is Consumer)
         }
         for name, method in methods
-        if name[0] != "_" and name not in _NOT_CALLED
+        if name[0] != "_" and name not in _NOT_CALLED and not inspect.iscoroutinefunction(method)
     }
 
 

@@ -24,6 +24,7 @@ True
 
 from . import _exit, assign  # noqa: F401 - importing _exit registers it
 from ._accelerate import accelerated
+from ._async_service import AsyncService
 from ._consumer_record import ConsumerRecord, Failure, Rebalance, Settlement, Taken
 from ._deprecated import Letter
 from ._description import (
@@ -58,6 +59,7 @@ from ._service import Service
 from ._topic import Consumer, Topic
 
 __all__ = [
+    "AsyncService",
     "BrokerRecord",
     "ClosedError",
     "Consumer",

@@ -10,11 +10,12 @@ argument is wrong, NAME is "ARGUMENT: PART", for example
 
 from __future__ import annotations
 
-import inspect
 import os
 from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import Any, TypeVar
+
+from ._lazy import inspect
 
 _T = TypeVar("_T")
 _F = TypeVar("_F", bound=Callable[..., object])
@@ -72,7 +73,7 @@ def check_function(name: str, value: _F) -> _F:
         ValueError: value is None.
     """
     check_handler(name, value)
-    if any(map(inspect.iscoroutinefunction, (value, type(value).__call__))):
+    if is_async(value):
         raise TypeError(_message(name, "must not be an async function: it would not be awaited"))
     return value
 
@@ -244,6 +245,11 @@ def type_error(name: str, value: object, wanted: str) -> Exception:
 def _is(value: object, kind: type | tuple[type, ...]) -> bool:
     """Like isinstance, but ignores __class__, which mocks set to another type."""
     return issubclass(type(value), kind)
+
+
+def is_async(function: object) -> bool:
+    """Return whether the function is an `async def`, or an object that is called like one."""
+    return any(map(inspect.iscoroutinefunction, (function, type(function).__call__)))
 
 
 def _is_generator(function: object) -> bool:

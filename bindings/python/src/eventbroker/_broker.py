@@ -16,7 +16,7 @@ from ._argument import (
     to_milliseconds,
     value_error,
 )
-from ._errand import run
+from ._errand import arun, run
 from ._error import ClosedError
 from ._owner import Owner
 from ._payload import Generic, Payload
@@ -130,6 +130,22 @@ class Broker(Owner, Generic[Payload]):
     def handle(self) -> int:
         """The number that identifies the broker in every language of this process."""
         return self._handle or raise_closed()
+
+    async def aclose(self) -> None:
+        """Do the same as close for asyncio: other tasks run while this one waits."""
+        if self._may_wait():
+            await arun(self.close)
+        else:
+            self.close()
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        if kind is GeneratorExit:  # which may forbid awaiting
+            self.close()
+        else:
+            await self.aclose()
 
     def __repr__(self) -> str:
         state = f"handle={self._handle:#x}" if self._handle else "closed"

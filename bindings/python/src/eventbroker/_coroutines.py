@@ -1,4 +1,4 @@
-"""Runs handlers that are `async def`, in one event loop for the whole package.
+"""Runs the `async def` handlers of serve and PubSub, in one event loop for the whole package.
 
 So these handlers can share connections and sessions. The thread that has called the handler
 waits for its coroutine. The loop's thread is a daemon, so that a coroutine that hangs does not
@@ -7,8 +7,6 @@ keep the process alive.
 
 from __future__ import annotations
 
-import asyncio
-import inspect
 import threading
 from contextvars import ContextVar
 from queue import SimpleQueue
@@ -16,6 +14,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from ._error import report
 from ._greenlets import require_threads
+from ._lazy import asyncio, inspect
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable

@@ -7,7 +7,6 @@ and an undo function gives back what it has taken.
 
 from __future__ import annotations
 
-import asyncio
 import os
 import sys
 import threading
@@ -18,6 +17,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from ._ffi import CONNECTED, error_of
 from ._greenlets import find_greenlet_package
+from ._lazy import asyncio
 from ._wait import SLICE
 
 if TYPE_CHECKING:

@@ -2,14 +2,26 @@
 
 from __future__ import annotations
 
+import warnings
 from ctypes import byref, c_int64, c_uint8, c_uint64, sizeof
 from functools import partial
+from time import monotonic
 from typing import TYPE_CHECKING, Any, Literal, overload
 from weakref import WeakValueDictionary
 
-from . import _abi
+from . import _abi, _coroutines
 from ._accelerate import accelerate
-from ._argument import MAX_TIME, check_int, check_timeout, encode, encode_reason, to_milliseconds
+from ._argument import (
+    MAX_TIME,
+    check_int,
+    check_timeout,
+    encode,
+    encode_reason,
+    is_async,
+    to_milliseconds,
+)
+from ._async_service import AsyncService
+from ._awaitable import awaitable, take, wait_in_slices
 from ._batch import encode_deliveries, encode_messages, encode_positions, encode_settlement
 from ._broker import DEFAULT_PAYLOAD, MAX_PAYLOAD, Broker, raise_closed
 from ._buffer import (
@@ -20,30 +32,37 @@ from ._buffer import (
     read_records,
 )
 from ._description import read_description, read_names
-from ._errand import call, needs_helper, run
+from ._errand import arun, call, needs_helper, run
 from ._ffi import CONNECTED, TIMED_OUT, Rules, check
+from ._lazy import asyncio, find_running_loop
 from ._log import report_unhandled
-from ._member import CALLBACKS, ON_ERROR, SUPERVISED, Member, encode_rules
+from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_rules, to_flags
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
 from ._send import ClusterSending, Position, Sending
 from ._service import Service
 from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
-from ._wait import call_and_wait
+from ._turn import turn
+from ._wait import CLUSTER_SLICE, SLICE, call_and_wait
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
     from typing_extensions import Unpack
 
+    from ._base_service import OnError, OnPartitions, RecordHandler
     from ._batch import Deliveries
     from ._broker import ConnectOptions
     from ._consumer_record import ConsumerRecord, Failure, Settlement
     from ._description import TopicDescription
     from ._send import Headers
-    from ._service import OnError, OnPartitions, RecordHandler
     from ._topic import Child
+
+_FOREIGN_LOOP = (
+    "serve runs async functions in another event loop, where the pools, clients and locks of the "
+    "running loop do not work: use `async with broker.aserve(...)`"
+)
 
 
 @accelerate(BrokerRecord, Position)
@@ -63,6 +82,9 @@ class EventBroker(Broker[Payload]):
     timeout wait. Close the broker when you are done, or use it as a context manager;
     otherwise it is closed when it is garbage-collected or when the interpreter exits.
 
+    In asyncio, use aserve and `async for`. Each method that can wait, which on a cluster is every
+    method, has a form with an a in front that you await, such as acreate and await_idle.
+
     If you use the same names many times, look them up once with topic(). The
     methods of Topic and Consumer do the same as those of EventBroker, in less
     time. publish_many and ack_many handle many records in one call.
@@ -78,8 +100,7 @@ class EventBroker(Broker[Payload]):
             not accepted as an int, nor bytes as a str. With the option binary, payloads,
             keys and the values of headers must be bytes instead.
         ClosedError: the broker is closed.
-        ForkedError: this process is a forked child of the process that imported
-            the package.
+        ForkedError: this process is a forked child of a process that has used the library.
         InternalError: the library has a bug.
 
     >>> with EventBroker(1, max_payload=4096) as broker:
@@ -205,6 +226,43 @@ class EventBroker(Broker[Payload]):
         """
         connect = (_abi.event_close, _abi.event_connect, check_int("capacity", capacity))
         return cls._connect(*connect, url, name, binary, options)
+
+    @overload
+    @classmethod
+    async def aconnect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: Literal[False] = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    async def aconnect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: Literal[True],
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[bytes]: ...
+    @classmethod
+    async def aconnect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: bool = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[Any]:
+        """Do the same as connect for asyncio: other tasks run while this one waits."""
+        connect: Callable[..., EventBroker[Any]] = cls.connect
+        given = {"name": name, "capacity": capacity, "binary": binary, **options}
+        return await arun(partial(connect, url, **given), cls.close)
 
     def create(self, topic: str, partition_count: int) -> bool:
         """Add a topic with partition_count empty partitions, from 1 through 64.
@@ -441,7 +499,17 @@ class EventBroker(Broker[Payload]):
         If you cancel a task that waits, its record is not published, unless there was room just
         before. On a cluster, a record that is already on its way may be published, too.
         """
-        return await self._sending(topic, payload, key, headers, time, partition).asend(timeout)
+        position = self._try_send(topic, payload, key, headers, partition, timeout, time)
+        if position is None:
+            sending = self._sending(topic, payload, key, headers, time, partition)
+            position = await sending.asend(timeout)
+        if monotonic() > turn.end and turn.is_over():  # last, so that all tasks keep their order
+            await asyncio.sleep(0)
+        return position
+
+    def _try_send(self, *_: object) -> Position | None:
+        """Publish a usual record if there is room, or return None. Only the accelerator does it."""
+        return None
 
     def _sending(self, *record: Any) -> Sending:
         kind = Sending if self._handle < CONNECTED else ClusterSending
@@ -503,6 +571,13 @@ class EventBroker(Broker[Payload]):
         found = call_with_buffer(_abi.event_poll, arguments, read_records, self._binary)
         name = t.decode()
         return [BrokerRecord(name, p, offset, payload) for offset, p, payload in found]
+
+    async def apoll(
+        self, topic: str, group: str, member: str, max_records: int
+    ) -> list[BrokerRecord[Payload]]:
+        """Do the same as poll for asyncio. If you cancel it, its records are retried."""
+        undo = partial(give_back, partial(self.retry, topic, group, member))
+        return await take(self, partial(self.poll, topic, group, member, max_records), undo)
 
     def ack(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
         """Acknowledge a record that poll returned to the member.
@@ -633,6 +708,11 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         check(call_and_wait(_abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
+
+    async def await_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
+        """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        longest = CLUSTER_SLICE if self._may_wait() else SLICE
+        await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
 
     def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
         """Return the records that the group has rejected, in the order of the rejections.
@@ -815,9 +895,10 @@ class EventBroker(Broker[Payload]):
         """Call a handler with each record of a topic, on background threads.
 
         serve joins the group as a new member and returns. A record is acknowledged when the
-        handler returns; what it returns does not matter. If it raises an exception, the record
-        is delivered again, as consume describes, and the exception is logged as a warning of
-        the logger "eventbroker".
+        handler returns; what it returns does not matter, but a future or a generator gets a
+        warning. If it raises an exception, the record is delivered again, as consume describes, and
+        the exception is logged as a warning of the logger "eventbroker". Each call begins with the
+        context variables that the caller of serve had.
 
         The workers share the partitions of the member. A partition delivers one record at a
         time, so create more partitions than workers. When a partition moves to another service or
@@ -827,7 +908,8 @@ class EventBroker(Broker[Payload]):
             topic: name of the topic.
             group: name of the consumer group.
             handler: function that takes a HeldRecord. An `async def` runs in an event loop of
-                the package, which all its async handlers share, on a background thread.
+                the package, which all its async handlers share, on a background thread. For your
+                own event loop, use aserve.
             workers: how many records to handle at the same time, from 1 through 1,024.
             member: see consume.
             max_attempts: see consume.
@@ -851,11 +933,48 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
             RuntimeError: the threads cannot be started.
         """
-        flags = SUPERVISED | (0 if on_assigned is None and on_revoked is None else CALLBACKS)
-        flags |= 0 if on_error is None else ON_ERROR
+        functions = (handler, on_assigned, on_revoked, on_error)
+        if find_running_loop() and not _coroutines.inside.get() and any(map(is_async, functions)):
+            warnings.warn(_FOREIGN_LOOP, RuntimeWarning, stacklevel=2)
+        flags = to_flags(on_assigned, on_revoked, on_error) | WAIT_FOR_OTHERS | FORGET_LATE
         rules = (max_attempts, backoff, max_backoff, jitter)
         joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
         return Service(joining, handler, workers, on_assigned, on_revoked, on_error)
+
+    def aserve(
+        self,
+        topic: str,
+        group: str,
+        handler: RecordHandler[Payload],
+        *,
+        workers: int = 1,
+        member: str | None = None,
+        max_attempts: int = 3,
+        backoff: float = 0.1,
+        on_assigned: OnPartitions | None = None,
+        on_revoked: OnPartitions | None = None,
+        on_error: OnError[Payload] | None = None,
+        max_backoff: float = 0,
+        jitter: bool = False,
+        handler_timeout: float | None = None,
+    ) -> AsyncService[Payload]:
+        """Call an async handler with each record of a topic, in tasks of the running event loop.
+
+            async with broker.aserve("orders", "billing", bill, workers=20) as service:
+                await service.wait()
+
+        The service starts with `async with`, or when you await it. Arguments and errors are those
+        of serve. The handler and the callbacks run in your event loop, so they can use your pools
+        and clients, and must not block. For a broker in memory, there is no thread.
+
+        A record is acknowledged when the handler has finished, and so has a coroutine, task or
+        future that it returns. If it returns a generator, the attempt fails. A handler is cancelled
+        when handler_timeout or the timeout of stop takes its record away.
+        """
+        flags = to_flags(on_assigned, on_revoked, on_error)
+        rules = (max_attempts, backoff, max_backoff, jitter)
+        joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
+        return AsyncService(joining, handler, workers, on_assigned, on_revoked, on_error)
 
     def topics(self) -> list[str]:
         """Return the names of all topics, sorted."""
@@ -887,6 +1006,29 @@ class EventBroker(Broker[Payload]):
         for reference in self._children().valuerefs():  # a copy, as other threads may add some
             if (child := reference()) is not None:
                 child.close()
+
+    acreate = awaitable(create)
+    atopic = awaitable(topic)
+    acreate_group = awaitable(create_group)
+    ajoin = awaitable(join)
+    ajoin_with = awaitable(join_with)
+    aleave = awaitable(leave)
+    adelete_group = awaitable(delete_group)
+    adelete_topic = awaitable(delete_topic)
+    apublish = awaitable(publish)
+    apublish_many = awaitable(publish_many)
+    aack = awaitable(ack)
+    aack_many = awaitable(ack_many)
+    aretry = awaitable(retry)
+    asettle_with = awaitable(settle_with)
+    adead_letters = awaitable(dead_letters)
+    afailures = awaitable(failures)
+    aredeliver = awaitable(redeliver)
+    adiscard = awaitable(discard)
+    aseek = awaitable(seek)
+    atopics = awaitable(topics)
+    agroups = awaitable(groups)
+    adescribe = awaitable(describe)
 
     def _encode(self, *names: str) -> tuple[Any, ...]:
         """Return the handle, and then topic, group and member, each in UTF-8 with its length."""

@@ -2,31 +2,31 @@
 
 from __future__ import annotations
 
-import inspect
 import math
 import os
 import threading
-import warnings
 import weakref
 from collections import deque
-from functools import partial
 from itertools import count
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from . import _coroutines
+from ._lazy import inspect
 from ._payload import Generic, NamedTuple, Payload
 from ._record import show
+from ._result import warn_about
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
+    from contextvars import Context
 
     from ._receiver import Receiver
 
 CONFIRMED, FAILED, FILTERED = range(3)
 IDLE = math.inf  # Receiver.since while it is not receiving
 _MAX_REASON = 1024  # bytes that the library keeps, so no more characters are needed
+_RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
 
-_warned: set[object] = set()  # code or names of handlers
 _next_cookie = count(1).__next__  # unique among all brokers
 
 
@@ -69,9 +69,16 @@ class Subscriber(NamedTuple):
     filter: Filter[Any] | None
     binary: bool
     """Whether payloads are bytes."""
+    context: Context | None
+    """In a copy of which each call begins. None means the context of the caller of drain."""
 
     def call(self, message: Message[Any]) -> Result:
         """Call the filter and the handler. Only True confirms the message (PS-03, PS-12)."""
+        if self.context is None:
+            return self._call(message)
+        return self.context.copy().run(self._call, message)
+
+    def _call(self, message: Message[Any]) -> Result:
         try:
             if self.filter is not None and not self.filter(message):
                 return Result(FILTERED)
@@ -79,29 +86,13 @@ class Subscriber(NamedTuple):
             if returned is not True and inspect.isawaitable(returned):
                 returned = _coroutines.run(returned)
             if returned is None:
-                _warn_of_none(self.handler)
+                warn_about(self.handler, _RETURNED_NONE)
         except Exception as error:
             return Result(FAILED, describe(error))
         if returned is True:
             return Result(CONFIRMED)
         shown = returned if returned is None or returned is False else type(returned).__qualname__
         return Result(FAILED, f"the handler returned {shown}, not True".encode())
-
-
-def _warn_of_none(handler: Handler[Any]) -> None:
-    """Warn once for each function, at its definition, because no caller of it is the user's."""
-    function: Any = handler
-    while isinstance(function, partial):
-        function = function.func
-    code = getattr(function, "__code__", None) or getattr(type(function).__call__, "__code__", None)
-    name = getattr(function, "__qualname__", type(function).__qualname__)
-    key = code or name
-    if key in _warned:
-        return
-    _warned.add(key)
-    file, line = (code.co_filename, code.co_firstlineno) if code else ("eventbroker", 0)
-    text = f"the handler {name} returned None, so its messages fail: return True to confirm"
-    warnings.warn_explicit(text, RuntimeWarning, file, line)
 
 
 def describe(error: BaseException) -> bytes:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from . import _abi
 from ._argument import encode_reason, to_milliseconds
+from ._awaitable import awaitable
 from ._batch import OUTCOMES
 from ._payload import Generic, Payload
 from ._record import show
@@ -16,14 +17,15 @@ if TYPE_CHECKING:
 
 
 class HeldRecord(Generic[Payload]):
-    """A record that your code is handling, in a loop over consume or in a handler of serve.
+    """A record that your code is handling, in a loop over consume or in a handler of a service.
 
     You rarely need its methods, because the loop or the service settles the record when
     your code has finished. Each method settles it at once. What your code does with the
     record afterwards has no effect. The methods return whether the record was still yours;
     False means that it was already settled, or that another member has it now. They also return
     False if a cluster does not answer in time; the record is then settled if the cluster comes
-    back before the broker is closed.
+    back before the broker is closed. On a cluster they wait for the answer, so in asyncio, await
+    aack, aretry, areject, arelease or arevoked().
 
     >>> from eventbroker import EventBroker
     >>> with EventBroker(10) as broker:
@@ -133,6 +135,15 @@ class HeldRecord(Generic[Payload]):
         """Give the record back without counting an attempt. See retry for rest."""
         return self._settle("release", rest)
 
+    aack = awaitable(ack)
+    aretry = awaitable(retry)
+    areject = awaitable(reject)
+    arelease = awaitable(release)
+
+    async def arevoked(self) -> bool:
+        """Return revoked, for asyncio: other tasks run while this one waits."""
+        return not await self._asettle("keep")
+
     def __repr__(self) -> str:
         return show(self)
 
@@ -140,3 +151,8 @@ class HeldRecord(Generic[Payload]):
         text = encode_reason(reason)
         how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
         return self._member.call(_abi.event_service_settle, self._record.delivery, *how) == 1
+
+    _asettle = awaitable(_settle)
+
+    def _may_wait(self) -> bool:
+        return bool(self._member._connected)

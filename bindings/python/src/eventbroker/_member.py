@@ -15,14 +15,15 @@ from ._argument import check_bool, check_int, encode, to_milliseconds
 from ._batch import OUTCOMES
 from ._buffer import CONSUMER_RECORD, Buffer, read_consumer_records
 from ._consumer_record import ConsumerRecord
-from ._errand import arun, needs_helper, run
+from ._errand import Errand, arun, needs_helper, run
 from ._error import ClosedError, ForkedError
 from ._ffi import CONNECTED, ServiceOptions
 from ._held_record import HeldRecord
+from ._lazy import find_running_loop
 from ._owner import Owner
 from ._poller import Poller
 from ._wait import AGAIN, CLUSTER_SLICE, SLICE, find_end, find_left, repeat
-from ._worker import Worker
+from ._worker import ThreadWorker
 
 if TYPE_CHECKING:
     from ._event_broker import EventBroker
@@ -60,7 +61,7 @@ class Member(Owner):
             workers=check_int("workers", workers),
             **encode_rules(*rules),
             handler_timeout_ms=to_milliseconds("handler_timeout", limit),
-            flags=flags | NO_DEFAULTS | WAIT_FOR_OTHERS | FORGET_LATE,
+            flags=flags | NO_DEFAULTS,
             member=m,
             member_len=len(m or b""),
         )
@@ -70,6 +71,7 @@ class Member(Owner):
         self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
         self._connected = handle >= CONNECTED
         self._spare: list[Buffer] = []  # each step takes one out; pop and append are atomic
+        self._finishing: list[Errand[int]] = []  # calls of finish that may be on their way
         arguments = (*names, byref(options))
         self._room = self._own_new(_abi.event_service_close, _abi.event_service, *arguments)
 
@@ -80,16 +82,30 @@ class Member(Owner):
         try:
             _ = run(join) if self._connected else join()
             if self._is_timed_loop:
-                supervisor = Worker(handle, lambda _: _abi.event_service_close(handle), set())
+                supervisor = ThreadWorker(handle, lambda _: _abi.event_service_close(handle), set())
                 supervisor.start(lambda _: supervise(handle))
         except BaseException:
             self.close()
             raise
 
+    async def ajoin(self) -> None:
+        """Do the same as join for asyncio."""
+        if self._connected:
+            await arun(self.join, lambda _: self.close())
+        else:
+            self.join()
+
+    def close(self) -> None:
+        """Leave the group, after the calls of finish."""
+        for errand in self._finishing:
+            if not errand.done:
+                errand.wait_briefly()
+        super().close()
+
     def take(self, thread: int, last: int, timeout: float | None = None) -> HeldRecord[Any] | None:
         """Finish the delivery last, and wait for a record. Return None if the loop is over."""
         taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
-        return self._hold(self._wait(thread, last, timeout) if taken == AGAIN else taken)
+        return self.hold(self._wait(thread, last, timeout) if taken == AGAIN else taken)
 
     def _wait(self, thread: int, last: int, timeout: float | None) -> ConsumerRecord[Any] | int:
         """Repeat step until it has a result. In take, the closure would slow down every record."""
@@ -100,12 +116,21 @@ class Member(Owner):
         """Do the same as take for asyncio."""
         end = find_end(timeout)
         while True:
-            step = partial(self.step, thread, last, find_left(end), 0)
-            taken = await arun(step, self._release) if self._connected else step()
+            taken = await self.astep(thread, last, find_left(end))
             if taken != AGAIN:  # await nothing now: a cancelled task would lose the record
-                return self._hold(taken)
-            with suppress(ClosedError):
-                await Poller.of_running_loop().wait(self._handle, end - time.monotonic())
+                return self.hold(taken)
+            await self.await_record(end - time.monotonic())
+
+    async def astep(self, thread: int, last: int, timeout: int) -> ConsumerRecord[Any] | int:
+        """Do the same as step for asyncio, without waiting for a record."""
+        if self._connected:
+            return await arun(partial(self.step, thread, last, timeout, 0), self._release)
+        return self.step(thread, last, timeout, 0)
+
+    async def await_record(self, timeout: float) -> None:
+        """Wait until step need not wait, or the time is over."""
+        with suppress(ClosedError):
+            await Poller.of_running_loop().wait(self._handle, timeout)
 
     def step(self, thread: int, last: int, timeout: int, wait: int) -> ConsumerRecord[Any] | int:
         """Return the record or the status of eb_event_service_next. An exception gives it back."""
@@ -129,7 +154,7 @@ class Member(Owner):
         finally:
             self._spare.append(buffer)
 
-    def _hold(self, taken: ConsumerRecord[Any] | int) -> HeldRecord[Any] | None:
+    def hold(self, taken: ConsumerRecord[Any] | int) -> HeldRecord[Any] | None:
         """Wrap the record of a step, if it has one. An exception gives it back."""
         try:
             return None if isinstance(taken, int) else HeldRecord(taken, self)
@@ -143,11 +168,21 @@ class Member(Owner):
             self.finish(taken.delivery, "release")
 
     def finish(self, delivery: int, outcome: str, reason: bytes = b"") -> None:
-        """Finish the delivery of a loop that is left, unless it is 0."""
+        """Finish a delivery, unless it is 0. An event loop does not wait for a cluster."""
+        if not delivery:
+            return
+        how = (OUTCOMES.index(outcome), reason, len(reason))
+        finish = partial(self.call, _abi.event_service_finish, delivery, *how)
         with suppress(ForkedError):  # in a forked child, it remains the parent's record
-            if delivery:
-                how = (OUTCOMES.index(outcome), reason, len(reason))
-                self.call(_abi.event_service_finish, delivery, *how)
+            if self._connected and find_running_loop():
+                self._finishing[:] = [errand for errand in self._finishing if not errand.done]
+                self._finishing.append(Errand(finish).start())
+            else:
+                finish()
+
+    def succeed(self, delivery: int) -> None:
+        """Finish a delivery whose code has succeeded. The accelerator has this method."""
+        self.finish(delivery, "ack")
 
     def call(self, function: Any, *arguments: object, error: BaseException | None = None) -> int:
         """Call the library with the handle, and log. Return 0 if the handle is closed."""
@@ -156,6 +191,12 @@ class Member(Owner):
             return run(logged) if self._connected else logged()
         except ClosedError:
             return 0
+
+
+def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
+    """Return the flags of a service with these callbacks."""
+    flags = SUPERVISED | (0 if on_assigned is None and on_revoked is None else CALLBACKS)
+    return flags | (0 if on_error is None else ON_ERROR)
 
 
 def encode_rules(

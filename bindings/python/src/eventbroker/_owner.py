@@ -6,7 +6,7 @@ import weakref
 from ctypes import byref, c_uint64
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from ._ffi import check
+from ._ffi import CONNECTED, check
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -51,6 +51,10 @@ class Owner:
             close(*arguments)
             self._finalizer.detach()  # not earlier: Ctrl-C may have interrupted close
         self._handle = 0  # not earlier: a closed object must not have an open broker
+
+    def _may_wait(self) -> bool:
+        """Return whether every call may wait, so that an event loop must leave it to a helper."""
+        return self._handle >= CONNECTED
 
     def __enter__(self) -> Self:
         return self

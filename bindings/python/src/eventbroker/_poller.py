@@ -2,33 +2,40 @@
 
 from __future__ import annotations
 
-import asyncio
 import os
 from ctypes import byref, c_uint64
+from functools import cache
 from math import inf
 from typing import TYPE_CHECKING, Any, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from . import _abi
 from ._ffi import CONNECTED, check
+from ._lazy import asyncio
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_MAX_SENDS = 64  # to clusters at the same time, because each needs a thread
+_MAX_CALLS = 64  # to clusters at the same time, because each needs a thread
 _MANY = 256
 
 
-class _Wait(asyncio.Future[None]):
-    """A future that calls on_cancel at once. Its task resumes only in a later turn of the loop."""
+@cache
+def _define_wait() -> Callable[[Callable[[], object]], asyncio.Future[None]]:
+    """Return a class of futures. It is defined late, because that imports asyncio."""
 
-    def __init__(self, on_cancel: Callable[[], object]) -> None:
-        super().__init__()
-        self._on_cancel = on_cancel
+    class Wait(asyncio.Future[None]):
+        """Calls on_cancel at once. Its task resumes only in a later turn of the loop."""
 
-    def cancel(self, msg: Any = None) -> bool:
-        self._on_cancel()
-        return super().cancel(msg)
+        def __init__(self, on_cancel: Callable[[], object]) -> None:
+            super().__init__()
+            self._on_cancel = on_cancel
+
+        def cancel(self, msg: Any = None) -> bool:
+            self._on_cancel()
+            return super().cancel(msg)
+
+    return Wait
 
 
 class Poller:
@@ -64,7 +71,7 @@ class Poller:
             _close_both(self._pipe)
             raise
         self._handle = handle.value
-        self.sends = asyncio.Semaphore(_MAX_SENDS)
+        self.calls = asyncio.Semaphore(_MAX_CALLS)
         self._ready = (c_uint64 * _MANY)()
         self._waiting: dict[int, set[asyncio.Future[None]]] = {}
         finalize(self, _close, self._handle, self._pipe).atexit = False  # exit functions use it
@@ -73,9 +80,9 @@ class Poller:
     async def wait(
         self, handle: int, timeout: float, on_cancel: Callable[[], object] | None = None
     ) -> None:
-        """Wait until a call for this consumer or sender need not wait, or the time is over."""
+        """Wait until a call for this handle need not wait, or the time is over."""
         loop = asyncio.get_running_loop()
-        future = _Wait(on_cancel) if on_cancel else loop.create_future()
+        future = _define_wait()(on_cancel) if on_cancel else loop.create_future()
         timer = loop.call_later(timeout, _wake, future) if timeout < inf else None
         waiting = self._waiting.setdefault(handle, set())
         waiting.add(future)

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-import asyncio
 import sys
 import threading
 from functools import partial
+from time import monotonic
 from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
 from . import _abi
-from ._errand import arun
+from ._errand import Errand, arun
 from ._greenlets import find_greenlet_package
 from ._handlers import describe
+from ._lazy import asyncio, find_running_loop
 from ._payload import Generic, Payload
+from ._turn import turn
 from ._worker import find_worker
 
 if TYPE_CHECKING:
@@ -78,10 +80,8 @@ class Records(Generic[Payload]):
 
     async def __aenter__(self) -> Self:
         self._is_async = True
-        if not self._member._connected:
-            return self.__enter__()
         self._set_home()
-        await arun(self._member.join, lambda _: self._member.close())
+        await self._member.ajoin()
         return self
 
     async def __aexit__(
@@ -90,10 +90,13 @@ class Records(Generic[Payload]):
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        if self._member._connected and kind is not GeneratorExit:  # which may forbid awaiting
-            await arun(partial(self.__exit__, kind, error, traceback))
+        leave = partial(self.__exit__, kind, error, traceback)
+        if not self._member._connected:
+            leave()
+        elif kind is GeneratorExit:  # which may forbid awaiting
+            Errand(leave).start()
         else:
-            self.__exit__(kind, error, traceback)
+            await arun(leave)
 
     def __iter__(self) -> Iterator[HeldRecord[Payload]]:
         if self._is_async:
@@ -178,8 +181,13 @@ class _Loop:
     async def __anext__(self) -> HeldRecord[Any]:
         hand = self._hand
         hand.done = hand.held
-        thread = hand.thread or find_thread(hand.member)
-        if (record := await hand.member.atake(thread, hand.done, self._timeout)) is None:
+        member, thread, record = hand.member, hand.thread or find_thread(hand.member), None
+        if not member._connected:
+            if monotonic() > turn.end and turn.is_over():
+                member.succeed(hand.done)  # now, because other tasks may exceed its time limit
+                await asyncio.sleep(0)
+            record = member.hold(member.step(thread, hand.done, -1, 0))  # faster than atake
+        if (record := record or await member.atake(thread, hand.done, self._timeout)) is None:
             raise StopAsyncIteration
         hand.held = record._record.delivery
         return record
@@ -215,10 +223,7 @@ _tasks: WeakKeyDictionary[Task, WeakSet[_Hand]] = WeakKeyDictionary()
 
 def _find_task() -> Task | None:
     """Return the task that is running, if any."""
-    try:
-        return asyncio.current_task()
-    except RuntimeError:
-        return None
+    return asyncio.current_task() if find_running_loop() else None
 
 
 def find_thread(member: Member) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import time
 from collections.abc import Mapping
 from ctypes import byref, c_int64, c_uint64
@@ -24,6 +23,7 @@ from ._batch import copy_pair
 from ._broker import MAX_PAYLOAD
 from ._errand import Errand, arun, run
 from ._ffi import FULL, check
+from ._lazy import asyncio
 from ._poller import Poller
 from ._wait import call_and_wait, find_end
 from ._words import WordWriter
@@ -129,11 +129,11 @@ class ClusterSending(Sending):
         """Do the same as send for asyncio."""
         end, poller = find_end(timeout), Poller.of_running_loop()
         begin = partial(self._begin, timeout)
-        if position := await arun(begin, lambda _: self._stop(), poller.sends):
+        if position := await arun(begin, lambda _: self._stop(), poller.calls):
             return position
         try:
             await poller.wait(self._sender.value, end - time.monotonic())
-            return await arun(self._end, limit=poller.sends)
+            return await arun(self._end, limit=poller.calls)
         except asyncio.CancelledError:
             await arun(self._cancel)
             raise

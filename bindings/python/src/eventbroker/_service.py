@@ -2,49 +2,53 @@
 
 from __future__ import annotations
 
-import inspect
 from contextlib import suppress
+from contextvars import copy_context
 from ctypes import byref, c_uint64
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from . import _abi, _coroutines, _log
-from ._argument import check_handler, to_milliseconds
-from ._buffer import call_with_buffer, read_consumer_records
-from ._error import ClosedError, ForkedError
-from ._ffi import check
-from ._handlers import describe
-from ._held_record import HeldRecord
+from ._base_service import (
+    ASSIGNED,
+    CALLBACK_THREAD,
+    IN_CALLBACK,
+    IN_HANDLER,
+    IN_ON_ERROR,
+    UNTIL_DRAINED,
+    UNTIL_ENDED,
+    UNTIL_IDLE,
+    UNTIL_STOPPED,
+    BaseService,
+    find_caller,
+    find_harmless,
+)
 from ._member import supervise
 from ._owner import Owner
-from ._payload import Generic, Payload
-from ._records import find_thread
+from ._payload import Payload
+from ._result import finish_in_thread
 from ._topic import to_partitions
 from ._wait import repeat
-from ._worker import Worker, exiting, find_worker
+from ._worker import ThreadWorker, copy_for_thread, exiting, find_worker
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from asyncio import Task
+    from collections.abc import Callable, Iterable
 
+    from typing_extensions import Self
+
+    from ._base_service import OnError, OnPartitions, RecordHandler
+    from ._held_record import HeldRecord
     from ._member import Member
-
-RecordHandler: TypeAlias = "Callable[[HeldRecord[Payload]], object]"
-OnPartitions: TypeAlias = "Callable[[list[int]], object]"
-OnError: TypeAlias = "Callable[[HeldRecord[Payload], BaseException], object]"
-
-ASSIGNED = 3
-IN_HANDLER, IN_ON_ERROR, IN_CALLBACK, IN_WORKER = range(4)
-IGNORED, COUNTED_FIRST = 0, 2
-UNTIL_STOPPED, UNTIL_DRAINED, UNTIL_IDLE, UNTIL_ENDED = range(4)
-GAVE_UP, FAILED, CRASHED = 1, 8, 16
-CALLBACK_THREAD = -1  # in place of a delivery
+    from ._worker import Worker
 
 
-class Service(Owner, Generic[Payload]):
+class Service(BaseService[Payload], Owner):
     """Threads that call a handler with the records of a topic, returned by EventBroker.serve.
 
     The service runs until you call stop, or close the broker. As a context manager it stops at
-    the end of the `with`, when all running handlers have finished.
+    the end of the `with`, when all running handlers have finished. In asyncio, use `async with`,
+    astop, adrain, await_end and await_idle.
 
     >>> from eventbroker import EventBroker
     >>> with EventBroker(10) as broker:
@@ -66,30 +70,19 @@ class Service(Owner, Generic[Payload]):
         on_error: OnError[Payload] | None = None,
     ) -> None:
         """Join the group and start the threads."""
-        self._member, self._handle = member, member._handle  # the member owns the handle
-        self._handler = check_handler("handler", handler)
-        given: dict[str, Any]
-        given = {"on_assigned": on_assigned, "on_revoked": on_revoked, "on_error": on_error}
-        self._callbacks = {n: check_handler(n, f) for n, f in given.items() if f is not None}
+        super().__init__(member, handler, on_assigned, on_revoked, on_error)
         self._workers: set[Worker] = set()
         self._overdue: set[int] = set()  # deliveries
-        self._failure: BaseException | None = None  # for FAILED
-        self._crash: BaseException | None = None  # for CRASHED
         member.join()
         try:
             self._start(self._supervise)
             for _ in range(workers):
                 self._start(self._work)
-            if on_assigned is not None or on_revoked is not None:
+            if self._watches:
                 self._start(self._watch)
         except BaseException:
             member.close()  # ends the threads that have started
             raise
-
-    @property
-    def running(self) -> bool:
-        """Whether the service takes records: until it stops or fails, or its broker is closed."""
-        return check(_abi.event_service_running(self._handle)) == 1
 
     def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Take no more records, let the running handlers finish, and leave the group.
@@ -109,7 +102,7 @@ class Service(Owner, Generic[Payload]):
 
         Returns:
             The records whose handlers did not finish in time. Other members of the group get
-            them again, and no failed attempt counts.
+            them again, and no failed attempt counts. Handlers that are `async def` are cancelled.
 
         Raises:
             ValueError: timeout is out of range.
@@ -171,124 +164,97 @@ class Service(Owner, Generic[Payload]):
         """
         self._wait(UNTIL_IDLE, timeout, at_once=False)
 
-    def __repr__(self) -> str:
-        return f"<Service of {self._member._name} for {self._member._group}>"
+    async def astop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Do the same as stop for asyncio: other tasks run while this one waits."""
+        return await self._await(UNTIL_STOPPED, timeout, find_caller(UNTIL_STOPPED))
+
+    async def adrain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Do the same as drain for asyncio: other tasks run while this one waits."""
+        return await self._await(UNTIL_DRAINED, timeout, find_caller(UNTIL_DRAINED))
+
+    async def await_end(self, timeout: float | None = None) -> None:
+        """Do the same as wait for asyncio: other tasks run while this one waits."""
+        await self._await(UNTIL_ENDED, timeout, find_caller(UNTIL_ENDED))
+
+    async def await_idle(self, timeout: float | None = 10.0) -> None:
+        """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        await self._await(UNTIL_IDLE, timeout, find_caller(UNTIL_IDLE))
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.astop()
+
+    def _list_workers(self) -> Iterable[Worker]:
+        return self._workers.copy()
 
     def _wait(self, until: int, timeout: float | None, at_once: bool) -> list[HeldRecord[Payload]]:
         """Do what eb_event_service_wait does, in slices, and return the late records."""
-        waiter = c_uint64()
-        limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
-        caller = (self._handle, 0) if at_once else _find_caller(until)
-        arguments = (self._handle, find_thread(self._member), until, limit, *caller)
-        try:
-            check(_abi.event_service_waiter(*arguments, byref(waiter)))
-            result = repeat(partial(_log.call, _abi.event_waiter_wait, waiter))
-            if result & FAILED:
-                _raise(self._failure)
-            if result & CRASHED:
-                _raise(self._crash)
-            return self._find_late(waiter) if result & GAVE_UP else []
-        except (ForkedError, ClosedError):
-            if until in (UNTIL_STOPPED, UNTIL_DRAINED):
-                return []
-            raise
-        finally:
-            _abi.event_waiter_close(waiter)
+        late: list[HeldRecord[Payload]] = []
+        caller = (self._handle, 0) if at_once else find_caller(until)
+        with suppress(*find_harmless(until)), self._waiter(until, timeout, caller, late) as waiter:
+            self._raise_failure(repeat(partial(_log.call, _abi.event_waiter_wait, waiter)))
+        return late
 
-    def _find_late(self, waiter: c_uint64) -> list[HeldRecord[Payload]]:
-        """Return the objects that the late handlers got, or new ones if they have none yet."""
-        how = (read_consumer_records, self._member._name, self._member._binary)
-        late = call_with_buffer(_abi.event_waiter_late, (waiter,), *how)
-        held = {worker.delivery: worker.record for worker in self._workers.copy()}
-        return [held.get(record.delivery) or HeldRecord(record, self._member) for record in late]
-
-    def _start(self, work: Callable[[Worker], None]) -> None:
+    def _start(self, work: Callable[[ThreadWorker], None]) -> None:
         """Start a thread. If its work fails, the library gets the error."""
 
-        def run(worker: Worker) -> None:
+        def run(worker: ThreadWorker) -> None:
             try:
-                work(worker)
+                copy_for_thread(self._context, worker).run(work, worker)
             except BaseException as error:
                 self._end_by(error, worker.delivery)
 
-        self._workers.add(worker := Worker(self._handle, self.stop, self._overdue))
+        self._workers.add(worker := ThreadWorker(self._handle, self.stop, self._overdue))
         worker.start(run)
 
-    def _end_by(self, error: BaseException, delivery: int) -> None:
-        if self._crash is None:
-            self._crash = error
-        self._fail(IN_WORKER, delivery, error)
-
-    def _work(self, worker: Worker) -> None:
+    def _work(self, worker: ThreadWorker) -> None:
         """Handle records until the service ends, or until a handler was overdue."""
+        handler, started = self._handler, copy_context()
         while (record := self._member.take(worker.ident, worker.delivery)) is not None:
             worker.record = record
             worker.delivery = delivery = record._record.delivery
+            run = started.copy().run
             try:
-                if (returned := self._handler(record)) is not None:
-                    _await(returned, worker)
+                if (returned := run(handler, record)) is not None:
+                    run(finish_in_thread, handler, returned, partial(self._admit, worker))
             except BaseException as error:  # SystemExit, too
-                if self._fail(IN_HANDLER, delivery, error):
-                    self._call(worker, IN_ON_ERROR, "on_error", record, error)
+                if run(self._fail, IN_HANDLER, delivery, error):
+                    run(self._call, worker, IN_ON_ERROR, "on_error", record, error)
+
+    def _admit(self, worker: Worker, task: Task[Any]) -> bool:
+        """Remember the task of an async handler, and return False if its record was taken."""
+        worker.tasks[:] = [task]
+        return worker.delivery not in self._overdue and worker.delivery not in self._late
 
     def _supervise(self, _: Worker) -> None:
         """Replace the workers of overdue handlers until the service has ended."""
         while delivery := supervise(self._handle):
             self._overdue.add(delivery)  # its worker may not have noted it yet, or may have ended
             for worker in self._workers.copy():
-                worker.cancel_if_overdue()
-                if worker.has_ended and worker.delivery in self._overdue:
-                    self._workers.remove(worker)
-                    self._overdue.remove(worker.delivery)
+                if worker.delivery in self._overdue:
+                    worker.cancel()
+                    if worker.has_ended:
+                        self._workers.remove(worker)
+                        self._overdue.remove(worker.delivery)
             try:
                 if not exiting.is_set():
                     self._start(self._work)
             except RuntimeError as error:
                 self._end_by(error, 0)
 
-    def _watch(self, worker: Worker) -> None:
+    def _watch(self, worker: ThreadWorker) -> None:
         """Report changes of the partitions until the member has left."""
         worker.delivery, bits = CALLBACK_THREAD, c_uint64()
         next_callback = partial(_abi.event_service_next_callback, self._handle)
         while (step := repeat(lambda wait: next_callback(wait, byref(bits)))) > 0:
             name = "on_assigned" if step == ASSIGNED else "on_revoked"
-            self._call(worker, IN_CALLBACK, name, to_partitions(bits.value))
+            copy_context().run(self._call, worker, IN_CALLBACK, name, to_partitions(bits.value))
 
     def _call(self, worker: Worker, source: int, name: str, *arguments: object) -> None:
         try:
-            if name in self._callbacks:
-                _await(self._callbacks[name](*arguments), worker)
+            if (callback := self._callbacks.get(name)) is not None:
+                finish_in_thread(callback, callback(*arguments), partial(self._admit, worker))
         except BaseException as error:
             self._fail(source, worker.delivery, error)
-
-    def _fail(self, source: int, delivery: int, error: BaseException) -> bool:
-        """Tell the library of a failure, and return whether it counts."""
-        text = b"an exception without a text"
-        with suppress(BaseException):
-            text = describe(error)
-        arguments = (source, delivery, text, len(text))
-        result = self._member.call(_abi.event_service_fail, *arguments, error=error)
-        if result == COUNTED_FIRST:
-            self._failure = error
-        return result != IGNORED
-
-
-def _find_caller(until: int) -> tuple[int, int]:
-    """Return caller and caller_delivery for eb_event_service_waiter."""
-    if (worker := find_worker()) is None:
-        return 0, 0
-    if worker.delivery == CALLBACK_THREAD and until != UNTIL_STOPPED:
-        return worker.service, 0  # a callback waits for the handlers only in stop
-    return worker.service, worker.delivery
-
-
-def _raise(error: BaseException | None) -> None:
-    if isinstance(error, Exception):
-        raise error
-    if error is not None:  # SystemExit would end the caller
-        raise RuntimeError(f"a handler raised {error!r}") from error
-
-
-def _await(returned: object, worker: Worker) -> None:
-    if inspect.isawaitable(returned):
-        _coroutines.run(returned, worker.admit)

@@ -1,0 +1,129 @@
+"""AsyncService: the service that aserve returns."""
+
+from __future__ import annotations
+
+import warnings
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from ._base_service import UNTIL_DRAINED, UNTIL_ENDED, UNTIL_IDLE, UNTIL_STOPPED, find_caller
+from ._payload import Payload
+from ._poller import Poller
+from ._task_service import TaskService
+
+if TYPE_CHECKING:
+    from collections.abc import Generator
+
+    from typing_extensions import Self
+
+    from ._held_record import HeldRecord
+
+
+class AsyncService(TaskService[Payload]):
+    """Tasks that call a handler with the records of a topic, returned by EventBroker.aserve.
+
+    Start it with `async with`, or await it. It runs until you stop it, or close the broker. The
+    end of the `async with` stops it, when all running handlers have finished. If that block is
+    cancelled, so are the handlers; their records are given back, and no failed attempt counts.
+
+    >>> import asyncio
+    >>> from eventbroker import EventBroker
+    >>> async def bill(record):
+    ...     print(record.payload)
+    >>> async def main():
+    ...     async with EventBroker(10) as broker:
+    ...         broker.create("orders", 1)
+    ...         async with broker.aserve("orders", "billing", bill) as service:
+    ...             await broker.asend("orders", "a")
+    ...             await service.wait_idle()
+    >>> asyncio.run(main())
+    a
+    """
+
+    async def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Take no more records, let the running handlers finish, and leave the group.
+
+        The records that wait remain in the group; see drain. You can call it more than once. In a
+        handler of the service it does not wait; the service leaves the group when its last handler
+        has finished. If you cancel it, the service still stops.
+
+        Args:
+            timeout: how many seconds to wait for the handlers, and for a cluster that does not
+                answer, up to 86,400. None means without limit for the handlers, and a few
+                seconds for the cluster.
+
+        Returns:
+            The records whose handlers did not finish in time. These handlers are cancelled. Other
+            members of the group get the records again, and no failed attempt counts.
+
+        Raises:
+            ValueError: timeout is out of range.
+            TypeError: timeout is not a float.
+            RuntimeError: the service was not started.
+        """
+        return await self._wait(UNTIL_STOPPED, timeout)
+
+    async def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Wait until the group has settled every record, and then stop. See Service.drain."""
+        return await self._wait(UNTIL_DRAINED, timeout)
+
+    async def aclose(self) -> None:
+        """Stop without a time limit."""
+        await self.stop()
+
+    async def wait(self, timeout: float | None = None) -> None:
+        """Wait until the service has ended, and its handlers have finished. See Service.wait."""
+        await self._wait(UNTIL_ENDED, timeout)
+
+    async def wait_idle(self, timeout: float | None = 10.0) -> None:
+        """Wait until the group has settled every record, or raise the first failure of a handler.
+
+        See Service.wait_idle.
+        """
+        await self._wait(UNTIL_IDLE, timeout)
+
+    def __await__(self) -> Generator[Any, None, Self]:
+        return self.__aenter__().__await__()
+
+    async def __aenter__(self) -> Self:
+        if self._supervisor is None:  # otherwise it is `async with await broker.aserve(...)`
+            if not self._is_new:
+                raise RuntimeError("each start needs its own call of aserve")
+            self._is_new = False
+            Poller.of_running_loop()  # may fail, so it comes before the join
+            await self._member.ajoin()
+            self._start_tasks()
+        return self
+
+    async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        if kind is GeneratorExit:  # which may forbid awaiting
+            self._abort()
+            return
+        try:
+            if kind is not None and not issubclass(kind, Exception):
+                await self.stop(0)
+            await self.stop()
+        except BaseException:
+            self._abort()
+            raise
+
+    if not TYPE_CHECKING:  # type checkers report a `with` themselves
+
+        def __enter__(self) -> NoReturn:
+            self._is_new = False
+            raise TypeError("aserve needs `async with`; outside asyncio, use serve")
+
+        def __exit__(self, *_: object) -> None: ...
+
+    def __del__(self) -> None:
+        if self._is_new:
+            text = f"{self!r} was never started: use `async with`, or await it"
+            warnings.warn(text, RuntimeWarning, stacklevel=2)
+
+    async def _wait(self, until: int, timeout: float | None) -> list[HeldRecord[Payload]]:
+        if self._supervisor is None:
+            raise RuntimeError("the service was not started: use `async with`, or await it")
+        caller = find_caller(until)
+        late = await self._await(until, timeout, caller)
+        if until != UNTIL_IDLE and caller == (0, 0) and not late:
+            await self._join_tasks(timeout)
+        return late

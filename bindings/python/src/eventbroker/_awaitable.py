@@ -1,0 +1,79 @@
+"""Makes the forms of methods that can be awaited, such as acreate for create."""
+
+from __future__ import annotations
+
+from contextvars import copy_context
+from functools import partial, wraps
+from time import monotonic
+from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Protocol, TypeVar
+
+from ._errand import arun
+from ._error import TimedOutError
+from ._lazy import asyncio
+from ._poller import Poller
+from ._turn import turn
+from ._wait import find_end
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Coroutine
+
+
+class _Target(Protocol):
+    def _may_wait(self) -> bool: ...
+
+
+_Self = TypeVar("_Self", bound=_Target)
+_T = TypeVar("_T")
+_P = ParamSpec("_P")
+
+
+def awaitable(
+    method: Callable[Concatenate[_Self, _P], _T],
+) -> Callable[Concatenate[_Self, _P], Coroutine[Any, Any, _T]]:
+    """Return the form for asyncio of a method that takes no records."""
+    name = method.__name__
+
+    @wraps(method)
+    async def call(self: _Self, /, *arguments: _P.args, **options: _P.kwargs) -> _T:
+        work: Callable[[], _T] = partial(getattr(self, name), *arguments, **options)
+        if self._may_wait():
+            return await arun(
+                partial(copy_context().run, work), limit=Poller.of_running_loop().calls
+            )
+        result = work()  # first, so that the calls of all tasks keep their order
+        await share_loop()
+        return result
+
+    call.__name__ = f"a{name}"
+    call.__qualname__ = f"{method.__qualname__.removesuffix(name)}a{name}"
+    call.__doc__ = f"Do the same as {name} for asyncio: other tasks run while this one waits."
+    return call
+
+
+async def take(target: _Target, work: Callable[[], _T], undo: Callable[[_T], object]) -> _T:
+    """Return work(), which takes records. If the task is cancelled, undo gives them back."""
+    if target._may_wait():
+        return await arun(work, undo, Poller.of_running_loop().calls)
+    await share_loop()
+    return work()
+
+
+async def share_loop() -> None:
+    """Let other tasks run if it is their turn."""
+    if monotonic() > turn.end and turn.is_over():
+        await asyncio.sleep(0)
+
+
+async def wait_in_slices(wait: Callable[[float], _T], timeout: float | None, longest: int) -> _T:
+    """Return wait(timeout), which may raise TimedOutError.
+
+    A helper thread waits at most longest ms at a time, so that it ends soon after a cancellation.
+    """
+    end = find_end(timeout)
+    while True:
+        left = max(0, end - monotonic())
+        try:
+            return await arun(partial(wait, min(left, longest / 1000)))
+        except TimedOutError:
+            if left <= longest / 1000 or monotonic() > end:
+                raise

@@ -1,0 +1,33 @@
+"""Modules that are imported at their first use, because they take longer than this package."""
+
+from __future__ import annotations
+
+import sys
+from importlib import import_module
+from typing import TYPE_CHECKING, Any
+
+__all__ = ["asyncio", "find_running_loop", "inspect"]
+
+
+class _Module:
+    def __init__(self, name: str) -> None:
+        self._name = name
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("__"):  # tools ask every global for such names
+            raise AttributeError(name)
+        setattr(self, name, found := getattr(import_module(self._name), name))
+        return found
+
+
+if TYPE_CHECKING:
+    import asyncio
+    import inspect
+else:
+    asyncio, inspect = _Module("asyncio"), _Module("inspect")
+
+
+def find_running_loop() -> asyncio.AbstractEventLoop | None:
+    """Return the event loop that is running in this thread, without importing asyncio."""
+    find = getattr(sys.modules.get("asyncio"), "_get_running_loop", None)
+    return find() if find else None
