@@ -1,19 +1,19 @@
 """The system assign, which has functions and no broker."""
 
 from collections.abc import Callable
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import asdict
 from typing import Any
 
 from eventbroker.assign import Assignment, Member, Subscription, TopicPartitions, range_assign
 
 
-def new() -> AbstractContextManager[None]:
+async def new() -> AbstractAsyncContextManager[None]:
     """Return a context manager in place of a broker."""
     return nullcontext()
 
 
-def call(_: object, operation: str, *arguments: Any) -> Any:
+async def call(_: object, operation: str, *arguments: Any) -> Any:
     """Make a call and return its result."""
     if operation not in OPERATIONS:
         raise LookupError(f"unknown operation: {operation!r}")

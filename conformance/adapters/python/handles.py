@@ -2,39 +2,33 @@
 
 from typing import Any
 
-from eventbroker import BrokerRecord, Consumer, EventBroker, Position, Topic
+import forms
+
+from eventbroker import EventBroker
+
+# operation => how many of its arguments name its Topic or Consumer
+NAMES = {"publish": 1, "send": 1, "join": 3, "leave": 3, "poll": 3, "ack": 3, "retry": 3}
 
 
 class ByHandles(EventBroker):
-    """Makes the calls of an EventBroker through Topic and Consumer objects, which it keeps."""
+    """A broker that keeps its Topic and Consumer objects, through which `invoke` calls it."""
 
-    def _topic(self, name: Any) -> Topic:
-        topics: dict[str, Topic] = self.__dict__.setdefault("_topics", {})
-        key = repr(name)  # a wrong name may not be hashable
-        return topics.get(key) or topics.setdefault(key, self.topic(name))
 
-    def _consumer(self, topic: Any, *names: Any) -> Consumer:
-        consumers: dict[str, Consumer] = self.__dict__.setdefault("_consumers", {})
-        key = repr((topic, *names))
-        return consumers.get(key) or consumers.setdefault(key, self._topic(topic).consumer(*names))
+async def find(broker: EventBroker, topic: Any, *names: Any) -> Any:
+    """Return the Topic, or with a group and a member the Consumer."""
+    kept = broker.__dict__.setdefault("_kept", {}) if isinstance(broker, ByHandles) else {}
+    key = repr((topic, *names))  # a wrong name may not be hashable
+    if key in kept:
+        return kept[key]
+    if names:
+        return kept.setdefault(
+            key, await forms.invoke(await find(broker, topic), "consumer", *names)
+        )
+    return kept.setdefault(key, await forms.invoke(broker, "topic", topic))
 
-    def publish(self, topic: Any, partition: Any, payload: Any) -> int:
-        return self._topic(topic).publish(partition, payload)
 
-    def send(self, topic: Any, payload: Any, **options: Any) -> Position:
-        return self._topic(topic).send(payload, **options)
-
-    def join(self, topic: Any, group: Any, member: Any) -> list[int]:
-        return self._consumer(topic, group, member).join()
-
-    def leave(self, topic: Any, group: Any, member: Any) -> bool:
-        return self._consumer(topic, group, member).leave()
-
-    def poll(self, topic: Any, group: Any, member: Any, max_records: Any) -> list[BrokerRecord]:
-        return self._consumer(topic, group, member).poll(max_records)
-
-    def ack(self, topic: Any, group: Any, member: Any, partition: Any, offset: Any) -> bool:
-        return self._consumer(topic, group, member).ack(partition, offset)
-
-    def retry(self, topic: Any, group: Any, member: Any, partition: Any, offset: Any) -> bool:
-        return self._consumer(topic, group, member).retry(partition, offset)
+async def invoke(broker: EventBroker, operation: str, *arguments: Any, **options: Any) -> Any:
+    """Call a method of the broker, or for ByHandles the method of its Topic or Consumer."""
+    count = NAMES.get(operation, 0) if isinstance(broker, ByHandles) else 0
+    target = await find(broker, *arguments[:count]) if count else broker
+    return await forms.invoke(target, operation, *arguments[count:], **options)

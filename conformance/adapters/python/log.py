@@ -7,24 +7,26 @@ import warnings
 from collections.abc import Callable
 from typing import Any
 
+from forms import sleep
+
 PATIENCE = 8  # seconds after which a wait of the adapter gives up
 
 entries: list[str] = []
 
 
-def wait_for(holds: Callable[[], object]) -> bool:
+async def wait_for(holds: Callable[[], object]) -> bool:
     """Wait until the condition holds. Return False if it takes too long."""
     end = time.monotonic() + PATIENCE
     while not holds():
         if time.monotonic() > end:
             return False
-        time.sleep(0.001)
+        await sleep(0.001)
     return True
 
 
-def wait_for_items(items: list[Any], count: int) -> list[Any]:
+async def wait_for_items(items: list[Any], count: int) -> list[Any]:
     """Wait until the list has that many items, and return all of them."""
-    wait_for(lambda: len(items) >= count)
+    await wait_for(lambda: len(items) >= count)
     return items[:]
 
 

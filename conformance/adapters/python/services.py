@@ -1,20 +1,26 @@
 """The operations of services and loops. A case has rules for what handlers and callbacks do."""
 
+import asyncio
 import re
 import threading
+import time
 from collections import defaultdict
 from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+import forms
 import log
 import payload
+from forms import ASYNC, AsyncFunction, result_of
 from threads import attempt
 
-from eventbroker import EventBroker, HeldRecord, Records, Service, _worker
+from eventbroker import EventBroker, HeldRecord, Records, _worker
 
 Step = list[Any]
 Rule = dict[str, Any]
+
+IN_VAIN = "the adapter has waited in vain"
 
 
 class RuleError(Exception):
@@ -24,34 +30,36 @@ class RuleError(Exception):
 class Case:
     """A broker with the services, loops, gates and notes of one case."""
 
-    def __init__(self, broker: EventBroker, call_broker: Callable[..., Any]) -> None:
+    def __init__(self, broker: EventBroker, call_broker: AsyncFunction) -> None:
         """Begin without services. call_broker makes the other operations."""
         self.broker, self.call_broker = broker, call_broker
-        self.services: dict[str, Service] = {}
+        self.services: dict[str, Any] = {}  # Service or AsyncService
         self.loops: dict[str, Records] = {}
-        self.threads: list[threading.Thread] = []
+        self.started: list[Callable[[], bool]] = []  # whether each thread or task has ended
         self.calls: dict[str, list[Any]] = defaultdict(list)  # by service or loop
         self.notes: dict[str, list[Any]] = defaultdict(list)
-        self.changed = threading.Condition()  # guards what follows, and the counters of rules
+        self.lock = threading.Lock()  # guards what follows, and the counters of rules
         self.arrivals: dict[str, int] = defaultdict(int)  # by gate
-        self.opened: set[str] = set()
+        self.gates = defaultdict[str, Any](forms.new_event)
         self.ending = False
 
-    def __enter__(self) -> None:
-        """Do nothing. The end of the `with` ends whatever the case has started."""
+    async def __aenter__(self) -> "Case":  # noqa: PYI034 - Python 3.10 has no Self
+        return self
 
-    def __exit__(self, *_: object) -> None:
-        with self.changed:
-            self.ending = True
-            self.changed.notify_all()
-        for loop in [*self.loops.values()]:
-            loop.stop()
-        for service in [*self.services.values()]:
-            service.stop()
-        for thread in self.threads:
-            thread.join()
-        self.broker.close()
-        require(lambda: not _worker.threads)  # overdue handlers and supervisors may still log
+    async def __aexit__(self, *_: object) -> None:
+        """End whatever the case has started."""
+        async with forms.adapt(self.broker):
+            with self.lock:
+                self.ending = True
+                for gate in self.gates.values():
+                    gate.set()
+            for loop in [*self.loops.values()]:
+                loop.stop()
+            for service in [*self.services.values()]:
+                await result_of(service.stop())
+            await require(lambda: all(has_ended() for has_ended in self.started))
+        # Overdue handlers and supervisors may still log.
+        await require(lambda: not _worker.threads and not (ASYNC and len(asyncio.all_tasks()) > 1))
 
 
 class Steps:
@@ -60,161 +68,195 @@ class Steps:
     def __init__(self, case: Case, record: HeldRecord | None = None, given: Any = None) -> None:
         """The record and the other argument are those of the handler or callback."""
         self._case, self._record, self._given = case, record, given
+        self._is_cancelled = False
 
-    def __call__(self, operation: str, *arguments: Any) -> Any:
+    async def __call__(self, operation: str, *arguments: Any) -> Any:
         """Make a step and return its result."""
         if method := getattr(self, operation, None):
-            return method(*arguments)
-        return self._case.call_broker(self._case.broker, operation, *arguments)
+            return await self._insist(method, *arguments)
+        return await self._insist(self._case.call_broker, self._case.broker, operation, *arguments)
 
-    def serve(self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()) -> None:
+    async def serve(
+        self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()
+    ) -> None:
         options = to_options(given)
-        for callback in options.keys() & {"on_assigned", "on_revoked", "on_error"}:
-            options[callback] = partial(self._call_back, callback, options[callback])
-        handler = self._make_handler(name, rules)
-        self._case.services[name] = self._case.broker.serve(topic, group, handler, **options)
+        for key in options.keys() & {"on_assigned", "on_revoked", "on_error"}:
+            options[key] = forms.as_handler(partial(self._call_back, key, options[key]))
+        handler = forms.as_handler(self._make_handler(name, rules))
+        self._case.services[name] = await self._invoke("serve", topic, group, handler, **options)
 
-    def consume(self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()) -> Any:
+    async def consume(
+        self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()
+    ) -> Any:
         body = self._make_handler(name, rules)
+        loop = self._case.broker.consume(topic, group, **to_options(given))
         try:
-            with self._case.broker.consume(topic, group, **to_options(given)) as records:
+            async with forms.adapt(loop) as records:
                 self._case.loops[name] = records
                 if self._case.ending:
                     records.stop()
-                for record in records:
-                    if body(record) == "break":
+                async for record in forms.adapt(records):
+                    if await body(record) == "break":
                         break
         except RuleError as error:
             return str(error)
         return None
 
-    def stop_loop(self, name: str) -> None:
-        require(lambda: name in self._case.loops)
+    async def stop_loop(self, name: str) -> None:
+        await require(lambda: name in self._case.loops)
         self._case.loops[name].stop()
 
-    def stop(self, name: str, limit: int | None) -> list[Any]:
-        return [[r.partition, r.offset] for r in self._service(name).stop(to_seconds(limit))]
+    async def stop(self, name: str, limit: int | None) -> list[Any]:
+        return [[r.partition, r.offset] for r in await self._wait(name, "stop", limit)]
 
-    def drain(self, name: str, limit: int | None) -> list[Any]:
-        return [[r.partition, r.offset] for r in self._service(name).drain(to_seconds(limit))]
+    async def drain(self, name: str, limit: int | None) -> list[Any]:
+        return [[r.partition, r.offset] for r in await self._wait(name, "drain", limit)]
 
-    def service_idle(self, name: str, limit: int | None) -> str | None:
+    async def service_idle(self, name: str, limit: int | None) -> str | None:
         try:
-            self._service(name).wait_idle(to_seconds(limit))
+            await self._wait(name, "wait_idle", limit)
         except RuleError as error:
             return str(error)
         return None
 
-    def service_wait(self, name: str, limit: int | None) -> None:
-        self._service(name).wait(to_seconds(limit))
+    async def service_wait(self, name: str, limit: int | None) -> None:
+        await self._wait(name, "wait", limit)
 
-    def running(self, name: str) -> bool:
-        return self._service(name).running
+    async def running(self, name: str) -> Any:
+        return (await self._service(name)).running
 
-    def close_service(self, name: str) -> None:
-        self._service(name).close()
+    async def close_service(self, name: str) -> None:
+        await forms.invoke(await self._service(name), "close")
 
-    def progress(self, topic: str, group: str) -> dict[str, Any]:
-        [found] = [one for one in self._case.broker.describe(topic).groups if one.name == group]
+    async def progress(self, topic: str, group: str) -> dict[str, Any]:
+        description = await self._invoke("describe", topic)
+        [found] = [one for one in description.groups if one.name == group]
         partitions = [[p.committed, p.attempts, p.dead_letters] for p in found.partitions]
         return {"members": len(found.members), "partitions": partitions}
 
-    def causes(self, topic: str, group: str) -> list[Any]:
+    async def causes(self, topic: str, group: str) -> list[Any]:
         return [
             [record.partition, record.offset, re.sub("^RuleError: ", "threw ", reason), member]
-            for record, reason, member, _ in self._case.broker.failures(topic, group)
+            for record, reason, member, _ in await self._invoke("failures", topic, group)
         ]
 
-    def redeliver_all(self, topic: str, group: str, source: str) -> int:
-        broker = self._case.broker
-        return broker.redeliver(topic, group, getattr(broker, source)(topic, group))
+    async def redeliver_all(self, topic: str, group: str, source: str) -> Any:
+        letters = await self._invoke(source, topic, group)
+        return await self._invoke("redeliver", topic, group, letters)
 
-    def discard_all(self, topic: str, group: str, source: str) -> int:
-        broker = self._case.broker
-        return broker.discard(topic, group, getattr(broker, source)(topic, group))
+    async def discard_all(self, topic: str, group: str, source: str) -> Any:
+        letters = await self._invoke(source, topic, group)
+        return await self._invoke("discard", topic, group, letters)
 
-    def handled(self, name: str) -> list[Any]:
+    async def handled(self, name: str) -> list[Any]:
         return sorted(self._case.calls[name][:], key=lambda call: call[0])
 
-    def gate(self, gate: str) -> None:
-        case = self._case
-        with case.changed:
-            case.arrivals[gate] += 1
-            case.changed.wait_for(lambda: case.ending or gate in case.opened)
+    async def gate(self, gate: str) -> None:
+        with self._case.lock:
+            self._case.arrivals[gate] += 1
+            if self._case.ending:
+                return
+            opened = self._case.gates[gate]
+        await self._insist(lambda: result_of(opened.wait()))  # so that it arrives only once
 
-    def reached(self, gate: str, count: int) -> None:
-        require(lambda: self._case.arrivals.get(gate, 0) >= count)
+    async def reached(self, gate: str, count: int) -> None:
+        await require(lambda: self._case.arrivals.get(gate, 0) >= count)
 
-    def open(self, gate: str) -> None:
-        with self._case.changed:
-            self._case.opened.add(gate)
-            self._case.changed.notify_all()
+    async def open(self, gate: str) -> None:
+        with self._case.lock:
+            self._case.gates[gate].set()
 
-    def until(self, step: Step, value: Any) -> None:
-        require(lambda: attempt(self, step) == {"ok": value})
+    async def until(self, step: Step, value: Any) -> None:
+        end = time.monotonic() + log.PATIENCE
+        while await attempt(self, step) != {"ok": value}:
+            if time.monotonic() > end:
+                raise AssertionError(IN_VAIN)
+            await forms.sleep(0.001)
 
-    def start(self, step: Step) -> None:
-        thread = threading.Thread(target=attempt, args=(Steps(self._case), step), daemon=True)
-        thread.start()
-        self._case.threads.append(thread)
+    async def start(self, step: Step) -> None:
+        self._case.started.append(forms.start(attempt(Steps(self._case), step)))
 
-    def note(self, name: str, step: Step) -> None:
-        result = attempt(self, step)
+    async def note(self, name: str, step: Step) -> None:
+        result = await attempt(self, step)
         self._case.notes[name].append([step[0], result])
 
-    def notes(self, name: str, count: int) -> list[Any]:
-        return log.wait_for_items(self._case.notes[name], count)
+    async def notes(self, name: str, count: int) -> list[Any]:
+        return await log.wait_for_items(self._case.notes[name], count)
 
-    def log(self, count: int) -> list[str]:
-        return log.wait_for_items(log.entries, count)
+    async def log(self, count: int) -> list[str]:
+        return await log.wait_for_items(log.entries, count)
 
-    def settle(self, outcome: str, rest: int, reason: str | None = None) -> Any:
+    async def settle(self, outcome: str, rest: int, reason: str | None = None) -> Any:
         arguments = [to_seconds(rest)] if outcome == "retry" else []
-        return getattr(self._record, outcome)(*arguments, *([] if reason is None else [reason]))
+        arguments += [] if reason is None else [reason]
+        return await forms.invoke(self._record, outcome, *arguments)
 
-    def revoked(self) -> Any:
-        return self._record and self._record.revoked
+    async def revoked(self) -> Any:
+        return self._record and (await self._record.arevoked() if ASYNC else self._record.revoked)
 
-    def argument(self) -> Any:
+    async def cancelled(self) -> bool:
+        await forms.sleep(0)  # a task learns of its cancellation only when it suspends
+        return self._is_cancelled
+
+    async def argument(self) -> Any:
         return str(self._given) if isinstance(self._given, RuleError) else self._given
 
-    def _service(self, name: str) -> Service:
-        require(lambda: name in self._case.services)
+    async def _insist(self, function: AsyncFunction, *arguments: Any) -> Any:
+        """Make a call. If a handler or callback is cancelled in it, remember that and repeat it."""
+        try:
+            return await function(*arguments)
+        except asyncio.CancelledError:
+            if self._record is None and self._given is None:
+                raise
+        self._is_cancelled = True
+        return await self._insist(function, *arguments)
+
+    async def _invoke(self, operation: str, *arguments: Any, **options: Any) -> Any:
+        return await forms.invoke(self._case.broker, operation, *arguments, **options)
+
+    async def _service(self, name: str) -> Any:
+        await require(lambda: name in self._case.services)
         return self._case.services[name]
 
-    def _make_handler(self, name: str, rules: list[Rule]) -> Callable[[HeldRecord], Any]:
+    async def _wait(self, name: str, method: str, limit: int | None) -> Any:
+        return await result_of(getattr(await self._service(name), method)(to_seconds(limit)))
+
+    def _make_handler(self, name: str, rules: list[Rule]) -> AsyncFunction:
         """Return a handler that follows the first rule that matches the record."""
         case, left = self._case, [rule.get("times", float("inf")) for rule in rules]
 
-        def handle(record: HeldRecord) -> Any:
+        async def handle(record: HeldRecord) -> Any:
             value, chosen = payload.decode(record.payload), {}
-            with case.changed:
+            with case.lock:
                 case.calls[name].append([record.partition, record.offset, value, record.attempt])
                 for i, rule in enumerate(rules):
                     if left[i] > 0 and rule.get("match", value) == value:
                         left[i] -= 1
                         chosen = rule
                         break
-            return Steps(case, record)._follow(chosen, f"{value}#{record.attempt}")
+            return await Steps(case, record)._follow(chosen, f"{value}#{record.attempt}")
 
         return handle
 
-    def _call_back(self, name: str, rule: Rule, *given: Any) -> None:
-        Steps(self._case, given[0] if name == "on_error" else None, given[-1])._follow(rule, name)
+    async def _call_back(self, name: str, rule: Rule, *given: Any) -> None:
+        record = given[0] if name == "on_error" else None
+        await Steps(self._case, record, given[-1])._follow(rule, name)
 
-    def _follow(self, rule: Rule, text: str) -> Any:
+    async def _follow(self, rule: Rule, text: str) -> Any:
         """Make the steps of a rule, ignoring their errors, and return or raise what it says."""
         for step in rule.get("do", ()):
-            attempt(self, step)
+            await attempt(self, step)
         if rule.get("ret") == "throw":
             raise RuleError(text)
+        if rule.get("ret") == "throw_if_cancelled" and await self("cancelled"):
+            raise asyncio.CancelledError
         return rule.get("ret")
 
 
-def require(holds: Callable[[], object]) -> None:
+async def require(holds: Callable[[], object]) -> None:
     """Wait until the condition holds, or fail."""
-    if not log.wait_for(holds):
-        raise AssertionError("the adapter has waited in vain")
+    if not await log.wait_for(holds):
+        raise AssertionError(IN_VAIN)
 
 
 def to_options(given: Any) -> dict[str, Any]:
