@@ -113,6 +113,7 @@ int buffer_grow(Buffer *buffer, int64_t status);
 void buffer_free(Buffer *buffer);
 PyObject *make_records(const Buffer *buffer, int64_t count, PyTypeObject *type, PyObject *topic);
 PyObject *make_consumer_records(const Buffer *buffer, int64_t count, PyTypeObject *type, PyObject *topic);
+PyObject *make_held_fields(const Buffer *buffer, PyObject *topic);
 PyObject *make_delivery(const Buffer *buffer, PyTypeObject *type, PyObject *topic);
 PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields);
 

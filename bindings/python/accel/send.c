@@ -3,6 +3,8 @@
 
 #include "accel.h"
 
+static int is_absent(PyObject *argument) { return argument == NULL || argument == Py_None; }
+
 static int add_number(Frame *frame, int64_t number) {
     if (frame->size + sizeof number > sizeof frame->data)
         return 0;
@@ -27,7 +29,7 @@ static int add_header(Frame *frame, PyObject *self, PyObject *name, PyObject *va
 }
 
 static int add_headers(Frame *frame, PyObject *self, PyObject *headers) {
-    if (headers == NULL || headers == Py_None)
+    if (is_absent(headers))
         return add_number(frame, 0);
     PyObject *name, *value;
     Py_ssize_t at = 0, count = PyDict_CheckExact(headers) ? PyDict_Size(headers) : get_length(headers);
@@ -55,12 +57,11 @@ int get_record_from(PyObject *self, PyObject *payload, PyObject *const *given, R
     Text key = {"", 0};
     record->partition = -1;
     record->attributes.size = 0;
-    return get_payload(self, payload, &record->payload) &&
-           (given[0] == NULL || given[0] == Py_None || get_payload(self, given[0], &key)) &&
-           add_number(&record->attributes, EB_EVENT_NOW) && add_text(&record->attributes, &key) &&
-           add_headers(&record->attributes, self, given[1]) &&
-           (given[2] == NULL || given[2] == Py_None ||
-            (get_integer(given[2], &record->partition) && record->partition >= 0)) &&
+    const int is_plain = is_absent(given[0]) && is_absent(given[1]); /* an empty frame is read faster */
+    return get_payload(self, payload, &record->payload) && (is_absent(given[0]) || get_payload(self, given[0], &key)) &&
+           (is_plain || (add_number(&record->attributes, EB_EVENT_NOW) && add_text(&record->attributes, &key) &&
+                         add_headers(&record->attributes, self, given[1]))) &&
+           (is_absent(given[2]) || (get_integer(given[2], &record->partition) && record->partition >= 0)) &&
            (given[3] == NULL || is_timeout(given[3]));
 }
 

@@ -172,16 +172,13 @@ METHOD(next) {
 
 /* Makes the result of step, and logs the entry of the call. */
 static PyObject *make_step(PyObject *self, int64_t got, const Buffer *buffer, const eb_log *log) {
-    PyObject *made = NULL, *result = NULL;
+    PyObject *made = NULL;
     if (log->level != EB_LOG_NONE && !(made = PyObject_CallMethod(self, "_write", "iy", (int)log->level, log->text)))
         return NULL;
     Py_CLEAR(made);
     if (got != EB_EVENT_RECORD)
         return PyLong_FromLongLong(got);
-    if ((made = make_consumer_records(buffer, 1, MADE(self, 0), ((Owner *)self)->name)) != NULL)
-        result = Py_NewRef(PyList_GetItem(made, 0));
-    Py_XDECREF(made);
-    return result;
+    return make_held_fields(buffer, ((Owner *)self)->name);
 }
 
 METHOD(step) {

@@ -160,8 +160,14 @@ func (s *Service) hold(d *Delivery, scans int) Step {
 	missed := s.scans != scans
 	s.mu.Unlock()
 	if missed && s.Revoked(d) { // before the watcher knew the record
-		s.locked(func() { s.drop(d.Delivery) })
-		return Step{}
+		var isOverdue bool // then the attempt counts, so it must take place
+		s.locked(func() {
+			isOverdue = s.limits.findOverdue(d.Delivery) >= 0
+			s.drop(d.Delivery)
+		})
+		if !isOverdue {
+			return Step{}
+		}
 	}
 	return Step{Delivery: d}
 }

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Protocol, TypeVar
 
 from ._errand import arun
 from ._error import TimedOutError
-from ._lazy import asyncio
 from ._poller import Poller
 from ._turn import turn
 from ._wait import find_end
@@ -61,7 +60,7 @@ async def take(target: _Target, work: Callable[[], _T], undo: Callable[[_T], obj
 async def share_loop() -> None:
     """Let other tasks run if it is their turn."""
     if monotonic() > turn.end and turn.is_over():
-        await asyncio.sleep(0)
+        await turn.await_next()
 
 
 async def wait_in_slices(wait: Callable[[float], _T], timeout: float | None, longest: int) -> _T:

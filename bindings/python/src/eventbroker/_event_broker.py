@@ -34,7 +34,7 @@ from ._buffer import (
 from ._description import read_description, read_names
 from ._errand import arun, call, needs_helper, run
 from ._ffi import CONNECTED, TIMED_OUT, Rules, check
-from ._lazy import asyncio, find_running_loop
+from ._lazy import find_running_loop
 from ._log import report_unhandled
 from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_rules, to_flags
 from ._payload import Payload
@@ -504,7 +504,7 @@ class EventBroker(Broker[Payload]):
             sending = self._sending(topic, payload, key, headers, time, partition)
             position = await sending.asend(timeout)
         if monotonic() > turn.end and turn.is_over():  # last, so that all tasks keep their order
-            await asyncio.sleep(0)
+            await turn.await_next()
         return position
 
     def _try_send(self, *_: object) -> Position | None:

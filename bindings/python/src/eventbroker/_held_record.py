@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final, TypeAlias
 
 from . import _abi
 from ._argument import encode_reason, to_milliseconds
 from ._awaitable import awaitable
 from ._batch import OUTCOMES
+from ._consumer_record import ConsumerRecord
 from ._payload import Generic, Payload
 from ._record import show
 
 if TYPE_CHECKING:
-    from ._consumer_record import ConsumerRecord
     from ._member import Member
+
+# The accelerator makes a plain tuple with the attributes at the end, because that is faster.
+Fields: TypeAlias = "ConsumerRecord[Payload] | tuple[str, int, int, Payload, int, int, bytes]"
+DELIVERY: Final = 5
 
 
 class HeldRecord(Generic[Payload]):
@@ -45,7 +49,7 @@ class HeldRecord(Generic[Payload]):
     __slots__ = ("_member", "_record")
     __match_args__ = ("topic", "partition", "offset", "payload", "attempt")
 
-    def __init__(self, record: ConsumerRecord[Payload], member: Member) -> None:
+    def __init__(self, record: Fields[Payload], member: Member) -> None:
         """Hold a record that the member has taken."""
         self._record = record
         self._member = member
@@ -53,46 +57,46 @@ class HeldRecord(Generic[Payload]):
     @property
     def topic(self) -> str:
         """The name of the topic."""
-        return self._record.topic
+        return self._record[0]
 
     @property
     def partition(self) -> int:
         """The partition, from 0."""
-        return self._record.partition
+        return self._record[1]
 
     @property
     def offset(self) -> int:
         """The offset in the partition, from 0."""
-        return self._record.offset
+        return self._record[2]
 
     @property
     def payload(self) -> Payload:
         """What was published."""
-        return self._record.payload
+        return self._record[3]
 
     @property
     def key(self) -> Payload | None:
         """The key that EventBroker.send got, or None."""
-        return self._record.key
+        return self._expand().key
 
     @property
     def headers(self) -> tuple[tuple[str, Payload], ...]:
         """The headers that EventBroker.send got, as pairs of name and value."""
-        return self._record.headers
+        return self._expand().headers
 
     def header(self, name: str) -> Payload | None:
         """Return the value of the first header with this name, or None."""
-        return self._record.header(name)
+        return self._expand().header(name)
 
     @property
     def time(self) -> float | None:
         """When the record was sent, like time.time(). None for a record from publish."""
-        return self._record.time
+        return self._expand().time
 
     @property
     def attempt(self) -> int:
         """1 plus the number of failed attempts."""
-        return self._record.attempt
+        return self._record[4]
 
     @property
     def revoked(self) -> bool:
@@ -147,10 +151,17 @@ class HeldRecord(Generic[Payload]):
     def __repr__(self) -> str:
         return show(self)
 
+    def _expand(self) -> ConsumerRecord[Payload]:
+        if not isinstance(fields := self._record, ConsumerRecord):
+            record = ConsumerRecord(*fields[:-1])
+            record.__dict__["_attributes"] = fields[-1]
+            self._record = fields = record
+        return fields
+
     def _settle(self, outcome: str, rest: float = 0, reason: str = "") -> bool:
         text = encode_reason(reason)
         how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
-        return self._member.call(_abi.event_service_settle, self._record.delivery, *how) == 1
+        return self._member.call(_abi.event_service_settle, self._record[DELIVERY], *how) == 1
 
     _asettle = awaitable(_settle)
 

@@ -14,11 +14,10 @@ from ._accelerate import accelerate
 from ._argument import check_bool, check_int, encode, to_milliseconds
 from ._batch import OUTCOMES
 from ._buffer import CONSUMER_RECORD, Buffer, read_consumer_records
-from ._consumer_record import ConsumerRecord
 from ._errand import Errand, arun, needs_helper, run
 from ._error import ClosedError, ForkedError
 from ._ffi import CONNECTED, ServiceOptions
-from ._held_record import HeldRecord
+from ._held_record import DELIVERY, HeldRecord
 from ._lazy import find_running_loop
 from ._owner import Owner
 from ._poller import Poller
@@ -27,6 +26,7 @@ from ._worker import ThreadWorker
 
 if TYPE_CHECKING:
     from ._event_broker import EventBroker
+    from ._held_record import Fields
 
 RECORD, OVERDUE = 1, 5
 LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
@@ -35,7 +35,7 @@ SUPERVISED = 64
 _NO_RECORD = bytes(CONSUMER_RECORD.size)
 
 
-@accelerate(ConsumerRecord)
+@accelerate()
 class Member(Owner):
     """Owns the handle of a service or loop, which stays open when the broker is closed."""
 
@@ -107,7 +107,7 @@ class Member(Owner):
         taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
         return self.hold(self._wait(thread, last, timeout) if taken == AGAIN else taken)
 
-    def _wait(self, thread: int, last: int, timeout: float | None) -> ConsumerRecord[Any] | int:
+    def _wait(self, thread: int, last: int, timeout: float | None) -> Fields[Any] | int:
         """Repeat step until it has a result. In take, the closure would slow down every record."""
         end, short = find_end(timeout), CLUSTER_SLICE if self._connected else SLICE
         return repeat(lambda wait: self.step(thread, last, find_left(end), wait), short)
@@ -121,7 +121,7 @@ class Member(Owner):
                 return self.hold(taken)
             await self.await_record(end - time.monotonic())
 
-    async def astep(self, thread: int, last: int, timeout: int) -> ConsumerRecord[Any] | int:
+    async def astep(self, thread: int, last: int, timeout: int) -> Fields[Any] | int:
         """Do the same as step for asyncio, without waiting for a record."""
         if self._connected:
             return await arun(partial(self.step, thread, last, timeout, 0), self._release)
@@ -132,7 +132,7 @@ class Member(Owner):
         with suppress(ClosedError):
             await Poller.of_running_loop().wait(self._handle, timeout)
 
-    def step(self, thread: int, last: int, timeout: int, wait: int) -> ConsumerRecord[Any] | int:
+    def step(self, thread: int, last: int, timeout: int, wait: int) -> Fields[Any] | int:
         """Return the record or the status of eb_event_service_next. An exception gives it back."""
         if self._connected:
             thread = thread or threading.get_ident()  # 0 could mean a helper
@@ -154,7 +154,7 @@ class Member(Owner):
         finally:
             self._spare.append(buffer)
 
-    def hold(self, taken: ConsumerRecord[Any] | int) -> HeldRecord[Any] | None:
+    def hold(self, taken: Fields[Any] | int) -> HeldRecord[Any] | None:
         """Wrap the record of a step, if it has one. An exception gives it back."""
         try:
             return None if isinstance(taken, int) else HeldRecord(taken, self)
@@ -162,10 +162,10 @@ class Member(Owner):
             self._release(taken)
             raise
 
-    def _release(self, taken: ConsumerRecord[Any] | int) -> None:
+    def _release(self, taken: Fields[Any] | int) -> None:
         """Give back the record of a call whose caller is gone."""
         if not isinstance(taken, int):
-            self.finish(taken.delivery, "release")
+            self.finish(taken[DELIVERY], "release")
 
     def finish(self, delivery: int, outcome: str, reason: bytes = b"") -> None:
         """Finish a delivery, unless it is 0. An event loop does not wait for a cluster."""

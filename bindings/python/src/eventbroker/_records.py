@@ -13,6 +13,7 @@ from . import _abi
 from ._errand import Errand, arun
 from ._greenlets import find_greenlet_package
 from ._handlers import describe
+from ._held_record import DELIVERY
 from ._lazy import asyncio, find_running_loop
 from ._payload import Generic, Payload
 from ._turn import turn
@@ -172,7 +173,7 @@ class _Loop:
         hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
         if (record := hand.member.take(hand.thread, hand.done, self._timeout)) is None:
             raise StopIteration
-        hand.held = record._record.delivery
+        hand.held = record._record[DELIVERY]
         return record
 
     def __aiter__(self) -> Self:
@@ -185,11 +186,11 @@ class _Loop:
         if not member._connected:
             if monotonic() > turn.end and turn.is_over():
                 member.succeed(hand.done)  # now, because other tasks may exceed its time limit
-                await asyncio.sleep(0)
+                await turn.await_next()
             record = member.hold(member.step(thread, hand.done, -1, 0))  # faster than atake
         if (record := record or await member.atake(thread, hand.done, self._timeout)) is None:
             raise StopAsyncIteration
-        hand.held = record._record.delivery
+        hand.held = record._record[DELIVERY]
         return record
 
     def __del__(self) -> None:

@@ -23,6 +23,7 @@ from ._base_service import (
     find_caller,
     find_harmless,
 )
+from ._held_record import DELIVERY
 from ._member import supervise
 from ._owner import Owner
 from ._payload import Payload
@@ -214,7 +215,7 @@ class Service(BaseService[Payload], Owner):
         handler, started = self._handler, copy_context()
         while (record := self._member.take(worker.ident, worker.delivery)) is not None:
             worker.record = record
-            worker.delivery = delivery = record._record.delivery
+            worker.delivery = delivery = record._record[DELIVERY]
             run = started.copy().run
             try:
                 if (returned := run(handler, record)) is not None:

@@ -26,7 +26,7 @@ from ._base_service import (
     BaseService,
 )
 from ._errand import Errand, arun
-from ._held_record import HeldRecord
+from ._held_record import DELIVERY, HeldRecord
 from ._lazy import asyncio
 from ._member import OVERDUE
 from ._payload import Payload
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from contextvars import Context
 
     from ._base_service import OnError, OnPartitions, RecordHandler
-    from ._consumer_record import ConsumerRecord
+    from ._held_record import Fields
     from ._member import Member
 
 _FATAL = (KeyboardInterrupt, SystemExit, GeneratorExit)  # they end the loop, or follow its end
@@ -169,7 +169,7 @@ class TaskService(BaseService[Payload]):
     def _note_wait(self, worker: _TaskWorker) -> None:
         if not worker.has_waited:
             worker.has_waited = True
-            if not self._member._connected:  # otherwise _take has added them
+            if not self._member._connected:  # otherwise _note_arrival has added them
                 self._add_workers(worker)
 
     def _replace(self, worker: _TaskWorker) -> None:
@@ -190,7 +190,7 @@ class TaskService(BaseService[Payload]):
         """Handle records until a handler has waited or failed, or the worker is not needed."""
         member, handler, on_wait = self._member, self._handler, partial(self._note_wait, worker)
         cancelling = getattr(asyncio.current_task(), "cancelling", bool)  # from Python 3.11
-        taken: ConsumerRecord[Payload] | int | None
+        taken: Fields[Payload] | int | None
         while not worker.has_waited and not cancelling():
             taken = AGAIN
             if not member._connected and monotonic() <= turn.end:
@@ -200,7 +200,7 @@ class TaskService(BaseService[Payload]):
             if taken is None:
                 return self._remove(worker)
             worker.record = record = HeldRecord(taken, member)
-            worker.succeeded, worker.delivery = 0, taken.delivery
+            worker.succeeded, worker.delivery = 0, taken[DELIVERY]
             context = self._context.copy()
             context.run(current.set, (worker, worker.delivery))
             try:
@@ -214,23 +214,20 @@ class TaskService(BaseService[Payload]):
             worker.succeeded, worker.delivery = worker.delivery, 0
         return None if self._is_shut_down() else self._replace(worker)
 
-    async def _take(self, worker: _TaskWorker) -> ConsumerRecord[Payload] | None:
+    async def _take(self, worker: _TaskWorker) -> Fields[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
         member = self._member
         if not member._connected and monotonic() > turn.end and turn.is_over():
             member.succeed(worker.succeeded)  # now, because other tasks may exceed its time limit
-            await asyncio.sleep(0)
+            await turn.await_next()
         while True:
             taken = await member.astep(worker.ident, worker.succeeded, -1)
             last, worker.succeeded = worker.succeeded, 0
             if not isinstance(taken, int):
-                if not member._connected:
-                    return taken
-                if taken.delivery not in self._overdue and taken.delivery not in self._late:
-                    self._add_workers(worker)
-                    return taken
-                worker.succeeded = taken.delivery  # has no effect on the record
-            elif taken == AGAIN:
+                if member._connected:
+                    self._note_arrival(worker, taken[DELIVERY])
+                return taken
+            if taken == AGAIN:
                 if self._has_idle_worker:
                     return None
                 self._has_idle_worker = worker.was_idle = True
@@ -241,6 +238,14 @@ class TaskService(BaseService[Payload]):
             elif not last:  # otherwise the end may only mean that it was overdue
                 self._has_ended = True
                 return None
+
+    def _note_arrival(self, worker: _TaskWorker, delivery: int) -> None:
+        """Prepare for a record from a cluster, which may have been taken away on its way."""
+        if delivery in self._overdue or delivery in self._late:
+            self._workers.discard(worker)
+            worker.has_waited = True  # the cancellation must not reach another handler
+            worker.cancel()
+        self._add_workers(worker)
 
     async def _supervise(self, _: _TaskWorker) -> None:
         while self._take_notices():

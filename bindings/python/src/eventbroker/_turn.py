@@ -1,10 +1,10 @@
 """Tells a task when to let the other tasks of its event loop run.
 
 A call in memory does not wait as long as there are records or room. So a task that repeats such
-calls would keep the event loop for itself. The tasks of a thread share one budget:
+calls would keep the event loop for itself. The tasks of a thread share one budget of time:
 
     if monotonic() > turn.end and turn.is_over():
-        await asyncio.sleep(0)
+        await turn.await_next()
 """
 
 from __future__ import annotations
@@ -14,31 +14,45 @@ from time import monotonic
 from typing import TYPE_CHECKING
 from weakref import ref
 
-from ._lazy import find_running_loop
+from ._lazy import asyncio, find_running_loop
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
 
-_LENGTH = 0.001  # s; the loop runs its other tasks after at most twice this time
+_LENGTH = 0.002  # s; the loop runs its other tasks after at most twice this time
 
 
 class _Turn(threading.local):
     end = 0.0  # until then, no task needs to ask
-    _waiting: ref[AbstractEventLoop] | None = None  # the loop that has not yet called _note_run
+    _held: ref[AbstractEventLoop] | None = None  # the loop, until it has called _note_run
+    _yielded = 0  # tasks, since _note_run
+    _sharing = 1  # the same before that; they divide the next turn
 
     def is_over(self) -> bool:
         """Return True if the loop has not run since the turn began. Otherwise begin a new turn."""
         loop = find_running_loop()
-        if loop is not None:
-            if self._waiting is not None and self._waiting() is loop:
-                return True
-            self._waiting = ref(loop)
-            loop.call_soon(self._note_run)
+        if loop is not None and not self._hold(loop):
+            return True
         self.end = monotonic() + _LENGTH
         return False
 
+    async def await_next(self) -> None:
+        """Let the other tasks run."""
+        self._yielded += 1
+        await asyncio.sleep(0)
+        self._hold(asyncio.get_running_loop())
+        self.end = monotonic() + _LENGTH / self._sharing
+
+    def _hold(self, loop: AbstractEventLoop) -> bool:
+        """Arrange to notice when the loop runs again. Return False if that is arranged already."""
+        if self._held is not None and self._held() is loop:
+            return False
+        self._held = ref(loop)
+        loop.call_soon(self._note_run)
+        return True
+
     def _note_run(self) -> None:
-        self._waiting = None
+        self._held, self._sharing, self._yielded = None, self._yielded or 1, 0
 
 
 turn = _Turn()
