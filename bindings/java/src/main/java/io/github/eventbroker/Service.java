@@ -268,7 +268,6 @@ public final class Service implements AutoCloseable {
     private final class Worker extends Member.Cursor {
         final Thread thread;
         private final boolean listens;
-        private final ThreadSettings settings = new ThreadSettings();
         private boolean late; // whether stop has given up, or the handler is overdue; guarded by this
         private long began; // System.nanoTime at the start of the last listener; guarded by this
 
@@ -290,12 +289,11 @@ public final class Service implements AutoCloseable {
         /** Waits for a record, calls the handler, and returns an eb_event_step. */
         private long callHandler() {
             long step = advance(thread, Deadline.NO_LIMIT, Deadline.NO_LIMIT);
-            if (step != Abi.EVENT_RECORD) {
-                return step;
-            }
-            begin();
             try {
-                handler.handle(record);
+                if (step == Abi.EVENT_RECORD) {
+                    begin();
+                    handler.handle(record);
+                }
             } catch (Throwable error) {
                 if (fail(Abi.EVENT_IN_HANDLER, delivery, error) != Abi.EVENT_IGNORED && onError != null) {
                     try {
@@ -305,7 +303,6 @@ public final class Service implements AutoCloseable {
                     }
                 }
             }
-            settings.restore();
             return step;
         }
 
@@ -314,23 +311,20 @@ public final class Service implements AutoCloseable {
             return member.call(c -> {
                 long step = c.eventServiceNextCallback(Deadline.NO_LIMIT, c.output());
                 var listener = step == Abi.EVENT_ASSIGNED ? onAssigned : step == Abi.EVENT_REVOKED ? onRevoked : null;
-                if (listener == null) {
-                    return step;
-                }
-                begin();
                 try {
-                    listener.accept(Consumer.partitions(c.read().int64()));
+                    if (listener != null) {
+                        begin();
+                        listener.accept(Consumer.partitions(c.read().int64()));
+                    }
                 } catch (Throwable error) {
                     fail(Abi.EVENT_IN_CALLBACK, delivery, error);
                 }
-                settings.restore();
                 return step;
             });
         }
 
-        /** Saves the settings, and clears an interrupt for earlier code, because it would make this attempt fail. */
+        /** Clears an interrupt that was meant for earlier code, because it would make this attempt fail. */
         private synchronized void begin() {
-            settings.save();
             began = listens ? System.nanoTime() : 0; // a record needs no clock
             if (listens || !late) {
                 Thread.interrupted();

@@ -176,11 +176,10 @@ final class Subscriptions {
     /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
     private void work(long worker) {
         var hand = new Hand();
-        var settings = new ThreadSettings();
         while (true) {
             try {
                 if (hand.token == 0) {
-                    serve(worker, hand, settings);
+                    serve(worker, hand);
                 } else if (!settleOrLog(hand) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
                     return;
                 }
@@ -194,7 +193,7 @@ final class Subscriptions {
     }
 
     /** Waits for a delivery and calls its handler, on a thread of the broker. */
-    private void serve(long worker, Hand hand, ThreadSettings settings) {
+    private void serve(long worker, Hand hand) {
         Delivery delivery = take(worker, c -> c.pubsubWait(WAIT), hand);
         if (delivery == null) {
             return;
@@ -207,11 +206,9 @@ final class Subscriptions {
                 missingThreads.incrementAndGet();
             }
         }
-        settings.save();
         Thread.interrupted(); // an interrupt that came too late for the last handler would make this attempt fail
         callHandler(delivery, hand);
         Thread.interrupted(); // otherwise the logger and the pauses for memory would be interrupted
-        settings.restore();
         if (hand.thrown instanceof Error error) { // drain throws it, but this thread has no caller
             Log.warn("a handler of topic " + delivery.topic + " has failed", error);
         }

@@ -15,14 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a handler does to its thread does not reach later calls. */
+/** A handler's interrupt and inheritable thread-locals do not reach other calls. */
 class ThreadStateTest {
-    record State(String name, int priority, ClassLoader loader, boolean interrupted) {}
-
     @AutoClose
     final Warnings warnings = new Warnings();
 
-    final BlockingQueue<State> states = new LinkedBlockingQueue<>();
     final InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
     final BlockingQueue<String> inherited = new LinkedBlockingQueue<>();
     final ThreadLocal<Boolean> used = new ThreadLocal<>();
@@ -31,17 +28,6 @@ class ThreadStateTest {
     @AfterEach
     void endHandlers() {
         finish.release(100);
-    }
-
-    /** Notes the state of the thread, and then changes all of it. */
-    void changeThread() {
-        Thread thread = Thread.currentThread();
-        states.add(new State(
-                thread.getName(), thread.getPriority(), thread.getContextClassLoader(), thread.isInterrupted()));
-        thread.setName("changed");
-        thread.setPriority(Thread.MIN_PRIORITY);
-        thread.setContextClassLoader(null);
-        thread.interrupt();
     }
 
     /** Notes the tenant that a new thread has inherited, and then changes it. */
@@ -53,43 +39,17 @@ class ThreadStateTest {
         tenant.set("handler");
     }
 
-    void assertTwoCallsBeganOn(String name) throws InterruptedException {
-        Thread starter = Thread.currentThread();
-        var fresh = new State(name, starter.getPriority(), starter.getContextClassLoader(), false);
-        assertEquals(List.of(fresh, fresh), List.of(states.take(), states.take()));
-    }
-
-    @Test
-    void aServiceRestoresItsThreads() throws Exception {
-        try (var broker = new EventBroker(2)) {
-            broker.create("t", 1);
-            broker.send("t", "fails");
-            broker.send("t", "b");
-            var failing = new ServeOptions()
-                    .maxAttempts(1)
-                    .onError((_, _) -> Thread.currentThread().setName("failed"));
-            broker.serve("t", "g", failing, _ -> {
-                        changeThread();
-                        throw new Exception();
-                    })
-                    .drain();
-            assertTwoCallsBeganOn("eventbroker-t-g-0");
-            var listening = new ServeOptions().onAssigned(_ -> changeThread()).onRevoked(_ -> changeThread());
-            broker.serve("t", "g", listening, _ -> {}).stop();
-            assertTwoCallsBeganOn("eventbroker-t-g-1");
-        }
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"LANES", "POOL"})
-    void pubSubRestoresItsThreads(PubSub.Dispatcher dispatcher) throws Exception {
+    void aLateInterruptDoesNotReachTheNextMessage(PubSub.Dispatcher dispatcher) throws Exception {
         boolean pool = dispatcher == PubSub.Dispatcher.POOL;
         var options = new PubSubOptions().dispatcher(dispatcher);
+        var interrupted = new LinkedBlockingQueue<Boolean>();
         var threads = new LinkedBlockingQueue<Thread>();
         try (var broker = new PubSub(pool ? options.workers(1) : options)) {
             broker.createTopic("t");
             broker.subscribe("t", "s", (_, _) -> {
-                changeThread();
+                interrupted.add(Thread.currentThread().isInterrupted());
                 return threads.add(Thread.currentThread());
             });
             for (String payload : List.of("a", "b")) {
@@ -97,7 +57,7 @@ class ThreadStateTest {
                 broker.waitIdle(HANG_LIMIT);
                 threads.take().interrupt(); // like a timer of the handler that is too late
             }
-            assertTwoCallsBeganOn(pool ? "eventbroker-pool" : "eventbroker-t-s");
+            assertEquals(List.of(false, false), List.copyOf(interrupted));
         }
     }
 
