@@ -1,0 +1,264 @@
+"""What aserve adds to the rules of services, which the corpus proves."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import sys
+import threading
+from typing import TYPE_CHECKING, Any
+
+import pytest
+from handlers import HANG
+
+from eventbroker import EventBroker, HeldRecord
+
+if TYPE_CHECKING:
+    from collections.abc import Coroutine, Iterator
+
+
+@pytest.fixture
+def broker() -> Iterator[EventBroker]:
+    """A broker whose topic t has eight partitions with two records each."""
+    with EventBroker(10) as broker:
+        broker.create("t", 8)
+        broker.publish_many("t", [(p, payload) for payload in "ab" for p in range(8)])
+        yield broker
+
+
+def run(main: Coroutine[Any, Any, object]) -> None:
+    asyncio.run(asyncio.wait_for(main, HANG))
+
+
+def progress(broker: EventBroker) -> tuple[int, int, int]:
+    """Return the members, the acknowledged records and the failed attempts of the only group."""
+    [group] = broker.describe("t").groups
+    parts = group.partitions
+    return len(group.members), sum(p.committed for p in parts), sum(p.attempts for p in parts)
+
+
+class Hangs:
+    """A handler that waits for ever, and needs several turns to clean up."""
+
+    def __init__(self) -> None:
+        self.began: asyncio.Queue[None] = asyncio.Queue()
+        self.cleaned = 0
+
+    async def __call__(self, _: HeldRecord) -> None:
+        self.began.put_nowait(None)
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await asyncio.sleep(0.01)
+            self.cleaned += 1
+
+
+def test_everything_runs_in_the_callers_loop_and_ends_with_the_block(broker: EventBroker) -> None:
+    places = set()
+
+    async def note(*_: object) -> None:
+        await asyncio.sleep(0)
+        places.add((asyncio.get_running_loop(), frozenset(threading.enumerate()) - before))
+
+    async def main() -> None:
+        tasks = asyncio.all_tasks()
+        callbacks: Any = {"on_assigned": note, "on_revoked": note}
+        async with broker.aserve("t", "g", note, handler_timeout=HANG, **callbacks) as service:
+            await service.wait_idle(HANG)
+        assert places == {(asyncio.get_running_loop(), frozenset())}
+        assert asyncio.all_tasks() == tasks
+
+    before = frozenset(threading.enumerate())
+    run(main())
+
+
+@pytest.mark.parametrize("is_eager", [False, True])
+def test_as_many_handlers_run_as_there_are_workers(broker: EventBroker, is_eager: bool) -> None:
+    if is_eager and sys.version_info < (3, 12):
+        pytest.skip("eager tasks need Python 3.12")
+
+    async def main() -> None:
+        if is_eager:
+            asyncio.get_running_loop().set_task_factory(vars(asyncio)["eager_task_factory"])
+        running: set[object] = set()
+        full, counts, tasks = asyncio.Event(), [], []
+
+        async def handle(record: HeldRecord) -> None:
+            running.add(record)
+            counts.append(len(running))
+            tasks.append(asyncio.current_task())
+            if len(running) == 5:
+                full.set()
+            await full.wait()
+            for _ in range(10):
+                await asyncio.sleep(0)
+            running.remove(record)
+
+        service = await broker.aserve("t", "g", handle, workers=5)
+        assert await service.drain() == []
+        assert (max(counts), len({*tasks})) == (5, 16)  # and each has a task of its own
+
+    run(main())
+
+
+def test_cancelling_the_block_cancels_the_handlers(broker: EventBroker) -> None:
+    async def main() -> None:
+        async def serve() -> None:
+            async with broker.aserve("t", "g", handler, workers=2) as service:
+                await service.wait()
+
+        handler = Hangs()
+        task = asyncio.create_task(serve())
+        await asyncio.gather(handler.began.get(), handler.began.get())
+        task.cancel()
+        await asyncio.wait([task])
+        assert (task.cancelled(), handler.cleaned, progress(broker)) == (True, 2, (0, 0, 0))
+
+    run(main())
+
+
+def test_cancelling_the_end_of_the_block_cancels_the_handlers(broker: EventBroker) -> None:
+    async def main() -> None:
+        async def serve() -> None:
+            async with broker.aserve("t", "g", handler):
+                await handler.began.get()
+                is_ending.set()
+
+        handler, is_ending, before = Hangs(), asyncio.Event(), asyncio.all_tasks()
+        task = asyncio.create_task(serve())
+        await is_ending.wait()
+        task.cancel()
+        await asyncio.wait(asyncio.all_tasks() - before)
+        assert (handler.cleaned, progress(broker)) == (1, (0, 0, 0))
+
+    run(main())
+
+
+def test_the_end_of_the_loop_gives_the_records_back(
+    broker: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def main() -> Hangs:
+        await broker.aserve("t", "g", handler := Hangs(), workers=3, max_attempts=1)
+        await asyncio.gather(*(handler.began.get() for _ in range(3)))
+        return handler
+
+    assert (asyncio.run(main()).cleaned, progress(broker), caplog.text) == (3, (0, 0, 0), "")
+
+
+@pytest.mark.parametrize("kind", [KeyboardInterrupt, SystemExit])
+def test_an_exit_in_a_handler_ends_the_loop(
+    broker: EventBroker, caplog: pytest.LogCaptureFixture, kind: type[BaseException]
+) -> None:
+    async def handle(record: HeldRecord) -> None:
+        if record.payload == "b":
+            raise kind
+
+    async def main() -> None:
+        async with broker.aserve("t", "g", handle, max_attempts=1) as service:
+            await service.wait(HANG)
+
+    with pytest.raises(kind):
+        asyncio.run(main())
+    gc.collect()
+    assert (progress(broker), broker.failures("t", "g"), caplog.text) == ((0, 8, 0), [], "")
+
+
+@pytest.mark.parametrize("waits", [True, False])
+def test_a_cancellation_stays_with_its_record(broker: EventBroker, waits: bool) -> None:
+    if not waits and sys.version_info < (3, 11):
+        pytest.skip("a task tells of its cancellation from Python 3.11 on")
+
+    async def handle(record: HeldRecord) -> None:
+        if (record.partition, record.offset) == (0, 0) and (task := asyncio.current_task()):
+            task.cancel()
+            if not waits:
+                return
+        await asyncio.sleep(0)
+
+    async def main() -> None:
+        await (await broker.aserve("t", "g", handle, max_attempts=1)).drain()
+
+    run(main())
+    failures = [(*one.record[1:3], one.reason) for one in broker.failures("t", "g")]
+    assert (progress(broker), failures) == ((0, 16, 0), [(0, 0, "CancelledError")] * waits)
+
+
+def test_a_task_that_outlives_its_handler_can_wait_for_the_service(broker: EventBroker) -> None:
+    async def main() -> None:
+        async def drain() -> tuple[int, int, int]:
+            await service.drain()
+            return progress(broker)
+
+        async def handle(_: HeldRecord) -> None:
+            if started.empty() and not progress(broker)[1]:
+                started.put_nowait(asyncio.create_task(drain()))
+            else:
+                await asyncio.sleep(0)
+
+        started: asyncio.Queue[asyncio.Task[Any]] = asyncio.Queue()
+        async with broker.aserve("t", "g", handle) as service:
+            assert await (await started.get()) == (0, 16, 0)
+
+    run(main())
+
+
+def test_another_loop_can_stop_the_service(broker: EventBroker) -> None:
+    async def main() -> None:
+        async with broker.aserve("t", "g", handler := Hangs()) as service:
+            await handler.began.get()
+            assert len(await asyncio.to_thread(asyncio.run, service.stop(0))) == 1
+        assert handler.cleaned == 1
+
+    run(main())
+
+
+def test_a_service_that_was_not_started(broker: EventBroker) -> None:
+    service: Any = broker.aserve("t", "g", print)
+    with pytest.raises(RuntimeError, match="was not started: use `async with`"):
+        run(service.drain())
+    with pytest.raises(TypeError, match="aserve needs `async with`"), service:
+        pass
+    with pytest.warns(RuntimeWarning, match="of t for g> was never started"):
+        broker.aserve("t", "g", print)
+    assert broker.groups("t") == []
+
+
+def test_serve_in_a_running_loop(broker: EventBroker) -> None:
+    """It warns only of async functions, and its waits can be awaited."""
+
+    async def main() -> None:
+        with pytest.warns(RuntimeWarning, match=r"use `async with broker\.aserve") as caught:
+            service = broker.serve("t", "h", asyncio.sleep, max_attempts=1)
+        assert caught[0].filename == __file__
+        await service.astop()
+        loop, turns = asyncio.get_running_loop(), threading.Semaphore(0)
+
+        def handle(_: HeldRecord) -> None:
+            loop.call_soon_threadsafe(turns.release)
+            turns.acquire()
+
+        async with broker.serve("t", "g", handle) as service:
+            await service.await_idle(HANG)
+            broker.publish("t", 0, "c")
+            assert await asyncio.gather(service.await_end(), service.adrain()) == [None, []]
+        assert broker.describe("t").groups[0].partitions[0].committed == 3
+
+    run(main())
+
+
+def test_stop_cancels_a_late_async_handler_of_serve(broker: EventBroker) -> None:
+    began, cancelled = threading.Event(), threading.Event()
+
+    async def handle(_: HeldRecord) -> None:
+        try:
+            began.set()
+            await asyncio.Event().wait()
+        finally:
+            cancelled.set()
+
+    service = broker.serve("t", "g", handle)
+    assert began.wait(HANG)
+    assert len(service.stop(0)) == 1
+    assert cancelled.wait(HANG)
+    service.wait(HANG)
+    assert progress(broker) == (0, 0, 0)
