@@ -19,6 +19,8 @@ const MaxWorkers = service.MaxWorkers
 // The context ends when the handler should stop, because the record was taken away
 // ([HeldRecord.Revoked]), or its HandlerTimeout or the time of [Service.Stop] is over. What the handler returns then
 // has no effect.
+//
+// Calls share goroutines, so undo [runtime.LockOSThread] and profiler labels before the handler returns.
 type Handler func(ctx context.Context, record *HeldRecord) error
 
 // ServeOptions are the options of [Broker.Serve]. The zero value has the defaults.

@@ -33,8 +33,9 @@ def test_every_call_that_can_wait_can_be_awaited(kind: type) -> None:
     methods = {n: m for n, m in inspect.getmembers(kind, inspect.isroutine) if n[0] != "_"}
     forms = {name[1:] for name, method in methods.items() if inspect.iscoroutinefunction(method)}
     others = methods.keys() - forms - {f"a{name}" for name in forms}
-    closes = {"close"} if kind in (Topic, Consumer) else set()
-    assert others - closes <= {"from_handle", "header", "subscriber", "consume", "serve", "aserve"}
+    if kind in (Topic, Consumer):
+        others -= {"close", "publish_many", "ack_many"}  # it never waits; they are deprecated
+    assert others <= {"from_handle", "header", "subscriber", "consume", "serve", "aserve"}
 
 
 async def by_aserve(broker: EventBroker, work: Callable[[], object]) -> None:

@@ -11,7 +11,7 @@ import sys
 import threading
 import time
 import traceback
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from queue import Queue
 from typing import TYPE_CHECKING, Any
@@ -219,7 +219,14 @@ def test_tasks_run_during_an_outage(cluster: Cluster, broker: EventBroker) -> No
 
     async def cancel_calls() -> None:
         with cluster.silent():
-            for call in (consumer.anext(), broker.asend("t", "b"), enter()):
+            service = broker.aserve("t", "h", print)
+            for call in (
+                consumer.anext(),
+                broker.asend("t", "b"),
+                enter(),
+                service,
+                broker.atopics(),
+            ):
                 task = asyncio.ensure_future(call)
                 await asyncio.sleep(0)
                 assert task.cancel()
@@ -230,6 +237,32 @@ def test_tasks_run_during_an_outage(cluster: Cluster, broker: EventBroker) -> No
     consumer = broker.topic("t").consumer("g", "m")
     eventually(lambda: broker.groups("t") == ["g", "h"] and members(broker) == ["m"])
     assert [(r.payload, r.attempt) for r in consumer.next(timeout=HANG).records] == [("a", 1)]
+
+
+@pytest.mark.parametrize("how", ["aack", "abandon"])
+def test_tasks_run_while_a_record_is_settled(
+    cluster: Cluster, broker: EventBroker, how: str
+) -> None:
+    """A call that blocked the event loop would end before the cluster answers, or never."""
+
+    async def settle(records: Any, silence: ExitStack) -> None:
+        async for record in records:
+            silence.enter_context(cluster.silent())
+            if how == "aack":
+                asyncio.get_running_loop().call_soon(silence.close)
+                assert await record.aack()
+            break
+
+    async def main() -> None:
+        async with broker.consume("t", "g", max_attempts=1) as records:
+            with ExitStack() as silence:
+                await asyncio.create_task(settle(records, silence))
+                waiting = [not errand.done for errand in records._member._finishing]
+        assert waiting == [True] or how == "aack"
+
+    asyncio.run(main())
+    [partition] = broker.describe("t").groups[0].partitions
+    assert (partition.committed, partition.dead_letters) == (1, how == "abandon")
 
 
 def test_sends_wait_for_room(broker: EventBroker) -> None:

@@ -110,7 +110,10 @@ class Pool:
         (lambda: asyncio.ensure_future(fail()), "ValueError: late"),
         (fail_in_future, "ValueError: late"),
         (generate, "TypeError: the handler returned a generator, whose body has not run"),
-        (lambda: (_ for _ in ()), "TypeError: the handler returned a generator, whose body has not run"),
+        (
+            lambda: (_ for _ in ()),
+            "TypeError: the handler returned a generator, whose body has not run",
+        ),
         (Pool, ""),
         (list, ""),
     ],

@@ -19,7 +19,7 @@ from ._payload import Generic, Payload
 from ._poller import Poller
 from ._records import find_thread
 from ._wait import AGAIN
-from ._worker import find_worker
+from ._worker import ThreadWorker, find_worker
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -150,8 +150,9 @@ def find_caller(until: int) -> tuple[int, int]:
     """Return caller and caller_delivery for eb_event_service_waiter."""
     if (worker := find_worker()) is None:
         return 0, 0
-    if worker.delivery == CALLBACK_THREAD and until != UNTIL_STOPPED:
-        return worker.service, 0  # a callback waits for the handlers only in stop
+    is_thread = isinstance(worker, ThreadWorker)
+    if worker.delivery == CALLBACK_THREAD and not (is_thread and until == UNTIL_STOPPED):
+        return worker.service, 0  # only a callback of serve waits for the handlers, in stop
     return worker.service, worker.delivery
 
 
