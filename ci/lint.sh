@@ -86,7 +86,7 @@ python_types() {
     for file in "${files[@]/#/$root/}"; do others[${file%/*}]+=$file$'\n'; done
     mapfile -t files < <(python_files | sed -n 's|^bindings/python/||p')
     cd bindings/python || return
-    "${mypy[@]}" "${files[@]}"
+    MYPYPATH=examples/fastapi "${mypy[@]}" "${files[@]}"
     for folder in "${!others[@]}"; do
         printf %s "${others[$folder]}" | xargs -d '\n' "${mypy[@]}" --no-explicit-package-bases
     done

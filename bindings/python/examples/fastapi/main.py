@@ -1,0 +1,50 @@
+"""Takes orders over HTTP, and has them paid in the background."""
+
+import os
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from uuid import UUID
+
+import httpx
+from fastapi import FastAPI, HTTPException
+from pydantic import BaseModel, Field
+
+from eventbroker import EventBroker, FullError, HeldRecord
+
+
+class Order(BaseModel):
+    id: UUID
+    customer: str = Field(min_length=1, max_length=64)
+    cents: int = Field(gt=0, lt=10**9)
+
+
+async def pay(record: HeldRecord) -> None:
+    order = Order.model_validate_json(record.payload)
+    response = await app.state.payments.put(f"/{order.id}", json=order.model_dump(mode="json"))
+    if response.status_code == httpx.codes.PAYMENT_REQUIRED:
+        await record.areject(response.text)  # a dead letter at once
+    else:
+        response.raise_for_status()  # an exception is retried; after 10 attempts, a dead letter
+
+
+@asynccontextmanager
+async def lifespan(app: FastAPI) -> AsyncIterator[None]:
+    broker = EventBroker(1000)  # or: await EventBroker.aconnect(url, name="shop", capacity=1000)
+    async with broker, httpx.AsyncClient(base_url=os.environ["PAYMENTS"], timeout=20) as payments:
+        app.state.broker, app.state.payments = broker, payments
+        await broker.acreate("orders", 64)  # partitions, each with room for 1000 orders
+        async with broker.aserve("orders", "billing", pay, workers=20, max_attempts=10) as billing:
+            app.state.billing = billing
+            yield
+            await billing.drain(timeout=25)
+
+
+app = FastAPI(lifespan=lifespan)
+
+
+@app.post("/orders", status_code=202)
+async def place_order(order: Order) -> None:
+    try:  # the key keeps the orders of a customer in sequence
+        await app.state.broker.asend("orders", order.model_dump_json(), key=order.customer)
+    except FullError:
+        raise HTTPException(503, "too many orders wait", {"Retry-After": "1"}) from None
