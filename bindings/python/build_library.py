@@ -19,7 +19,6 @@ if TYPE_CHECKING:
 
 _FILE = "libeventbroker.so.1"
 _ACCELERATOR = "_accel.abi3.so"
-_UNABLE = 3  # exit code of accel/build.sh if gcc or Python.h is missing
 
 
 class LibraryHook(BuildHookInterface[Any]):
@@ -95,10 +94,11 @@ class LibraryHook(BuildHookInterface[Any]):
 
     def _build_accelerator(self, folder: Path) -> None:
         built = _run(Path(self.root) / "accel" / "build.sh", folder, sys.executable)
-        if built.returncode == _UNABLE:
-            self.app.display_warning(f"eventbroker without accelerator: {built.stderr.strip()}")
-        elif built.returncode != 0:
-            self.app.abort(f"eventbroker's accelerator could not be built: {built.stderr.strip()}")
+        if built.returncode != 0:
+            why = built.stderr.strip()
+            self.app.display_warning(
+                f"eventbroker will use ctypes, because its accelerator could not be built: {why}"
+            )
 
 
 def _has_go(sources: Path) -> bool:

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Builds the accelerator, _accel.abi3.so, into a folder. It works with Python 3.10 and
-# later. The exit code is 3 if gcc or Python.h is missing; the package works without
-# the accelerator, too.
+# later, except free-threaded builds. The package works without the accelerator, too.
 set -euo pipefail
 
 usage() {
@@ -10,8 +9,8 @@ usage() {
 }
 
 unable() {
-    echo "accel/build.sh: $1 is missing; install it with: apt-get install $2" >&2
-    exit 3
+    echo "accel/build.sh: $1" >&2
+    exit 1
 }
 
 main() {
@@ -20,9 +19,10 @@ main() {
     here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
     headers=$here/../../../cabi
     [[ -d $headers ]] || headers=$here/../go/cabi # in an sdist
+    "$python" -c 'import sys; sys.exit("t" in sys.abiflags)' || unable 'it needs a Python that is not free-threaded'
     include=$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')
-    [[ ${CC-} ]] || command -v gcc >/dev/null || unable gcc 'gcc libc6-dev'
-    [[ -f $include/Python.h ]] || unable Python.h python3-dev
+    [[ ${CC-} ]] || command -v gcc >/dev/null || unable 'gcc is missing; install it with: apt-get install gcc libc6-dev'
+    [[ -f $include/Python.h ]] || unable 'Python.h is missing; install it with: apt-get install python3-dev'
     mkdir -p "$1"
     work=$(mktemp -d "$1/.accel.XXXXXX")
     trap 'rm -rf "$work"' EXIT

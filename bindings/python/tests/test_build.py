@@ -53,20 +53,21 @@ def files(folder: Path) -> set[Path]:
 
 def test_a_wheel_contains_the_library(tmp_path: Path, run_python: RunPython) -> None:
     before = files(PROJECT)
-    assert build(PROJECT, tmp_path) == ""
+    output = build(PROJECT, tmp_path)
+    assert output.endswith("is not free-threaded") if "t" in sys.abiflags else output == ""
     assert files(PROJECT) == before
     [wheel] = tmp_path.iterdir()
     assert "-py3-none-manylinux_" in wheel.name
     zipfile.ZipFile(wheel).extractall(tmp_path / "site")
     shown = run_python(
         "import eventbroker as e\n"
-        "print(e.accelerated, e.EventBroker(1).create('t', 1), e._ffi._library._name)",
+        "print(e.accelerated, e.EventBroker(1).create('t', 1), e._ffi.load()._name)",
         PYTHONPATH=str(tmp_path / "site"),
         EVENTBROKER_LIBRARY="",
         EVENTBROKER_PURE="",
     )
     library = tmp_path / "site" / "eventbroker" / "libeventbroker.so.1"
-    assert shown.stdout == f"True True {library}\n"
+    assert shown.stdout == f"{'t' not in sys.abiflags} True {library}\n"
     assert (tmp_path / "site" / "eventbroker" / "py.typed").exists()
     check_metadata(*(tmp_path / "site").glob("*.dist-info"))
 
@@ -88,18 +89,18 @@ def check_metadata(folder: Path) -> None:
     assert [link for link in links if not link.startswith("https://")] == []
 
 
-def test_without_python_h_the_wheel_has_no_accelerator(tmp_path: Path) -> None:
+def test_if_the_accelerator_fails_to_build_the_wheel_has_none(tmp_path: Path) -> None:
     output = build(
         PROJECT,
         tmp_path,
-        "import subprocess\n"
+        "import os, subprocess\n"
         "run = subprocess.run\n"
-        "def unable(command, **options):\n"
-        "    if 'accel' not in str(command[0]): return run(command, **options)\n"
-        "    return subprocess.CompletedProcess(command, 3, '', 'Python.h is missing')\n"
-        "subprocess.run = unable\n",
+        "def failing(command, **options):\n"
+        "    if 'accel' in str(command[0]): options['env'] = {**os.environ, 'CC': 'false'}\n"
+        "    return run(command, **options)\n"
+        "subprocess.run = failing\n",
     )
-    assert output == "eventbroker without accelerator: Python.h is missing"
+    assert output.startswith("eventbroker will use ctypes, because its accelerator could not be")
     [wheel] = tmp_path.iterdir()
     assert "eventbroker/_accel.abi3.so" not in zipfile.ZipFile(wheel).namelist()
 
