@@ -89,6 +89,8 @@ broker/docs/troubleshooting.md:
     - |
       without gcc
       PATH=$PWD/bin "$ROOT/cabi/build.sh" out
+  - starts: eventbroker will use ctypes
+    source: bindings/python/build_library.py
   - starts: '  Could not find a package configuration file provided by "eventbroker" '
     fails: |
       project 'find_package(eventbroker REQUIRED)'
@@ -133,6 +135,9 @@ broker/docs/troubleshooting.md:
       library 'int x;'
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
     - |
+      head -c 100000 "$LIB/libeventbroker.so.1" >part.so
+      EVENTBROKER_LIBRARY=part.so py 'import eventbroker'
+    - |
       cp "$APP" .
       echo a text that is longer than a header of ELF has to be, which has sixty-four bytes >libeventbroker.so.1
       LD_LIBRARY_PATH=$PWD ./app
@@ -157,6 +162,9 @@ broker/docs/troubleshooting.md:
       library 'long long eb_abi_version(void) { return 2 * 65536; }'
       EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
     also:
+    - |
+      LC_ALL=C sed s/eb_event_seek/eb_event_look/g "$LIB/libeventbroker.so.1" >older.so
+      EVENTBROKER_LIBRARY=older.so py 'import eventbroker; eventbroker.EventBroker(1)'
     - |
       cp "$APP" .
       library "long long eb_abi_version(void) { return 2 * 65536; } $others"
@@ -194,7 +202,7 @@ broker/docs/troubleshooting.md:
     - |
       ulimit -v 400000
       LD_LIBRARY_PATH=$LIB "$APP"
-  - starts: 'eventbroker.ForkedError: used in a forked child: the library does not su'
+  - starts: 'eventbroker.ForkedError: used in a forked child: the parent created'
     fails: |
       py - <<'END'
       import os

@@ -5,7 +5,16 @@
 
 #include <structmember.h> // after Python.h
 
-Library library;
+/* Raise it, also in _accelerate.py, if the package no longer works with an earlier accelerator. */
+#define VERSION 1
+
+/* Stands in for every function until connect. After a refusal, a method calls the Python method, which loads the
+ * library. */
+static int64_t refuse(void) { return EB_INVALID_ARGUMENT; }
+
+#define REFUSE(name) (__typeof__(&name))(void (*)(void))refuse,
+Library library = {FUNCTIONS(REFUSE)};
+#undef REFUSE
 
 /* Returns whether the object is a tuple of subclasses of tuple. */
 static int has_tuple_types(PyObject *object) {
@@ -139,7 +148,7 @@ static int exec(PyObject *module) {
     for (size_t i = 0; i < CLASSES; i++)
         if (add_class(module, i) < 0)
             return -1;
-    return add_function_names(module);
+    return PyModule_AddIntMacro(module, VERSION) < 0 ? -1 : add_function_names(module);
 }
 
 static PyMethodDef functions[] = {

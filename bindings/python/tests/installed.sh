@@ -11,7 +11,7 @@ set -euo pipefail
 # The tests that an installation may break.
 tests=(accelerator library public fork lifetime calls pubsub)
 
-use='import eventbroker; assert eventbroker.EventBroker(1).create("t", 1); print(eventbroker._ffi._library._name)'
+use='import eventbroker; assert eventbroker.EventBroker(1).create("t", 1); print(eventbroker._ffi.load()._name)'
 
 die() {
     echo "installed.sh: $*" >&2
@@ -75,7 +75,9 @@ with eventbroker.EventBroker(1) as broker:
         service.wait_idle()
 END
     (cd "$work" && PYTHONPATH=$(packages_of_venv) "$work/empty/bin/python" -m PyInstaller --log-level WARN --onefile worker.py)
-    [[ $(cd / && "$work/dist/worker") == 'accelerated: True' ]] || die 'the program of PyInstaller fails'
+    local accelerated
+    accelerated=$("$venv/bin/python" -c 'import sys; print("t" not in sys.abiflags)') # not if it is free-threaded
+    [[ $(cd / && "$work/dist/worker") == "accelerated: $accelerated" ]] || die 'the program of PyInstaller fails'
 }
 
 run_tests() {

@@ -45,7 +45,7 @@ def test_it_is_in_use_if_the_variable_is_0() -> None:
 
 @pytest.mark.parametrize(("pure", "used"), [("1", False), ("", True), ("0", True)])
 def test_a_variable_turns_it_off(run_python: RunPython, pure: str, used: bool) -> None:
-    used = used and (PACKAGE / "_accel.abi3.so").exists()
+    used = used and "t" not in sys.abiflags and (PACKAGE / "_accel.abi3.so").exists()
     assert run_python(SHOW, EVENTBROKER_PURE=pure).stdout == f"{used} True\n"
 
 
@@ -53,7 +53,7 @@ def test_a_broken_file_is_ignored(tmp_path: Path, run_python: RunPython) -> None
     ignored = shutil.ignore_patterns("__pycache__", "*.so")
     copy = shutil.copytree(PACKAGE, tmp_path / "eventbroker", ignore=ignored)
     (copy / "_accel.abi3.so").write_bytes(b"no library")
-    library = str(eventbroker._ffi._find_file())
+    library = eventbroker._ffi._find_file()
     shown = run_python(
         SHOW, PYTHONPATH=str(tmp_path), EVENTBROKER_LIBRARY=library, EVENTBROKER_PURE=""
     )
@@ -73,6 +73,7 @@ except ImportError as error:
 """
 
 
+@pytest.mark.skipif("t" in sys.abiflags, reason="a free-threaded Python ignores the accelerator")
 def test_another_version_is_refused(run_python: RunPython) -> None:
     shown = run_python(OTHER, EVENTBROKER_PURE="0").stdout
     assert shown.startswith(
@@ -91,7 +92,8 @@ def test_help_is_the_same(kind: type) -> None:
         one, other = getattr(kind, name), getattr(slow, name)
         assert one is not other
         assert inspect.getdoc(one) == inspect.getdoc(other)
-        assert [*inspect.signature(one).parameters] == [*inspect.signature(other).parameters]
+        shown, written = ([*inspect.signature(f).parameters.values()][1:] for f in (one, other))
+        assert shown == [p.replace(annotation=p.empty) for p in written]
 
 
 @needs_it

@@ -1,9 +1,8 @@
-"""In a forked child every call raises ForkedError at once. Other children can use the package."""
+"""A child that is forked after a call raises ForkedError at once. Other children work."""
 
 from __future__ import annotations
 
 import contextlib
-import multiprocessing
 import os
 import signal
 import threading
@@ -14,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from calls import CALLS, make
-from handlers import HANG, Collector, eventually, waits
+from handlers import HANG, eventually, waits
 
 from eventbroker import (
     Consumer,
@@ -30,6 +29,7 @@ from eventbroker.assign import Assignment, Subscription, range_assign
 if TYPE_CHECKING:
     import subprocess
     from collections.abc import Callable, Iterator
+    from pathlib import Path
 
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
@@ -67,7 +67,7 @@ def refuse_every_call(made: Any) -> None:
     calls += [lambda: PubSub(dispatcher="pool"), Subscription(0, []).encode]
     calls += [lambda: Assignment.decode(bytes(10)), lambda: range_assign({}, [])]
     for call in calls:
-        with pytest.raises(ForkedError, match="forked child"):
+        with pytest.raises(ForkedError, match=r"forked child.*gunicorn.*Celery.*multiprocessing"):
             call()
     made.close()
     made.close()
@@ -179,23 +179,66 @@ def test_a_forked_child_exits_normally(run_python: RunPython) -> None:
     assert (done.stdout, done.stderr) == ("7 True\n", "")
 
 
-def use_everything() -> None:
-    for kind in (EventBroker, Topic, Consumer, MessageBroker):
-        use(make(kind))
-    for dispatcher in DISPATCHERS:
-        with make_pubsub(dispatcher) as pubsub:
-            given = Collector()
-            pubsub.subscribe("t", "b", given)
-            use(pubsub)
-            given.until(1)
+# Each process that has called work() warns of one record at its exit, and not earlier.
+WORK = """
+import multiprocessing, os, sys, threading
+from eventbroker import *
+
+def work():
+    global broker
+    broker = EventBroker(5)
+    broker.create("t", 1); broker.send("t", "x")
+    async def handle(record): print("handled", flush=True)
+    broker.serve("t", "g", handle).drain(60)
+    broker.create("u", 1); broker.serve("u", "g", id).stop(); broker.send("u", "lost")
+
+def use_after_the_main_thread():
+    threading.main_thread().join()
+    print(broker.create("v", 1), flush=True)
+"""
+LOST = "records were not handled: records=1 groups=u/g\n"
 
 
-@pytest.mark.parametrize("method", ["spawn", "forkserver"])
-def test_a_child_that_is_not_forked_can_use_everything(method: str) -> None:
-    use_everything()
-    context: Any = multiprocessing.get_context(method)
-    process = context.Process(target=use_everything)
-    process.start()
-    process.join(HANG)
-    process.kill()
-    assert process.exitcode == 0
+def test_parent_and_child_create_brokers_after_the_fork(run_python: RunPython) -> None:
+    done = run_python(f"{WORK}\nif os.fork(): os.wait()\nwork()")
+    assert (done.stdout, done.stderr, done.returncode) == (2 * "handled\n", 2 * LOST, 0)
+
+
+MULTIPROCESSING = """
+def child(early):
+    if not early: work()
+    threading.Thread(target=use_after_the_main_thread).start()
+    if sys.argv[1] == "spawn":
+        import atexit; atexit.register(lambda: broker.create("w", 1))
+
+early = sys.argv[2] == "while importing"
+if __name__ == "__main__":
+    context = multiprocessing.get_context(sys.argv[1])
+    context.set_forkserver_preload(["eventbroker"])
+    process = context.Process(target=child, args=[early])
+    process.start(); process.join()
+    sys.exit(process.exitcode)
+elif early:
+    work()
+"""
+
+
+@pytest.mark.parametrize(
+    ("method", "when"),
+    [
+        ("fork", "later"),
+        ("forkserver", "later"),
+        ("forkserver", "while importing"),
+        ("spawn", "later"),
+    ],
+)
+def test_a_child_of_multiprocessing_creates_a_broker_and_closes_it_at_its_exit(
+    run_python: RunPython, tmp_path: Path, method: str, when: str
+) -> None:
+    main = tmp_path / "main.py"
+    main.write_text(WORK + MULTIPROCESSING, encoding="utf-8")
+    done = run_python(
+        f"import runpy, sys; sys.argv[1:] = {method!r}, {when!r}\n"
+        f"runpy.run_path({str(main)!r}, run_name='__main__')"
+    )
+    assert (done.stdout, done.stderr, done.returncode) == ("handled\nTrue\n", LOST, 0)

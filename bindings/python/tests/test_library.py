@@ -1,26 +1,27 @@
-"""Tests which library file the package loads, and the errors if loading fails."""
+"""Tests which library file the package loads and when, and the errors if loading fails."""
 
 from __future__ import annotations
 
 import ctypes
+import os
 import shutil
 import subprocess
 import sysconfig
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import PROGRAM_HANG
 
-from eventbroker import _ffi
+from eventbroker import _abi, _ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
-LIBRARY = Path(_ffi._library._name)
-SHOW = "import eventbroker; print(eventbroker._ffi._library._name)"
+LIBRARY = Path(_ffi.load()._name)
+SHOW = "import eventbroker; print(eventbroker._ffi.load()._name)"
 USE = "from eventbroker import *; print(EventBroker(1).create('t', 1))"
 
 
@@ -41,8 +42,99 @@ def import_error(run_python: RunPython, file: Path | str) -> str:
     return done.stdout
 
 
-def test_calls_release_the_interpreters_lock() -> None:
-    assert type(_ffi._library) is ctypes.CDLL
+def test_calls_release_the_interpreters_lock_and_run_no_python_code() -> None:
+    kind: Any = type(_abi.event_close)
+    assert kind._flags_ == ctypes.CDLL(None)._FuncPtr._flags_
+    assert kind.__call__ is ctypes.CDLL(None)._FuncPtr.__call__
+
+
+def test_a_process_without_calls_never_loads_the_library(run_python: RunPython) -> None:
+    started = f"calling init: {LIBRARY}"
+    assert started in run_python(USE, LD_DEBUG="libs").stderr
+    done = run_python("from eventbroker import *", LD_DEBUG="libs")
+    assert done.returncode == 0
+    assert started not in done.stderr
+
+
+FIRST_CALLS = {
+    "of assign": "print(assign.range_assign({}, []) == {})",
+    "of a fast method": """
+try: EventBroker.from_handle(1).publish("t", 0, "x")
+except ClosedError: print(True)
+""",
+    "after chdir": f"os.chdir('/'); {USE}",
+    "on several threads": """
+barrier, made = threading.Barrier(8), []
+def work(): barrier.wait(); made.append(EventBroker(1))
+threads = [threading.Thread(target=work) for _ in range(8)]
+for thread in threads: thread.start()
+for thread in threads: thread.join()
+print(len({broker.handle for broker in made}) == 8)
+""",
+    "in a signal handler that interrupts the loading": """
+made = []
+signal.signal(signal.SIGUSR1, lambda *_: made.append(EventBroker(1)))
+before_loading(lambda: signal.raise_signal(signal.SIGUSR1))
+print(EventBroker(1).create("t", 1) and made[0].create("t", 1))
+""",
+    "after Ctrl-C has interrupted the loading": """
+before_loading(lambda: signal.raise_signal(signal.SIGINT))
+try: EventBroker(1)
+except KeyboardInterrupt: print(EventBroker(1).create("t", 1))
+""",
+    "while another thread forks": """
+loading, forking = threading.Event(), threading.Event()
+os.register_at_fork(before=forking.set)
+before_loading(lambda: (loading.set(), forking.wait()))
+threading.Thread(target=EventBroker, args=[1]).start()
+loading.wait()
+if os.fork() == 0:
+    try: EventBroker(1)
+    except ForkedError: print(True, flush=True)
+    os._exit(0)
+os.wait()
+""",
+}
+FIRST_CALL_HEAD = """
+import os, signal, sys, threading
+from eventbroker import *
+
+def before_loading(action):
+    actions = [action]
+    def audit(event, arguments):
+        if event == "ctypes.dlopen" and "/" in str(arguments[0]) and actions: actions.pop()()
+    sys.addaudithook(audit)
+"""
+
+
+@pytest.mark.parametrize("call", FIRST_CALLS.values(), ids=FIRST_CALLS)
+def test_the_first_call_loads_the_library(run_python: RunPython, call: str) -> None:
+    done = run_python(
+        FIRST_CALL_HEAD + call,
+        EVENTBROKER_LIBRARY=os.path.relpath(LIBRARY),
+        PYTHONWARNINGS="ignore:This process",  # is multi-threaded
+    )
+    assert (done.stdout, done.stderr, done.returncode) == ("True\n", "", 0)
+
+
+def test_a_file_that_is_gone_at_the_first_call(run_python: RunPython, tmp_path: Path) -> None:
+    file = str(shutil.copy(LIBRARY, tmp_path))
+    done = run_python(
+        "import os; from eventbroker import EventBroker\n"
+        f"os.rename({file!r}, {file!r} + '.away')\n"
+        "try: EventBroker(1)\n"
+        "except ImportError as error: print(error)\n"
+        f"os.rename({file!r} + '.away', {file!r}); {USE}",
+        EVENTBROKER_LIBRARY=file,
+    )
+    assert done.stdout.endswith(f"{file}, which is not a file\nTrue\n")
+
+
+def test_a_library_that_lacks_a_function(run_python: RunPython, tmp_path: Path) -> None:
+    file = tmp_path / "older.so"
+    file.write_bytes(LIBRARY.read_bytes().replace(b"eb_event_seek\0", b"eb_event_look\0"))
+    errors = run_python(USE, EVENTBROKER_LIBRARY=str(file)).stderr
+    assert errors.endswith(f"{file} lacks the function eb_event_seek: build it again\n")
 
 
 def test_the_environment_names_another_copy(run_python: RunPython, tmp_path: Path) -> None:
@@ -52,16 +144,20 @@ def test_the_environment_names_another_copy(run_python: RunPython, tmp_path: Pat
     assert done.stdout.strip() == str(copy)
 
 
-@pytest.mark.parametrize("scope", ["RTLD_LOCAL", "RTLD_GLOBAL"])
+@pytest.mark.parametrize(
+    ("scope", "first"),
+    [("RTLD_LOCAL", ""), ("RTLD_GLOBAL", ""), ("RTLD_LOCAL", "from eventbroker import *")],
+)
 def test_a_library_that_is_already_loaded_is_used(
-    run_python: RunPython, tmp_path: Path, scope: str
+    run_python: RunPython, tmp_path: Path, scope: str, first: str
 ) -> None:
     resident = shutil.copy(LIBRARY, tmp_path)
     done = run_python(
+        f"{first}\n"
         f"import ctypes; ctypes.CDLL({str(resident)!r}, mode=ctypes.{scope})\n"
         f"{USE}\n"
         "print(sorted({l.split()[-1] for l in open('/proc/self/maps') if 'libeventbroker' in l}))",
-        EVENTBROKER_LIBRARY="/nowhere",
+        EVENTBROKER_LIBRARY=str(LIBRARY) if first else "/nowhere",
     )
     assert (done.stdout, done.stderr) == (f"True\n[{str(resident)!r}]\n", "")
 
@@ -114,18 +210,18 @@ int main(void) {
 
 def test_wrong_files(run_python: RunPython, tmp_path: Path) -> None:
     """The tests of troubleshooting.md check the other error messages."""
-    text, foreign = tmp_path / "text.so", tmp_path / "foreign.so"
-    text.write_bytes(b"#!/bin/sh\n")
-    content = bytearray(LIBRARY.read_bytes())
-    content[18:20] = b"\xf3\x00"  # RISC-V
-    foreign.write_bytes(content)
+    assert "which is not a file" in import_error(run_python, tmp_path)
     older = compiled(tmp_path, "long long eb_abi_version(void) { return 9; }")
-    for file, message in {
-        tmp_path: "which is not a file",
-        text: "is not a shared library",
-        foreign: "is built for another processor",
-        older: "has interface version 0.9, and 1.1 or a later 1.x is needed",
+    assert "version 0.9, and 1.1 or a later 1.x is needed" in import_error(run_python, older)
+    good, file = LIBRARY.read_bytes(), tmp_path / "wrong.so"
+    for message, content in {
+        "is not a shared library": b"#!/bin/sh\n",
+        "is built for another processor": good[:18] + b"\xf3\x00" + good[20:],  # RISC-V
+        "is truncated": good[: len(good) // 2],
+        "has interface version 2.": good.replace(b"broker interface 1.", b"broker interface 2."),
+        "libq.so.6: cannot open": good.replace(b"\0libc.so.6\0", b"\0libq.so.6\0"),
     }.items():
+        file.write_bytes(content)
         assert message in import_error(run_python, file)
 
 
@@ -140,13 +236,13 @@ def test_the_message_of_the_loader_is_kept(run_python: RunPython, tmp_path: Path
 def test_under_musl(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setattr(sysconfig, "get_config_var", lambda _: "cpython-311-x86_64-linux-musl")
     with pytest.raises(ImportError, match="musl"):
-        _ffi._open(compiled(tmp_path, UNRESOLVED))
+        _ffi._open(str(compiled(tmp_path, UNRESOLVED)))
 
 
 def test_a_package_near_the_root_is_in_no_checkout(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(_ffi, "_PACKAGE", Path("/app/eventbroker"))
+    monkeypatch.setattr(_ffi, "_PACKAGE", "/app/eventbroker")
     monkeypatch.setenv("EVENTBROKER_LIBRARY", "")
     with pytest.raises(ImportError, match=r"^cannot load .* /app/eventbroker/lib.* does not exist"):
         _ffi._find_file()

@@ -3,39 +3,41 @@
 The extension has fast methods for some classes of the package. A fast method
 handles correct arguments; in all other cases it calls the method written in
 Python, so that results and errors are the same. EVENTBROKER_PURE=1 turns the
-accelerator off.
+accelerator off. A free-threaded Python never uses it.
 """
 
 from __future__ import annotations
 
-import inspect
 import os
-from typing import TYPE_CHECKING, TypeVar
+import sys
 
-from ._ffi import address
+from ._ffi import address, when_loaded
 
+TYPE_CHECKING = False  # importing typing takes long
 if TYPE_CHECKING:
     from collections.abc import Callable
     from types import FunctionType, ModuleType
+    from typing import TypeVar
 
-_T = TypeVar("_T")
+    _T = TypeVar("_T")
+
+_VERSION = 1  # as in accel/module.c
 
 
 def _load() -> ModuleType | None:
-    if os.environ.get("EVENTBROKER_PURE", "0") not in ("", "0"):
+    is_free_threaded = "t" in sys.abiflags  # its objects have another layout, even with the GIL
+    if is_free_threaded or os.environ.get("EVENTBROKER_PURE", "0") not in ("", "0"):
         return None
     try:
         from . import _accel  # noqa: PLC0415 - it may be missing
     except ImportError:
         return None
-    try:
-        _ = _accel.Member  # which an older accelerator lacks
-        _accel.connect([*map(address, _accel.FUNCTIONS)])
-    except (AttributeError, TypeError, ValueError) as error:
+    if getattr(_accel, "VERSION", None) != _VERSION:
         raise ImportError(
             f"{_accel.__file__} does not match this version of the package: build it again "
             "with accel/build.sh, or set EVENTBROKER_PURE=1 to run without it"
-        ) from error
+        )
+    when_loaded(lambda: _accel.connect([*map(address, _accel.FUNCTIONS)]))
     return _accel
 
 
@@ -72,7 +74,14 @@ def _accelerated(module: ModuleType, kind: type[_T], made: tuple[type, ...]) -> 
 
 def _doc(method: FunctionType) -> str:
     """Return signature and docstring in the form that help() expects of a C method."""
-    parameters = inspect.signature(method).parameters.values()
-    signature = inspect.Signature([p.replace(annotation=p.empty) for p in parameters])
-    text = str(signature).replace("self", "$self", 1)
-    return f"{method.__name__}{text}\n--\n\n{method.__doc__}"
+    code = method.__code__  # importing inspect takes long
+    positional = code.co_argcount
+    names = code.co_varnames[: positional + code.co_kwonlyargcount]
+    defaults = dict(zip(names[:positional][::-1], (method.__defaults__ or ())[::-1], strict=False))
+    defaults |= method.__kwdefaults__ or {}
+    parts = [f"{name}={defaults[name]!r}" if name in defaults else name for name in names]
+    if code.co_kwonlyargcount:
+        parts.insert(positional, "*")
+    if code.co_posonlyargcount:
+        parts.insert(code.co_posonlyargcount, "/")
+    return f"{method.__name__}(${', '.join(parts)})\n--\n\n{method.__doc__}"

@@ -9,11 +9,12 @@ class ClosedError(RuntimeError):
 
 
 class ForkedError(RuntimeError):
-    """The process is a forked child of the process that imported the package.
+    """The process is a forked child, and its parent made a call before the fork.
 
-    The library does not work in a forked child. Start child processes with
-    subprocess or with multiprocessing's "spawn", or import the package only in
-    the child.
+    The first call loads the library, which does not survive a fork. So let the parent only import
+    the package, and create brokers in the children: with gunicorn in the application's startup or
+    in post_fork, with Celery in a task or on worker_process_init, and with multiprocessing in the
+    function that the child runs. If the parent needs a broker, too, use the start method "spawn".
     """
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import threading
 from ctypes import Structure, byref, c_char, c_int64
 from typing import TYPE_CHECKING
@@ -14,9 +13,6 @@ from ._ffi import check
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_LEVELS = {1: logging.WARNING, 2: logging.ERROR}
-_logger = logging.getLogger("eventbroker")
-
 
 class Entry(Structure):
     """struct eb_log."""
@@ -27,7 +23,11 @@ class Entry(Structure):
 def write(level: int, text: bytes, error: BaseException | None = None) -> None:
     """Log an entry, with the exception that it is about."""
     try:
-        _logger.log(_LEVELS[level], text.decode(errors="replace"), exc_info=error)
+        import logging  # noqa: PLC0415 - it takes long, and most programs get no entry
+
+        severity = {1: logging.WARNING, 2: logging.ERROR}[level]
+        logger = logging.getLogger("eventbroker")
+        logger.log(severity, text.decode(errors="replace"), exc_info=error)
     except BaseException as broken:  # of a log handler or filter; it must not end a worker
         is_main = threading.current_thread() is threading.main_thread()
         if is_main and not isinstance(broken, Exception):  # Ctrl-C
