@@ -26,12 +26,12 @@ jobs:
         with:
           name: dist
           path: build/dist
-  # One wheel serves all versions of Python, so the oldest and the newest test it.
+  # One wheel serves all versions of Python, so the oldest, the newest and its free-threaded build test it.
   wheel:
     needs: build
     strategy:
       matrix:
-        python: ["3.10", "3.14"]
+        python: ["3.10", "3.14", "3.14t"]
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6

@@ -39,4 +39,4 @@ jobs:
         run: |
           python3 -m venv venv
           venv/bin/pip install ./bindings/python
-          cd venv && bin/python -c 'import eventbroker; print(eventbroker.EventBroker(1).create("t", 1))'
+          cd venv && bin/python -c 'import eventbroker; assert eventbroker.accelerated and eventbroker.EventBroker(1).create("t", 1)'
