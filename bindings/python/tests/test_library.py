@@ -56,6 +56,21 @@ def test_a_process_without_calls_never_loads_the_library(run_python: RunPython) 
     assert started not in done.stderr
 
 
+@pytest.mark.parametrize(
+    ("statement", "also"),
+    [("import eventbroker", "typing eventbroker._classes"), ("from eventbroker import PubSub", "")],
+)
+def test_the_import_leaves_out_slow_modules(
+    run_python: RunPython, statement: str, also: str
+) -> None:
+    done = run_python(
+        f"import sys; old = {{*sys.modules}}; {statement}; print(*{{*sys.modules}} - old)"
+    )
+    imported = set(done.stdout.split())
+    assert "eventbroker" in imported
+    assert imported.isdisjoint(f"asyncio dataclasses inspect logging pathlib {also}".split())
+
+
 FIRST_CALLS = {
     "of assign": "print(assign.range_assign({}, []) == {})",
     "of a fast method": """

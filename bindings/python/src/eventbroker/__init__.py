@@ -5,8 +5,9 @@
     PubSub: calls your handlers with the messages of a topic.
     assign: Kafka's range assignment.
 
-The brokers are in a library written in Go. Importing this package loads the
-library; if that fails, ImportError says why.
+The brokers are in a library written in Go. Importing this package finds and
+checks the library; if that fails, ImportError says why. The first call loads
+it. A process can fork until then, and each child can create its own brokers.
 
 >>> from eventbroker import EventBroker
 >>> with EventBroker(2) as broker:
@@ -22,17 +23,8 @@ True
 True
 """
 
-from . import _exit, assign  # noqa: F401 - importing _exit registers it
+from . import _ffi
 from ._accelerate import accelerated
-from ._async_service import AsyncService
-from ._consumer_record import ConsumerRecord, Failure, Rebalance, Settlement, Taken
-from ._deprecated import Letter
-from ._description import (
-    GroupDescription,
-    GroupPartition,
-    PartitionDescription,
-    TopicDescription,
-)
 from ._error import (
     ClosedError,
     DamagedError,
@@ -46,18 +38,13 @@ from ._error import (
     UnknownOutcomeError,
     UnreachableError,
 )
-from ._event_broker import EventBroker
-from ._handlers import Message
-from ._held_record import HeldRecord
-from ._message_broker import Delivery, MessageBroker
-from ._payload import Payload  # noqa: F401 - typing.get_type_hints looks for it here
-from ._pubsub import PubSub, Status
-from ._record import BrokerRecord, DeadLetter
-from ._records import Records
-from ._send import Position
-from ._service import Service
-from ._topic import Consumer, Topic
 
+TYPE_CHECKING = False  # importing typing takes long
+if TYPE_CHECKING:
+    from . import assign
+    from ._classes import *  # noqa: F403
+
+# ruff: noqa: F405
 __all__ = [
     "AsyncService",
     "BrokerRecord",
@@ -100,8 +87,34 @@ __all__ = [
 ]
 __version__ = "0.2.0"
 
-# Tracebacks, pickles and help() show the name that users import.
-for _name in __all__:
-    if isinstance(_class := globals()[_name], type):
-        _class.__module__ = __name__
-del _name, _class
+
+def _name_classes(names: dict[str, object]) -> None:
+    """Let tracebacks, pickles and help() show the names that users import."""
+    for name in __all__:
+        if isinstance(kind := names.get(name), type):
+            kind.__module__ = __name__
+
+
+def _import(name: str) -> object:
+    """Import assign or the classes at their first use, so that importing the package is fast."""
+    if name not in __all__:
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    with _ffi.loading:
+        if name == "assign":
+            import eventbroker.assign  # noqa: PLC0415 - with "from", it would come here again
+
+            return eventbroker.assign
+        from . import _classes  # noqa: PLC0415
+
+        _name_classes(vars(_classes))
+        globals().update({known: getattr(_classes, known) for known in _classes.__all__})
+    return globals()[name]
+
+
+def __dir__() -> list[str]:
+    return sorted({*globals(), *__all__})
+
+
+_name_classes(globals())
+if not TYPE_CHECKING:  # otherwise type checkers would accept every name
+    __getattr__ = _import

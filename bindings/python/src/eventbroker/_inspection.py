@@ -5,11 +5,11 @@ Loading starts the Go runtime, which does not survive a fork, so the import only
 
 from __future__ import annotations
 
-import ctypes
 import mmap
 import os
 import struct
 import sys
+from ctypes import CDLL
 
 PROGRAM = "/proc/self/exe"
 
@@ -66,7 +66,7 @@ def _is_loadable(file: str, content: mmap.mmap) -> bool:
         if name.startswith("GLIBC_2") and _to_numbers(name.removeprefix("GLIBC_")) > glibc:
             return False
         if ".so" in name and not name.startswith("libeventbroker"):
-            ctypes.CDLL(name)  # a part of glibc, or the runtime of a sanitizer
+            CDLL(name)  # a part of glibc, or the runtime of a sanitizer
     return True
 
 

@@ -1,0 +1,52 @@
+"""The classes of the package, which imports this module at the first use of one of them."""
+
+from . import _exit  # noqa: F401 - importing _exit registers it
+from ._async_service import AsyncService
+from ._consumer_record import ConsumerRecord, Failure, Rebalance, Settlement, Taken
+from ._deprecated import Letter
+from ._description import (
+    GroupDescription,
+    GroupPartition,
+    PartitionDescription,
+    TopicDescription,
+)
+from ._event_broker import EventBroker
+from ._handlers import Message
+from ._held_record import HeldRecord
+from ._message_broker import Delivery, MessageBroker
+from ._payload import Payload  # typing.get_type_hints looks for it in the package
+from ._pubsub import PubSub, Status
+from ._record import BrokerRecord, DeadLetter
+from ._records import Records
+from ._send import Position
+from ._service import Service
+from ._topic import Consumer, Topic
+
+__all__ = [
+    "AsyncService",
+    "BrokerRecord",
+    "Consumer",
+    "ConsumerRecord",
+    "DeadLetter",
+    "Delivery",
+    "EventBroker",
+    "Failure",
+    "GroupDescription",
+    "GroupPartition",
+    "HeldRecord",
+    "Letter",
+    "Message",
+    "MessageBroker",
+    "PartitionDescription",
+    "Payload",
+    "Position",
+    "PubSub",
+    "Rebalance",
+    "Records",
+    "Service",
+    "Settlement",
+    "Status",
+    "Taken",
+    "Topic",
+    "TopicDescription",
+]
