@@ -6,6 +6,7 @@ import asyncio
 import gc
 import sys
 import threading
+from contextlib import nullcontext, suppress
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -90,7 +91,7 @@ def test_as_many_handlers_run_as_there_are_workers(broker: EventBroker, is_eager
             if len(running) == 5:
                 full.set()
             await full.wait()
-            for _ in range(10):
+            for _ in range(10 * record.partition * (record.offset == 0)):
                 await asyncio.sleep(0)
             running.remove(record)
 
@@ -101,35 +102,24 @@ def test_as_many_handlers_run_as_there_are_workers(broker: EventBroker, is_eager
     run(main())
 
 
-def test_cancelling_the_block_cancels_the_handlers(broker: EventBroker) -> None:
+@pytest.mark.parametrize("at_its_end", [False, True])
+def test_cancelling_the_block_cancels_the_handlers(broker: EventBroker, at_its_end: bool) -> None:
     async def main() -> None:
         async def serve() -> None:
-            async with broker.aserve("t", "g", handler, workers=2) as service:
-                await service.wait()
+            async with broker.aserve("t", "g", handler, workers=2, **callbacks):
+                await asyncio.gather(*(handler.began.get() for _ in range(3)))
+                is_ready.set()
+                if not at_its_end:
+                    await asyncio.Event().wait()
 
-        handler = Hangs()
+        handler, is_ready, revoked = Hangs(), asyncio.Event(), list[object]()
+        callbacks: Any = {"on_assigned": handler, "on_revoked": revoked.extend}
         task = asyncio.create_task(serve())
-        await asyncio.gather(handler.began.get(), handler.began.get())
-        task.cancel()
-        await asyncio.wait([task])
-        assert (task.cancelled(), handler.cleaned, progress(broker)) == (True, 2, (0, 0, 0))
-
-    run(main())
-
-
-def test_cancelling_the_end_of_the_block_cancels_the_handlers(broker: EventBroker) -> None:
-    async def main() -> None:
-        async def serve() -> None:
-            async with broker.aserve("t", "g", handler):
-                await handler.began.get()
-                is_ending.set()
-
-        handler, is_ending, before = Hangs(), asyncio.Event(), asyncio.all_tasks()
-        task = asyncio.create_task(serve())
-        await is_ending.wait()
-        task.cancel()
-        await asyncio.wait(asyncio.all_tasks() - before)
-        assert (handler.cleaned, progress(broker)) == (1, (0, 0, 0))
+        await is_ready.wait()
+        while task.cancel():  # again and again, like a cancel scope of anyio
+            await asyncio.sleep(0)
+        assert (task.cancelled(), handler.cleaned, progress(broker)) == (True, 3, (0, 0, 0))
+        assert revoked == [*range(8)]
 
     run(main())
 
@@ -138,11 +128,16 @@ def test_the_end_of_the_loop_gives_the_records_back(
     broker: EventBroker, caplog: pytest.LogCaptureFixture
 ) -> None:
     async def main() -> Hangs:
-        await broker.aserve("t", "g", handler := Hangs(), workers=3, max_attempts=1)
-        await asyncio.gather(*(handler.began.get() for _ in range(3)))
+        async def handle(record: HeldRecord) -> None:
+            with suppress(asyncio.CancelledError) if record.partition % 2 else nullcontext():
+                await (handler(record) if record.partition == 7 else asyncio.Event().wait())
+
+        handler = Hangs()
+        await broker.aserve("t", "g", handle, workers=8, max_attempts=1)
+        await handler.began.get()
         return handler
 
-    assert (asyncio.run(main()).cleaned, progress(broker), caplog.text) == (3, (0, 0, 0), "")
+    assert (asyncio.run(main()).cleaned, progress(broker), caplog.text) == (1, (0, 0, 0), "")
 
 
 @pytest.mark.parametrize("kind", [KeyboardInterrupt, SystemExit])
@@ -165,9 +160,6 @@ def test_an_exit_in_a_handler_ends_the_loop(
 
 @pytest.mark.parametrize("waits", [True, False])
 def test_a_cancellation_stays_with_its_record(broker: EventBroker, waits: bool) -> None:
-    if not waits and sys.version_info < (3, 11):
-        pytest.skip("a task tells of its cancellation from Python 3.11 on")
-
     async def handle(record: HeldRecord) -> None:
         if (record.partition, record.offset) == (0, 0) and (task := asyncio.current_task()):
             task.cancel()

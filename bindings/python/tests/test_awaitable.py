@@ -93,19 +93,37 @@ def test_other_tasks_get_their_turns(repeat: Any) -> None:
 
 
 def test_sends_keep_the_order_of_their_calls() -> None:
-    async def main() -> None:
-        async def send() -> None:
-            for _ in range(COUNT):
-                time.sleep(0.0005)
-                calls.append(position := (0, len(calls)))
-                assert await broker.asend("t", "x") == position
+    async def send() -> None:
+        time.sleep(0.001)
+        calls.append(position := (0, len(calls)))
+        assert await broker.asend("t", "x") == position
 
-        await asyncio.gather(send(), send(), send())
+    async def main() -> None:
+        tasks = []
+        for _ in range(COUNT):
+            asyncio.get_running_loop().call_soon(lambda: tasks.append(asyncio.create_task(send())))
+            tasks.extend(asyncio.create_task(send()) for _ in range(4))
+            await asyncio.sleep(0)
+        await asyncio.gather(*tasks)
 
     calls: list[object] = []
-    with EventBroker(3 * COUNT) as broker:
+    with EventBroker(5 * COUNT) as broker:
         broker.create("t", 1)
         asyncio.run(main())
+
+
+def test_a_cancelled_send_publishes_nothing(broker: EventBroker) -> None:
+    async def send() -> None:
+        asyncio.get_running_loop().call_soon(task.cancel)
+        while True:
+            time.sleep(0.002)
+            sent.append(await broker.asend("t", "x", partition=0))
+
+    sent: list[object] = []
+    loop = asyncio.new_event_loop()
+    loop.run_until_complete(asyncio.wait([task := loop.create_task(send())]))
+    loop.close()
+    assert (task.cancelled(), broker.publish("t", 0, "x")) == (True, len(sent))
 
 
 def test_a_cancelled_wait_loses_no_rebalance(broker: EventBroker) -> None:

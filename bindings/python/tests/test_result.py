@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import decimal
 import warnings
 from concurrent.futures import Future
 from contextvars import ContextVar, copy_context
@@ -67,6 +68,18 @@ def test_each_call_begins_with_the_context_of_the_start(
 
     copy_context().run(start, ahandle if is_async else handle)
     assert seen == ["starter"] * 5
+
+
+def test_threads_share_neither_decimals_nor_the_async_library(broker: EventBroker) -> None:
+    library = ContextVar("current_async_library_cvar", default="")  # as in sniffio
+
+    def handle(_: object) -> None:
+        assert (library.get(), decimal.getcontext().prec) == ("", 28)
+        decimal.getcontext().prec = 3
+
+    library.set("asyncio")
+    with decimal.localcontext(decimal.Context(prec=6)):
+        assert handle_all(broker, "serve", handle) == []
 
 
 @pytest.mark.parametrize("how", ["serve", "aserve"])

@@ -6,6 +6,7 @@ import warnings
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from ._base_service import UNTIL_DRAINED, UNTIL_ENDED, UNTIL_IDLE, UNTIL_STOPPED, find_caller
+from ._lazy import asyncio
 from ._payload import Payload
 from ._poller import Poller
 from ._task_service import TaskService
@@ -98,13 +99,18 @@ class AsyncService(TaskService[Payload]):
         if kind is GeneratorExit:  # which may forbid awaiting
             self._abort()
             return
-        try:
-            if kind is not None and not issubclass(kind, Exception):
-                await self.stop(0)
-            await self.stop()
-        except BaseException:
+        if kind is not None and not issubclass(kind, Exception):
             self._abort()
-            raise
+        stop, cancelled = asyncio.create_task(self.stop()), None
+        while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
+            try:
+                await asyncio.wait([stop])
+            except asyncio.CancelledError as error:  # noqa: PERF203
+                cancelled = error
+                self._abort()
+        stop.result()
+        if cancelled is not None:
+            raise cancelled
 
     if not TYPE_CHECKING:  # type checkers report a `with` themselves
 

@@ -39,9 +39,8 @@ def awaitable(
             return await arun(
                 partial(copy_context().run, work), limit=Poller.of_running_loop().calls
             )
-        result = work()  # first, so that the calls of all tasks keep their order
-        await share_loop()
-        return result
+        await turn.before_call()
+        return work()
 
     call.__name__ = f"a{name}"
     call.__qualname__ = f"{method.__qualname__.removesuffix(name)}a{name}"
@@ -53,14 +52,8 @@ async def take(target: _Target, work: Callable[[], _T], undo: Callable[[_T], obj
     """Return work(), which takes records. If the task is cancelled, undo gives them back."""
     if target._may_wait():
         return await arun(work, undo, Poller.of_running_loop().calls)
-    await share_loop()
+    await turn.before_call()
     return work()
-
-
-async def share_loop() -> None:
-    """Let other tasks run if it is their turn."""
-    if monotonic() > turn.end and turn.is_over():
-        await turn.await_next()
 
 
 async def wait_in_slices(wait: Callable[[float], _T], timeout: float | None, longest: int) -> _T:

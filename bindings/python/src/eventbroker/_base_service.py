@@ -158,4 +158,6 @@ def find_caller(until: int) -> tuple[int, int]:
 
 def find_harmless(until: int) -> tuple[type[Exception], ...]:
     """Return the exceptions after which this kind of wait has nothing to do."""
-    return () if until in (UNTIL_IDLE, UNTIL_ENDED) else (ForkedError, ClosedError)
+    if until == UNTIL_ENDED:
+        return (ClosedError,)  # the end of its event loop has closed the service
+    return () if until == UNTIL_IDLE else (ForkedError, ClosedError)

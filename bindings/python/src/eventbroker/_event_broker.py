@@ -499,13 +499,11 @@ class EventBroker(Broker[Payload]):
         If you cancel a task that waits, its record is not published, unless there was room just
         before. On a cluster, a record that is already on its way may be published, too.
         """
-        position = self._try_send(topic, payload, key, headers, partition, timeout, time)
-        if position is None:
-            sending = self._sending(topic, payload, key, headers, time, partition)
-            position = await sending.asend(timeout)
-        if monotonic() > turn.end and turn.is_over():  # last, so that all tasks keep their order
-            await turn.await_next()
-        return position
+        if monotonic() > turn.end or turn.callers:
+            await turn.before_call()
+        if position := self._try_send(topic, payload, key, headers, partition, timeout, time):
+            return position
+        return await self._sending(topic, payload, key, headers, time, partition).asend(timeout)
 
     def _try_send(self, *_: object) -> Position | None:
         """Publish a usual record if there is room, or return None. Only the accelerator does it."""

@@ -21,21 +21,22 @@ _MANY = 256
 
 
 @cache
-def _define_wait() -> Callable[[Callable[[], object]], asyncio.Future[None]]:
-    """Return a class of futures. It is defined late, because that imports asyncio."""
+def with_on_cancel(base: type[asyncio.Future[None]]) -> Callable[..., Any]:
+    """Return a subclass of Future or Task, whose first argument is a function that cancel calls.
 
-    class Wait(asyncio.Future[None]):
-        """Calls on_cancel at once. Its task resumes only in a later turn of the loop."""
+    A task itself learns of its cancellation only in a later turn of the loop.
+    """
 
-        def __init__(self, on_cancel: Callable[[], object]) -> None:
-            super().__init__()
+    class Watched(base):  # type: ignore[valid-type,misc]
+        def __init__(self, on_cancel: Callable[[], object], *given: Any, **named: Any) -> None:
+            super().__init__(*given, **named)
             self._on_cancel = on_cancel
 
-        def cancel(self, msg: Any = None) -> bool:
+        def cancel(self, msg: Any = None) -> Any:
             self._on_cancel()
             return super().cancel(msg)
 
-    return Wait
+    return Watched
 
 
 class Poller:
@@ -82,7 +83,7 @@ class Poller:
     ) -> None:
         """Wait until a call for this handle need not wait, or the time is over."""
         loop = asyncio.get_running_loop()
-        future = _define_wait()(on_cancel) if on_cancel else loop.create_future()
+        future = with_on_cancel(asyncio.Future)(on_cancel) if on_cancel else loop.create_future()
         timer = loop.call_later(timeout, _wake, future) if timeout < inf else None
         waiting = self._waiting.setdefault(handle, set())
         waiting.add(future)

@@ -1,13 +1,14 @@
 """TaskService: the tasks behind an AsyncService.
 
-Workers are started on demand, and only one of them waits for a record. A worker's task ends after
-a handler that has waited or failed, so nothing that belongs to the task reaches the next record.
-Handlers that finish without waiting share a task, because a task costs more than a record.
+Workers are started on demand, and only one of them waits for a record. Each record has a task of
+its own, so that nothing that belongs to the task reaches the next record. But a task costs more
+than a record in memory, so handlers share a task until the first of them has had to wait.
 """
 
 from __future__ import annotations
 
 from collections import deque
+from contextvars import copy_context
 from ctypes import byref, c_int64, c_uint64
 from functools import partial
 from math import inf
@@ -30,6 +31,7 @@ from ._held_record import DELIVERY, HeldRecord
 from ._lazy import asyncio
 from ._member import OVERDUE
 from ._payload import Payload
+from ._poller import with_on_cancel
 from ._result import call_in_task
 from ._topic import to_partitions
 from ._turn import turn
@@ -43,8 +45,6 @@ if TYPE_CHECKING:
     from ._base_service import OnError, OnPartitions, RecordHandler
     from ._held_record import Fields
     from ._member import Member
-
-_FATAL = (KeyboardInterrupt, SystemExit, GeneratorExit)  # they end the loop, or follow its end
 
 
 class _TaskWorker(Worker):
@@ -80,16 +80,18 @@ class TaskService(BaseService[Payload]):
         self._has_idle_worker = False
         self._has_ended = False  # no more records will come
         self._is_aborted = False
+        self._shares_tasks = not member._connected  # until a handler has waited
         self._is_new = True
 
     def _list_workers(self) -> Iterable[Worker]:
         return self._tasks.copy().values()
 
     def _start_tasks(self) -> None:
-        self._loop = asyncio.get_running_loop()
-        self._supervisor = self._start(self._supervise, _TaskWorker(self._handle))
+        self._loop, self._context = asyncio.get_running_loop(), copy_context()
+        kind = partial(with_on_cancel(asyncio.Task), self._shut_down)
+        self._supervisor = self._start(self._supervise, _TaskWorker(self._handle), kind)
         if self._watches:
-            self._start(self._watch, _TaskWorker(self._handle))
+            self._start(self._watch, _TaskWorker(self._handle), asyncio.Task)
         self._add_worker()
 
     async def _join_tasks(self, timeout: float | None) -> None:
@@ -97,29 +99,38 @@ class TaskService(BaseService[Payload]):
         if self._loop is not asyncio.get_running_loop():
             return
         ending = {t: w for t, w in self._tasks.items() if w.delivery <= 0 or w in self._workers}
-        if ending and not any(worker.delivery for worker in ending.values()):
+        if ending and (self._is_aborted or not any(one.delivery for one in ending.values())):
             await asyncio.wait(ending, timeout=timeout)
 
     def _abort(self) -> None:
-        """Leave the group now, and cancel all tasks."""
-        if self._is_aborted:
-            return
+        """Stop, and cancel the user's code. However a handler then ends, its record is released."""
+        if not self._is_aborted:
+            self._is_aborted = self._has_ended = True
+            _abi.event_service_stop(self._handle)
+            for task, worker in self._tasks.items():
+                if worker.delivery and not self._loop.is_closed():
+                    task.cancel()
+
+    def _shut_down(self) -> None:
+        """Leave the group now, because all tasks are being cancelled, as by asyncio.run."""
         self._is_aborted = self._has_ended = True
         self._take_notices()  # otherwise close would wait for the supervisor
-        for worker in self._tasks.copy().values():
+        for worker in self._tasks.values():
             self._member.succeed(worker.succeeded)
-            worker.cancel()
         if self._member._connected:
             Errand(self._member.close).start()
         else:
             self._member.close()
 
     def _start(
-        self, work: Callable[[_TaskWorker], Awaitable[None]], worker: _TaskWorker
+        self,
+        work: Callable[[_TaskWorker], Awaitable[None]],
+        worker: _TaskWorker,
+        kind: Callable[..., asyncio.Task[None]],
     ) -> asyncio.Task[None]:
         # Not create_task: with an eager task factory, each worker would run inside the one before.
         run = self._run(work, worker)
-        task = self._context.run(asyncio.Task, run, loop=self._loop, name="eventbroker-service")
+        task = self._context.run(kind, run, loop=self._loop, name="eventbroker-service")
         self._tasks[task], worker.tasks = worker, [task]
         task.add_done_callback(self._note_done)
         return task
@@ -129,7 +140,7 @@ class TaskService(BaseService[Payload]):
     ) -> None:
         try:
             await work(worker)
-        except _FATAL:
+        except (KeyboardInterrupt, SystemExit):
             self._abort()
             raise
         except Exception as error:
@@ -140,16 +151,8 @@ class TaskService(BaseService[Payload]):
         worker = self._tasks.pop(task)
         if not task.cancelled():
             task.exception()  # the loop has raised it, so it must not be logged, too
-        if self._is_shut_down():
-            for other in self._tasks.values():
-                other.tasks.clear()  # a second cancellation would interrupt their clean-up
-            self._abort()
-        elif worker.takes_records and not worker.has_ended:
+        if worker.takes_records and not worker.has_ended:
             self._replace(worker)
-
-    def _is_shut_down(self) -> bool:
-        """Return whether all tasks of the loop were cancelled, as at the end of asyncio.run."""
-        return self._supervisor is not None and self._supervisor.cancelled()
 
     def _add_worker(self, succeeded: int = 0) -> bool:
         """Start a worker, and return False if there must not be another one."""
@@ -157,7 +160,7 @@ class TaskService(BaseService[Payload]):
             return False
         self._workers.add(worker := _TaskWorker(self._handle))
         worker.takes_records, worker.succeeded = True, succeeded
-        self._start(self._work, worker)
+        self._start(self._work, worker, asyncio.Task)
         return True
 
     def _add_workers(self, busy: _TaskWorker) -> None:
@@ -167,8 +170,8 @@ class TaskService(BaseService[Payload]):
         busy.was_idle = False
 
     def _note_wait(self, worker: _TaskWorker) -> None:
-        if not worker.has_waited:
-            worker.has_waited = True
+        if worker.takes_records and not worker.has_waited:
+            worker.has_waited, self._shares_tasks = True, False
             if not self._member._connected:  # otherwise _note_arrival has added them
                 self._add_workers(worker)
 
@@ -176,7 +179,7 @@ class TaskService(BaseService[Payload]):
         """Finish the delivery of a worker whose task ends, and start another worker."""
         member, succeeded = self._member, worker.succeeded
         self._remove(worker)
-        member.finish(worker.delivery, "fail")
+        member.finish(worker.delivery, "release" if self._is_aborted else "fail")
         worker.delivery = worker.succeeded = 0
         if not (member._connected and self._add_worker(succeeded)):  # with one call to the cluster
             member.succeed(succeeded)
@@ -187,11 +190,12 @@ class TaskService(BaseService[Payload]):
         self._workers.discard(worker)
 
     async def _work(self, worker: _TaskWorker) -> None:
-        """Handle records until a handler has waited or failed, or the worker is not needed."""
+        """Handle records until the task must not be used again, or the worker is not needed."""
         member, handler, on_wait = self._member, self._handler, partial(self._note_wait, worker)
-        cancelling = getattr(asyncio.current_task(), "cancelling", bool)  # from Python 3.11
+        task: Any = asyncio.current_task()
+        cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
         taken: Fields[Payload] | int | None
-        while not worker.has_waited and not cancelling():
+        while True:
             taken = AGAIN
             if not member._connected and monotonic() <= turn.end:
                 taken = member.step(worker.ident, worker.succeeded, -1, 0)
@@ -205,14 +209,16 @@ class TaskService(BaseService[Payload]):
             context.run(current.set, (worker, worker.delivery))
             try:
                 await call_in_task(context, on_wait, handler, record)
-            except _FATAL:
-                raise
             except BaseException as error:
                 if await self._report(context, IN_HANDLER, worker, error):
                     await self._call(context, worker, IN_ON_ERROR, "on_error", record, error)
                 break
+            if self._is_aborted:
+                break
             worker.succeeded, worker.delivery = worker.delivery, 0
-        return None if self._is_shut_down() else self._replace(worker)
+            if not self._shares_tasks or cancelling():
+                break
+        return self._replace(worker)
 
     async def _take(self, worker: _TaskWorker) -> Fields[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
@@ -241,10 +247,10 @@ class TaskService(BaseService[Payload]):
 
     def _note_arrival(self, worker: _TaskWorker, delivery: int) -> None:
         """Prepare for a record from a cluster, which may have been taken away on its way."""
-        if delivery in self._overdue or delivery in self._late:
-            self._workers.discard(worker)
-            worker.has_waited = True  # the cancellation must not reach another handler
+        if delivery in self._overdue or delivery in self._late or self._is_aborted:
             worker.cancel()
+        if delivery in self._overdue:
+            self._workers.discard(worker)
         self._add_workers(worker)
 
     async def _supervise(self, _: _TaskWorker) -> None:
@@ -269,7 +275,6 @@ class TaskService(BaseService[Payload]):
 
     async def _watch(self, worker: _TaskWorker) -> None:
         """Report changes of the partitions until the member has left."""
-        worker.has_waited = True  # so that it adds no workers
         bits = c_uint64()
         look = partial(_abi.event_service_next_callback, self._handle, 0, byref(bits))
         while (step := await arun(look) if self._member._connected else look()) > 0:
@@ -289,18 +294,16 @@ class TaskService(BaseService[Payload]):
         try:
             if (callback := self._callbacks.get(name)) is not None:
                 await call_in_task(context, partial(self._note_wait, worker), callback, *arguments)
-        except _FATAL:
-            raise
         except BaseException as error:
             await self._report(context, source, worker, error)
 
     async def _report(
         self, context: Context, source: int, worker: _TaskWorker, error: BaseException
     ) -> bool:
-        """Tell the library of a failure, and return whether it counts."""
-        if isinstance(error, asyncio.CancelledError):
-            await asyncio.sleep(0)  # if all tasks were cancelled, the supervisor ends meanwhile
-        if self._is_shut_down():
+        """Tell the library of a failure, and return whether it counts. An exit is raised again."""
+        if isinstance(error, KeyboardInterrupt | SystemExit) or not self._loop.is_running():
+            raise error  # without a running loop, it is the GeneratorExit of the garbage collector
+        if self._is_aborted and (source != IN_CALLBACK or not isinstance(error, Exception)):
             return False
         fail = partial(self._fail, source, worker.delivery, error)
         if self._member._connected:

@@ -28,6 +28,27 @@ class _Turn(threading.local):
     _yielded = 0  # tasks, since _note_run
     _sharing = 1  # the same before that; they divide the next turn
 
+    def __init__(self) -> None:
+        self.callers: set[int] = set()  # the ids of the tasks that wait in before_call
+        self._caller = 0  # the last of them that has resumed, while no other has begun to wait
+
+    async def before_call(self) -> None:
+        """Let other tasks run if it is their turn, and keep the order of calls.
+
+        Otherwise a new task could overtake one that waits here. It comes before the call, so that a
+        cancelled call has no effect.
+        """
+        is_behind = self.callers and find_running_loop() and self._caller != _identify_task()
+        if not (is_behind or (monotonic() > self.end and self.is_over())):
+            return
+        callers, self._caller = self.callers, 0
+        callers.add(task := _identify_task())
+        try:
+            await self.await_next()
+        finally:
+            callers.discard(task)
+        self._caller = task
+
     def is_over(self) -> bool:
         """Return True if the loop has not run since the turn began. Otherwise begin a new turn."""
         loop = find_running_loop()
@@ -53,6 +74,10 @@ class _Turn(threading.local):
 
     def _note_run(self) -> None:
         self._held, self._sharing, self._yielded = None, self._yielded or 1, 0
+
+
+def _identify_task() -> int:
+    return id(asyncio.current_task())
 
 
 turn = _Turn()
