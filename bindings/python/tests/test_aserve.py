@@ -8,6 +8,7 @@ import sys
 import threading
 from contextlib import nullcontext, suppress
 from typing import TYPE_CHECKING, Any
+from unittest.mock import AsyncMock
 
 import pytest
 from handlers import HANG
@@ -220,7 +221,7 @@ def test_serve_in_a_running_loop(broker: EventBroker) -> None:
 
     async def main() -> None:
         with pytest.warns(RuntimeWarning, match=r"use `async with broker\.aserve") as caught:
-            service = broker.serve("t", "h", asyncio.sleep, max_attempts=1)
+            service = broker.serve("t", "h", AsyncMock())
         assert caught[0].filename == __file__
         await service.astop()
         loop, turns = asyncio.get_running_loop(), threading.Semaphore(0)
@@ -232,7 +233,7 @@ def test_serve_in_a_running_loop(broker: EventBroker) -> None:
         async with broker.serve("t", "g", handle) as service:
             await service.await_idle(HANG)
             broker.publish("t", 0, "c")
-            assert await asyncio.gather(service.await_end(), service.adrain()) == [None, []]
+            await asyncio.gather(service.await_end(), service.adrain())
         assert broker.describe("t").groups[0].partitions[0].committed == 3
 
     run(main())

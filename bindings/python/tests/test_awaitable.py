@@ -77,8 +77,12 @@ def test_other_tasks_get_their_turns(repeat: Any) -> None:
     """A busy machine only makes the rows shorter, because each step takes at least 1 ms."""
     steps = []
 
+    def work() -> None:
+        time.sleep(0.001)
+        steps.append("w")
+
     async def main() -> None:
-        task = asyncio.create_task(repeat(broker, lambda: steps.append(time.sleep(0.001) or "w")))
+        task = asyncio.create_task(repeat(broker, work))
         while not task.done():
             steps.append("-")
             await asyncio.sleep(0)
