@@ -84,8 +84,8 @@ run_tests() {
     local files=("${tests[@]/#/tests/test_}")
     files=("${files[@]/%/.py}")
     cp -r "$project/tests" "$project/pyproject.toml" "$work"
-    cp "$project/../../conformance/adapters/python/handles.py" "$work/tests" # conftest.py imports it
-    (cd "$work" && PYTHONPATH=$(packages_of_venv) \
+    local adapter=$project/../../conformance/adapters/python # conftest.py imports a part of it
+    (cd "$work" && PYTHONPATH=$(packages_of_venv):$adapter \
         "$work/empty/bin/python" -m pytest -q "${files[@]}" --pyargs eventbroker)
 }
 

@@ -73,9 +73,18 @@ def test_the_import_leaves_out_slow_modules(
 
 FIRST_CALLS = {
     "of assign": "print(assign.range_assign({}, []) == {})",
-    "of a fast method": """
-try: EventBroker.from_handle(1).publish("t", 0, "x")
-except ClosedError: print(True)
+    "of any method of a borrowed broker": f"""
+sys.path.append({str(Path(__file__).parent)!r})
+from calls import CALLS
+ends = set()
+for kind, method, good in CALLS:
+    if kind in (EventBroker, MessageBroker):
+        if os.fork() == 0:
+            try: getattr(kind.from_handle(1), method)(*good.values())
+            except ClosedError: os._exit(7)
+            finally: os._exit(1)
+        ends.add(os.waitstatus_to_exitcode(os.wait()[1]))
+print(ends == {{7}})
 """,
     "after chdir": f"os.chdir('/'); {USE}",
     "on several threads": """
