@@ -19,7 +19,7 @@ def _close_all() -> None:
     """Close all brokers, because no thread may return from the library after the exit."""
     _worker.exiting.set()
     end = time.monotonic() + _GRACE
-    brokers, threads = tuple(_pubsub_thread.open_pubsubs), _worker.threads.copy()
+    brokers, threads = _pubsub_thread.open_pubsubs.copy(), _worker.threads.copy()
     running = threading.enumerate()
 
     def left() -> float:
