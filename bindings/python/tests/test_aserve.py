@@ -205,6 +205,29 @@ def test_another_loop_can_stop_the_service(broker: EventBroker) -> None:
     run(main())
 
 
+def test_a_service_whose_loop_does_not_run(broker: EventBroker) -> None:
+    loop = asyncio.new_event_loop()
+    service = loop.run_until_complete(broker.aserve("t", "g", lambda _: None))
+    with pytest.raises(RuntimeError, match="belongs to another event loop, which is not running"):
+        run(service.wait_idle())
+    loop.run_until_complete(service.stop())
+    with pytest.raises(RuntimeError, match="starts only once"):
+        loop.run_until_complete(service)
+    loop.close()
+    run(service.stop())
+
+
+def test_a_call_that_blocks_the_handlers_warns(broker: EventBroker) -> None:
+    async def main() -> None:
+        async with broker.aserve("t", "g", lambda _: None) as service:
+            with pytest.raises(RuntimeWarning, match="blocks the event loop"):  # an error in tests
+                broker.wait_idle("t", "g", HANG)
+            await service.wait_idle(HANG)
+            broker.wait_idle("t", "g")  # need not wait
+
+    run(main())
+
+
 def test_a_service_that_was_not_started(broker: EventBroker) -> None:
     service: Any = broker.aserve("t", "g", print)
     with pytest.raises(RuntimeError, match="was not started: use `async with`"):

@@ -59,7 +59,7 @@ class AsyncService(TaskService[Payload]):
         Raises:
             ValueError: timeout is out of range.
             TypeError: timeout is not a float.
-            RuntimeError: the service was not started.
+            RuntimeError: the service was not started, or its event loop is not running.
         """
         return await self._wait(UNTIL_STOPPED, timeout)
 
@@ -86,9 +86,9 @@ class AsyncService(TaskService[Payload]):
         return self.__aenter__().__await__()
 
     async def __aenter__(self) -> Self:
-        if self._supervisor is None:  # otherwise it is `async with await broker.aserve(...)`
+        if not self.running:  # otherwise it is `async with await broker.aserve(...)`
             if not self._is_new:
-                raise RuntimeError("each start needs its own call of aserve")
+                raise RuntimeError("a service starts only once: call aserve again")
             self._is_new = False
             Poller.of_running_loop()  # may fail, so it comes before the join
             await self._member.ajoin()
@@ -128,6 +128,13 @@ class AsyncService(TaskService[Payload]):
     async def _wait(self, until: int, timeout: float | None) -> list[HeldRecord[Payload]]:
         if self._supervisor is None:
             raise RuntimeError("the service was not started: use `async with`, or await it")
+        if self._loop.is_closed() and until in (UNTIL_STOPPED, UNTIL_ENDED):
+            self._shut_down()
+        elif not self._loop.is_running():
+            raise RuntimeError(
+                "the service belongs to another event loop, which is not running: start it in this "
+                "loop; in pytest, give the fixture and the test the same loop scope"
+            )
         caller = find_caller(until)
         late = await self._await(until, timeout, caller)
         if until != UNTIL_IDLE and caller == (0, 0) and not late:

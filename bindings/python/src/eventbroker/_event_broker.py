@@ -259,7 +259,7 @@ class EventBroker(Broker[Payload]):
         binary: bool = False,
         **options: Unpack[ConnectOptions],
     ) -> EventBroker[Any]:
-        """Do the same as connect for asyncio: other tasks run while this one waits."""
+        """Do the same as connect for asyncio: `async with await EventBroker.aconnect(...)`."""
         connect: Callable[..., EventBroker[Any]] = cls.connect
         given = {"name": name, "capacity": capacity, "binary": binary, **options}
         return await arun(partial(connect, url, **given), cls.close)
@@ -915,8 +915,8 @@ class EventBroker(Broker[Payload]):
             on_assigned: function that is called with a list of partitions when the member has
                 got them, on a thread of the service.
             on_revoked: the same when it has lost them, also at the end of the service.
-            on_error: function that gets the record and the exception of a failed handler, in place
-                of the log. It may settle the record, which otherwise counts a failed attempt.
+            on_error: function that gets the record and the BaseException of a failed handler, in
+                place of the log. It may settle the record, which otherwise counts a failed attempt.
             max_backoff: see consume.
             jitter: see consume.
             handler_timeout: how many seconds a handler may take, from 0.001 through 86,400. After

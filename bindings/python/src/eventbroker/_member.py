@@ -7,7 +7,7 @@ import time
 from contextlib import suppress
 from ctypes import byref, c_char, c_int64, sizeof
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from . import _abi, _log
 from ._accelerate import accelerate
@@ -101,6 +101,9 @@ class Member(Owner):
             if not errand.done:
                 errand.wait_briefly()
         super().close()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("a HeldRecord or a loop cannot be copied or pickled: pass record.payload")
 
     def take(self, thread: int, last: int, timeout: float | None = None) -> HeldRecord[Any] | None:
         """Finish the delivery last, and wait for a record. Return None if the loop is over."""

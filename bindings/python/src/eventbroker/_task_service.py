@@ -35,7 +35,7 @@ from ._poller import with_on_cancel
 from ._result import call_in_task
 from ._topic import to_partitions
 from ._turn import turn
-from ._wait import AGAIN
+from ._wait import AGAIN, this_thread
 from ._worker import Worker, current
 
 if TYPE_CHECKING:
@@ -90,6 +90,7 @@ class TaskService(BaseService[Payload]):
         self._loop, self._context = asyncio.get_running_loop(), copy_context()
         kind = partial(with_on_cancel(asyncio.Task), self._shut_down)
         self._supervisor = self._start(self._supervise, _TaskWorker(self._handle), kind)
+        this_thread.supervisors.add(self._supervisor)
         if self._watches:
             self._start(self._watch, _TaskWorker(self._handle), asyncio.Task)
         self._add_worker()
@@ -112,7 +113,7 @@ class TaskService(BaseService[Payload]):
                     task.cancel()
 
     def _shut_down(self) -> None:
-        """Leave the group now, because all tasks are being cancelled, as by asyncio.run."""
+        """Leave the group now, because all tasks are being cancelled, or the loop is closed."""
         self._is_aborted = self._has_ended = True
         self._take_notices()  # otherwise close would wait for the supervisor
         for worker in self._tasks.values():

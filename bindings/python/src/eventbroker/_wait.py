@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+import sys
 import threading
 import time
+import warnings
 from math import ceil, inf
 from typing import TYPE_CHECKING, TypeVar
+from weakref import WeakSet
 
 from ._argument import check_timeout
 from ._greenlets import find_greenlet_package
+from ._lazy import find_running_loop
 
 if TYPE_CHECKING:
+    from asyncio import Task
     from collections.abc import Callable, Iterator
 
 _T = TypeVar("_T")
@@ -21,6 +26,18 @@ CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and 
 
 _LONGEST = 3_600_000  # ms: of one call of the library
 _PAUSE = 0.02  # s: how often a greenlet looks again
+_BLOCKS = (
+    "this call blocks the event loop, so the handlers of aserve cannot run while it waits: "
+    "await its form for asyncio, such as asend or await_idle"
+)
+
+
+class _Thread(threading.local):
+    def __init__(self) -> None:
+        self.supervisors: WeakSet[Task[None]] = WeakSet()  # of the services of aserve
+
+
+this_thread = _Thread()
 
 
 def find_end(timeout: float | None) -> float:
@@ -81,8 +98,20 @@ def call_and_wait(
     for wait in waits:
         if status != over:
             break
+        if this_thread.supervisors:
+            _warn_if_blocking()
         end = time.monotonic() + wait / 1000
         status = call(*arguments, wait)
         if time.monotonic() < end:  # this thread may not wait, because it is in a handler
             break
     return status
+
+
+def _warn_if_blocking() -> None:
+    """Warn if the caller is about to block the event loop of a service that it may wait for."""
+    loop = find_running_loop()
+    if any(task.get_loop() is loop and not task.done() for task in this_thread.supervisors):
+        level, frame = 1, sys._getframe()
+        while frame.f_back and frame.f_globals.get("__package__") == __package__:
+            level, frame = level + 1, frame.f_back
+        warnings.warn(_BLOCKS, RuntimeWarning, stacklevel=level)
