@@ -36,10 +36,11 @@ python_interpreters() {
     "$build/venv/bin/pip" wheel --quiet --no-build-isolation --no-deps --wheel-dir "$folder" .
     for version in "${python_versions[@]}"; do
         python=$(find_python "$version") || { missing+=("$version") && continue; }
-        python_environment "$python" "$folder/$version" eventlet gevent pyinstaller pytest-xdist
+        python_environment "$python" "$folder/$version" pyinstaller pytest-xdist
         tests/installed.sh "$folder/$version" "$folder"/eventbroker-*.whl
         case $version in
-            *t) "$folder/$version/bin/pytest" -q -n auto ;; # all tests, because only here threads run at once
+            # All tests, because only here threads run at once. gevent has no wheel for this build.
+            *t) "$folder/$version/bin/pytest" -q -n auto --ignore tests/test_greenlets.py ;;
             *) with_gil+=("$version") ;;
         esac
         tested+=("$version")
