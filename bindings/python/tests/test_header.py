@@ -30,7 +30,6 @@ from eventbroker import (
     _member,
     _pubsub,
     _receiver,
-    _service,
     _topic,
     _wait,
 )
@@ -101,9 +100,9 @@ def test_choices() -> None:
 
 
 def test_the_numbers_of_services() -> None:
-    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD"]
+    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD", "DELIVERY"]
     others += [*dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)]
-    for module in (_member, _service):
+    for module in (_member, _base_service):
         for name in filter(str.isupper, vars(module)):
             if name not in others:
                 assert value(f"EB_EVENT_{name}") == getattr(module, name)

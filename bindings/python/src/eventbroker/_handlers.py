@@ -197,7 +197,7 @@ class Handlers:
     def free_ended(self) -> None:
         """Free the subscribers that ended before all current receivers began to receive."""
         with self._lock:
-            oldest = min((receiver.since for receiver in tuple(self.receiving)), default=IDLE)
+            oldest = min((receiver.since for receiver in self.receiving.copy()), default=IDLE)
             free = []
             while self._ended and self._ended[0][1] < oldest:
                 free.append(self._subscribers.pop(self._ended.popleft()[0]))
