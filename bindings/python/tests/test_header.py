@@ -21,6 +21,7 @@ from eventbroker import (
     UnknownOutcomeError,
     UnreachableError,
     _argument,
+    _base_service,
     _batch,
     _broker,
     _buffer,
