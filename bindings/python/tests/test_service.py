@@ -160,6 +160,7 @@ def test_a_record_that_cannot_be_wrapped_is_released(
         await anext(aiter(records))
 
     monkeypatch.setattr(_member, "HeldRecord", fail)
+    monkeypatch.setattr("eventbroker._records._new", fail)
     with pytest.raises(MemoryError):
         broker.serve("t", "g", id).wait(HANG)
     with broker.consume("t", "g") as records:

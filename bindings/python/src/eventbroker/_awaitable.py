@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Protocol, TypeVar
 from ._errand import arun
 from ._error import TimedOutError
 from ._poller import Poller
-from ._turn import turn
+from ._turn import here
 from ._wait import find_end
 
 if TYPE_CHECKING:
@@ -39,7 +39,7 @@ def awaitable(
             return await arun(
                 partial(copy_context().run, work), limit=Poller.of_running_loop().calls
             )
-        await turn.before_call()
+        await here.turn.before_call()
         return work()
 
     call.__name__ = f"a{name}"
@@ -52,7 +52,7 @@ async def take(target: _Target, work: Callable[[], _T], undo: Callable[[_T], obj
     """Return work(), which takes records. If the task is cancelled, undo gives them back."""
     if target._may_wait():
         return await arun(work, undo, Poller.of_running_loop().calls)
-    await turn.before_call()
+    await here.turn.before_call()
     return work()
 
 

@@ -43,7 +43,7 @@ from ._records import Records
 from ._send import ClusterSending, Position, Sending
 from ._service import Service
 from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
-from ._turn import turn
+from ._turn import here
 from ._wait import CLUSTER_SLICE, SLICE, call_and_wait
 
 if TYPE_CHECKING:
@@ -499,6 +499,7 @@ class EventBroker(Broker[Payload]):
         If you cancel a task that waits, its record is not published, unless there was room just
         before. On a cluster, a record that is already on its way may be published, too.
         """
+        turn = here.turn
         if monotonic() > turn.end or turn.callers:
             await turn.before_call()
         if position := self._try_send(topic, payload, key, headers, partition, timeout, time):

@@ -108,7 +108,7 @@ class Member(Owner):
     def take(self, thread: int, last: int, timeout: float | None = None) -> HeldRecord[Any] | None:
         """Finish the delivery last, and wait for a record. Return None if the loop is over."""
         taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
-        return self.hold(self._wait(thread, last, timeout) if taken == AGAIN else taken)
+        return self._hold(self._wait(thread, last, timeout) if taken == AGAIN else taken)
 
     def _wait(self, thread: int, last: int, timeout: float | None) -> Fields[Any] | int:
         """Repeat step until it has a result. In take, the closure would slow down every record."""
@@ -121,7 +121,7 @@ class Member(Owner):
         while True:
             taken = await self.astep(thread, last, find_left(end))
             if taken != AGAIN:  # await nothing now: a cancelled task would lose the record
-                return self.hold(taken)
+                return self._hold(taken)
             await self.await_record(end - time.monotonic())
 
     async def astep(self, thread: int, last: int, timeout: int) -> Fields[Any] | int:
@@ -157,7 +157,7 @@ class Member(Owner):
         finally:
             self._spare.append(buffer)
 
-    def hold(self, taken: Fields[Any] | int) -> HeldRecord[Any] | None:
+    def _hold(self, taken: Fields[Any] | int) -> HeldRecord[Any] | None:
         """Wrap the record of a step, if it has one. An exception gives it back."""
         try:
             return None if isinstance(taken, int) else HeldRecord(taken, self)

@@ -13,10 +13,10 @@ from . import _abi
 from ._errand import Errand, arun
 from ._greenlets import find_greenlet_package
 from ._handlers import describe
-from ._held_record import DELIVERY
+from ._held_record import DELIVERY, HeldRecord
 from ._lazy import asyncio, find_running_loop
 from ._payload import Generic, Payload
-from ._turn import turn
+from ._turn import here
 from ._worker import find_worker
 
 if TYPE_CHECKING:
@@ -25,10 +25,11 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
-    from ._held_record import HeldRecord
     from ._member import Member
 
     Task: TypeAlias = asyncio.Task[Any]
+
+_new = object.__new__
 
 
 class Records(Generic[Payload]):
@@ -158,12 +159,13 @@ class _Hand:
 class _Loop:
     """The iterator of one loop."""
 
-    __slots__ = ("_hand", "_is_home", "_timeout")
+    __slots__ = ("_hand", "_is_home", "_step", "_timeout")
 
     def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
         self._timeout = timeout
         self._hand = hand
         self._is_home = is_home
+        self._step = None if hand.member._connected else hand.member.step
 
     def __iter__(self) -> Self:
         return self
@@ -182,13 +184,21 @@ class _Loop:
     async def __anext__(self) -> HeldRecord[Any]:
         hand = self._hand
         hand.done = hand.held
-        member, thread, record = hand.member, hand.thread or find_thread(hand.member), None
-        if not member._connected:
+        member, thread = hand.member, hand.thread or find_thread(hand.member)
+        if (step := self._step) is not None:  # a record that waits in memory, faster than atake
+            turn = here.turn
             if monotonic() > turn.end and turn.is_over():
                 member.succeed(hand.done)  # now, because other tasks may exceed its time limit
                 await turn.await_next()
-            record = member.hold(member.step(thread, hand.done, -1, 0))  # faster than atake
-        if (record := record or await member.atake(thread, hand.done, self._timeout)) is None:
+            if not isinstance(taken := step(thread, hand.done, -1, 0), int):
+                try:
+                    held = _new(HeldRecord)  # without the call of __init__
+                except BaseException:
+                    member._release(taken)
+                    raise
+                held._record, held._member, hand.held = taken, member, taken[DELIVERY]
+                return held
+        if (record := await member.atake(thread, hand.done, self._timeout)) is None:
             raise StopAsyncIteration
         hand.held = record._record[DELIVERY]
         return record

@@ -34,7 +34,7 @@ from ._payload import Payload
 from ._poller import with_on_cancel
 from ._result import call_in_task
 from ._topic import to_partitions
-from ._turn import turn
+from ._turn import here
 from ._wait import AGAIN, this_thread
 from ._worker import Worker, current
 
@@ -195,11 +195,12 @@ class TaskService(BaseService[Payload]):
         member, handler, on_wait = self._member, self._handler, partial(self._note_wait, worker)
         task: Any = asyncio.current_task()
         cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
+        step, turn = None if member._connected else member.step, here.turn
         taken: Fields[Payload] | int | None
         while True:
             taken = AGAIN
-            if not member._connected and monotonic() <= turn.end:
-                taken = member.step(worker.ident, worker.succeeded, -1, 0)
+            if step is not None and monotonic() <= turn.end:
+                taken = step(worker.ident, worker.succeeded, -1, 0)
             if isinstance(taken, int):
                 taken = await self._take(worker)
             if taken is None:
@@ -223,7 +224,7 @@ class TaskService(BaseService[Payload]):
 
     async def _take(self, worker: _TaskWorker) -> Fields[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
-        member = self._member
+        member, turn = self._member, here.turn
         if not member._connected and monotonic() > turn.end and turn.is_over():
             member.succeed(worker.succeeded)  # now, because other tasks may exceed its time limit
             await turn.await_next()

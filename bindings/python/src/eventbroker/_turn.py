@@ -3,6 +3,7 @@
 A call in memory does not wait as long as there are records or room. So a task that repeats such
 calls would keep the event loop for itself. The tasks of a thread share one budget of time:
 
+    turn = here.turn
     if monotonic() > turn.end and turn.is_over():
         await turn.await_next()
 """
@@ -22,15 +23,17 @@ if TYPE_CHECKING:
 _LENGTH = 0.002  # s; the loop runs its other tasks after at most twice this time
 
 
-class _Turn(threading.local):
-    end = 0.0  # until then, no task needs to ask
-    _held: ref[AbstractEventLoop] | None = None  # the loop, until it has called _note_run
-    _yielded = 0  # tasks, since _note_run
-    _sharing = 1  # the same before that; they divide the next turn
+class Turn:
+    """The budget of one thread."""
 
     def __init__(self) -> None:
+        """Begin with a turn that has run out."""
+        self.end = 0.0  # until then, no task needs to ask
         self.callers: set[int] = set()  # the ids of the tasks that wait in before_call
         self._caller = 0  # the last of them that has resumed, while no other has begun to wait
+        self._held: ref[AbstractEventLoop] | None = None  # the loop, until it has called _note_run
+        self._yielded = 0  # tasks, since _note_run
+        self._sharing = 1  # the same before that; they divide the next turn
 
     async def before_call(self) -> None:
         """Let other tasks run if it is their turn, and keep the order of calls.
@@ -41,12 +44,12 @@ class _Turn(threading.local):
         is_behind = self.callers and find_running_loop() and self._caller != _identify_task()
         if not (is_behind or (monotonic() > self.end and self.is_over())):
             return
-        callers, self._caller = self.callers, 0
-        callers.add(task := _identify_task())
+        self._caller = 0
+        self.callers.add(task := _identify_task())
         try:
             await self.await_next()
         finally:
-            callers.discard(task)
+            self.callers.discard(task)
         self._caller = task
 
     def is_over(self) -> bool:
@@ -80,4 +83,9 @@ def _identify_task() -> int:
     return id(asyncio.current_task())
 
 
-turn = _Turn()
+class _Thread(threading.local):
+    def __init__(self) -> None:
+        self.turn = Turn()  # an object of its own, whose attributes are read faster
+
+
+here = _Thread()
