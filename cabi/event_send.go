@@ -90,8 +90,8 @@ func readSendOptions(e *entry, partition C.int64_t, attributes string, timeout C
 	if err != nil {
 		return options, err
 	}
-	if number := int(partition); number != -1 {
-		options.Partition = &number
+	if partition != -1 {
+		options.Partition = new(int(partition))
 	}
 	options.Timeout = readTimeout(timeout)
 	return options, nil

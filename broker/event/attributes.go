@@ -25,13 +25,18 @@ const (
 // NewAttributes returns the attributes for a record that you create yourself, for example to test
 // a handler.
 func NewAttributes(key string, headers []Header, at time.Time) Attributes {
-	frame := binary.LittleEndian.AppendUint64(make([]byte, 0, attributesSize(key, headers)), uint64(at.UnixMilli()))
+	return Attributes(appendAttributes(make([]byte, 0, attributesSize(key, headers)), key, headers, at))
+}
+
+// appendAttributes needs a frame with enough capacity, which is filled with zeros.
+func appendAttributes(frame []byte, key string, headers []Header, at time.Time) []byte {
+	frame = binary.LittleEndian.AppendUint64(frame, uint64(at.UnixMilli()))
 	frame = appendText(frame, key)
 	frame = binary.LittleEndian.AppendUint64(frame, uint64(len(headers)))
 	for _, h := range headers {
 		frame = appendText(appendText(frame, h.Name), h.Value)
 	}
-	return Attributes(frame)
+	return frame
 }
 
 func attributesSize(key string, headers []Header) int {

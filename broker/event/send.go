@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -69,7 +70,8 @@ func (b *Broker) newRecord(payload string, o *SendOptions) (entry, error) {
 			return entry{}, err
 		}
 	}
-	attributes := NewAttributes(o.Key, o.Headers, at)
+	// The usual attributes fit on the stack, so that the record is the only allocation.
+	attributes := appendAttributes(slices.Grow(make([]byte, 0, 128), attributesSize(o.Key, o.Headers)), o.Key, o.Headers, at)
 	return entry{text: payload + string(attributes), attributes: int32(len(attributes))}, nil
 }
 

@@ -38,9 +38,8 @@ func (t *Topic) Send(ctx context.Context, payload string, o SendOptions) (Positi
 	if err := ctx.Err(); err != nil {
 		return Position{}, err
 	}
-	var position Position
-	s, err := t.startSend(ctx, payload, o, o.Timeout != 0)
-	if err == nil {
+	position, s, err := t.startSend(ctx, payload, &o, o.Timeout != 0)
+	if s != nil {
 		position, err = s.stopAfter(ctx, o.Timeout)
 	}
 	if ended := ctx.Err(); err != nil && ended != nil && !errors.Is(err, broker.ErrUnknownOutcome) {
@@ -67,29 +66,37 @@ func (s *Sender) stopAfter(ctx context.Context, timeout time.Duration) (Position
 // waits in a queue until you call [Sender.Stop], which returns the result. SendOptions.Timeout
 // has no effect.
 func (t *Topic) StartSend(payload string, o SendOptions) (*Sender, error) {
-	return t.startSend(context.Background(), payload, o, true)
+	position, s, err := t.startSend(context.Background(), payload, &o, true)
+	if s == nil && err == nil {
+		s = &Sender{position: position}
+	}
+	return s, err
 }
 
-func (t *Topic) startSend(ctx context.Context, payload string, o SendOptions, mayWait bool) (*Sender, error) {
+// startSend allocates no Sender if a broker in memory has room. It then returns the position.
+func (t *Topic) startSend(ctx context.Context, payload string, o *SendOptions, mayWait bool) (Position, *Sender, error) {
 	if _, err := t.current(); err != nil {
-		return nil, err
+		return Position{}, nil, err
 	}
 	if t.broker.remote != nil {
-		return t.broker.remote.startSend(ctx, t.Name(), payload, o, mayWait)
+		s, err := t.broker.remote.startSend(ctx, t.Name(), payload, *o, mayWait)
+		return Position{}, s, err
 	}
-	record, err := t.broker.newRecord(payload, &o)
+	record, err := t.broker.newRecord(payload, o)
 	if err != nil {
-		return nil, err
+		return Position{}, nil, err
 	}
-	s := &Sender{topic: *t, record: record}
-	if err := s.lock(&o); err != nil {
-		return nil, err
+	s := Sender{topic: *t, record: record}
+	if err := s.lock(o); err != nil {
+		return Position{}, nil, err
 	}
 	defer s.state.mu.Unlock()
-	if !s.state.send(s) {
-		s.state.enqueue(s)
+	if s.state.send(&s) {
+		return s.position, nil, nil
 	}
-	return s, nil
+	queued := new(s)
+	s.state.enqueue(queued)
+	return Position{}, queued, nil
 }
 
 // lock locks the topic and chooses the partition. If the topic was deleted just before it was
