@@ -64,7 +64,7 @@ static void test_wrong_calls_change_nothing(void) {
     CHECK_REFUSES(eb_event_service_fail(service, 4, 1, S(""), NULL), "source");
     CHECK_REFUSES(eb_event_service_next_callback(service, 0, &out), "service");
     CHECK_REFUSES(eb_event_service_supervise(service, 0, &record.header.delivery, NULL), "service");
-    CHECK_REFUSES(eb_event_service_wait(service, 0, 4, 0, 0, 0, NULL), "until");
+    CHECK_REFUSES(eb_event_service_wait(service, 0, 6, 0, 0, 0, NULL), "until");
     CHECK_REFUSES(eb_event_service_waiter(service, 0, EB_EVENT_UNTIL_STOPPED, -2, 0, 0, &out), "timeout");
     CHECK_EQ(eb_event_service_running(service), 1);
     CHECK_EQ(eb_event_service_settle(service, 1, EB_EVENT_ACK, 0, NULL, 0, NULL), 1);

@@ -176,6 +176,22 @@ def test_a_cancellation_stays_with_its_record(broker: EventBroker, waits: bool) 
     assert (progress(broker), failures) == ((0, 16, 0), [(0, 0, "CancelledError")] * waits)
 
 
+def test_callbacks_go_on_after_their_task_was_cancelled(broker: EventBroker) -> None:
+    def cancel(_: object) -> None:
+        if task := asyncio.current_task():
+            task.cancel()
+
+    async def main() -> None:
+        async with broker.aserve(
+            "t", "g", id, on_assigned=cancel, on_revoked=revoked.extend
+        ) as one:
+            await one.drain()
+
+    revoked: list[int] = []
+    run(main())
+    assert revoked == [*range(8)]
+
+
 def test_a_task_that_outlives_its_handler_can_wait_for_the_service(broker: EventBroker) -> None:
     async def main() -> None:
         async def drain() -> tuple[int, int, int]:

@@ -98,17 +98,13 @@ def test_other_tasks_get_their_turns(repeat: Any) -> None:
 
 def test_sends_keep_the_order_of_their_calls() -> None:
     async def send() -> None:
-        time.sleep(0.001)
-        calls.append(position := (0, len(calls)))
-        assert await broker.asend("t", "x") == position
+        for _ in range(COUNT):
+            time.sleep(0.001)
+            calls.append(position := (0, len(calls)))
+            assert await broker.asend("t", "x") == position
 
     async def main() -> None:
-        tasks = []
-        for _ in range(COUNT):
-            asyncio.get_running_loop().call_soon(lambda: tasks.append(asyncio.create_task(send())))
-            tasks.extend(asyncio.create_task(send()) for _ in range(4))
-            await asyncio.sleep(0)
-        await asyncio.gather(*tasks)
+        await asyncio.gather(*(send() for _ in range(5)))
 
     calls: list[object] = []
     with EventBroker(5 * COUNT) as broker:

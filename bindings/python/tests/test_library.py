@@ -258,8 +258,8 @@ def test_the_message_of_the_loader_is_kept(run_python: RunPython, tmp_path: Path
 
 
 def test_under_musl(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    monkeypatch.setattr(sysconfig, "get_config_var", lambda _: "cpython-311-x86_64-linux-musl")
-    with pytest.raises(ImportError, match="musl"):
+    monkeypatch.setattr("eventbroker._ffi.EXTENSION_SUFFIXES", [".cpython-311-linux-musl.so"])
+    with pytest.raises(ImportError, match="under musl libc"):
         _ffi._open(str(compiled(tmp_path, UNRESOLVED)))
 
 

@@ -97,7 +97,7 @@ def _name_classes(names: dict[str, object]) -> None:
 
 def _import(name: str) -> object:
     """Import assign or the classes at their first use, so that importing the package is fast."""
-    if name not in __all__:
+    if name not in __all__ and name != "Payload":
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     with _ffi.loading:
         if name == "assign":
@@ -107,7 +107,8 @@ def _import(name: str) -> object:
         from . import _classes  # noqa: PLC0415
 
         _name_classes(vars(_classes))
-        globals().update({known: getattr(_classes, known) for known in _classes.__all__})
+        for known in _classes.__all__:
+            globals().setdefault(known, getattr(_classes, known))  # a test may have replaced it
     return globals()[name]
 
 

@@ -12,6 +12,9 @@ from ._ffi import check
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from logging import Logger
+
+_LEVELS = {1: 30, 2: 40}  # logging.WARNING and logging.ERROR
 
 
 class Entry(Structure):
@@ -20,14 +23,20 @@ class Entry(Structure):
     _fields_ = (("level", c_int64), ("len", c_int64), ("text", c_char * 2048))
 
 
+def find_logger() -> Logger:
+    """Return the logger. Importing logging takes long, so that waits until entries can come.
+
+    Call it before threads start: a fork during their import would leave the module locked.
+    """
+    import logging  # noqa: PLC0415
+
+    return logging.getLogger("eventbroker")
+
+
 def write(level: int, text: bytes, error: BaseException | None = None) -> None:
     """Log an entry, with the exception that it is about."""
     try:
-        import logging  # noqa: PLC0415 - it takes long, and most programs get no entry
-
-        severity = {1: logging.WARNING, 2: logging.ERROR}[level]
-        logger = logging.getLogger("eventbroker")
-        logger.log(severity, text.decode(errors="replace"), exc_info=error)
+        find_logger().log(_LEVELS[level], text.decode(errors="replace"), exc_info=error)
     except BaseException as broken:  # of a log handler or filter; it must not end a worker
         is_main = threading.current_thread() is threading.main_thread()
         if is_main and not isinstance(broken, Exception):  # Ctrl-C

@@ -67,6 +67,7 @@ class Member(Owner):
         )
         self._is_timed_loop = flags == LOOP and options.handler_timeout_ms != 0
         options.flags |= SUPERVISED if self._is_timed_loop else 0
+        _log.find_logger()
         self._broker = broker  # keeps it open
         self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
         self._connected = handle >= CONNECTED

@@ -91,8 +91,7 @@ class TaskService(BaseService[Payload]):
         kind = partial(with_on_cancel(asyncio.Task), self._shut_down)
         self._supervisor = self._start(self._supervise, _TaskWorker(self._handle), kind)
         this_thread.supervisors.add(self._supervisor)
-        if self._watches:
-            self._start(self._watch, _TaskWorker(self._handle), asyncio.Task)
+        self._start_watcher()
         self._add_worker()
 
     async def _join_tasks(self, timeout: float | None) -> None:
@@ -114,7 +113,7 @@ class TaskService(BaseService[Payload]):
 
     def _shut_down(self) -> None:
         """Leave the group now, because all tasks are being cancelled, or the loop is closed."""
-        self._is_aborted = self._has_ended = True
+        self._is_aborted, self._has_ended, self._watches = True, True, False
         self._take_notices()  # otherwise close would wait for the supervisor
         for worker in self._tasks.values():
             self._member.succeed(worker.succeeded)
@@ -154,6 +153,12 @@ class TaskService(BaseService[Payload]):
             task.exception()  # the loop has raised it, so it must not be logged, too
         if worker.takes_records and not worker.has_ended:
             self._replace(worker)
+        elif task.cancelled() and task is not self._supervisor and not worker.takes_records:
+            self._start_watcher()  # otherwise the service would never end
+
+    def _start_watcher(self) -> None:
+        if self._watches:
+            self._start(self._watch, _TaskWorker(self._handle), asyncio.Task)
 
     def _add_worker(self, succeeded: int = 0) -> bool:
         """Start a worker, and return False if there must not be another one."""

@@ -29,8 +29,7 @@ class Turn:
     def __init__(self) -> None:
         """Begin with a turn that has run out."""
         self.end = 0.0  # until then, no task needs to ask
-        self.callers: set[int] = set()  # the ids of the tasks that wait in before_call
-        self._caller = 0  # the last of them that has resumed, while no other has begun to wait
+        self.callers = 0  # tasks that wait in before_call
         self._held: ref[AbstractEventLoop] | None = None  # the loop, until it has called _note_run
         self._yielded = 0  # tasks, since _note_run
         self._sharing = 1  # the same before that; they divide the next turn
@@ -38,19 +37,15 @@ class Turn:
     async def before_call(self) -> None:
         """Let other tasks run if it is their turn, and keep the order of calls.
 
-        Otherwise a new task could overtake one that waits here. It comes before the call, so that a
-        cancelled call has no effect.
+        While a task waits here, later callers queue behind it. This comes before the call, so that
+        a cancelled call has no effect.
         """
-        is_behind = self.callers and find_running_loop() and self._caller != _identify_task()
-        if not (is_behind or (monotonic() > self.end and self.is_over())):
-            return
-        self._caller = 0
-        self.callers.add(task := _identify_task())
-        try:
-            await self.await_next()
-        finally:
-            self.callers.discard(task)
-        self._caller = task
+        if (self.callers and find_running_loop()) or (monotonic() > self.end and self.is_over()):
+            self.callers += 1
+            try:
+                await self.await_next()
+            finally:
+                self.callers -= 1
 
     def is_over(self) -> bool:
         """Return True if the loop has not run since the turn began. Otherwise begin a new turn."""
@@ -77,10 +72,6 @@ class Turn:
 
     def _note_run(self) -> None:
         self._held, self._sharing, self._yielded = None, self._yielded or 1, 0
-
-
-def _identify_task() -> int:
-    return id(asyncio.current_task())
 
 
 class _Thread(threading.local):
