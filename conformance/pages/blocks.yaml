@@ -156,7 +156,7 @@ broker/docs/troubleshooting.md:
     fails: |
       library 'int missing(void); int x(void) { return missing(); }'
       export EVENTBROKER_LIBRARY=libeventbroker.so.1
-      py 'import sysconfig; sysconfig.get_config_var = lambda name: "cpython-312-x86_64-linux-musl"; import eventbroker'
+      py 'import importlib.machinery as m; m.EXTENSION_SUFFIXES.insert(0, ".cpython-312-x86_64-linux-musl.so"); import eventbroker'
   - starts: 'ImportError: cannot load the eventbroker library: … has interface versio'
     fails: |
       library 'long long eb_abi_version(void) { return 2 * 65536; }'

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 from ctypes import Structure, byref, c_char, c_int64
+from functools import cache
 from typing import TYPE_CHECKING
 
 from . import _abi
@@ -23,6 +24,7 @@ class Entry(Structure):
     _fields_ = (("level", c_int64), ("len", c_int64), ("text", c_char * 2048))
 
 
+@cache  # also because Ctrl-C in getLogger can leave the lock of logging locked
 def find_logger() -> Logger:
     """Return the logger. Importing logging takes long, so that waits until entries can come.
 
