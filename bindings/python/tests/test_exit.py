@@ -86,6 +86,13 @@ for _ in range(7): assert inside.acquire(timeout=60)
 for once in called: assert once.wait(60)
 """
 
+# At the exit, weakref.finalize reads its registry without a lock, while a thread creates brokers.
+RACE_OF_PYTHON = re.compile(
+    r"Exception ignored in atexit callback[^\n]*finalize\._exitfunc.*?"
+    r"RuntimeError: dictionary changed size during iteration\n",
+    re.DOTALL,
+)
+
 
 @pytest.mark.parametrize(("end", "status", "output"), ENDS.values(), ids=ENDS)
 def test_a_process_exits_while_threads_are_in_calls(
@@ -94,4 +101,4 @@ def test_a_process_exits_while_threads_are_in_calls(
     for n in range(ROUNDS):
         done = run_python(f"{PROGRAM}\ntime.sleep({n % 20} / 1000)\n{end}\n")
         assert (done.returncode, done.stdout) == (status, ""), done.stderr
-        assert re.fullmatch(output, done.stderr), done.stderr
+        assert re.fullmatch(output, RACE_OF_PYTHON.sub("", done.stderr)), done.stderr
