@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import signal
+import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -113,6 +114,7 @@ def at_work(work: Callable[[int], object]) -> Iterator[None]:
             thread.join()
 
 
+@pytest.mark.skipif("t" in sys.abiflags, reason="a child can inherit Python's own locks locked")
 @pytest.mark.parametrize("kind", [EventBroker, Topic, Consumer, MessageBroker, *DISPATCHERS])
 def test_a_child_that_is_forked_while_threads_are_in_calls_is_refused(kind: Any) -> None:
     with make_pubsub(kind) if kind in DISPATCHERS else make(kind) as made:
