@@ -72,10 +72,10 @@ class Slow:
 
 def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
     """Make the library report this status for the first result of a handler."""
-    settle, statuses = _abi.pubsub_settle, [status]
+    settle, first = _abi.pubsub_settle, threading.Lock()
 
     def fail_once(*arguments: Any) -> int:
         settled: int = settle(*arguments)
-        return statuses.pop() if statuses else settled
+        return status if first.acquire(blocking=False) else settled
 
     monkeypatch.setattr(_abi, "pubsub_settle", fail_once)
