@@ -51,7 +51,7 @@ def accelerate(*made: type) -> Callable[[type[_T]], type[_T]]:
 
     made are the types of the named tuples that these methods make: first the items that poll
     returns; then the result of send, or for a Consumer the items and the result of next. A Member
-    only makes records.
+    makes plain tuples, and needs no types.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:

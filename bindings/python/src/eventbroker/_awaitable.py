@@ -34,13 +34,7 @@ def awaitable(
 
     @wraps(method)
     async def call(self: _Self, /, *arguments: _P.args, **options: _P.kwargs) -> _T:
-        work: Callable[[], _T] = partial(getattr(self, name), *arguments, **options)
-        if self._may_wait():
-            return await arun(
-                partial(copy_context().run, work), limit=Poller.of_running_loop().calls
-            )
-        await here.turn.before_call()
-        return work()
+        return await acall(self, partial(getattr(self, name), *arguments, **options))
 
     call.__name__ = f"a{name}"
     call.__qualname__ = f"{method.__qualname__.removesuffix(name)}a{name}"
@@ -48,10 +42,13 @@ def awaitable(
     return call
 
 
-async def take(target: _Target, work: Callable[[], _T], undo: Callable[[_T], object]) -> _T:
-    """Return work(), which takes records. If the task is cancelled, undo gives them back."""
+async def acall(
+    target: _Target, work: Callable[[], _T], undo: Callable[[_T], object] | None = None
+) -> _T:
+    """Return work(). If the task is cancelled, undo gives back the records that it has taken."""
     if target._may_wait():
-        return await arun(work, undo, Poller.of_running_loop().calls)
+        in_context: Callable[[], _T] = partial(copy_context().run, work)
+        return await arun(in_context, undo, Poller.of_running_loop().calls)
     await here.turn.before_call()
     return work()
 

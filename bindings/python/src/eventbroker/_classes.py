@@ -1,4 +1,4 @@
-"""The classes of the package, which imports this module at the first use of one of them."""
+"""The classes of the package. The first use of a class imports this module."""
 
 from . import _exit  # noqa: F401 - importing _exit registers it
 from ._async_service import AsyncService

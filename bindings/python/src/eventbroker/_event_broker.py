@@ -21,7 +21,7 @@ from ._argument import (
     to_milliseconds,
 )
 from ._async_service import AsyncService
-from ._awaitable import awaitable, take, wait_in_slices
+from ._awaitable import acall, awaitable, wait_in_slices
 from ._batch import encode_deliveries, encode_messages, encode_positions, encode_settlement
 from ._broker import DEFAULT_PAYLOAD, MAX_PAYLOAD, Broker, raise_closed
 from ._buffer import (
@@ -576,7 +576,7 @@ class EventBroker(Broker[Payload]):
     ) -> list[BrokerRecord[Payload]]:
         """Do the same as poll for asyncio. If you cancel it, its records are retried."""
         undo = partial(give_back, partial(self.retry, topic, group, member))
-        return await take(self, partial(self.poll, topic, group, member, max_records), undo)
+        return await acall(self, partial(self.poll, topic, group, member, max_records), undo)
 
     def ack(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
         """Acknowledge a record that poll returned to the member.

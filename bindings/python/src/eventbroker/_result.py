@@ -57,7 +57,7 @@ def _find_work(result: Any) -> Coroutine[Any, Any, object] | None:
     if inspect.isawaitable(result):
         return _await(result)
     if isinstance(result, GeneratorType | AsyncGeneratorType):
-        raise TypeError(f"the handler returned {_name_work(result)}, whose body has not run")
+        raise TypeError("the handler returned a generator, whose body has not run")
     return None
 
 

@@ -265,7 +265,7 @@ class TaskService(BaseService[Payload]):
             await self._await(UNTIL_NOTICE, None)
 
     def _take_notices(self) -> bool:
-        """Log what is due, and replace overdue workers. Return False if the service has ended."""
+        """Log the notices, and replace overdue workers. Return False if the service has ended."""
         entry, delivery = _log.Entry(), c_int64()
         while True:
             status = _abi.event_service_supervise(self._handle, 0, byref(delivery), byref(entry))
