@@ -1,0 +1,79 @@
+// Package file keeps an event broker in a file. It needs no server: any number of processes of one
+// machine open the same file, in any language, and share its topics and groups.
+//
+//	b, err := file.Open("orders.db", file.Options{})
+//
+// A call that has returned survives the death of any process. With [Options.Sync] it also survives a
+// loss of power. The members of a dead process leave their groups within a fraction of a second.
+//
+// Beside the errors of package event, every call may fail with
+//   - [broker.ErrDiskFull], and then has changed nothing; workers can still take and acknowledge records;
+//   - [broker.ErrTimedOut] if a stopped process holds the lock of the file, and then has changed nothing;
+//   - [broker.ErrUnknownOutcome] if it is a settlement or a leave that waits for such a process, or if its
+//     sync has failed;
+//   - [broker.ErrStorage] if the system fails to read or write, or the file was deleted or replaced;
+//   - [broker.ErrDamaged] if it needs a damaged part of the file;
+//   - [broker.ErrInvalidArgument] after a newer version of this library has changed the file.
+//
+// On Windows, Open fails with [errors.ErrUnsupported]. FORMAT.md describes the file and its locks.
+package file
+
+import (
+	"errors"
+	"log/slog"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// Options are the options of [Open]. The zero value has the defaults.
+//
+// The file keeps the first five. If the file exists, those that are not set are taken from it, and the
+// others must match.
+type Options struct {
+	// Capacity is the number of records that a partition can hold. The default is 1,000,000, or 1,000
+	// without KafkaLimits.
+	Capacity int
+	// MaxPayload is as in [broker.Options]. The default is 1,048,576.
+	MaxPayload int
+	// Binary is as in [broker.Options]; write new(true). The default is false.
+	Binary *bool
+	// KafkaLimits is as in [broker.Options]. The default is true.
+	KafkaLimits *bool
+	// MaxBytes is as in [broker.Options]. The default is no limit.
+	MaxBytes int64
+
+	// NoCreate makes a missing or empty file an error. By default Open creates the broker.
+	NoCreate bool
+	// Sync makes the calls of this connection wait for the disk, so that they survive a loss of power. By
+	// default the disk gets them about a second later.
+	Sync bool
+	// Timeout is how long a call waits for the lock of the file, at most 24 hours. The default is 30 seconds.
+	Timeout time.Duration
+	// Logger gets the warnings of Open, for example about calls that a loss of power has undone. The
+	// default is [slog.Default].
+	Logger *slog.Logger
+}
+
+// Hooks for the C interface. Set them before the first use of this package.
+var (
+	// OnLock is like OnLock of package disk: a forked child must close these descriptors.
+	OnLock = func(_ uintptr, _ bool) {}
+	// Sleep pauses the calling thread while a stopped process holds the lock. If it returns false, for
+	// example after Ctrl-C, the call fails as at its timeout.
+	Sleep = func(d time.Duration) bool { time.Sleep(d); return true }
+)
+
+// Open opens the broker in the file at path. If the file is missing or empty, Open creates it. It also
+// creates PATH-lock, which holds no data. Closing the broker ends only this connection: its members leave,
+// and the topics stay.
+//
+// It fails, and does not change what the file stores, with
+//   - [broker.ErrInvalidArgument] if an option is out of range or differs from that of the file, if no
+//     file can be opened at path, if the file is on a network file system, or if a newer version has written it;
+//   - [broker.ErrDamaged] if the file is damaged or belongs to another program;
+//   - [broker.ErrInUse] if another process uses the file with another lock file;
+//   - [broker.ErrTimedOut], [broker.ErrDiskFull] or [broker.ErrStorage], like every call.
+func Open(path string, o Options) (*event.Broker, error) {
+	return nil, errors.ErrUnsupported
+}
