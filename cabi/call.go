@@ -70,6 +70,17 @@ func readOptions(maxPayload, binary, kafkaLimits, maxBytes C.int64_t) (broker.Op
 	return options, broker.CheckRange("kafka_limits", int(kafkaLimits), 0, 1)
 }
 
+// putOptions writes the options of a broker to *out, which is 0.
+func putOptions(out *C.eb_event_options, o broker.Options) {
+	out.max_payload, out.max_bytes = C.int64_t(o.MaxPayload), C.int64_t(o.MaxBytes)
+	if o.Binary {
+		out.binary = 1
+	}
+	if o.KafkaLimits {
+		out.kafka_limits = 1
+	}
+}
+
 // closeBroker closes a broker, or another object with a method Close, and then its handle:
 // while a broker is open to the handles of its topics, it must not be closed to others. It does nothing
 // if the handle is closed or belongs to something else.

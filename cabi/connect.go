@@ -48,14 +48,7 @@ func adopting[Broker interface{ Options() broker.Options }](open connector[Broke
 	return func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error) {
 		b, err := open(ctx, url, name, o)
 		if err == nil {
-			found := b.Options()
-			adopted.max_payload, adopted.max_bytes = C.int64_t(found.MaxPayload), C.int64_t(found.MaxBytes)
-			if found.Binary {
-				adopted.binary = 1
-			}
-			if found.KafkaLimits {
-				adopted.kafka_limits = 1
-			}
+			putOptions(adopted, b.Options())
 		}
 		return b, err
 	}
@@ -90,7 +83,7 @@ func connect[Broker any](open connector[Broker], url, name string, o *C.eb_conne
 	if err != nil {
 		return report(err)
 	}
-	*handle = C.uint64_t(handles.addConnected(b))
+	*handle = C.uint64_t(handles.addMarked(b, connected))
 	return C.EB_OK
 }
 

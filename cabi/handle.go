@@ -9,7 +9,7 @@ import (
 )
 
 // A handleTable maps handles to entries. A handle consists of the sign bit, which is 0,
-// the bit connected, a generation (30 bits) and a slot (the lower 32 bits, from 1).
+// the bits connected and inFile, a generation (29 bits) and a slot (the lower 32 bits, from 1).
 // When a handle is closed, its slot is used again with the next generation, so
 // that the old handle remains invalid.
 type handleTable struct {
@@ -47,8 +47,9 @@ func (e *entry) checkOpen() error {
 }
 
 const (
-	lastGeneration = 1<<30 - 1
+	lastGeneration = 1<<29 - 1
 	connected      = 1 << 62 // EB_CONNECTED
+	inFile         = 1 << 61 // EB_FILE
 )
 
 var handles = newHandleTable()
@@ -77,9 +78,9 @@ func (t *handleTable) add(value any) uint64 {
 	return t.store(&entry{value: value, poison: new(atomic.Pointer[string])})
 }
 
-// addConnected adds a broker in a cluster.
-func (t *handleTable) addConnected(value any) uint64 {
-	return t.store(&entry{handle: connected, value: value, poison: new(atomic.Pointer[string])})
+// addMarked adds a broker in a cluster or a file. Its handle and those of its objects have the bits of marks.
+func (t *handleTable) addMarked(value any, marks uint64) uint64 {
+	return t.store(&entry{handle: marks, value: value, poison: new(atomic.Pointer[string])})
 }
 
 // addTo adds an object that belongs to the broker of owner.
@@ -102,7 +103,7 @@ func (t *handleTable) store(e *entry) uint64 {
 	}
 	slot := t.free[len(t.free)-1]
 	t.free = t.free[:len(t.free)-1]
-	e.handle |= e.broker&connected | uint64(t.generations[slot])<<32 | uint64(slot+1)
+	e.handle |= e.broker&(connected|inFile) | uint64(t.generations[slot])<<32 | uint64(slot+1)
 	if e.broker == 0 {
 		e.broker = e.handle
 	}

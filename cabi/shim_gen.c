@@ -3,6 +3,12 @@
 #include "_cgo_export.h"
 #include "shim.h"
 
+int64_t eb_event_backup(uint64_t broker, const char *path, int64_t path_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "path", shim_check_string(path, path_len));
+    return shim_go_event_backup(broker, SHIM_STRING(path));
+}
+
 int64_t eb_event_close(uint64_t broker) { return shim_enter() ? shim_go_event_close(broker) : EB_OK; }
 
 int64_t eb_event_create(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count) {

@@ -43,6 +43,8 @@ abstract class Abi {
     static final int EVENT_MAX_IDENTIFIER = 64;
     static final int EVENT_DEFAULT_PAYLOAD = 1024;
     static final int EVENT_MAX_PAYLOAD = 1048576;
+    static final int OFF = -1;
+    static final int ON = 1;
     static final int EVENT_MIN_ATTRIBUTES = 24;
     static final int EVENT_ACK = 0;
     static final int EVENT_RETRY = 1;
@@ -127,6 +129,22 @@ abstract class Abi {
     final long eventConnectExisting(String url, String name, long options, long adopted, long broker) throws Throwable {
         long result;
         do result = (long) eb_event_connect_existing.invokeExact(copy("url", url), copiedLength(), copy("name", name), copiedLength(), options, adopted, broker);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_open = Library.function("eb_event_open", 5);
+    final long eventOpen(String path, long options, long adopted, long broker) throws Throwable {
+        long result;
+        do result = (long) eb_event_open.invokeExact(copy("path", path), copiedLength(), options, adopted, broker);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_backup = Library.function("eb_event_backup", 3);
+    final long eventBackup(String path) throws Throwable {
+        long result;
+        do result = (long) eb_event_backup.invokeExact(handle(), copy("path", path), copiedLength());
         while (needsLargerOutput(result));
         return result;
     }
