@@ -13,7 +13,8 @@
  * another call. If next has to wait for a record, or send for room, they do so in Python.
  * step waits without the lock.
  *
- * Neither holds for a broker in a cluster, so all its calls go to the Python methods.
+ * A call to a file may wait, so it always releases the lock. Calls to a cluster need a helper
+ * thread, so they go to the Python methods.
  */
 #ifndef ACCEL_H
 #define ACCEL_H
@@ -96,6 +97,7 @@ PyObject *get_item(PyObject *sequence, Py_ssize_t i);
 int is_timeout(PyObject *object);
 int get_arguments(const Call *call, int count, const char *const *names, PyObject **values);
 PyObject *call_python(PyObject *self, const Call *call, const char *method);
+PyObject *fall_back(PyObject *self, const Call *call, const char *method, int64_t status);
 
 /* buffer.c: what the library writes, and the named tuples made from it. */
 #define BUFFER 8192 /* bytes on the stack; a larger buffer is on the heap */
@@ -155,26 +157,29 @@ extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_
 #define METHOD(name) static PyObject *name(PyObject *self, PyObject *const *args, Py_ssize_t count, PyObject *keywords)
 /* Each method runs signal handlers first. A signal that a thread of the Go runtime
  * received is otherwise noticed only when this thread takes the interpreter's lock. */
-#define CALL                             \
+#define CALL_UNLESS(needs_python)        \
     Call call = {args, count, keywords}; \
     if (PyErr_CheckSignals() < 0)        \
         return NULL;                     \
-    if (HANDLE(self) & EB_CONNECTED)     \
+    if (needs_python)                    \
     return call_python(self, &call, __func__)
+#define CALL CALL_UNLESS((HANDLE(self) & (EB_CONNECTED | EB_FILE)) == EB_CONNECTED)
+#define CALL_IN_EVENT_LOOP CALL_UNLESS(HANDLE(self) & EB_CONNECTED) /* which must not wait for a file */
 #define ENTRY(name, function) \
     { name, (PyCFunction)(void (*)(void))(function), METH_FASTCALL | METH_KEYWORDS, NULL }
 #define HANDLE(self) (((Owner *)(self))->handle)
 #define MADE(self, i) ((PyTypeObject *)PyTuple_GetItem(((Owner *)(self))->made, i))
 
 #define MUCH 32768 /* a call that copies more bytes releases the interpreter's lock */
-#define UNLOCKED_IF(much, statement)          \
-    do {                                      \
-        if (much) {                           \
-            Py_BEGIN_ALLOW_THREADS statement; \
-            Py_END_ALLOW_THREADS              \
-        } else {                              \
-            statement;                        \
-        }                                     \
+#define UNLOCKED_IF(much, statement)            \
+    do {                                        \
+        if ((much) || HANDLE(self) & EB_FILE) { \
+            Py_BEGIN_ALLOW_THREADS statement;   \
+            Py_END_ALLOW_THREADS                \
+        } else {                                \
+            statement;                          \
+        }                                       \
     } while (0)
+#define UNLOCKED_IF_FILE(statement) UNLOCKED_IF(0, statement)
 
 #endif

@@ -95,3 +95,11 @@ PyObject *call_python(PyObject *self, const Call *call, const char *method) {
     Py_XDECREF(keywords);
     return result;
 }
+
+/* Calls the Python method after a refusal, or after a call that was not made. It raises the error of a call that
+ * has waited for a file, because a repetition would wait again, or could take effect twice. */
+PyObject *fall_back(PyObject *self, const Call *call, const char *method, int64_t status) {
+    if (status == EB_TIMED_OUT || status == EB_UNKNOWN_OUTCOME)
+        return PyObject_CallMethod(self, "_check", "L", (long long)status);
+    return call_python(self, call, method);
+}

@@ -5,7 +5,7 @@
 
 METHOD(publish) {
     CALL;
-    int64_t partition, offset;
+    int64_t partition, offset = EB_INVALID_ARGUMENT;
     Text payload;
     if (has_positional(&call, 2) && get_integer(args[0], &partition) && get_payload(self, args[1], &payload)) {
         UNLOCKED_IF(payload.size > MUCH,
@@ -13,12 +13,12 @@ METHOD(publish) {
         if (offset >= -1)
             return PyLong_FromLongLong(offset);
     }
-    return call_python(self, &call, "publish");
+    return fall_back(self, &call, "publish", offset);
 }
 
 METHOD(send) {
     CALL;
-    int64_t partition, offset;
+    int64_t partition = EB_INVALID_ARGUMENT, offset;
     Record record;
     if (count == 1 && get_record(self, &call, args[0], &record)) {
         UNLOCKED_IF(record.payload.size > MUCH,
@@ -26,7 +26,7 @@ METHOD(send) {
         if (partition >= 0)
             return make_position(self, partition, offset);
     }
-    return call_python(self, &call, "send");
+    return fall_back(self, &call, "send", partition);
 }
 
 METHOD(poll) {
@@ -38,10 +38,11 @@ METHOD(poll) {
     buffer_init(&buffer, self);
     if (has_positional(&call, 1) && get_integer(args[0], &max_records) && name != NULL)
         do
-            found = library.eb_event_consumer_poll(HANDLE(self), max_records, buffer.data, buffer.size);
+            UNLOCKED_IF_FILE(found =
+                                 library.eb_event_consumer_poll(HANDLE(self), max_records, buffer.data, buffer.size));
         while (buffer_grow(&buffer, found));
     PyObject *result =
-        found >= 0 ? make_records(&buffer, found, MADE(self, 0), name) : call_python(self, &call, "poll");
+        found >= 0 ? make_records(&buffer, found, MADE(self, 0), name) : fall_back(self, &call, "poll", found);
     buffer_free(&buffer);
     Py_XDECREF(name);
     return result;
@@ -49,11 +50,10 @@ METHOD(poll) {
 
 static PyObject *settle(PyObject *self, const Call *call, __typeof__(&eb_event_consumer_ack) settle,
                         const char *method) {
-    int64_t partition, offset, status;
-    if (has_positional(call, 2) && get_integer(call->args[0], &partition) && get_integer(call->args[1], &offset) &&
-        (status = settle(HANDLE(self), partition, offset)) >= 0)
-        return PyBool_FromLong(status == 1);
-    return call_python(self, call, method);
+    int64_t partition, offset, status = EB_INVALID_ARGUMENT;
+    if (has_positional(call, 2) && get_integer(call->args[0], &partition) && get_integer(call->args[1], &offset))
+        UNLOCKED_IF_FILE(status = settle(HANDLE(self), partition, offset));
+    return status >= 0 ? PyBool_FromLong(status == 1) : fall_back(self, call, method, status);
 }
 
 METHOD(ack) {
@@ -107,10 +107,10 @@ static int64_t take(Owner *self, Next *next, Buffer *buffer) {
     int64_t found = EB_BUFFER_TOO_SMALL;
     if (!buffer_reserve(buffer, self->room) || !buffer_reserve(buffer, next->max_records * USUAL_ROOM))
         return found;
-    while ((found = library.eb_event_consumer_next(self->handle, next->settlements, next->count, next->max_records, 0,
-                                                   buffer->data, buffer->size)) == EB_BUFFER_TOO_SMALL &&
-           buffer_reserve(buffer, self->room = library.eb_needed()))
-        ;
+    do
+        UNLOCKED_IF_FILE(found = library.eb_event_consumer_next(self->handle, next->settlements, next->count,
+                                                                next->max_records, 0, buffer->data, buffer->size));
+    while (found == EB_BUFFER_TOO_SMALL && buffer_reserve(buffer, self->room = library.eb_needed()));
     return found;
 }
 
@@ -143,7 +143,7 @@ static void get_taken(const Buffer *buffer, int64_t count, Next *next) {
 static void release(Owner *self, Next *next) {
     for (int64_t i = 0; i < next->count; i++)
         next->settlements[i].outcome = EB_EVENT_RELEASE;
-    library.eb_event_consumer_next(self->handle, next->settlements, next->count, 0, 0, NULL, 0);
+    UNLOCKED_IF_FILE(library.eb_event_consumer_next(self->handle, next->settlements, next->count, 0, 0, NULL, 0));
 }
 
 METHOD(next) {
@@ -156,7 +156,7 @@ METHOD(next) {
     buffer_init(&buffer, self);
     if (name != NULL && get_next(self, &call, &next))
         found = take((Owner *)self, &next, &buffer);
-    result = found >= 0 ? make_taken(self, &next, &buffer, found, name) : call_python(self, &call, "next");
+    result = found >= 0 ? make_taken(self, &next, &buffer, found, name) : fall_back(self, &call, "next", found);
     if (result == NULL && found > 0) {
         get_taken(&buffer, found, &next);
         release((Owner *)self, &next);
@@ -192,10 +192,10 @@ METHOD(step) {
         buffer_reserve(&buffer, ((Owner *)self)->room))
         UNLOCKED_IF(slice != 0, got = library.eb_event_service_next(HANDLE(self), (uint64_t)thread, last, timeout,
                                                                     slice, buffer.data, buffer.size, &log));
-    PyObject *result = got >= 0 ? make_step(self, got, &buffer, &log) : call_python(self, &call, "step");
+    PyObject *result = got >= 0 ? make_step(self, got, &buffer, &log) : fall_back(self, &call, "step", got);
     if (got == EB_EVENT_RECORD && (result == NULL || PyErr_CheckSignals() < 0)) {
         last = ((eb_event_consumer_record *)buffer.data)->delivery;
-        library.eb_event_service_finish(HANDLE(self), last, EB_EVENT_RELEASE, NULL, 0, &log);
+        UNLOCKED_IF_FILE(library.eb_event_service_finish(HANDLE(self), last, EB_EVENT_RELEASE, NULL, 0, &log));
         Py_CLEAR(result);
     }
     buffer_free(&buffer);
@@ -203,7 +203,7 @@ METHOD(step) {
 }
 
 METHOD(succeed) {
-    CALL;
+    CALL_IN_EVENT_LOOP;
     int64_t delivery;
     eb_log log;
     if (!has_positional(&call, 1) || !get_integer(args[0], &delivery) ||

@@ -37,6 +37,7 @@ _NOT_CALLED = (
     *("close", "connect", "from_handle", "subscriber"),  # they do not use the library at once
     *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
 )
+_NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 
 
 def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
@@ -60,6 +61,7 @@ CALLS = [
     (kind, method, arguments)
     for kind in (EventBroker, Topic, Consumer, MessageBroker, PubSub)
     for method, arguments in arguments_of(kind).items()
+    if (kind, method) not in _NEED_A_FILE
 ]
 
 

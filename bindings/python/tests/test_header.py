@@ -61,6 +61,7 @@ def test_statuses() -> None:
         "DISK_FULL",
         "STORAGE",
         "FULL",
+        "OFF",
     ):
         assert value(f"EB_{name}") == getattr(_ffi, name)
     assert {
@@ -125,6 +126,7 @@ OPTIONS = [
     ("eb_event_options", _ffi.Options),
     ("eb_message_options", _ffi.Options),
     ("eb_connect_options", _ffi.ConnectOptions),
+    ("eb_file_options", _ffi.FileOptions),
     ("eb_event_rules", _ffi.Rules),
     ("eb_event_service_options", _ffi.ServiceOptions),
     ("eb_pubsub_options", _ffi.PubSubOptions),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from ctypes import addressof, byref, sizeof
+from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TypedDict
 from weakref import WeakValueDictionary
 
@@ -95,20 +96,31 @@ class Broker(Owner, Generic[Payload]):
         If limit is None, connect must be a function that adopts the options of the cluster.
         """
         u, n, options = encode("url", url), encode("name", name), _encode_options(binary, {**given})
-        broker = cls.__new__(cls)
         limits = _ffi.Options(sizeof(_ffi.Options), options.max_payload, options.binary)
         rest = (byref(options), byref(limits)) if limit is None else (limit, byref(options))
+        work = partial(cls._attach, close, connect, (u, len(u), n, len(n), *rest), options, limits)
+        return run(work, cls.close)
 
-        def work() -> None:
-            entry = _log.Entry()
-            options.log = addressof(entry)
-            try:
-                broker._own_new(close, connect, u, len(u), n, len(n), *rest)
-            finally:
-                if entry.level:
-                    _log.write(entry.level, entry.text)
+    @classmethod
+    def _attach(
+        cls,
+        close: Callable[[int], int],
+        new: Callable[..., int],
+        arguments: tuple[object, ...],
+        options: _ffi.ConnectOptions | _ffi.FileOptions,
+        limits: _ffi.Options,
+    ) -> Self:
+        """Return the broker in a cluster or a file that new(*arguments) opens, and log warnings.
 
-        run(work, lambda _: broker.close())
+        The arguments refer to the options. limits has the broker's options after the call.
+        """
+        broker, entry = cls.__new__(cls), _log.Entry()
+        options.log = addressof(entry)
+        try:
+            broker._own_new(close, new, *arguments)
+        finally:
+            if entry.level:
+                _log.write(entry.level, entry.text)
         broker._binary = limits.binary == 1
         broker._max_payload = limits.max_payload or DEFAULT_PAYLOAD
         open_brokers[broker._handle] = broker

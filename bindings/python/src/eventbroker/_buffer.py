@@ -45,7 +45,7 @@ def call_with_buffer(
     call: Callable[..., int], arguments: tuple[object, ...], read: Callable[..., _T], *how: object
 ) -> _T:
     """Make a call that also takes a buffer, and return read(buffer, result of the call, *how)."""
-    if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_helper():
+    if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_helper(handle):
         again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *how)
         return run(again)
     try:

@@ -1,8 +1,10 @@
-"""Errand: a call to a cluster that a helper thread makes.
+"""Errand: a call to a cluster or a file that a helper thread makes.
 
-Such a call lasts until the cluster answers, and nothing interrupts it. So the main thread, which
-must react to Ctrl-C, and event loops leave it to a helper. If they stop waiting, the call goes on,
-and an undo function gives back what it has taken.
+A call to a cluster lasts until the cluster answers, and nothing interrupts it. So the main thread,
+which must react to Ctrl-C, and event loops leave it to a helper. If they stop waiting, the call
+goes on, and an undo function gives back what it has taken.
+
+Only event loops need a helper for a file, because there the library reacts to Ctrl-C.
 """
 
 from __future__ import annotations
@@ -15,7 +17,7 @@ from functools import partial
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
-from ._ffi import CONNECTED, error_of
+from ._ffi import CONNECTED, FILE, error_of
 from ._greenlets import find_greenlet_package
 from ._lazy import asyncio
 from ._wait import SLICE
@@ -114,8 +116,10 @@ def _help(inbox: SimpleQueue[Errand[Any]]) -> None:
         inbox.get()._run()
 
 
-def needs_helper() -> bool:
-    """Return whether this thread must leave calls to a cluster to a helper."""
+def needs_helper(handle: int = CONNECTED) -> bool:
+    """Return whether this thread must leave calls with a connected handle to a helper."""
+    if handle & FILE:
+        return False
     return threading.get_ident() == threading.main_thread().ident and not _thread.has_errand
 
 
@@ -158,7 +162,7 @@ async def arun(
 
 def call(function: Callable[..., int], *arguments: Any) -> int:
     """Return the result of a function of the library that takes a handle, or raise its error."""
-    if arguments[0] >= CONNECTED and needs_helper():
+    if arguments[0] >= CONNECTED and needs_helper(arguments[0]):
         return run(partial(call, function, *arguments))
     if (result := function(*arguments)) < -1:
         raise error_of(result)

@@ -31,7 +31,7 @@ class FullError(RuntimeError):
 
 
 class InUseError(OSError):
-    """Another broker has the file open, in this process or in another."""
+    """Another broker, in this process or in another, has the file open and cannot share it."""
 
 
 class DamagedError(OSError):
@@ -42,7 +42,7 @@ class DamagedError(OSError):
 
 
 class StorageError(OSError):
-    """The operating system could not write or sync the file; the message says why."""
+    """The operating system could not use the file, or the file is gone; the message says why."""
 
 
 class DiskFullError(OSError):
@@ -59,7 +59,8 @@ class UnreachableError(ConnectionError):
 class UnknownOutcomeError(RuntimeError):
     """The cluster has not answered in time, so repeating the call may do the same thing twice.
 
-    The call takes effect before all later calls of this connection, or never.
+    The call takes effect before all later calls of this connection, or never. In a file: a
+    settlement or a leave has waited too long for the lock, or the sync of the call has failed.
     """
 
 

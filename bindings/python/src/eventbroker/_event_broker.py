@@ -33,18 +33,19 @@ from ._buffer import (
 )
 from ._description import read_description, read_names
 from ._errand import arun, call, needs_helper, run
-from ._ffi import CONNECTED, TIMED_OUT, Rules, check
+from ._ffi import CONNECTED, TIMED_OUT, Options, Rules, check
+from ._file import encode_file_options, encode_file_path
 from ._lazy import find_running_loop
 from ._log import report_unhandled
 from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_rules, to_flags
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
-from ._send import ClusterSending, Position, Sending
+from ._send import ConnectedSending, Position, Sending
 from ._service import Service
 from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
 from ._turn import here
-from ._wait import CLUSTER_SLICE, SLICE, call_and_wait
+from ._wait import call_and_wait, find_slice
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -56,6 +57,7 @@ if TYPE_CHECKING:
     from ._broker import ConnectOptions
     from ._consumer_record import ConsumerRecord, Failure, Settlement
     from ._description import TopicDescription
+    from ._file import FileOptions, FilePath
     from ._send import Headers
     from ._topic import Child
 
@@ -67,7 +69,7 @@ _FOREIGN_LOOP = (
 
 @accelerate(BrokerRecord, Position)
 class EventBroker(Broker[Payload]):
-    """An event broker in this process. For a broker that processes share, see connect.
+    """An event broker in this process. For a broker that processes share, see open and connect.
 
     A topic consists of partitions, which are bounded logs. The members of a
     consumer group divide the partitions among them, poll records in order, and
@@ -82,8 +84,8 @@ class EventBroker(Broker[Payload]):
     timeout wait. Close the broker when you are done, or use it as a context manager;
     otherwise it is closed when it is garbage-collected or when the interpreter exits.
 
-    In asyncio, use aserve and `async for`. Each method that can wait, which on a cluster is every
-    method, has a form with an a in front that you await, such as acreate and await_idle.
+    In asyncio, use aserve and `async for`. Each method that can wait has a form with an a in front
+    that you await, such as acreate and await_idle. In a file or on a cluster, all can wait.
 
     If you use the same names many times, look them up once with topic(). The
     methods of Topic and Consumer do the same as those of EventBroker, in less
@@ -162,6 +164,135 @@ class EventBroker(Broker[Payload]):
         capacity = check_int("capacity_per_partition", capacity_per_partition)
         create = (_close, _abi.event_new, capacity)
         self._create_broker(*create, max_payload, binary, kafka_limits, max_bytes)
+
+    @overload
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[False],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[True],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        max_payload: int | None = None,
+        binary: bool | None = None,
+        kafka_limits: bool | None = None,
+        max_bytes: int | None = None,
+        create: bool = True,
+        sync: bool = False,
+        timeout: float = 30,
+    ) -> EventBroker[Any]:
+        """Open the broker in a file. If the file is missing or empty, create the broker.
+
+        Any number of processes of this machine can open the same file, in any language, and share
+        its topics and groups. A call that has returned survives the death of any process. close
+        makes the members of this connection leave, and so does the death of this process.
+
+        The file keeps the options from capacity_per_partition through max_bytes, which
+        EventBroker() describes. An option that is None is taken from the file, and so is a
+        max_payload or max_bytes of 0. The other options must match the file. If the file is binary,
+        its payloads are bytes, also without binary=True.
+
+        Args:
+            path: the file. Beside it, open creates PATH-lock, which holds no data.
+            capacity_per_partition: a new file has 1,000,000, or 1,000 with kafka_limits=False.
+            max_payload: a new file has 1,048,576.
+            binary: a new file has False.
+            kafka_limits: a new file has True.
+            max_bytes: a new file has no limit.
+            create: with False, a missing or empty file is an error.
+            sync: whether calls wait for the disk, so that they also survive a loss of power.
+                Otherwise the disk gets them about a second later.
+            timeout: how many seconds a call waits for the lock of the file, from 0.001 through
+                86,400.
+
+        Raises:
+            ValueError: an option is out of range or differs from that of the file, no file can be
+                opened at path, it is on a network file system, or a newer version has written it.
+            TypeError: an argument has the wrong type.
+            InUseError: another process uses the file with another lock file.
+            DamagedError: the file is damaged or belongs to another program. Every method can raise
+                this error and the next three.
+            DiskFullError: nothing has changed. Workers can still take and acknowledge records.
+            StorageError: the system fails to read or write, or the file was deleted or replaced.
+            TimedOutError: a stopped process holds the lock. Nothing has changed. A leave or a
+                settlement raises UnknownOutcomeError instead, and is carried out later.
+        """
+        data, limits = encode_file_path(path), Options(sizeof(Options))
+        kept = (capacity_per_partition, max_payload, binary, kafka_limits, max_bytes)
+        options = encode_file_options(*kept, create, sync, timeout)
+        arguments = (data, len(data), byref(options), byref(limits))
+        return cls._attach(_abi.event_close, _abi.event_open, arguments, options, limits)
+
+    @overload
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[False],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[True],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[Any]:
+        """Do the same as open for asyncio: `async with await EventBroker.aopen(...)`."""
+        work = partial(cls.open, path, capacity_per_partition, binary=binary, **options)
+        return await arun(work, cls.close)
 
     @overload
     @classmethod
@@ -515,7 +646,7 @@ class EventBroker(Broker[Payload]):
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
         If you cancel a task that waits, its record is not published, unless there was room just
-        before. On a cluster, a record that is already on its way may be published, too.
+        before. In a file or on a cluster, a record that is on its way may be published, too.
         """
         turn = here.turn
         if monotonic() > turn.end or turn.callers:
@@ -529,7 +660,7 @@ class EventBroker(Broker[Payload]):
         return None
 
     def _sending(self, *record: Any) -> Sending:
-        kind = Sending if self._handle < CONNECTED else ClusterSending
+        kind = Sending if self._handle < CONNECTED else ConnectedSending
         return kind(self._handle or raise_closed(), self._binary, *record)
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
@@ -579,7 +710,7 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
-        if handle >= CONNECTED and needs_helper():
+        if handle >= CONNECTED and needs_helper(handle):
             undo = partial(give_back, partial(self.retry, topic, group, member))
             return run(partial(EventBroker.poll, self, topic, group, member, max_records), undo)
         t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
@@ -728,7 +859,7 @@ class EventBroker(Broker[Payload]):
 
     async def await_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
         """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
-        longest = CLUSTER_SLICE if self._may_wait() else SLICE
+        longest = find_slice(self._handle)
         await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
 
     def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
@@ -1013,6 +1144,25 @@ class EventBroker(Broker[Payload]):
         frame = call_with_buffer(_abi.event_describe, self._encode(topic), read_bytes)
         return read_description(frame)
 
+    def backup(self, path: FilePath) -> None:
+        """Write the state of a broker in a file to another file, which open can open.
+
+        Other threads and processes may use the broker meanwhile. The backup has the state of one
+        instant, without members and deliveries in flight. An earlier backup at path is replaced
+        when the new one is complete and on the disk.
+
+        Raises:
+            ValueError: the broker is not in a file, no file can be created at path, or the file
+                there does not belong to an event broker.
+            TypeError: path has the wrong type.
+            ClosedError: the broker is closed.
+            InUseError: the file at path is open.
+            DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
+        """
+        handle = self._handle or raise_closed()
+        data = encode_file_path(path)
+        call(_abi.event_backup, handle, data, len(data))
+
     def close(self) -> None:
         """Close the broker and its Topic and Consumer objects; later calls raise ClosedError.
 
@@ -1046,6 +1196,7 @@ class EventBroker(Broker[Payload]):
     atopics = awaitable(topics)
     agroups = awaitable(groups)
     adescribe = awaitable(describe)
+    abackup = awaitable(backup)
 
     def _encode(self, *names: str) -> tuple[Any, ...]:
         """Return the handle, and then topic, group and member, each in UTF-8 with its length."""

@@ -28,8 +28,8 @@ class HeldRecord(Generic[Payload]):
     record afterwards has no effect. The methods return whether the record was still yours;
     False means that it was already settled, or that another member has it now. They also return
     False if a cluster does not answer in time; the record is then settled if the cluster comes
-    back before the broker is closed. On a cluster they wait for the answer, so in asyncio, await
-    aack, aretry, areject, arelease or arevoked().
+    back before the broker is closed. In a file or on a cluster they may wait, so in asyncio,
+    await aack, aretry, areject, arelease or arevoked().
 
     >>> from eventbroker import EventBroker
     >>> with EventBroker(10) as broker:

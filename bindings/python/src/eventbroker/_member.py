@@ -21,7 +21,7 @@ from ._held_record import DELIVERY, HeldRecord
 from ._lazy import find_running_loop
 from ._owner import Owner
 from ._poller import Poller
-from ._wait import AGAIN, CLUSTER_SLICE, SLICE, find_end, find_left, repeat
+from ._wait import AGAIN, find_end, find_left, find_slice, repeat
 from ._worker import ThreadWorker
 
 if TYPE_CHECKING:
@@ -81,7 +81,7 @@ class Member(Owner):
         handle = self._handle  # a supervisor that referred to the member would keep it open
         join = partial(_log.call, _abi.event_service_join, handle)
         try:
-            _ = run(join) if self._connected else join()
+            _ = run(join) if self._connected and needs_helper(handle) else join()
             if self._is_timed_loop:
                 supervisor = ThreadWorker(handle, lambda _: _abi.event_service_close(handle), set())
                 supervisor.start(lambda _: supervise(handle))
@@ -113,7 +113,7 @@ class Member(Owner):
 
     def _wait(self, thread: int, last: int, timeout: float | None) -> Fields[Any] | int:
         """Repeat step until it has a result. In take, the closure would slow down every record."""
-        end, short = find_end(timeout), CLUSTER_SLICE if self._connected else SLICE
+        end, short = find_end(timeout), find_slice(self._handle)
         return repeat(lambda wait: self.step(thread, last, find_left(end), wait), short)
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
@@ -140,7 +140,7 @@ class Member(Owner):
         """Return the record or the status of eb_event_service_next. An exception gives it back."""
         if self._connected:
             thread = thread or threading.get_ident()  # 0 could mean a helper
-            if needs_helper():
+            if needs_helper(self._handle):
                 return run(partial(self.step, thread, last, timeout, wait), self._release)
         try:
             buffer = self._spare.pop()
@@ -172,7 +172,7 @@ class Member(Owner):
             self.finish(taken[DELIVERY], "release")
 
     def finish(self, delivery: int, outcome: str, reason: bytes = b"") -> None:
-        """Finish a delivery, unless it is 0. An event loop does not wait for a cluster."""
+        """Finish a delivery, unless it is 0. An event loop leaves a wait to a helper."""
         if not delivery:
             return
         how = (OUTCOMES.index(outcome), reason, len(reason))
@@ -192,7 +192,7 @@ class Member(Owner):
         """Call the library with the handle, and log. Return 0 if the handle is closed."""
         logged = partial(_log.call, function, self._handle, *arguments, error=error)
         try:
-            return run(logged) if self._connected else logged()
+            return run(logged) if self._connected and needs_helper(self._handle) else logged()
         except ClosedError:
             return 0
 

@@ -23,6 +23,8 @@ class Owner:
     _binary = False  # whether the payloads are bytes
     _finalizer: weakref.finalize[[int], Any] | None = None
 
+    _check = staticmethod(check)  # for the accelerator
+
     def _own_new(
         self, close: Callable[[int], int], new: Callable[..., int], *arguments: Any
     ) -> int:

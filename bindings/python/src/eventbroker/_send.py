@@ -21,7 +21,7 @@ from ._argument import (
 )
 from ._batch import copy_pair
 from ._broker import MAX_PAYLOAD
-from ._errand import Errand, arun, run
+from ._errand import Errand, arun, needs_helper, run
 from ._ffi import FULL, check
 from ._lazy import asyncio
 from ._poller import Poller
@@ -110,20 +110,22 @@ class Sending:
         return Position(check(partition), self._offset.value)
 
 
-class ClusterSending(Sending):
-    """A record for a broker in a cluster, where each step is an errand."""
+class ConnectedSending(Sending):
+    """A record for a broker in a cluster or in a file, where each step may wait."""
 
     def send(self, timeout: float | None) -> Position:
         """Publish the record, and wait for room if there is none."""
         check_timeout(timeout)
+        begin, is_direct = partial(self._begin, timeout), not needs_helper(self._record[0])
         try:
-            if position := run(partial(self._begin, timeout), lambda _: self._stop()):
+            if position := begin() if is_direct else run(begin, lambda _: self._stop()):
                 return position
             call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
+            return self._end() if is_direct else run(self._end)
         except BaseException:
-            self._cancel()
+            if self._sender or not is_direct:
+                self._cancel()
             raise
-        return run(self._end)
 
     async def asend(self, timeout: float | None) -> Position:
         """Do the same as send for asyncio."""

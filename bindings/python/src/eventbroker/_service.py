@@ -117,7 +117,8 @@ class Service(BaseService[Payload], Owner):
         Use it at the end of a program, because the records that still wait would be lost with
         the process. Stop publishing first. If the time is over before, the service has stopped,
         or full dead letters block the records, it logs how many are left. In a handler it only
-        stops. On a cluster, use stop: the records remain, and other processes may go on publishing.
+        stops. In a file or on a cluster, use stop: the records remain, and other processes may go
+        on publishing.
 
         The argument, the result and the errors are those of stop.
         """

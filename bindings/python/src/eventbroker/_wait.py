@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, TypeVar
 from weakref import WeakSet
 
 from ._argument import check_timeout
+from ._ffi import CONNECTED, FILE
 from ._greenlets import find_greenlet_package
 from ._lazy import find_running_loop
 
@@ -22,8 +23,8 @@ _T = TypeVar("_T")
 
 AGAIN = 2  # EB_EVENT_AGAIN
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
-CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
 
+_CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
 _LONGEST = 3_600_000  # ms: of one call of the library
 _PAUSE = 0.02  # s: how often a greenlet looks again
 _BLOCKS = (
@@ -52,6 +53,11 @@ def find_end(timeout: float | None) -> float:
 def find_left(end: float) -> int:
     """Return how many milliseconds are left until a result of find_end, or -1 for no limit."""
     return -1 if end == inf else max(0, ceil(1000 * (end - time.monotonic())))
+
+
+def find_slice(handle: int) -> int:
+    """Return how many milliseconds a call with this handle may wait if its caller must react."""
+    return _CLUSTER_SLICE if handle & (CONNECTED | FILE) == CONNECTED else SLICE
 
 
 def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
