@@ -49,6 +49,7 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { (void)broker.topics(); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.groups("t"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.describe("t"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.backup("copy"); }), "");
     }
 };
 

@@ -49,7 +49,7 @@ class [[gnu::visibility("default")]] full_error : public std::runtime_error {
     using std::runtime_error::runtime_error;
 };
 
-/// Another broker uses the file, in this process or another.
+/// Another broker uses the file, in this process or another, and cannot share it.
 class [[gnu::visibility("default")]] in_use_error : public std::runtime_error {
   public:
     using std::runtime_error::runtime_error;
@@ -62,7 +62,7 @@ class [[gnu::visibility("default")]] damaged_error : public std::runtime_error {
     using std::runtime_error::runtime_error;
 };
 
-/// The operating system cannot write to the file of the PubSub. The message contains its error.
+/// The operating system cannot read or write the file of the broker, or the file is gone. The message says why.
 class [[gnu::visibility("default")]] storage_error : public std::runtime_error {
   public:
     using std::runtime_error::runtime_error;
@@ -98,7 +98,8 @@ class [[gnu::visibility("default")]] unreachable_error : public std::runtime_err
     Cause cause_ = Cause::unknown;
 };
 
-/// The cluster has not answered in time. The call takes effect before all later calls of this connection, or never.
+/// The cluster has not answered in time, or the file has stayed locked or failed to sync. The call takes effect before
+/// all later calls of this connection, or never.
 class [[gnu::visibility("default")]] unknown_outcome_error : public std::runtime_error {
   public:
     using std::runtime_error::runtime_error;

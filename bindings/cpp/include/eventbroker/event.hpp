@@ -71,7 +71,8 @@ namespace detail {
 /// times, look them up once with topic() and Topic::consumer().
 ///
 /// If a group with a service or a loop has not handled all records, close(), the destructor or the end of the process
-/// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A cluster keeps its records.
+/// prints their number to std::cerr, because they are lost. Service::drain() avoids that. A broker from open() or
+/// connect() keeps its records.
 class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker> {
   public:
     using Options = BrokerOptions;
@@ -82,6 +83,22 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     explicit EventBroker(Integer capacity_per_partition) : EventBroker(capacity_per_partition, Options{}) {}
     EventBroker(Integer capacity_per_partition, const Options &options, Integer max_bytes = 0)
         : Owner(eb_event_new, capacity_per_partition.value("capacity_per_partition"), options, max_bytes) {}
+
+    /// Opens the broker in the file at path, and creates it if the file is missing or empty. Any number of processes of
+    /// this machine may open the same file, and share its topics and groups. A call that has returned survives the
+    /// death of any process. close() makes the members of this connection leave. It also creates PATH-lock, which holds
+    /// no data.
+    ///
+    /// Throws std::invalid_argument if an option differs from the file's, if no file can be opened at path, if the file
+    /// is on a network file system, or if a newer version has written it. Throws in_use_error if another process uses
+    /// the file with another lock file.
+    ///
+    /// open() and every call can throw disk_full_error, damaged_error and storage_error. If a stopped process holds the
+    /// lock of the file, a call waits for FileOptions::timeout, or on the main thread until SIGINT or SIGTERM. It then
+    /// throws timed_out_error, or unknown_outcome_error if it is carried out later.
+    [[nodiscard]] static EventBroker open(Text path, const FileOptions &options = {}) {
+        return open_file(path, options);
+    }
 
     /// Connects to the broker with this name in a cluster. The URL names one NATS server, or several with commas. The
     /// first client creates the broker; later ones must give the same capacity, BrokerOptions and max_bytes.
@@ -391,6 +408,14 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
         return Service(
             std::make_shared<detail::Workers>(handle(), topic, group, std::move(handler), std::move(options)));
     }
+
+    /// Writes the state of a broker from open() to another file, while the broker is in use. The backup has the state
+    /// of one instant, without members and deliveries in flight, and open() opens it. An earlier backup at path is
+    /// replaced when the new backup is complete.
+    ///
+    /// Throws std::invalid_argument if the broker is not in a file, if no file can be created at path, or if the file
+    /// there does not belong to an event broker. Throws in_use_error if the file at path is open.
+    void backup(Text path) { detail::check(eb_event_backup(handle(), path.data(), path.size())); }
 
     /// Looks up a topic once, for many calls.
     [[nodiscard]] Topic topic(Text name) {

@@ -9,6 +9,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <optional>
 
 namespace eventbroker::detail {
 
@@ -99,6 +100,32 @@ class Owner : public Handle<Close> {
         adopted.size = sizeof adopted;
         std::uint64_t handle = 0;
         check(connect(url.data(), url.size(), name.data(), name.size(), &options, &adopted, &handle));
+        return Broker(Owner(handle, BrokerOptions{adopted.max_payload}));
+    }
+
+    /// Opens an event broker in a file, and adopts its options.
+    static Broker open_file(Text path, const FileOptions &given) {
+        require_abi(eb_abi_version());
+        const std::int64_t timeout = given.timeout.count();
+        if (timeout == 0 || given.capacity_per_partition == 0) { // the library would take the default
+            refuse(timeout == 0 ? "timeout" : "capacity_per_partition", "must be more than 0");
+        }
+        const auto to_switch = [](std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; };
+        Log log;
+        const eb_file_options options{sizeof options,
+                                      given.capacity_per_partition.value_or(0),
+                                      given.max_payload.value_or(0),
+                                      to_switch(given.binary),
+                                      to_switch(given.kafka_limits),
+                                      given.max_bytes.value_or(0),
+                                      !given.create,
+                                      given.sync,
+                                      timeout,
+                                      log.entry()};
+        eb_event_options adopted{};
+        adopted.size = sizeof adopted;
+        std::uint64_t handle = 0;
+        check(eb_event_open(path.data(), path.size(), &options, &adopted, &handle));
         return Broker(Owner(handle, BrokerOptions{adopted.max_payload}));
     }
 

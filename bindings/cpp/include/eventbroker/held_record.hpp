@@ -38,8 +38,8 @@ class RecordBuffer;
 /// You rarely need its methods, because the loop or the service settles the record when your code has finished. Each
 /// method settles it at once; what your code does with the record afterwards has no effect. The methods return whether
 /// the record was still yours: false means that it was already settled, or that another member has it now. They also
-/// return false if a cluster does not answer in time; the record is then settled if the cluster comes back before
-/// the broker is closed.
+/// return false if a cluster does not answer in time, or a file stays locked; the record is then settled if that
+/// ends before the broker is closed.
 class HeldRecord {
   public:
     std::string topic;

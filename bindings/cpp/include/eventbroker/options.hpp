@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace eventbroker {
@@ -36,6 +37,28 @@ struct ConnectOptions : BrokerOptions {
     std::string ca{};          ///< path of the certificates that TLS trusts
     std::string certificate{}; ///< path of this client's TLS certificate
     std::string key{};         ///< path of the certificate's private key
+};
+
+/// Options of EventBroker::open. The file keeps the first five. Those that are not set are taken from the file, or get
+/// their default if the file is new; the others must match.
+struct FileOptions {
+    /// How many records a partition can hold. The default is 1,000,000, or 1,000 without kafka_limits.
+    std::optional<std::int64_t> capacity_per_partition{};
+
+    std::optional<std::int64_t> max_payload{}; ///< see BrokerOptions; 0 means not set; the default is 1,048,576
+    std::optional<bool> binary{};              ///< see BrokerOptions; the default is false
+    std::optional<bool> kafka_limits{};        ///< see BrokerOptions; the default is true
+    std::optional<std::int64_t> max_bytes{};   ///< see EventBroker; 0 means not set; the default is no limit
+
+    /// If false, a missing or empty file is an invalid argument.
+    bool create = true;
+
+    /// Makes the calls of this connection wait for the disk, so that they survive a loss of power. By default the disk
+    /// gets them about a second later.
+    bool sync = false;
+
+    /// How long a call waits for the lock of the file, from 1 ms through 24 h.
+    std::chrono::milliseconds timeout = std::chrono::seconds(30);
 };
 
 /// The rules of a member, for EventBroker::join_with.

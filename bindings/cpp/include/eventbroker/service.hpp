@@ -56,14 +56,15 @@ class Service {
     /// leaves nevertheless and returns their records, which other members then get; no attempt counts. A later call and
     /// the destructor still wait for these handlers. By default, there is no limit of time.
     ///
-    /// If a cluster does not answer, it waits for it until the timeout, or without a timeout for a few seconds.
+    /// If a cluster does not answer or a file stays locked, it waits until the timeout, or without a timeout for a few
+    /// seconds.
     std::vector<HeldRecord> stop(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         return wait_until(EB_EVENT_UNTIL_STOPPED, timeout);
     }
 
     /// Waits until the group has settled every record of the topic, and then does the same as stop(). Use it at the end
-    /// of a program, because the records that still wait would be lost with the process. Stop publishing first. On a
-    /// cluster, use stop(): the records remain, and other processes may go on publishing.
+    /// of a program, because the records that still wait would be lost with the process. Stop publishing first. In a
+    /// file or a cluster, use stop(): the records remain, and other processes may go on publishing.
     ///
     /// It stops earlier if the time is over, if the service has ended, or if full dead letters block all remaining
     /// records. It then prints to std::cerr how many records are left.

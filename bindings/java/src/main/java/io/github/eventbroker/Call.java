@@ -28,7 +28,7 @@ final class Call extends Abi {
     private static final MethodHandle LAST_ERROR = Library.function("eb_last_error", 2);
     private static final MethodHandle NEEDED = Library.function("eb_needed", 0);
 
-    private static final long CONNECTED = 1L << 62; // EB_CONNECTED
+    private static final long CONNECTED = 1L << 62; // EB_CONNECTED: the broker is in a cluster or a file
     private static final int OUTPUT_SIZE = 72 * 1024; // enough for errors, batches, and polls with the default limits
     private static final int BLOCK_SIZE = OUTPUT_SIZE + 16 * 1024;
 

@@ -1,6 +1,7 @@
 package io.github.eventbroker;
 
 import java.lang.ref.Reference;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,6 +126,29 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
+     * Opens the broker in the file, and creates it if the file is missing or empty. Any number of processes of this
+     * machine may open the same file, and share its topics and groups. A call that has returned survives the death of
+     * any process. It also creates {@code PATH-lock}, which holds no data.
+     *
+     * <p>This method and every call can throw a {@link StorageException}. If a stopped process holds the lock of the
+     * file, a call waits, by default at most 30 seconds, also after an interrupt. It then throws {@link
+     * TimedOutException}, or {@link UnknownOutcomeException} if it is carried out later.
+     *
+     * @throws IllegalArgumentException also if no file can be opened at the path, if the file is on a network file
+     *     system, or if a newer version has written it
+     */
+    public static EventBroker open(Path path) {
+        return open(path, new FileOptions());
+    }
+
+    /** Opens the broker in a file, with options. */
+    public static EventBroker open(Path path, FileOptions options) {
+        String name = Check.path("path", path);
+        Check.notNull("options", options);
+        return adopt((c, adopted) -> c.eventOpen(name, options.write(c), adopted, c.output()));
+    }
+
+    /**
      * Connects to the broker with this name in a cluster. The first client creates the broker, and later clients must
      * give the same capacity.
      *
@@ -159,9 +183,18 @@ public final class EventBroker implements AutoCloseable {
     /** Connects to an existing broker, with options. Only limits that are neither 0 nor false must match. */
     public static EventBroker connectExisting(String url, String name, ConnectOptions options) {
         Check.notNull("options", options);
+        return adopt((c, adopted) -> c.eventConnectExisting(url, name, options.write(c), adopted, c.output()));
+    }
+
+    /** A call that writes a broker's handle to the output, and its eb_event_options to the address adopted. */
+    private interface Opener {
+        void open(Call c, long adopted) throws Throwable;
+    }
+
+    private static EventBroker adopt(Opener opener) {
         return Wait.offCarrier(() -> Call.run(0, c -> {
             long adopted = new BrokerOptions().write(c);
-            c.eventConnectExisting(url, name, options.write(c), adopted, c.output());
+            opener.open(c, adopted);
             long maxPayload = new FrameReader(adopted).skip(8).int64();
             return new EventBroker(new Handle(c.read().int64(), null, Call::eventClose), (int) maxPayload);
         }));
@@ -532,6 +565,19 @@ public final class EventBroker implements AutoCloseable {
         });
     }
 
+    /**
+     * Writes the state of a broker from {@link #open} to another file, while the broker is in use. The backup has the
+     * state of one instant, without members and deliveries in flight, and {@link #open} opens it. An earlier backup is
+     * replaced when the new backup is complete.
+     *
+     * @throws IllegalArgumentException also if the broker is not in a file, if no file can be created at the path, or
+     *     if the file there does not belong to an event broker
+     * @throws InUseException if the file at the path is open
+     */
+    public void backup(Path path) {
+        handle.call(c -> c.eventBackup(Check.path("path", path)));
+    }
+
     /** Looks up a topic once, for faster calls. */
     public Topic topic(String topic) {
         return new Topic(
@@ -543,7 +589,7 @@ public final class EventBroker implements AutoCloseable {
     /**
      * Closes the broker, deletes its records, and ends its loops and services. It does not wait for their handlers; to
      * finish the work, call {@link Service#drain} first. A warning counts the records that they have not handled. A
-     * broker in a cluster remains, but the members of this connection leave. Closing twice is allowed.
+     * broker in a file or a cluster remains, but the members of this connection leave. Closing twice is allowed.
      */
     @Override
     public void close() {

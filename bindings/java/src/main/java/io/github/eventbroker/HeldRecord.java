@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * <p>The loop or the service settles the record when your code has finished. To decide yourself, call {@link #ack},
  * {@link #retry}, {@link #reject} or {@link #release}. They return false if the record was already settled, or if
- * it was taken away. They also return false if a cluster does not answer in time; the record is then settled
- * if the cluster comes back before the broker is closed.
+ * it was taken away. They also return false if a cluster does not answer in time, or a file stays locked; the record
+ * is then settled if that ends before the broker is closed.
  */
 public final class HeldRecord implements Bytes.Payload {
     private final Member member; // keeps the garbage collector from ending a loop while its body runs

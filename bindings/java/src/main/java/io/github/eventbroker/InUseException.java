@@ -1,6 +1,6 @@
 package io.github.eventbroker;
 
-/** Another broker uses the file, in this process or another. */
+/** Another broker uses the file, in this process or another, and cannot share it. */
 public final class InUseException extends StorageException {
     private static final long serialVersionUID = 1;
 

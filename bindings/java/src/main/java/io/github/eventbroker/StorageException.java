@@ -1,6 +1,6 @@
 package io.github.eventbroker;
 
-/** A {@link PubSub} cannot use its file, or a cluster has lost its log. */
+/** A broker cannot use its file, or a cluster has lost its log. */
 public class StorageException extends BrokerException {
     private static final long serialVersionUID = 1;
 
