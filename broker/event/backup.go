@@ -14,7 +14,7 @@ func (b *Broker) Backup(path string) error {
 	if err := b.topics.checkOpen(); err != nil {
 		return err
 	}
-	if !b.isInFile() {
+	if b.home() != "file" {
 		return &broker.ArgumentError{Argument: "broker", Reason: "is not in a file, so it has no backup"}
 	}
 	return b.remote.client.(fileClient).Backup(path)
@@ -23,10 +23,13 @@ func (b *Broker) Backup(path string) error {
 // A fileClient is the client of package file.
 type fileClient interface{ Backup(path string) error }
 
-func (b *Broker) isInFile() bool {
+// home returns "file", "cluster", or "" for a broker in this process.
+func (b *Broker) home() string {
 	if b.remote == nil {
-		return false
+		return ""
 	}
-	_, found := b.remote.client.(fileClient)
-	return found
+	if _, found := b.remote.client.(fileClient); found {
+		return "file"
+	}
+	return "cluster"
 }

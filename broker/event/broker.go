@@ -22,9 +22,10 @@
 // [broker.ErrClosed]; otherwise it is a [*broker.ArgumentError], which names the
 // wrong argument and matches [broker.ErrInvalidArgument] in [errors.Is].
 //
-// Package natscluster returns a Broker that many processes share. All its calls wait for the
-// network, and may also fail with [broker.ErrUnreachable], [broker.ErrTimedOut] or
-// [broker.ErrUnknownOutcome].
+// Package file returns a Broker that survives its process, and that the processes of one machine share;
+// it lists the further errors of its calls. Package natscluster returns a Broker that many machines
+// share. All its calls wait for the network, and may also fail with [broker.ErrUnreachable],
+// [broker.ErrTimedOut] or [broker.ErrUnknownOutcome].
 //
 // The names of topics, groups and members have 1 to 64 characters: letters A-Z
 // and a-z, digits, _ and -. Options.KafkaLimits allows more.
@@ -82,7 +83,7 @@ type Broker struct {
 	limits     broker.Limits
 	created    time.Time   // see now
 	createdAt  int64       // the same in milliseconds since 1970
-	remote     *connection // nil unless the topics are in a cluster
+	remote     *connection // nil unless the topics are in a file or a cluster
 	topics     table
 	warned     bool     // about records that were not handled; guarded by topics.writers
 	deliveries counter  // the number of the last delivery by Next (EX-03)
@@ -131,8 +132,8 @@ func (b *Broker) Options() broker.Options { return broker.Options(b.limits) }
 // to it.
 //
 // If a group that has had a service or loop has not settled all records, Close logs their number,
-// because they are lost. On a cluster, Close ends only this connection: its members leave, and the
-// topics stay.
+// because they are lost. In a file or a cluster, Close ends only this connection: its members leave, and
+// the topics stay.
 func (b *Broker) Close() error {
 	defer b.ReportUnhandled().Entry().Log() // mutation: the cases for mutants have no services
 	b.topics.close()
@@ -332,8 +333,8 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, e
 	if err := t.checkPosition(partition, offset); err != nil {
 		return false, err
 	}
-	log := &t.partitions[partition].log
-	if err := broker.CheckRange("offset", int(offset), int(log.Base()), int(log.Next())); err != nil || g == nil {
+	end := t.partitions[partition].log.Next()
+	if err := broker.CheckRange("offset", int(offset), int(t.earliest(partition)), int(end)); err != nil || g == nil {
 		return false, err
 	}
 	t.seek(g, partition, offset)

@@ -29,10 +29,10 @@ func letterSize(r *ConsumerRecord) int {
 	return broker.RecordBytes + len(r.Payload) + len(r.Attributes)
 }
 
-// refuses reports whether the budget has no room for another record in the partition. An empty partition
+// refuses reports whether the budget has no room for another record in a partition. An empty partition
 // has room in a full broker; otherwise a handler that sends to it would wait for its own acknowledgement.
-func (b *budget) refuses(p *partition) bool {
-	return b.stored.all >= b.max && (p.log.Len() > 0 || b.stored.letters >= b.max)
+func (b *budget) refuses(retained int) bool {
+	return b.stored.all >= b.max && (retained > 0 || b.stored.letters >= b.max)
 }
 
 // count adds to the bytes that the topic stores.

@@ -15,7 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A connection makes the calls of a broker in a cluster, where a [machine] carries them out. No
+// A connection makes the calls of a broker in a file or a cluster, where a [machine] carries them out. No
 // call waits there. To wait, the connection watches until the call is worth making again.
 type connection struct {
 	client  remote.Client
@@ -71,7 +71,7 @@ type ownership struct {
 	Stamp int64
 }
 
-// NewRemote is for package cluster. It returns a broker that hands all calls to the client.
+// NewRemote is for packages cluster and file. It returns a broker that hands all calls to the client.
 func NewRemote(client remote.Client, limits broker.Limits) *Broker {
 	b := &Broker{limits: limits}
 	b.remote = &connection{client: client, broker: b}
@@ -147,7 +147,7 @@ func (n *connection) waitIdle(ctx context.Context, topic, group string) error {
 		ended := ctx.Err()
 		backlog, err := askUntil[string](ctx, n, c)
 		if remote.IsOutage(err) {
-			backlog, ended = "the cluster does not answer", ctx.Err()
+			backlog, ended = "the "+n.broker.home()+" does not answer", ctx.Err()
 		} else if backlog == "" {
 			return err
 		}

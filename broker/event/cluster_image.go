@@ -179,7 +179,7 @@ func (saved groupImage) restore(name string) *group {
 		g.join(member, saved.Claims.Members[member].Rules).next = next
 	}
 	g.inFlight = saved.InFlight
-	g.work = &work{places, saved.failures(), saved.Numbered, saved.Redelivered, saved.Offered, saved.Resting, 0,
+	g.work = &work{places, saved.failures(), nil, saved.Numbered, saved.Redelivered, saved.Offered, saved.Resting, 0,
 		saved.Suspects, saved.SuspectLetters, false}
 	for member, kept := range saved.Kept {
 		for _, i := range indices(kept) {

@@ -22,11 +22,15 @@ type machine struct {
 	senders map[int64]ownedSender // by stamp: senders that had to wait and are not stopped yet
 	changes changes
 
+	shelf   remote.Shelf // nil unless this is a [fileMachine]
+	unsaved int64        // see [remote.FileMachine]
+
 	// Of the current call.
 	level   codec.Level
 	session remote.Session
 	now     time.Time
 	undo    *call
+	cramped bool // see [remote.Entry]
 }
 
 type ownedSender struct {
@@ -196,7 +200,7 @@ func (m *machine) join(c *call) (sized[int], error) {
 }
 
 func (m *machine) addMember(c *call, rules *Rules) (added, error) {
-	if m.isNameTaken(c) {
+	if m.isNameTaken(c) && m.shelf == nil {
 		return added{}, memberError("%q is already in the group %q; if its process has died, wait until its lease ends", c)
 	}
 	_, joined, err := m.broker.addMember(context.Background(), c.Topic, c.Group, c.Member, rules)

@@ -27,7 +27,7 @@ func (b *Broker) letters(topic, group string) (letters []*listedLetter, err erro
 		return nil, err
 	}
 	if g != nil && g.work != nil {
-		letters = g.work.dead.all()
+		letters = append(g.work.dead.all(), g.work.shelved.all()...) // mutation: the cases for mutants have no files
 	}
 	t.mu.Unlock()
 	return inOrder(letters), nil
@@ -42,7 +42,8 @@ func recordsOf(letters []*listedLetter) []ConsumerRecord {
 }
 
 // letterBytes returns what the dead letters count for the budget, including those that are offered again.
-func (w *work) letterBytes() (bytes int) {
+func (w *work) letterBytes() int {
+	bytes := w.shelved.bytes() // mutation: the cases for mutants have no files
 	for _, letter := range w.dead.byDelivery {
 		bytes += letterSize(&letter.Record)
 	}
@@ -100,7 +101,7 @@ func (b *Broker) removeLetters(topic, name string, deliveries []int64, then func
 	if g == nil || g.work == nil {
 		return 0, nil
 	}
-	letters := g.work.dead.remove(deliveries)
+	letters := append(g.work.shelved.remove(deliveries), g.work.dead.remove(deliveries)...) // mutation: the cases for mutants have no files
 	for _, letter := range letters {
 		then(t, g, letter.Record)
 	}
@@ -109,7 +110,8 @@ func (b *Broker) removeLetters(topic, name string, deliveries []int64, then func
 }
 
 // offer makes Next deliver a dead letter again.
-func offer(_ *topicState, g *group, letter ConsumerRecord) {
+func offer(t *topicState, g *group, letter ConsumerRecord) {
+	t.machine.countLetter(&letter, "") // mutation: the cases for mutants have no files
 	letter.Attempt = 0
 	p := &g.work.places[letter.Partition]
 	p.offered = append(p.offered, letter)

@@ -13,6 +13,8 @@ type work struct {
 	places []place // by partition
 	dead   letterList
 
+	shelved *shelvedLetters // nil unless a file has dead letters of the group
+
 	// Sets of partitions; see bit.
 	numbered       uint64 // the record in flight has a delivery number: Next returned it
 	redelivered    uint64 // the record in flight is a dead letter that is offered again
@@ -135,7 +137,7 @@ func (t *topicState) read(r *ConsumerRecord, g *group, partition int, letter boo
 		*r = p.offered[0]
 	} else {
 		r.Topic, r.Partition, r.Offset = t.name, partition, g.committed[partition]
-		e := t.partitions[partition].log.At(r.Offset)
+		e := t.record(partition, r.Offset)
 		r.Payload, r.Attributes, r.Attempt = e.payload(), Attributes(e.text[len(e.payload()):]), p.failures
 	}
 	r.Attempt++
@@ -156,7 +158,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, reason string, now
 	if m.rules != nil && (outcome == Fail || outcome == Retry) {
 		outcome, rest, result = m.rules.judge(s, *p.failuresOf(letter)+1)
 	}
-	if outcome == Reject && !letter && p.letters >= t.capacity {
+	if outcome == Reject && (!letter && p.letters >= t.capacity || t.machine.isCramped()) {
 		outcome, rest, result = Retry, max(rest, fullRest), NoRoom
 	}
 	g.inFlight &^= bit(i)
@@ -205,8 +207,12 @@ func (p *place) failuresOf(letter bool) *int {
 // forget removes the partition's first dead letter that is offered again.
 func (w *work) forget(partition int) {
 	p := &w.places[partition]
-	p.offered[0] = ConsumerRecord{} // mutation: frees the payload
-	p.offered = p.offered[1:]
+	if w.shelved.offeredCount(partition) > 0 { // mutation: the cases for mutants have no files
+		p.offered[0] = w.shelved.takeOffered(partition) // mutation: as above
+	} else {
+		p.offered[0] = ConsumerRecord{} // mutation: frees the payload
+		p.offered = p.offered[1:]
+	}
 	p.letters--
 	w.suspectLetters &^= bit(partition) // mutation: the cases for mutants run in one process
 	if len(p.offered) == 0 {

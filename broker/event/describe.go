@@ -91,8 +91,7 @@ func (b *Broker) Describe(topic string) (TopicDescription, error) {
 func (t *topicState) describe() TopicDescription {
 	d := TopicDescription{Partitions: make([]PartitionDescription, len(t.partitions))}
 	for i := range t.partitions {
-		log := &t.partitions[i].log
-		d.Partitions[i] = PartitionDescription{log.Base(), log.Next(), log.Len()}
+		d.Partitions[i] = PartitionDescription{t.earliest(i), t.partitions[i].log.Next(), t.retained(i)}
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.groups)) {
 		d.Groups = append(d.Groups, t.describeGroup(t.groups[name]))
@@ -121,9 +120,10 @@ func (t *topicState) describeGroup(g *group) GroupDescription {
 // describe sets the fields that only workers change.
 func (w *work) describe(p *GroupPartition, partition int) {
 	place := &w.places[partition]
-	p.Lag += len(place.offered)
+	offered := len(place.offered) + w.shelved.offeredCount(partition) // mutation: the cases for mutants have no files
+	p.Lag += offered
 	p.Attempts = place.failures
-	p.DeadLetters = place.letters - len(place.offered)
+	p.DeadLetters = place.letters - offered
 	if p.InFlight && w.numbered&bit(partition) != 0 {
 		p.Since = time.UnixMilli(place.since)
 	}

@@ -9,6 +9,8 @@ import (
 // A partition is a bounded log that counts the groups at each offset; a group is
 // at its committed offset. Because of the counts, an ack finds out whether it
 // frees the earliest record without looking at the other groups (EB-14).
+//
+// In a file, the log has only the newest records; see topicState.shelved. Groups before them are not counted.
 type partition struct {
 	log   offsetlog.Log[entry]
 	atEnd []*group // groups that have acknowledged every record, in any order
@@ -33,7 +35,9 @@ func (p *partition) addGroup(g *group, offset int64, mask uint64) {
 		return
 	}
 	g.ready |= mask
-	p.log.At(offset).groups++
+	if p.log.Has(offset) { // mutation: the cases for mutants have no files
+		p.log.At(offset).groups++
+	}
 }
 
 // removeGroup undoes addGroup. offset is the committed offset of the group.
@@ -43,7 +47,9 @@ func (p *partition) removeGroup(g *group, offset int64) {
 		p.atEnd = slices.Delete(p.atEnd, i, i+1)
 		return
 	}
-	p.log.At(offset).groups--
+	if p.log.Has(offset) { // mutation: the cases for mutants have no files
+		p.log.At(offset).groups--
+	}
 }
 
 // isPassed reports whether every group has acknowledged the earliest record.

@@ -248,7 +248,7 @@ func (t *topicState) fullError(partition int) error {
 		partition, name = 0, "every partition"
 	}
 	behind := "no group has joined, so it keeps all records"
-	base := t.partitions[partition].log.Base()
+	base := t.earliest(partition)
 	for _, group := range slices.Sorted(maps.Keys(t.groups)) {
 		if t.groups[group].committed[partition] == base {
 			behind = fmt.Sprintf("group %q has not acknowledged offset %d of partition %d", group, base, partition)

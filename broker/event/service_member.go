@@ -49,7 +49,7 @@ func (b *Broker) NewService(topic, group string, o service.Options) (s *service.
 	}
 	o.Member = nil // the C interface passes strings whose memory is reused
 	m := &serviceMember{broker: b, topic: strings.Clone(topic), group: strings.Clone(group), name: strings.Clone(name), rules: rules}
-	return service.New(m, service.Group{Broker: b, Topic: m.topic, Name: m.group, Connected: b.remote != nil}, o), b.maxRecord(), nil
+	return service.New(m, service.Group{Broker: b, Topic: m.topic, Name: m.group, Home: b.home()}, o), b.maxRecord(), nil
 }
 
 // A serviceMember is a [service.Member].

@@ -83,7 +83,7 @@ func (s *Service) take(done Settlement, timeout, slice time.Duration) (Record, S
 func (s *Service) stepAfter(err error, timeout time.Duration) Step {
 	switch outage := remote.IsOutage(err); {
 	case outage && timeout == Forever:
-		return Step{Entry: s.warning("waiting for the cluster", slog.Any("error", err))}
+		return Step{Entry: s.warning("waiting for the "+s.group.Home, slog.Any("error", err))}
 	case outage || s.options.Loop && !errors.Is(err, broker.ErrClosed):
 		return Step{End: true, Err: err}
 	}

@@ -26,7 +26,7 @@ import (
 type Group struct {
 	Broker      any // a pointer
 	Topic, Name string
-	Connected   bool // the broker is a connection, and others may lead to the same group
+	Home        string // "file" or "cluster" if the broker is a connection; others may then lead to the same group
 }
 
 // A Service is the state of a service or a loop. It runs, then it stops (it takes no more records), then

@@ -24,7 +24,7 @@ var families = struct {
 
 // family returns the same for all groups that may be one.
 func (g Group) family() Group {
-	if g.Connected {
+	if g.Home != "" {
 		g.Broker = nil
 	}
 	return g

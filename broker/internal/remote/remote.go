@@ -1,6 +1,7 @@
 // Package remote is the border between the brokers and package cluster. A connected broker hands
 // its calls to a [Client]. The cluster takes them to the [Machine] of every replica, exactly once
-// and in the same order, without knowing what they mean.
+// and in the same order, without knowing what they mean. Package file does the same with the
+// [FileMachine] of every process.
 package remote
 
 import (
@@ -18,7 +19,7 @@ import (
 // context makes an outcome unknown only if the cluster is in trouble.
 const Grace = 2 * time.Second
 
-// A Client is a connection to a cluster, at the level [codec.Latest]. Any number of goroutines may use it.
+// A Client is a connection to a cluster or a file, at the level [codec.Latest]. Any number of goroutines may use it.
 type Client interface {
 	// Call returns the value or the error of [Machine.Apply], or an error of the connection. With
 	// keepTrying, the client goes on trying after Call has given up.
@@ -122,7 +123,7 @@ func (e *Error) Unwrap() error {
 // ErrMalformed is the result of a call that no client of its level makes.
 var ErrMalformed = &broker.ArgumentError{Argument: "call", Reason: "is malformed"}
 
-// IsOutage reports whether a call failed because the cluster did not answer.
+// IsOutage reports whether a call failed because the cluster did not answer, or the file stayed locked.
 func IsOutage(err error) bool {
 	return errors.Is(err, broker.ErrUnreachable) || errors.Is(err, broker.ErrTimedOut) || errors.Is(err, broker.ErrUnknownOutcome)
 }

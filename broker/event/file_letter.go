@@ -1,0 +1,214 @@
+package event
+
+// mutation: the cases for mutants have no files
+import (
+	"encoding/binary"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// shelvedLetters are the dead letters of a group that are in the blocks of a file. All methods but
+// takeOffered accept nil.
+type shelvedLetters struct {
+	lettersImage
+	shelf remote.Shelf
+}
+
+type lettersImage struct {
+	Dead    []letterBlock // they come before those of work.dead
+	Offered map[int]*pile // by partition: they come after the first of place.offered, and before the others
+	Bytes   int           // that all of them count for the budget
+}
+
+type letterBlock struct {
+	remote.Block
+	Count     int
+	Low, High int64  // the range of its delivery numbers
+	Left      int    // number of letters that are not removed
+	Removed   []byte // a bit for each letter; empty if none is removed
+}
+
+// In a block, a dead letter is the 64-bit number of its delivery, one byte for its level, and a letterItem.
+type letterItem struct {
+	Record ConsumerRecord
+	Cause  causeImage
+}
+
+const (
+	deliveryBytes   = 8
+	letterItemBytes = 128 // that a letter takes at most beside its texts
+)
+
+func (l *letterItem) appendItem(dst []byte, level codec.Level) []byte {
+	return level.Append(append(binary.LittleEndian.AppendUint64(dst, uint64(l.Record.Delivery)), byte(level)), l)
+}
+
+func deliveryOf(item string) int64 {
+	return int64(binary.LittleEndian.Uint64([]byte(item[:deliveryBytes])))
+}
+
+func readLetter(item string) Failure {
+	var l letterItem
+	err := codec.Level(item[deliveryBytes]).Decode([]byte(item[deliveryBytes+1:]), &l)
+	return must(Failure{l.Record, l.Cause.Reason, l.Cause.Member, time.UnixMilli(l.Cause.Time)}, err)
+}
+
+func letterError(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%w; that part has dead letters", err)
+}
+
+// each calls do with the letters that are not removed.
+func (b *letterBlock) each(from remote.Shelf, do func(i int, item string)) {
+	data, err := from.Get(b.Block)
+	content := items{must(data, letterError(err)), b.Count}
+	for i := range b.Count {
+		if len(b.Removed) == 0 || b.Removed[i/8]&(1<<(i%8)) == 0 {
+			do(i, content.at(i))
+		}
+	}
+}
+
+func (s *shelvedLetters) bytes() int {
+	if s == nil {
+		return 0
+	}
+	return s.Bytes
+}
+
+// all is [letterList.all]. The numbers of the letters are below those of a letterList.
+func (s *shelvedLetters) all() (letters []*listedLetter) {
+	if s == nil {
+		return nil
+	}
+	for i := range s.Dead {
+		s.Dead[i].each(s.shelf, func(_ int, item string) {
+			letters = append(letters, &listedLetter{readLetter(item), math.MinInt64 + int64(len(letters))})
+		})
+	}
+	return letters
+}
+
+// remove is [letterList.remove]. It writes nothing, so it also works on a full disk.
+func (s *shelvedLetters) remove(deliveries []int64) (removed []*listedLetter) {
+	if s == nil {
+		return nil
+	}
+	deliveries = slices.Sorted(slices.Values(deliveries))
+	for k := range s.Dead {
+		b := &s.Dead[k]
+		if first, _ := slices.BinarySearch(deliveries, b.Low); first == len(deliveries) || deliveries[first] > b.High {
+			continue
+		}
+		b.each(s.shelf, func(i int, item string) {
+			if _, found := slices.BinarySearch(deliveries, deliveryOf(item)); found {
+				letter := &listedLetter{Failure: readLetter(item)}
+				removed, s.Bytes = append(removed, letter), s.Bytes-letterSize(&letter.Record)
+				b.remove(i)
+			}
+		})
+	}
+	s.Dead = slices.DeleteFunc(s.Dead, func(b letterBlock) bool { return b.Left == 0 })
+	return removed
+}
+
+func (b *letterBlock) remove(i int) {
+	if len(b.Removed) == 0 {
+		b.Removed = make([]byte, (b.Count+7)/8)
+	}
+	b.Removed[i/8] |= 1 << (i % 8)
+	b.Left--
+}
+
+func (s *shelvedLetters) offeredCount(partition int) int {
+	if s == nil || s.Offered[partition] == nil {
+		return 0
+	}
+	return s.Offered[partition].len()
+}
+
+func (s *shelvedLetters) takeOffered(partition int) ConsumerRecord {
+	p := s.Offered[partition]
+	item, err := p.at(s.shelf, p.First)
+	letter := readLetter(must(item, letterError(err))).Record
+	p.dropBefore(p.First + 1)
+	s.Bytes -= letterSize(&letter)
+	return letter
+}
+
+func (s *shelvedLetters) stored() (bytes int64) {
+	if s == nil {
+		return 0
+	}
+	for i := range s.Dead {
+		bytes += s.Dead[i].Size
+	}
+	for _, p := range s.Offered {
+		bytes += p.stored()
+	}
+	return bytes
+}
+
+// extend moves the letters of the group's image into blocks, except the first that each partition offers
+// again. It returns them together with s, which it does not change, or nil if there are none.
+func (s *shelvedLetters) extend(g *groupImage, to *packer, level codec.Level) *lettersImage {
+	if s == nil {
+		s = &shelvedLetters{}
+	}
+	made := &lettersImage{s.extendDead(g, to, level), map[int]*pile{}, s.Bytes}
+	for i := range g.Dead {
+		made.Bytes += letterSize(&g.Dead[i])
+	}
+	g.Dead, g.Causes = nil, nil
+	for i := range g.Places {
+		old, offered := s.Offered[i], g.Places[i].Offered
+		if len(offered)+s.offeredCount(i) < 2 {
+			continue
+		} else if old == nil {
+			old = &pile{}
+		}
+		made.Offered[i] = new(old.extend(s.shelf, to, len(offered)-1, func(dst []byte, k int) []byte {
+			made.Bytes += letterSize(&offered[k+1])
+			return (&letterItem{Record: offered[k+1]}).appendItem(dst, level)
+		}))
+		g.Places[i].Offered = offered[:1]
+	}
+	if made.Bytes == 0 {
+		return nil
+	}
+	return made
+}
+
+func (s *shelvedLetters) extendDead(g *groupImage, to *packer, level codec.Level) (blocks []letterBlock) {
+	kept, continued := s.Dead, []string(nil)
+	if last := len(kept) - 1; len(g.Dead) > 0 && last >= 0 && to.continues(s.shelf, kept[last].Block) {
+		kept[last].each(s.shelf, func(_ int, item string) { continued = append(continued, item) })
+		kept = kept[:last]
+	}
+	for _, b := range kept {
+		b.Block = must(to.to.Keep(b.Block))
+		blocks = append(blocks, b)
+	}
+	low, high, count := int64(math.MaxInt64), int64(0), len(continued)+len(g.Dead)
+	for i := range count {
+		var delivery int64
+		if i < len(continued) {
+			delivery, to.data = deliveryOf(continued[i]), append(to.data, continued[i]...)
+		} else {
+			letter := g.Dead[i-len(continued)]
+			delivery, to.data = letter.Delivery, (&letterItem{letter, g.Causes[letter.Delivery]}).appendItem(to.data, level)
+		}
+		if low, high = min(low, delivery), max(high, delivery); to.add() || i == count-1 {
+			b, n := to.put()
+			blocks, low, high = append(blocks, letterBlock{b, n, low, high, n, nil}), math.MaxInt64, 0
+		}
+	}
+	return blocks
+}

@@ -1,0 +1,51 @@
+package event
+
+// mutation: the cases for mutants have no files
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// In a block, a record is the 32-bit length of its attributes, and its text. Its number is its offset.
+const (
+	attributesLengthBytes = 4
+	recordItemBytes       = attributesLengthBytes + itemEndBytes // that a record takes beside its text
+)
+
+func (r recordImage) appendItem(dst []byte) []byte {
+	return append(binary.LittleEndian.AppendUint32(dst, uint32(r.Attributes)), r.Text...)
+}
+
+func (t *topicState) shelvedRecord(partition int, offset int64) *entry {
+	item, err := t.shelved[partition].at(t.machine.shelf, offset)
+	if err != nil {
+		err = fmt.Errorf("%w; a seek to offset %d of partition %d of topic %q skips these records", err, t.shelved[partition].blockOf(offset).end(), partition, t.name)
+	}
+	item = must(item, err)
+	return &entry{text: item[attributesLengthBytes:], attributes: int32(readUint32(item))}
+}
+
+// trimShelved removes the shelved records that every group has acknowledged, and reports whether some
+// remain. It reads blocks only to count bytes for a budget.
+func (t *topicState) trimShelved(partition int) bool {
+	p := &t.shelved[partition]
+	passed := p.End
+	for _, g := range t.groups {
+		if passed = min(passed, g.committed[partition]); passed == p.First {
+			return p.len() > 0
+		}
+	}
+	for t.budget != nil && p.First < passed {
+		if b := &p.Blocks[0]; b.First == p.First && b.end() <= passed {
+			t.count(-int(b.Size) - (broker.RecordBytes-recordItemBytes)*b.Count)
+			p.dropBefore(b.end())
+		} else {
+			t.count(-t.shelvedRecord(partition, p.First).size())
+			p.dropBefore(p.First + 1)
+		}
+	}
+	p.dropBefore(passed)
+	return p.len() > 0
+}

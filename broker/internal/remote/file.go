@@ -1,0 +1,78 @@
+package remote
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// A FileMachine is the broker in a file, as one process sees it. It is as deterministic as a [Machine].
+// Its older records and dead letters stay in the blocks of a [Shelf].
+//
+// A method that needs the shelf may panic with a [ShelfError]. The machine is then unusable.
+type FileMachine interface {
+	// Try is [Machine.Apply], but a call without an effect leaves no trace, so it needs no entry.
+	Try(e Entry) (Result, Effect)
+	// Replay carries out a call that has had an effect.
+	Replay(e Entry)
+	// End ends the entry's session. If lost is true, that counts like the end of a lease.
+	End(e Entry, lost bool) Effect
+	// Watch is [Machine.Watch].
+	Watch(level codec.Level, condition []byte) (due func() int64)
+	// Stored returns the size of the blocks in use.
+	Stored() int64
+	// Unsaved returns at most how many bytes of new records and dead letters Save writes.
+	Unsaved() int64
+	// Save puts the records and dead letters that are in memory into blocks, and returns the rest of the
+	// state. The machine stays as it was.
+	Save(level codec.Level, to Saver) ([]byte, error)
+}
+
+// An Entry is a call with everything on which its result depends.
+type Entry struct {
+	Session Session
+	Time    time.Time
+	Level   codec.Level
+	Cramped bool // the disk has no room for a dead letter
+	Call    []byte
+
+	Undoable bool // the result needs its Undo; this is not stored
+}
+
+// An Effect says what a call has done to a [FileMachine].
+type Effect int
+
+// The effects.
+const (
+	Nothing Effect = iota
+	Took           // it has only taken records, which a crash would give back anyway
+	Changed
+	Buried // it has made dead letters
+	Added  // it has added records, or has offered dead letters again
+)
+
+// A Block is a part of a file that never changes while a state refers to it.
+type Block struct {
+	Offset, Size int64
+	Sum          uint64
+}
+
+// A Shelf returns the content of blocks.
+type Shelf interface {
+	Get(Block) (string, error)
+}
+
+// A Saver writes the blocks of a new state.
+type Saver interface {
+	// Put writes a new block.
+	Put(data []byte) (Block, error)
+	// Keep tells that the new state needs an old block, and returns where the block is now.
+	Keep(Block) (Block, error)
+	// Sizes returns the size at which a block is complete, and the size below which an old block
+	// should be written anew together with the items after it.
+	Sizes() (complete, small int64)
+}
+
+// A ShelfError is the panic with which a call ends if its [Shelf] or [Saver] fails. Otherwise every
+// step of a broker in memory would have to return an error.
+type ShelfError struct{ Err error }
