@@ -19,7 +19,6 @@
 package file
 
 import (
-	"errors"
 	"log/slog"
 	"time"
 
@@ -75,5 +74,9 @@ var (
 //   - [broker.ErrInUse] if another process uses the file with another lock file;
 //   - [broker.ErrTimedOut], [broker.ErrDiskFull] or [broker.ErrStorage], like every call.
 func Open(path string, o Options) (*event.Broker, error) {
-	return nil, errors.ErrUnsupported
+	c, err := open(path, o, newTuning())
+	if err != nil {
+		return nil, err
+	}
+	return event.NewRemote(c, c.settings.Limits), nil
 }

@@ -1,0 +1,112 @@
+package file
+
+import (
+	"math"
+	"sync/atomic"
+	"time"
+	"unsafe"
+)
+
+// boardMagic also stands for the layout of the board and the rules of its locks.
+const boardMagic = 0x316b636f6c2d6265 // "eb-lock1"
+
+// A board is the page of PATH-lock that all processes share. It holds nothing of value: the first process
+// that opens the file fills it anew. Only the holder of the write lock changes the fields down to bases.
+type board struct {
+	magic     atomic.Uint64
+	token     atomic.Int64  // names the lock that all connections with this board share
+	id, inode atomic.Uint64 // of the file
+
+	size              atomic.Int64 // of the file
+	end               atomic.Int64 // position after the last frame; to store it commits a call
+	wanted            atomic.Int64 // position after the last change by a connection with Options.Sync
+	anchoring, anchor atomic.Int64 // the ends in the two copies of the anchor
+	bases             [2]struct{ offset, size, sum, room, start atomic.Int64 }
+
+	synced  atomic.Int64  // position up to which the disk has the calls
+	reaped  atomic.Int64  // when a process last looked for dead ones, in nanoseconds since 1970
+	writer  atomic.Uint64 // the write lock: 0, or a process id in the upper half, a session, and perhaps contended
+	syncs   atomic.Uint32 // odd while a process syncs for all
+	failed  atomic.Uint32 // 1 after a failed sync
+	bell    atomic.Uint32 // counts the times that sleepers were woken
+	sleeper atomic.Uint32 // who sleeps until the next change: 0, a session, or several
+}
+
+const (
+	contended = 1 << 31 // other processes may wait for the write lock
+	several   = math.MaxUint32
+)
+
+// position returns the end of the calls, and the base to which it belongs. It needs no lock.
+func (b *board) position() (found base, end int64) {
+	for {
+		end = b.end.Load()
+		s := &b.bases[b.current(end)]
+		found.Checkpoint.Offset, found.Checkpoint.Size, found.Checkpoint.Sum = s.offset.Load(), s.size.Load(), uint64(s.sum.Load())
+		found.Start, found.Room = s.start.Load(), s.room.Load()
+		if b.end.Load() == end {
+			return found, end
+		}
+	}
+}
+
+// current returns the index of the latest base that begins at or before the position.
+func (b *board) current(position int64) int {
+	if first, second := b.bases[0].start.Load(), b.bases[1].start.Load(); first > position || first < second && second <= position {
+		return 1
+	}
+	return 0
+}
+
+// prepare adds a base, which counts as soon as the end reaches its start.
+func (b *board) prepare(next base) {
+	s := &b.bases[1-b.current(b.end.Load())]
+	s.start.Store(math.MaxInt64)
+	s.offset.Store(next.Checkpoint.Offset)
+	s.size.Store(next.Checkpoint.Size)
+	s.sum.Store(int64(next.Checkpoint.Sum))
+	s.room.Store(next.Room)
+	s.start.Store(next.Start)
+}
+
+// writerWord returns the half of the write lock that has the session.
+func (b *board) writerWord() *atomic.Uint32 {
+	halves, probe := (*[2]atomic.Uint32)(unsafe.Pointer(&b.writer)), uint64(1)
+	if *(*byte)(unsafe.Pointer(&probe)) == 1 { // little-endian
+		return &halves[0]
+	}
+	return &halves[1]
+}
+
+// listen makes the next change by another connection end a wait for the bell, which it returns.
+func (b *board) listen(session uint32) uint32 {
+	bell := b.bell.Load()
+	if !b.sleeper.CompareAndSwap(0, session) && b.sleeper.Load() != session {
+		b.sleeper.Store(several)
+	}
+	return bell
+}
+
+// ring wakes the other connections that listen.
+func (b *board) ring(session uint32, s system) {
+	if sleeper := b.sleeper.Load(); sleeper != 0 && sleeper != session {
+		b.wake(s)
+	}
+}
+
+// wake wakes all connections that listen.
+func (b *board) wake(s system) {
+	b.sleeper.Store(0)
+	b.bell.Add(1)
+	s.wake(&b.bell, math.MaxInt32)
+}
+
+// isTimeToReap also copes with a clock that was set back.
+func (b *board) isTimeToReap(now time.Time) bool {
+	return time.Duration(now.UnixNano()-b.reaped.Load()).Abs() >= checkInterval/2
+}
+
+func raise(v *atomic.Int64, to int64) {
+	for old := v.Load(); old < to && !v.CompareAndSwap(old, to); old = v.Load() {
+	}
+}

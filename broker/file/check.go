@@ -1,0 +1,110 @@
+package file
+
+import (
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// checkInterval is how often a connection that is in use looks for dead processes, and at its file.
+const checkInterval = 100 * time.Millisecond
+
+func (c *client) lockFileError() error {
+	return finalError{storageError(c.path, "another program has changed its lock file while it was open")}
+}
+
+func (c *client) syncError() error {
+	return finalError{storageError(c.path, "a sync has failed, so it is unknown what the disk has; close the file in all processes")}
+}
+
+func (c *client) checkBoard() error {
+	switch {
+	case c.board.token.Load() != c.token:
+		return c.lockFileError()
+	case c.board.failed.Load() != 0:
+		return c.syncError()
+	}
+	return nil
+}
+
+// checkFile is inspect, unless that has just succeeded.
+func (c *client) checkFile(now time.Time) error {
+	if now.Sub(c.checked) < checkInterval {
+		return nil
+	}
+	err := c.inspect()
+	if err == nil {
+		c.checked = now
+	}
+	return err
+}
+
+// inspect fails if another program has taken the file away or has overwritten it. Only with the write lock is that
+// certain. It succeeds if the system does not tell, for example because the process has given up the permission to look.
+func (c *client) inspect() error {
+	size, end := c.board.size.Load(), c.board.anchor.Load()
+	named, err := os.Stat(c.absolute)
+	switch {
+	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
+		return finalError{storageError(c.path, "the file was deleted or renamed while it was open")}
+	case err == nil && !os.SameFile(named, c.info):
+		return finalError{storageError(c.path, "the file was replaced while it was open")}
+	case err == nil && named.Size() < size:
+		return finalError{storageError(c.path, "the file was truncated or overwritten while it was open")}
+	}
+	anchors, err := c.store.readAnchors()
+	if errors.Is(err, broker.ErrStorage) {
+		return err
+	}
+	if err != nil || anchors[0].ID != c.id || anchors[0].End < end {
+		return finalError{storageError(c.path, "the file was overwritten while it was open")}
+	}
+	return nil
+}
+
+// refresh is what [client.locked] and [client.prepare] do, but it needs the write lock only if a process has died.
+// If it fails, they must decide.
+func (c *client) refresh(now time.Time) error {
+	if err := c.checkFile(now); err != nil {
+		return err
+	}
+	if err := c.catchUp(); err != nil || !c.board.isTimeToReap(now) {
+		return err
+	}
+	for session := range c.view.saved.Sessions {
+		if c.isDead(session) {
+			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // looking must also work while the file is busy
+			return c.catchUp()
+		}
+	}
+	c.board.reaped.Store(now.UnixNano())
+	return nil
+}
+
+func (c *client) isDead(session remote.Session) bool {
+	return session != remote.Session(c.session) && c.system.probe(int64(session)) == free
+}
+
+// endSessions ends the chosen sessions like the end of a lease. It needs the write lock.
+func (c *client) endSessions(chosen func(remote.Session) bool) error {
+	level := c.view.level // not the latest, because a newer version that only looks must not shut out older ones
+	for _, session := range slices.Sorted(maps.Keys(c.view.saved.Sessions)) {
+		if !chosen(session) {
+			continue
+		}
+		if _, _, err := c.change(&entry{lossFrame, remote.Entry{Session: session, Time: time.Now(), Level: level}}); err != nil {
+			return err
+		}
+		if session != remote.Session(c.session) {
+			c.system.unlock(int64(session), true)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,178 @@
+package file
+
+import (
+	"bytes"
+	"errors"
+	"math"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A checkpoint is the whole state at one position. It is stored as one byte for its level, and its fields.
+type checkpoint struct {
+	Start    int64 // as in its base
+	Settings settings
+	Sessions map[remote.Session]bool // that have made a change, and have not ended
+	Used     space                   // by the blocks of the state
+	Retired  []retired
+	Added    []remote.Block // that were written with this checkpoint
+	State    []byte         // of the machine
+}
+
+// A retired space belongs to earlier checkpoints. It is free when the anchor has reached the position Since;
+// until then, a loss of power may lead back to them.
+type retired struct {
+	Since int64
+	Space space
+}
+
+func (s *store) readCheckpoint(b base) (saved checkpoint, level codec.Level, err error) {
+	data, err := s.readBlock(b.Checkpoint)
+	if err != nil {
+		return saved, 0, err
+	}
+	if len(data) > 0 {
+		level = codec.Level(data[0])
+	}
+	if level > codec.Latest {
+		return saved, 0, newerError(s.path, "level", int(level), int(codec.Latest))
+	}
+	if level < firstLevel || level.Decode(data[1:], &saved) != nil || saved.Start != b.Start {
+		return saved, 0, damagedError(s.path, "the checkpoint at byte %d is malformed", b.Checkpoint.Offset)
+	}
+	return saved, level, nil
+}
+
+// A saver writes a checkpoint and its blocks into free space. It is a [remote.Saver].
+type saver struct {
+	store  *store
+	tuning *tuning
+	free   space
+	kept   []retired        // the retired spaces of the old checkpoint that are not free
+	size   int64            // of the file
+	grown  func(size int64) // may be nil
+
+	source   *store // has the old blocks; if it is not store, all are copied
+	thrifty  bool   // write nothing that can wait, because the disk is full
+	moveFrom int64  // blocks from this offset on should move towards the beginning
+	moveLeft int64  // bytes that may still move
+
+	used  []extent
+	added []remote.Block
+}
+
+// grow makes the free extent at the end of the file this large.
+func (s *saver) grow(size int64) error {
+	wanted := s.size + size - s.free.tail(s.size)
+	end, err := s.store.fill(s.size, (wanted+s.tuning.step-1)/s.tuning.step*s.tuning.step)
+	s.free, s.size = newSpace(append(s.free, extent{s.size, end - s.size})), end
+	if s.grown != nil {
+		s.grown(end)
+	}
+	if end >= wanted && errors.Is(err, broker.ErrDiskFull) {
+		return nil
+	}
+	return err
+}
+
+func (s *saver) allocate(size int64) (int64, error) {
+	offset, found := s.free.take(size, math.MaxInt64)
+	if found {
+		return offset, nil
+	}
+	if err := s.grow(size); err != nil {
+		return 0, err
+	}
+	offset, _ = s.free.take(size, math.MaxInt64)
+	return offset, nil
+}
+
+func (s *saver) Put(data []byte) (remote.Block, error) {
+	offset, err := s.allocate(int64(len(data)))
+	if err != nil {
+		return remote.Block{}, err
+	}
+	b, err := s.store.writeBlock(data, offset)
+	s.used, s.added = append(s.used, extent{b.Offset, b.Size}), append(s.added, b)
+	return b, err
+}
+
+func (s *saver) Keep(b remote.Block) (remote.Block, error) {
+	if s.source != s.store {
+		data, err := s.source.readBlock(b)
+		if err != nil {
+			return b, err
+		}
+		return s.Put(data)
+	}
+	var err error
+	if s.moveLeft > 0 && b.Offset >= s.moveFrom {
+		b, err = s.move(b)
+	}
+	s.used = append(s.used, extent{b.Offset, b.Size})
+	return b, err
+}
+
+// move leaves the block where it is if it is damaged, or if there is no room before it.
+func (s *saver) move(b remote.Block) (remote.Block, error) {
+	offset, found := s.free.take(b.Size, s.moveFrom)
+	if !found {
+		return b, nil
+	}
+	data, err := s.store.readBlock(b)
+	if errors.Is(err, broker.ErrDamaged) {
+		return b, nil
+	} else if err != nil {
+		return b, err
+	}
+	b.Offset, s.moveLeft = offset, s.moveLeft-b.Size
+	s.added = append(s.added, b)
+	return b, s.store.write(data, offset)
+}
+
+func (s *saver) Sizes() (complete, small int64) {
+	if s.thrifty {
+		return s.tuning.block, 0
+	}
+	return s.tuning.block, max(s.tuning.block/16, 128)
+}
+
+// save writes the state of the view, and returns the new base. No link or anchor names it yet.
+func (s *saver) save(v *view) (next base, err error) {
+	saved := checkpoint{Start: v.base.Start + v.base.Room, Settings: v.saved.Settings, Sessions: v.saved.Sessions}
+	if saved.State, err = v.machine.Save(v.level, s); err != nil {
+		return next, err
+	}
+	saved.Used = newSpace(s.used)
+	if s.source == s.store {
+		dropped := newSpace(append(v.saved.Used.without(saved.Used), v.base.extent()))
+		saved.Added, saved.Retired = s.added, append(slices.Clip(s.kept), retired{saved.Start, dropped})
+	}
+	data := bytes.NewBuffer([]byte{byte(v.level)})
+	if err := v.level.Write(data, &saved); err != nil {
+		return next, err
+	}
+	return s.place(data.Bytes(), saved.Start)
+}
+
+// place writes a checkpoint with an empty journal. On a full disk, the journal gets less room.
+func (s *saver) place(data []byte, start int64) (next base, err error) {
+	size := int64(len(data))
+	next = base{Start: start, Room: s.tuning.roomFor(size)}
+	offset, err := s.allocate(size + next.Room)
+	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.thrifty && left >= linkSize+frameHead {
+		next.Room = left
+		offset, err = s.allocate(size + left)
+	}
+	if err != nil {
+		return next, err
+	}
+	if next.Checkpoint, err = s.store.writeBlock(data, offset); err != nil {
+		return next, err
+	}
+	j := newJournal(s.store, next)
+	return next, j.mark()
+}

@@ -1,0 +1,332 @@
+package file
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const (
+	defaultTimeout = 30 * time.Second
+	retryInterval  = 10 * time.Millisecond // between two attempts of a call while the file is busy
+)
+
+// A client is a connection to a file, and a [remote.Client]. For a call, it takes the write lock, applies the calls
+// of the other connections to its own view, applies its own call, and appends it to the journal.
+//
+// The order of locks is mu, the write lock, syncing. Methods without a word about it need mu.
+type client struct {
+	// These fields never change after open.
+	path, absolute string // as the user gave it, and without links
+	options        Options
+	tuning         tuning
+	settings       settings
+	file, lockFile *os.File
+	info           fs.FileInfo // of file
+	store          *store
+	system         system
+	page           []byte // the mapping of the board
+	board          *board
+	id             uint64 // of the file
+	token          int64  // of the board
+	session        uint32
+
+	closing context.Context // ends when Close begins; canceled under mu
+	close   context.CancelFunc
+	once    sync.Once      // of Close
+	users   sync.WaitGroup // goroutines that use the board or the file without mu
+
+	written, crowded signal // for keepUp: there is something to sync; that should happen at once
+	disk             disk
+	backup           sync.Mutex  // one backup at a time
+	pinned           atomic.Bool // a backup of this connection reads the file
+
+	mu       sync.Mutex
+	failure  error // why the connection has ended, or nil
+	view     *view // nil if it must be loaded again
+	blocks   cache
+	spare    spare
+	checked  time.Time // when the file was last found in its place
+	stuck    stuck
+	wrote    bool     // ever
+	pending  [][]byte // calls that come before all others, although their callers are gone
+	watchers watchers
+}
+
+// A signal wakes a goroutine, now or when it waits the next time.
+type signal chan struct{}
+
+func (s signal) raise() {
+	select {
+	case s <- struct{}{}:
+	default:
+	}
+}
+
+func newClient(path string, o Options, t tuning) *client {
+	c := &client{path: path, options: o, tuning: t, written: make(signal, 1), crowded: make(signal, 1)}
+	c.closing, c.close = context.WithCancel(context.Background())
+	return c
+}
+
+// Call needs no lock.
+func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
+	var result remote.Result
+	var effect remote.Effect
+	var wanted int64 // position that the disk must have before the result may be seen
+	err := c.repeat(ctx, func() (err error) {
+		if c.closing.Err() != nil {
+			return broker.ErrClosed
+		}
+		if result, effect, err = c.call(call); err == nil && c.options.Sync {
+			if position := min(c.board.wanted.Load(), c.board.end.Load()); position > c.board.synced.Load() {
+				wanted = position
+				c.users.Add(1)
+			}
+		}
+		return err
+	})
+	if wanted != 0 {
+		defer c.users.Done()
+		if err = c.awaitDisk(wanted); err != nil && effect != remote.Nothing {
+			return nil, unknownOutcome("the disk may lack the call", err)
+		}
+	}
+	switch {
+	case err == nil && result.Error != nil:
+		return nil, result.Error
+	case keepTrying && (errors.Is(err, broker.ErrTimedOut) || errors.Is(err, broker.ErrDiskFull)):
+		return nil, c.postpone(call, err)
+	}
+	return result.Value, err
+}
+
+// unknownOutcome keeps only the text of the cause, because its kind would say that nothing has happened.
+func unknownOutcome(what string, cause error) error {
+	return fmt.Errorf("%w: %s (%s)", broker.ErrUnknownOutcome, what, cause.Error())
+}
+
+func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, err error) {
+	e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: time.Now(), Level: codec.Latest, Call: call}}
+	if event.IsQuery(call) && len(c.pending) == 0 {
+		err := c.recovering(func() error {
+			if err := c.refresh(e.Time); err != nil {
+				return err
+			}
+			result, _ = c.view.apply(&e)
+			return nil
+		})
+		if err == nil { // otherwise the space may have been reused meanwhile, which the lock prevents
+			return result, remote.Nothing, nil
+		}
+	}
+	err = c.locked(func() (err error) {
+		e.Time = time.Now()
+		if err := c.prepare(e.Time); err != nil {
+			return err
+		}
+		result, effect, err = c.change(&e)
+		return err
+	})
+	return result, effect, err
+}
+
+// prepare does what comes before a call. It needs the write lock.
+func (c *client) prepare(now time.Time) error {
+	if err := c.checkFile(now); err != nil {
+		return err
+	}
+	if c.board.isTimeToReap(now) {
+		c.board.reaped.Store(now.UnixNano())
+		if err := c.endSessions(c.isDead); err != nil && !errors.Is(err, broker.ErrDiskFull) {
+			return err
+		}
+	}
+	for len(c.pending) > 0 {
+		e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: codec.Latest, Call: c.pending[0], Undoable: true}}
+		result, _, err := c.change(&e)
+		if err != nil && (isFinal(err) || !errors.Is(err, broker.ErrDamaged)) {
+			return err
+		}
+		if c.pending[0] = result.Undo; result.Undo == nil { // nobody handles what the call has taken
+			c.pending = c.pending[1:]
+		}
+	}
+	return nil
+}
+
+// postpone makes a call as soon as that is possible. It needs no lock.
+func (c *client) postpone(call []byte, cause error) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closing.Err() != nil {
+		return broker.ErrClosed
+	}
+	if c.pending = append(c.pending, call); len(c.pending) == 1 {
+		c.users.Go(func() {
+			for left := true; left && c.pause(retryInterval); {
+				_ = c.attempt(func() error {
+					err := c.locked(func() error { return c.prepare(time.Now()) })
+					left = len(c.pending) > 0
+					return err
+				})
+				left = left && c.ended() == nil
+			}
+		})
+	}
+	return unknownOutcome("the call may still take effect", cause)
+}
+
+// pause waits, and returns false if the connection is closed first. It needs no lock.
+func (c *client) pause(d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-c.closing.Done():
+		return false
+	}
+}
+
+// ended returns why the connection has ended, or nil. It takes mu.
+func (c *client) ended() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.failure
+}
+
+// repeat makes attempts until the file is not busy. It gives up after the timeout, or [remote.Grace] after
+// the end of ctx. It takes mu.
+func (c *client) repeat(ctx context.Context, do func() error) error {
+	var deadline time.Time
+	for ended := ctx.Done(); ; {
+		err := c.attempt(do)
+		if !isBusy(err) {
+			return err
+		}
+		if deadline.IsZero() {
+			deadline = time.Now().Add(c.options.Timeout - patience)
+		}
+		if ended != nil && ctx.Err() != nil {
+			deadline, ended = time.Now().Add(min(time.Until(deadline), remote.Grace)), nil
+		}
+		if time.Until(deadline) <= 0 || !Sleep(retryInterval) {
+			return fmt.Errorf("%w: %q: %s", broker.ErrTimedOut, c.path, err.Error())
+		}
+	}
+}
+
+// attempt calls do with mu, unless the connection has ended. Afterwards it tells the watches.
+func (c *client) attempt(do func() error) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.failure != nil {
+		return c.failure
+	}
+	err := c.recovering(func() error {
+		if err := c.checkBoard(); err != nil {
+			return err
+		}
+		defer c.checkWatches()
+		return do()
+	})
+	if isFinal(err) {
+		return c.end(err)
+	}
+	return err
+}
+
+// recovering calls do, and turns a panic into an error. A machine panics if it cannot read a block, and the board
+// faults if another program truncates the lock file.
+func (c *client) recovering(do func() error) (err error) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		if p := recover(); p != nil {
+			c.view, err = nil, c.panicError(p)
+		}
+	}()
+	return do()
+}
+
+// panicError needs no lock.
+func (c *client) panicError(p any) error {
+	switch p := p.(type) {
+	case remote.ShelfError:
+		return p.Err
+	case interface{ Addr() uintptr }:
+		return c.lockFileError()
+	case runtime.Error: // the checksums are right, but the content is not
+		return finalError{damagedError(c.path, "its content is malformed: %s", p.Error())}
+	}
+	panic(p)
+}
+
+// end ends the connection for good, and returns the first reason. The other connections then remove its members.
+func (c *client) end(reason error) error {
+	if c.failure == nil {
+		c.failure, c.view, c.pending = reason, nil, nil
+		c.releaseLocks()
+		c.watchers.wakeAll()
+	}
+	return c.failure
+}
+
+// Close needs no lock.
+func (c *client) Close(ctx context.Context) {
+	c.once.Do(func() {
+		c.mu.Lock()
+		c.close()
+		c.watchers.wakeAll()
+		wrote := c.wrote || len(c.pending) > 0
+		c.mu.Unlock()
+		left := !wrote || c.leave(ctx) == nil
+		_ = guard(func() { c.board.wake(c.system) }) // ends the wait of listen
+		c.users.Wait()
+		if left && wrote {
+			c.finish(ctx)
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if left {
+			c.system.unlock(int64(c.session), true)
+		}
+		c.failure, c.view, c.blocks = broker.ErrClosed, nil, cache{}
+		c.release()
+	})
+}
+
+// leave ends the session, so that its deliveries count no attempt. It takes mu.
+func (c *client) leave(ctx context.Context) error {
+	return c.stepper(ctx)(func() error {
+		now := time.Now()
+		err := inOrder(func() error { return c.prepare(now) }, c.current)
+		if err == nil && c.view.saved.Sessions[remote.Session(c.session)] {
+			_, _, err = c.change(&entry{closeFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: c.view.level}})
+		}
+		return err
+	})
+}
+
+// guard calls a function that uses the board without mu, and reports whether the board was there.
+func guard(do func()) (ok bool) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		p := recover()
+		if _, isFault := p.(interface{ Addr() uintptr }); p != nil && !isFault {
+			panic(p)
+		}
+	}()
+	do()
+	return true
+}

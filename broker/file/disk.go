@@ -1,0 +1,124 @@
+package file
+
+import (
+	"math"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// takeOverAfter is how long a connection waits for the sync of another one, which may be stopped or dead.
+const takeOverAfter = 50 * time.Millisecond
+
+// A disk lets the calls of a connection share their syncs.
+type disk struct {
+	syncing sync.Mutex // Linux reports a failed write to only one sync of an open file
+
+	mu   sync.Mutex
+	step chan struct{} // closed when the goroutine that waits for all has made a step; nil if there is none
+}
+
+// The methods in this file need no lock.
+
+// awaitDisk returns when the disk has the calls up to this position. If it fails, the connection has ended.
+func (c *client) awaitDisk(position int64) (err error) {
+	ok := guard(func() {
+		for err == nil && c.board.synced.Load() < position {
+			err = c.disk.share(func() error { return c.syncForAll(position) })
+		}
+	})
+	if !ok {
+		err = c.lockFileError()
+	}
+	if err == nil {
+		return nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.end(err)
+}
+
+// share calls do, or waits for the end of another goroutine's do. To queue for a lock would hold up those whose
+// calls the disk has already.
+func (d *disk) share(do func() error) error {
+	d.mu.Lock()
+	if step := d.step; step != nil {
+		d.mu.Unlock()
+		<-step
+		return nil
+	}
+	step := make(chan struct{})
+	d.step = step
+	d.mu.Unlock()
+	defer func() {
+		d.mu.Lock()
+		d.step = nil
+		d.mu.Unlock()
+		close(step)
+	}()
+	return do()
+}
+
+// syncForAll is share for processes. The sync runs without the write lock, so the next one serves all calls
+// that are made meanwhile.
+func (c *client) syncForAll(position int64) error {
+	b := c.board
+	turn := b.syncs.Load()
+	for began := time.Now(); turn&1 == 1 && time.Since(began) < takeOverAfter; {
+		if c.system.wait(&b.syncs, turn, takeOverAfter); b.syncs.Load() != turn {
+			return nil
+		}
+	}
+	mine := (turn + 1) | 1
+	if b.synced.Load() >= position || !b.syncs.CompareAndSwap(turn, mine) {
+		return nil
+	}
+	defer c.system.wake(&b.syncs, math.MaxInt32)
+	defer b.syncs.CompareAndSwap(mine, mine+1)
+	return c.sync()
+}
+
+// sync gives the disk everything that was written before. A failure ends all connections, because the system
+// considers the bytes written, so a later sync would succeed without them.
+func (c *client) sync() error {
+	c.disk.syncing.Lock()
+	defer c.disk.syncing.Unlock()
+	end := c.board.end.Load()
+	if err := c.store.device.Sync(); err != nil {
+		c.board.failed.Store(1)
+		return finalError{storageError(c.path, "a sync has failed: "+err.Error())}
+	}
+	if err := c.checkBoard(); err != nil {
+		return err
+	}
+	raise(&c.board.synced, end)
+	return nil
+}
+
+// moveAnchor makes the anchor name the last call, which frees the retired spaces. A loss of power can tear only one of
+// its copies, and the other one is complete then. locked runs a step with the write lock.
+func (c *client) moveAnchor(locked func(step func() error) error) error {
+	b, a := c.board, anchor{ID: c.id}
+	if a.Base, a.End = b.position(); b.anchor.Load() >= a.End {
+		return nil
+	}
+	for which, end := range []*atomic.Int64{&b.anchoring, &b.anchor} {
+		if err := c.sync(); err != nil {
+			return err
+		}
+		err := locked(func() error {
+			if err := c.inspect(); err != nil || end.Load() >= a.End {
+				return err
+			}
+			err := c.store.writeAnchor(which, a)
+			if err == nil {
+				end.Store(a.End)
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package file
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strconv"
+	"syscall"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// A finalError ends the connection.
+type finalError struct{ error }
+
+func (e finalError) Unwrap() error { return e.error }
+
+func isFinal(err error) bool { _, found := errors.AsType[finalError](err); return found }
+
+// A busyError means that the call has done nothing, and should be repeated after a pause. It is the cause.
+type busyError string
+
+func (e busyError) Error() string { return string(e) }
+
+func isBusy(err error) bool { _, found := errors.AsType[busyError](err); return found }
+
+func damagedError(path, format string, arguments ...any) error {
+	return fmt.Errorf("%w: %q: %s", broker.ErrDamaged, path, fmt.Sprintf(format, arguments...))
+}
+
+func storageError(path, reason string) error {
+	return fmt.Errorf("%w: %q: %s", broker.ErrStorage, path, reason)
+}
+
+func invalidPath(path, reason string) error {
+	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
+}
+
+func newerError(path, what string, has, known int) error {
+	return finalError{invalidPath(path, fmt.Sprintf("was written by a newer version of the library: it has the %s %d, and this version knows %d", what, has, known))}
+}
+
+func isAny(err error, numbers ...syscall.Errno) bool {
+	return slices.ContainsFunc(numbers, func(n syscall.Errno) bool { return errors.Is(err, n) })
+}
+
+// systemError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. It keeps nil.
+func systemError(path string, err error) error {
+	if err == nil {
+		return nil
+	}
+	if named, ok := errors.AsType[*fs.PathError](err); ok {
+		err = named.Err
+	}
+	if isAny(err, syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG) {
+		return fmt.Errorf("%w: %q: %w", broker.ErrDiskFull, path, err)
+	}
+	return fmt.Errorf("%w: %q: %w", broker.ErrStorage, path, err)
+}
+
+// openError is systemError, but returns [broker.ErrInvalidArgument] if another path would do.
+func openError(path string, err error) error {
+	if isAny(err, syscall.ENOENT, syscall.EACCES, syscall.EPERM, syscall.EROFS, syscall.ENOTDIR, syscall.EISDIR,
+		syscall.ELOOP, syscall.ENAMETOOLONG, syscall.EINVAL, syscall.ETXTBSY) {
+		number, _ := errors.AsType[syscall.Errno](err)
+		return invalidPath(path, "cannot be opened for writing: "+number.Error())
+	}
+	return systemError(path, err)
+}

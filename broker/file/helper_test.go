@@ -1,0 +1,99 @@
+package file
+
+import (
+	"os"
+	"strconv"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// rounds returns how often a random test runs. EVENTBROKER_ROUNDS replaces the usual number.
+func rounds(usual int) int {
+	if n, err := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS")); err == nil {
+		return n
+	}
+	return usual
+}
+
+// A fakeDisk is between the connections and a real file. Its syncs take no time.
+type fakeDisk struct {
+	mu      sync.Mutex
+	limit   int64                 // of the file's size, or 0
+	observe func(op diskOp)       // may be nil
+	refuse  func(op diskOp) error // may be nil
+}
+
+// A diskOp is a write, a truncation to the offset, or a sync.
+type diskOp struct {
+	kind   string
+	offset int64
+	data   []byte
+}
+
+type fakeDevice struct {
+	device
+	disk *fakeDisk
+}
+
+func (d *fakeDisk) locked(do func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	do()
+}
+
+func (d *fakeDisk) do(op diskOp, real func() error) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.limit != 0 && op.offset+int64(len(op.data)) > d.limit && op.kind == "write" {
+		return syscall.ENOSPC
+	}
+	if d.refuse != nil {
+		if err := d.refuse(op); err != nil {
+			return err
+		}
+	}
+	if d.observe != nil {
+		d.observe(op)
+	}
+	return real()
+}
+
+func (f fakeDevice) WriteAt(data []byte, offset int64) (n int, err error) {
+	return len(data), f.disk.do(diskOp{"write", offset, data}, func() error { _, err := f.device.WriteAt(data, offset); return err })
+}
+
+func (f fakeDevice) Truncate(size int64) error {
+	return f.disk.do(diskOp{kind: "truncate", offset: size}, func() error { return f.device.Truncate(size) })
+}
+
+func (f fakeDevice) Sync() error { return f.disk.do(diskOp{kind: "sync"}, func() error { return nil }) }
+
+// small returns a tuning with which a few calls reach checkpoints, reuse and shrinking.
+func small(disk *fakeDisk) tuning {
+	return tuning{room: 512, maxRoom: 512, block: 512, step: 512, retired: 4 << 10, delay: time.Millisecond, portable: newTuning().portable,
+		wrap: func(d device) device { return fakeDevice{d, disk} }}
+}
+
+func connect(t testing.TB, path string, o Options, tuned tuning) (*event.Broker, *client) {
+	t.Helper()
+	if !isSupported {
+		t.Skip("this system has no file")
+	}
+	c, err := open(path, o, tuned)
+	require.NoError(t, err)
+	b := event.NewRemote(c, c.settings.Limits)
+	t.Cleanup(func() { _ = b.Close() })
+	return b, c
+}
+
+func openTuned(t testing.TB, path string, o Options, tuned tuning) *event.Broker {
+	t.Helper()
+	b, _ := connect(t, path, o, tuned)
+	return b
+}

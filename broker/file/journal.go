@@ -1,0 +1,148 @@
+package file
+
+import (
+	"encoding/binary"
+	"hash/crc32"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A frame is the 32-bit length of its body, a CRC-32C of the length and the body, and the body. The CRC begins
+// with that of the frame before, so an old frame in reused space is never valid. An empty frame, the mark,
+// follows the last one; the next frame overwrites it.
+//
+// A body is a kind, a level, and then the base for a link, or else the session, the time and the call.
+const (
+	frameHead = 8
+	entryHead = 1 + 1 + 4 + 8
+	linkSize  = frameHead + 2 + 5*8
+)
+
+// firstLevel is the lowest level that a file can have.
+const firstLevel codec.Level = 3
+
+type kind byte
+
+const (
+	callFrame  kind = 1 + iota
+	closeFrame      // the session has ended
+	lossFrame       // the process of the session has died
+	linkFrame       // the last frame of a journal; it names the next checkpoint
+
+	cramped = 0x80 // a bit in the byte of the kind; see remote.Entry
+)
+
+// An entry is a frame that changes the machine.
+type entry struct {
+	kind kind
+	remote.Entry
+}
+
+func (e *entry) frameSize() int64 { return int64(frameHead + entryHead + len(e.Call)) }
+
+func (e *entry) appendBody(dst []byte) []byte {
+	first := byte(e.kind)
+	if e.Cramped {
+		first |= cramped
+	}
+	dst = le.AppendUint32(append(dst, first, byte(e.Level)), uint32(e.Session))
+	return append(le.AppendUint64(dst, uint64(e.Time.UnixMilli())), e.Call...)
+}
+
+func readEntry(body []byte) entry {
+	return entry{kind(body[0] &^ cramped), remote.Entry{Cramped: body[0]&cramped != 0, Level: codec.Level(body[1]),
+		Session: remote.Session(le.Uint32(body[2:])), Time: time.UnixMilli(int64(le.Uint64(body[6:]))), Call: body[entryHead:]}}
+}
+
+func frameSum(before uint32, frame []byte) uint32 {
+	return crc32.Update(crc32.Update(before, castagnoli, frame[:4]), castagnoli, frame[frameHead:])
+}
+
+// A journal is a place in the frames after a checkpoint. It is not safe for concurrent use.
+type journal struct {
+	store  *store
+	base   base
+	at     int64  // position of the next frame
+	sum    uint32 // of the frame before, or of the checkpoint
+	buffer []byte
+}
+
+func newJournal(s *store, b base) journal {
+	return journal{store: s, base: b, at: b.Start, sum: uint32(b.Checkpoint.Sum)}
+}
+
+// read returns the bytes up to a position. They are valid until the next read or write.
+func (j *journal) read(end int64) ([]byte, error) {
+	if int64(cap(j.buffer)) < end-j.at {
+		j.buffer = make([]byte, end-j.at)
+	}
+	return j.store.read(j.buffer[:end-j.at], j.base.offset(j.at))
+}
+
+// peek returns the body of the frame at the beginning of data, and whether the frame is intact.
+func (j *journal) peek(data []byte) (body []byte, intact bool, err error) {
+	if len(data) < frameHead || int64(le.Uint32(data)) > int64(len(data)-frameHead) {
+		return nil, false, nil
+	}
+	frame := data[:frameHead+int(le.Uint32(data))]
+	if body = frame[frameHead:]; le.Uint32(frame[4:]) != frameSum(j.sum, frame) {
+		return nil, false, nil
+	}
+	if len(body) > 1 && codec.Level(body[1]) > codec.Latest {
+		return nil, true, newerError(j.store.path, "level", int(body[1]), int(codec.Latest))
+	}
+	return body, true, nil
+}
+
+// pass moves behind the intact frame at the beginning of data, and returns the rest.
+func (j *journal) pass(data []byte) []byte {
+	size := frameHead + int(le.Uint32(data))
+	j.at, j.sum = j.at+int64(size), le.Uint32(data[4:])
+	return data[size:]
+}
+
+func (j *journal) damagedError() error {
+	return damagedError(j.store.path, "wrong checksum of the call at byte %d", j.base.offset(j.at))
+}
+
+// fits reports whether the frame leaves room for a link and its mark.
+func (j *journal) fits(e *entry) bool {
+	return j.at+e.frameSize()+linkSize+frameHead <= j.base.Start+j.base.Room
+}
+
+func (j *journal) begin() []byte { return append(j.buffer[:0], zeros[:frameHead]...) }
+
+func (j *journal) append(e *entry) error { return j.write(e.appendBody(j.begin())) }
+
+func (j *journal) link(next base, level codec.Level) error {
+	frame, _ := binary.Append(append(j.begin(), byte(linkFrame), byte(level)), le, &next)
+	return j.write(frame)
+}
+
+func readLink(body []byte) (next base, err error) {
+	_, err = binary.Decode(body[2:], le, &next)
+	return next, err
+}
+
+// write completes a frame, and writes it together with the mark.
+func (j *journal) write(frame []byte) error {
+	le.PutUint32(frame, uint32(len(frame)-frameHead))
+	sum := frameSum(j.sum, frame)
+	le.PutUint32(frame[4:], sum)
+	j.buffer = appendMark(frame, sum)
+	if err := j.store.write(j.buffer, j.base.offset(j.at)); err != nil {
+		_ = j.mark() // otherwise a recovery might find the frame complete
+		return err
+	}
+	j.pass(frame)
+	return nil
+}
+
+// mark makes the journal end at its place.
+func (j *journal) mark() error { return j.store.write(appendMark(nil, j.sum), j.base.offset(j.at)) }
+
+func appendMark(dst []byte, before uint32) []byte {
+	return le.AppendUint32(le.AppendUint32(dst, 0), frameSum(before, zeros[:frameHead]))
+}

@@ -1,0 +1,106 @@
+package file
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// patience is how long an attempt waits for the write lock while its holder changes nothing.
+const patience = 20 * time.Millisecond
+
+// A stuck is a holder of the write lock for which an attempt has waited in vain.
+type stuck struct {
+	holder uint64
+	end    int64
+}
+
+var processID = uint64(os.Getpid())
+
+// locked calls do with the write lock and the newest view. It returns a [busyError] if it does not get the lock soon.
+func (c *client) locked(do func() error) error {
+	if c.view == nil || c.board.end.Load()-c.view.at > 4<<10 { // the others need not wait for that
+		_ = c.recovering(c.catchUp)
+	}
+	if err := c.lockWriter(); err != nil {
+		return err
+	}
+	before := c.board.end.Load()
+	defer c.unlockWriter(before)
+	if err := c.current(); err != nil {
+		return err
+	}
+	return do()
+}
+
+// current is catchUp with the write lock. A fault is then no coincidence, and ends the connection.
+func (c *client) current() error {
+	err := c.recovering(c.catchUp)
+	if errors.Is(err, broker.ErrDamaged) {
+		if replaced := c.inspect(); replaced != nil {
+			err = replaced
+		}
+	}
+	if err != nil {
+		return finalError{err}
+	}
+	return err
+}
+
+// catchUp applies what the others have appended. Without the write lock it may fail, because they may reuse the
+// space that it is about to read. A connection that has missed a checkpoint skips the calls before it.
+func (c *client) catchUp() (err error) {
+	b, end := c.board.position()
+	v := c.view
+	if c.view = nil; v == nil || v.base != b {
+		if v, err = loadView(&c.blocks, b); err != nil {
+			return err
+		}
+	}
+	if err = v.follow(end); err == nil {
+		c.view = v
+	}
+	return err
+}
+
+// lockWriter takes the write lock, without a system call if it is free. It takes the lock away from a dead
+// process. That needs no repair, because nothing counts before the board has the new end.
+func (c *client) lockWriter() error {
+	b, mine := c.board, processID<<32|uint64(c.session)
+	for range 200 { // another core mostly needs only a few microseconds
+		if b.writer.Load() == 0 && b.writer.CompareAndSwap(0, mine) {
+			return nil
+		}
+	}
+	for began, slept := time.Now(), false; ; {
+		holder := b.writer.Load()
+		now := stuck{holder | contended, b.end.Load()}
+		isLong := now == c.stuck || slept && time.Since(began) > patience/4
+		switch session := uint32(holder) &^ contended; {
+		case holder == 0 || session == c.session || isLong && c.system.probe(int64(session)) == free:
+			if b.writer.CompareAndSwap(holder, mine|contended) {
+				return nil
+			}
+		case now == c.stuck || time.Since(began) > patience:
+			c.stuck = now
+			return busyError(fmt.Sprintf("process %d holds the lock; is it stopped?", holder>>32))
+		case b.writer.CompareAndSwap(holder, now.holder):
+			c.system.wait(b.writerWord(), uint32(now.holder), patience/3)
+			slept = true
+		}
+	}
+}
+
+// unlockWriter also wakes the calls that wait in other connections, if the end has moved.
+func (c *client) unlockWriter(before int64) {
+	wrote := c.board.end.Load() != before
+	if c.board.writer.Swap(0)&contended != 0 {
+		c.system.wake(c.board.writerWord(), 1)
+	}
+	if wrote {
+		c.board.ring(c.session, c.system)
+	}
+}

@@ -1,0 +1,63 @@
+package file
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// DefaultCapacity is the default of [Options.Capacity].
+const DefaultCapacity = 1_000_000
+
+// settings are the options that a file keeps.
+type settings struct {
+	Capacity int
+	Limits   broker.Limits
+}
+
+// over returns the settings with the values that the options set.
+func (o *Options) over(s settings) settings {
+	l := &s.Limits
+	return settings{cmp.Or(o.Capacity, s.Capacity), broker.Limits{MaxPayload: cmp.Or(o.MaxPayload, l.MaxPayload),
+		Binary: *cmp.Or(o.Binary, &l.Binary), KafkaLimits: *cmp.Or(o.KafkaLimits, &l.KafkaLimits), MaxBytes: cmp.Or(o.MaxBytes, l.MaxBytes)}}
+}
+
+// newSettings returns the settings of a new file.
+func (o *Options) newSettings() settings {
+	defaults := settings{DefaultCapacity, broker.Limits{MaxPayload: broker.MaxMaxPayload, KafkaLimits: true}}
+	if o.KafkaLimits != nil && !*o.KafkaLimits {
+		defaults.Capacity = event.MaxCapacity
+	}
+	return o.over(defaults)
+}
+
+func (o *Options) check() error {
+	if o.Timeout < 0 || o.Timeout > event.MaxWait {
+		return &broker.ArgumentError{Argument: "timeout", Reason: o.Timeout.String() + " is outside 0 through 24 hours"}
+	}
+	s := o.newSettings()
+	_, err := event.New(s.Capacity, broker.Options(s.Limits))
+	return err
+}
+
+// match returns an error for the first option that differs from the settings of the file.
+func (o *Options) match(has settings, path string) error {
+	wanted := o.over(has)
+	for _, a := range []struct {
+		name        string
+		wanted, has any
+	}{
+		{"capacity_per_partition", wanted.Capacity, has.Capacity},
+		{"max_payload", wanted.Limits.MaxPayload, has.Limits.MaxPayload},
+		{"binary", wanted.Limits.Binary, has.Limits.Binary},
+		{"kafka_limits", wanted.Limits.KafkaLimits, has.Limits.KafkaLimits},
+		{"max_bytes", wanted.Limits.MaxBytes, has.Limits.MaxBytes},
+	} {
+		if a.wanted != a.has {
+			return &broker.ArgumentError{Argument: a.name, Reason: fmt.Sprintf("is %v, but the file %q was created with %v", a.wanted, path, a.has)}
+		}
+	}
+	return nil
+}

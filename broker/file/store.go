@@ -1,0 +1,126 @@
+package file
+
+import (
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+	"io"
+	"math/rand/v2"
+	"os"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A device is an open file. Tests replace it to imitate faults.
+type device interface {
+	io.ReaderAt
+	io.WriterAt
+	Truncate(size int64) error
+	Sync() error
+}
+
+// A dataFile is a device that syncs only what is needed to read it.
+type dataFile struct{ *os.File }
+
+// A store reads and writes the bytes of a file. Any number of goroutines may use it.
+type store struct {
+	device device
+	path   string // for errors
+}
+
+func newStore(file *os.File, path string, t *tuning) *store {
+	if t.wrap != nil {
+		return &store{t.wrap(dataFile{file}), path}
+	}
+	return &store{dataFile{file}, path}
+}
+
+var (
+	le         = binary.LittleEndian
+	castagnoli = crc32.MakeTable(crc32.Castagnoli)
+)
+
+// read fills the buffer, and returns the part of it that the file has.
+func (s *store) read(buffer []byte, offset int64) ([]byte, error) {
+	n, err := s.device.ReadAt(buffer, offset)
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
+	return buffer[:n], systemError(s.path, err)
+}
+
+func (s *store) write(data []byte, offset int64) error {
+	_, err := s.device.WriteAt(data, offset)
+	return systemError(s.path, err)
+}
+
+func (s *store) sync() error { return systemError(s.path, s.device.Sync()) }
+
+// zeros is short, because Linux caches a long write in large pages, in which each short write is slow.
+var zeros [16 << 10]byte
+
+// fill writes zeros, and returns how far it has come. Then a full disk shows before the space is needed,
+// and later syncs need not write the size of the file.
+func (s *store) fill(from, to int64) (int64, error) {
+	for from < to {
+		n := min(to-from, int64(len(zeros))-from%int64(len(zeros)))
+		if err := s.write(zeros[:n], from); err != nil {
+			return from, err
+		}
+		from += n
+	}
+	return from, nil
+}
+
+// sumOf returns the Sum of a block: a random seed in its upper half, and the CRC from this seed. The seed
+// tells blocks apart that have had the same place.
+func sumOf(seed uint32, data []byte) uint64 {
+	return uint64(seed)<<32 | uint64(crc32.Update(seed, castagnoli, data))
+}
+
+func (s *store) writeBlock(data []byte, offset int64) (remote.Block, error) {
+	return remote.Block{Offset: offset, Size: int64(len(data)), Sum: sumOf(rand.Uint32(), data)}, s.write(data, offset)
+}
+
+func (s *store) readBlock(b remote.Block) ([]byte, error) {
+	data, err := s.read(make([]byte, b.Size), b.Offset)
+	switch {
+	case err != nil:
+		return nil, err
+	case int64(len(data)) < b.Size:
+		return nil, damagedError(s.path, "the file is cut off before byte %d", b.Offset+b.Size)
+	case sumOf(uint32(b.Sum>>32), data) != b.Sum:
+		return nil, damagedError(s.path, "wrong checksum of the bytes %d through %d", b.Offset, b.Offset+b.Size-1)
+	}
+	return data, nil
+}
+
+// A cache is a [remote.Shelf] that keeps the blocks that were used last, up to twice cacheBytes. It is not
+// safe for concurrent use.
+type cache struct {
+	store      *store
+	young, old map[uint64]string // by Sum
+	size       int64             // of young
+}
+
+const cacheBytes = 5 << 20
+
+func (c *cache) Get(b remote.Block) (string, error) {
+	text, found := c.young[b.Sum]
+	if found {
+		return text, nil
+	}
+	if text, found = c.old[b.Sum]; !found {
+		data, err := c.store.readBlock(b)
+		if err != nil {
+			return "", err
+		}
+		text = unsafe.String(unsafe.SliceData(data), len(data))
+	}
+	if c.size += b.Size; c.young == nil || c.size > cacheBytes {
+		c.young, c.old, c.size = map[uint64]string{}, c.young, b.Size
+	}
+	c.young[b.Sum] = text
+	return text, nil
+}

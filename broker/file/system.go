@@ -1,0 +1,161 @@
+package file
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// A system has the numbered locks of one connection, which end with its process, and lets it wait for a word of
+// the board. Any number of goroutines may use it.
+type system interface {
+	// lock reports whether it has got the lock. It does not wait.
+	lock(number int64, shared bool) (bool, error)
+	// unlock releases the lock. With last, the number is never used again.
+	unlock(number int64, last bool)
+	// probe tells whether another connection has the lock.
+	probe(number int64) lockState
+	// reset is called with the gate by the first connection of a file.
+	reset()
+	// unlockAll releases all locks of the connection.
+	unlockAll()
+
+	// wait returns when the word may have changed from this value, or after the limit.
+	wait(word *atomic.Uint32, value uint32, limit time.Duration)
+	// wake ends the waits of count threads.
+	wake(word *atomic.Uint32, count int)
+}
+
+// The numbers of the locks. Those from firstSession up to firstToken are sessions.
+const (
+	gateLock     = 0 // while a connection opens the file
+	backupLock   = 1 // shared while a backup reads the file
+	firstSession = 8
+	firstToken   = 1 << 31
+)
+
+type lockState int
+
+const (
+	unknown lockState = iota
+	free
+	held
+)
+
+// A portableSystem has a file for each lock, and polls the words. Its locks are those of flock.
+type portableSystem struct {
+	folder string
+	like   fs.FileInfo // has the owner and the permissions
+
+	mu    sync.Mutex
+	files map[int64]*os.File // that this connection has locked
+}
+
+const pollInterval = time.Millisecond
+
+func newPortableSystem(path string, like fs.FileInfo) (system, error) {
+	s := &portableSystem{folder: path + "-locks", like: like, files: map[int64]*os.File{}}
+	err := os.Mkdir(s.folder, 0o700)
+	if err == nil {
+		copyOwner(s.folder, like)
+		err = os.Chmod(s.folder, like.Mode().Perm()|like.Mode().Perm()&0o444>>2)
+	}
+	if errors.Is(err, fs.ErrExist) {
+		err = nil
+	}
+	return s, openError(s.folder, err)
+}
+
+func (s *portableSystem) path(number int64) string {
+	return filepath.Join(s.folder, strconv.FormatInt(number, 10))
+}
+
+func (s *portableSystem) lock(number int64, shared bool) (bool, error) {
+	file, err := os.OpenFile(s.path(number), os.O_RDONLY|os.O_CREATE, 0o600)
+	if err != nil {
+		return false, openError(s.path(number), err)
+	}
+	copyOwner(file.Name(), s.like)
+	_ = file.Chmod(s.like.Mode().Perm()) // only its owner may
+	OnLock(file.Fd(), true)
+	got, err := lockFile(file, shared)
+	if !got {
+		release(file)
+		return false, systemError(file.Name(), err)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.files[number] = file
+	return true, nil
+}
+
+// release closes a file that OnLock knows. It unlocks the file first, because a process that is just being started
+// has a copy of the descriptor.
+func release(file *os.File) {
+	unlockFile(file)
+	OnLock(file.Fd(), false)
+	_ = file.Close()
+}
+
+func (s *portableSystem) unlock(number int64, last bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if file := s.files[number]; file != nil {
+		release(file)
+		delete(s.files, number)
+	}
+	if last {
+		_ = os.Remove(s.path(number))
+	}
+}
+
+// probe does not take a missing file for a free lock, because somebody may have deleted it under a living process.
+func (s *portableSystem) probe(number int64) lockState {
+	file, err := os.Open(s.path(number))
+	if err != nil {
+		return unknown
+	}
+	OnLock(file.Fd(), true)
+	defer release(file)
+	isSession := firstSession <= number && number < firstToken // then a shared lock tells it, and disturbs no other probe
+	switch got, err := lockFile(file, isSession); {
+	case got:
+		return free
+	case err == nil:
+		return held
+	}
+	return unknown
+}
+
+func (s *portableSystem) reset() {
+	entries, _ := os.ReadDir(s.folder)
+	for _, e := range entries {
+		if number, err := strconv.ParseInt(e.Name(), 10, 64); err == nil && number != gateLock {
+			_ = os.Remove(s.path(number))
+		}
+	}
+}
+
+func (s *portableSystem) unlockAll() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, file := range s.files {
+		release(file)
+	}
+	clear(s.files)
+}
+
+// wait polls less often the longer it waits, so that an idle process needs little.
+func (*portableSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
+	began := time.Now()
+	for pause := pollInterval / 16; word.Load() == value && time.Since(began) < limit; pause = min(2*pause, 5*pollInterval) {
+		time.Sleep(pause)
+	}
+}
+
+func (*portableSystem) wake(*atomic.Uint32, int) {}

@@ -1,0 +1,46 @@
+//go:build linux || darwin
+
+package file
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"syscall"
+)
+
+const (
+	isSupported = true
+	noFollow    = syscall.O_NOFOLLOW
+)
+
+// lockFile reports whether it has got the lock of the whole file. It does not wait.
+func lockFile(file *os.File, shared bool) (bool, error) {
+	how := syscall.LOCK_EX
+	if shared {
+		how = syscall.LOCK_SH
+	}
+	err := syscall.Flock(int(file.Fd()), how|syscall.LOCK_NB)
+	if errors.Is(err, syscall.EWOULDBLOCK) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+func unlockFile(file *os.File) { _ = syscall.Flock(int(file.Fd()), syscall.LOCK_UN) }
+
+func mapPage(file *os.File) ([]byte, error) {
+	return syscall.Mmap(int(file.Fd()), 0, pageSize, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
+}
+
+func unmapPage(page []byte) { _ = syscall.Munmap(page) }
+
+func inodeOf(info fs.FileInfo) uint64 { return info.Sys().(*syscall.Stat_t).Ino }
+
+// copyOwner gives a file the owner and the group of another one, as far as the process may.
+func copyOwner(path string, like fs.FileInfo) {
+	owner := like.Sys().(*syscall.Stat_t)
+	if os.Lchown(path, int(owner.Uid), int(owner.Gid)) != nil {
+		_ = os.Lchown(path, -1, int(owner.Gid))
+	}
+}

@@ -1,0 +1,41 @@
+package file
+
+import (
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+// A tuning has the sizes and times that only affect speed and space. Processes with different tunings can
+// share a file, except for portable.
+type tuning struct {
+	room, maxRoom int64         // for the journal after a checkpoint
+	block         int64         // size at which a block is complete
+	step          int64         // by which the file grows
+	letters       int64         // room for dead letters that publishers must leave, beside that for the longest record
+	retired       int64         // bytes that wait for a sync, from which the sync comes at once
+	slack         int64         // free bytes that a busy file keeps
+	delay         time.Duration // from a change to its sync
+	portable      bool          // use lock files and a short poll
+
+	wrap func(device) device // nil except in tests
+}
+
+// newTuning obeys the variable EVENTBROKER_TEST_FILE, so that tests in every language can reach
+// checkpoints with a few calls, and can use the way of macOS on Linux.
+func newTuning() tuning {
+	t := tuning{room: 256 << 10, maxRoom: 16 << 20, block: 64 << 10, step: 256 << 10, letters: 256 << 10, retired: 4 << 20,
+		slack: 16 << 20, delay: time.Second}
+	switches := strings.Split(os.Getenv("EVENTBROKER_TEST_FILE"), ",")
+	if slices.Contains(switches, "small") {
+		t = tuning{room: 512, maxRoom: 512, block: 512, step: 4 << 10, retired: 64 << 10, delay: 20 * time.Millisecond}
+	}
+	t.portable = runtime.GOOS != "linux" || slices.Contains(switches, "portable")
+	return t
+}
+
+// roomFor returns the room for the journal after a checkpoint of this size. It grows with the checkpoint, so
+// that a call costs the same with a large state.
+func (t *tuning) roomFor(size int64) int64 { return min(max(4*size, t.room), t.maxRoom) }

@@ -1,0 +1,142 @@
+package file
+
+import (
+	"context"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Steps of shrink, which hold the write lock for a few milliseconds.
+const (
+	moveStep     = 4 << 20
+	truncateStep = 16 << 20
+)
+
+// The methods in this file take their locks themselves.
+
+// keepUp runs until the connection is closed. After changes it moves the anchor, and gives free space back to
+// the system. It tries again after the next change if it fails.
+func (c *client) keepUp() {
+	for {
+		select {
+		case <-c.written:
+		case <-c.closing.Done():
+			return
+		}
+		for due := time.After(c.tuning.delay); due != nil; {
+			select {
+			case <-c.crowded:
+			case <-due:
+				due = nil
+			case <-c.closing.Done():
+				return
+			}
+			c.upkeep(func() error { return c.moveAnchor(c.stepper(c.closing)) })
+		}
+		c.upkeep(func() error { return c.shrink(c.closing, c.tuning.slack) })
+		if len(c.written) == 0 && c.pause(c.tuning.delay/4) && c.isIdle() {
+			c.upkeep(func() error { return c.shrink(c.closing, 0) })
+		}
+	}
+}
+
+// isIdle reports whether no connection has made a change since the anchor has moved.
+func (c *client) isIdle() (idle bool) {
+	guard(func() { idle = c.board.end.Load() == c.board.anchor.Load() })
+	return idle
+}
+
+// upkeep calls a function that uses the board without mu. Only a final error matters.
+func (c *client) upkeep(do func() error) {
+	if c.ended() != nil {
+		return
+	}
+	var err error
+	if !guard(func() { err = do() }) {
+		err = c.lockFileError()
+	}
+	if isFinal(err) {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		_ = c.end(err)
+	}
+}
+
+// stepper returns a function that runs a step with mu and the write lock. It waits for a busy file until ctx ends.
+func (c *client) stepper(ctx context.Context) func(step func() error) error {
+	return func(step func() error) error {
+		for {
+			err := c.attempt(func() error { return c.locked(step) })
+			if !isBusy(err) || ctx.Err() != nil || !Sleep(retryInterval) {
+				return err
+			}
+		}
+	}
+}
+
+// finish is the last upkeep of a connection that has made changes. It ends with a checkpoint, so that the next open
+// reads no calls.
+func (c *client) finish(ctx context.Context) {
+	step := c.stepper(ctx)
+	c.upkeep(func() error {
+		_ = step(c.endJournal) // the disk may be full
+		return inOrder(func() error { return c.moveAnchor(step) }, func() error { return c.shrink(ctx, 0) })
+	})
+}
+
+// endJournal writes a checkpoint unless the journal is empty. It needs mu and the write lock.
+func (c *client) endJournal() error {
+	if c.view.at == c.view.base.Start {
+		return nil
+	}
+	return c.checkpoint(c.newSaver(), false)
+}
+
+// shrink truncates the file if more than half of it is free, beside the slack. Before that it moves the blocks
+// at the end of the file into the free space.
+func (c *client) shrink(ctx context.Context, slack int64) error {
+	step, target, more := c.stepper(ctx), int64(0), false
+	err := step(func() error {
+		v := c.view
+		target = headerSize + v.machine.Stored() + v.machine.Unsaved() + v.base.extent().Size
+		if more = c.board.size.Load() > 2*(target+c.need(remote.Added))+slack && !c.isPinned(); !more {
+			return nil
+		}
+		return c.endJournal()
+	})
+	if err != nil || !more {
+		return err
+	}
+	for err = c.moveAnchor(step); err == nil && more && ctx.Err() == nil; {
+		err = step(func() error {
+			to := c.newSaver()
+			to.moveFrom, to.moveLeft = target+target/4, moveStep
+			defer func() { more = to.moveLeft <= 0 }()
+			return c.checkpoint(to, false)
+		})
+		time.Sleep(time.Millisecond) // lets the others have the lock
+	}
+	if err == nil {
+		err = c.moveAnchor(step)
+	}
+	for more = true; err == nil && more && ctx.Err() == nil; time.Sleep(time.Millisecond) {
+		err = step(func() (err error) {
+			more, err = c.truncate()
+			return err
+		})
+	}
+	return err
+}
+
+// truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write lock.
+func (c *client) truncate() (more bool, err error) {
+	s := c.newSaver()
+	least := s.size - s.free.tail(s.size) + c.need(remote.Added)
+	if least >= s.size {
+		return false, nil
+	}
+	size := max(least, s.size-truncateStep)
+	c.board.size.Store(size) // first, because the process may die
+	return size > least, systemError(c.path, c.store.device.Truncate(size))
+}

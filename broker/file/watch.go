@@ -1,0 +1,147 @@
+package file
+
+import (
+	"context"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A watch is a call that waits for a condition, for example for a record. It takes nothing.
+type watch struct {
+	condition []byte
+	view      *view // to which due belongs
+	due       func() int64
+	when      int64 // the last result of due, until that is 0
+	changed   signal
+}
+
+// watchers are the watches of a connection.
+type watchers struct {
+	all       map[*watch]bool
+	listening bool // a goroutine runs listen
+	news      bool // a watch has changed since listen has looked
+	vain      int  // how often in a row listen was woken at once, and without news
+}
+
+func (w *watchers) wakeAll() {
+	for watch := range w.all {
+		watch.changed.raise()
+	}
+}
+
+// checkWatches wakes the watches whose time has changed.
+func (c *client) checkWatches() {
+	if len(c.watchers.all) == 0 || c.view == nil && c.recovering(c.catchUp) != nil {
+		return
+	}
+	for w := range c.watchers.all {
+		if w.view != c.view {
+			w.view, w.due = c.view, c.view.machine.Watch(codec.Latest, w.condition)
+		}
+		if when := w.due(); when != w.when && w.when != 0 {
+			w.when, c.watchers.news = when, true
+			w.changed.raise()
+		}
+	}
+}
+
+// Watch needs no lock.
+func (c *client) Watch(ctx context.Context, condition []byte) error {
+	w := &watch{condition: condition, when: remote.Never, changed: make(signal, 1)}
+	defer func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.watchers.all, w)
+	}()
+	_ = c.attempt(func() error {
+		if c.watchers.all == nil {
+			c.watchers.all = map[*watch]bool{}
+		}
+		c.watchers.all[w] = true
+		return c.look()
+	})
+	for {
+		left, err := c.timeLeft(w)
+		if left <= 0 || err != nil {
+			return err
+		}
+		var due <-chan time.Time
+		if left < time.Hour {
+			due = time.After(left)
+		}
+		select {
+		case <-w.changed:
+		case <-due:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// timeLeft returns how long the watch must still wait. It takes mu.
+func (c *client) timeLeft(w *watch) (time.Duration, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case c.closing.Err() != nil:
+		return 0, broker.ErrClosed
+	case c.failure != nil:
+		return 0, c.failure
+	}
+	left := w.when - time.Now().UnixMilli()
+	if left > 0 && !c.watchers.listening {
+		c.watchers.listening = true
+		c.users.Go(c.listen)
+	}
+	if w.when == remote.Never {
+		return time.Hour, nil
+	}
+	return time.Duration(min(left, 1000)) * time.Millisecond, nil // the clock may be set meanwhile
+}
+
+// look brings the view up to date for the watches.
+func (c *client) look() error {
+	if c.recovering(func() error { return c.refresh(time.Now()) }) == nil {
+		return nil
+	}
+	return c.locked(func() error { return c.prepare(time.Now()) })
+}
+
+// listen follows the file while there are watches. If it is woken in vain again and again, it pauses, so that the
+// traffic of others costs this process little. It takes mu.
+func (c *client) listen() {
+	for quick := false; ; {
+		var bell uint32
+		_ = c.attempt(func() error {
+			if bell = c.board.listen(c.session); len(c.watchers.all) == 0 {
+				return nil
+			}
+			return c.look()
+		})
+		goOn, vain := c.keepListening(quick)
+		if !goOn {
+			return
+		}
+		if vain > 8 {
+			time.Sleep(time.Millisecond)
+		}
+		began := time.Now()
+		guard(func() { c.system.wait(&c.board.bell, bell, checkInterval) })
+		quick = time.Since(began) < time.Millisecond/2
+	}
+}
+
+// keepListening takes mu.
+func (c *client) keepListening(quick bool) (goOn bool, vain int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	w := &c.watchers
+	if w.vain++; w.news || !quick {
+		w.vain, w.news = 0, false
+	}
+	w.listening = len(w.all) > 0 && c.closing.Err() == nil && c.failure == nil
+	return w.listening, w.vain
+}
