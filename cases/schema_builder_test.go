@@ -202,6 +202,11 @@ var optionOf = map[string]string{
 	"on_error":        "What the callback for a failed handler does.",
 	"pass":            "Payloads that the filter accepts. It rejects those that are in neither list.",
 	"throw":           "Payloads for which the filter throws an exception.",
+
+	// Only of reopen.
+	"capacity_per_partition": "The number of records that a partition can hold.",
+	"create":                 "Whether a missing file is created.",
+	"sync":                   "Whether calls wait for the disk.",
 }
 
 func structure(t *surface.Struct, side side) object {

@@ -27,6 +27,7 @@ func TestLoad_RefusesMistakesAboutServices(t *testing.T) {
 		`steps: [{call: [notes, a, 1], returns: [[halt, true]]}]`:                "event has no operation halt",
 		`steps: [{call: [notes, a, 1], returns: [[stop]]}]`:                      "note expected",
 		`steps: [{call: [notes, a, 1], returns: [[stop, {raises: late}]]}]`:      "there is no kind of error late",
+		`steps: [{call: [start, [backup, copy]], returns: null}]`:                "backup cannot be part of another step",
 		`threads: [[[close]], [[create, t, 1]]], rounds: 1, check: linearizable`: "may only call operations of the reference model",
 	} {
 		_, err := corpus.Load(files("a.yaml", `{system: event, cases: [{id: a, spec: [SV-01], why: b, new: [2], `+rest+`}]}`))

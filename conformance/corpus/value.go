@@ -130,7 +130,10 @@ func (r *reader) inner(n *yaml.Node, t surface.Call) any {
 	defer func(fails bool) { r.fails = fails }(r.fails)
 	r.fails = false
 	system, _ := surface.FindSystem(t.System)
-	call, _ := r.call(n, system)
+	call, op := r.call(n, system)
+	if op != nil && op.Feature == surface.File {
+		r.fail(n.Line, "%s cannot be part of another step", op.Name)
+	}
 	return append([]any{call.Op}, call.Args...)
 }
 

@@ -3,15 +3,19 @@ package surface
 import "slices"
 
 // Features of operations that the reference model does not have, because their results depend on
-// threads. Only their cases say what is correct. A hello must name them.
+// threads or files. Only their cases say what is correct. A hello must name them.
 const (
 	Services     = "services"      // services and loops exist, and the adapter has the steps that test them
-	CloseWarning = "close_warning" // closing a broker logs the records that are lost; not on a cluster
+	CloseWarning = "close_warning" // closing a broker logs the records that are lost; only in memory
 	Cancellation = "cancellation"  // a service can cancel its handlers
+	File         = "file"          // the event broker is in a file, and the steps reopen and backup exist
 )
 
+// FirstFile is the name of the file in which a case begins.
+const FirstFile = "first"
+
 // UnmodelledFeatures lists these features.
-var UnmodelledFeatures = []string{Services, CloseWarning, Cancellation}
+var UnmodelledFeatures = []string{Services, CloseWarning, Cancellation, File}
 
 // Closed is the kind of error after the operation close. The reference model never returns it.
 const Closed = "closed"
@@ -109,6 +113,16 @@ func serviceOperations() []Operation {
 		{Name: "log", Params: []Param{count}, Returns: List{Entry}},
 	})
 	return append(operations, Operation{Name: "cancelled", Returns: Bool, Feature: Cancellation})
+}
+
+func fileOperations() []Operation {
+	file := Param{"file", &Choice{"file name", []any{FirstFile, "other", "copy"}, false}}
+	return withFeature(File, []Operation{
+		{Name: "reopen", Params: []Param{file}, Returns: Null, Options: []Param{
+			{"capacity_per_partition", Int32}, maxPayload, {Binary, Bool}, {KafkaLimits, Bool}, maxBytes, {"create", Bool}, {"sync", Bool},
+		}},
+		{Name: "backup", Params: []Param{file}, Returns: Null},
+	})
 }
 
 func closeOperations() []Operation {

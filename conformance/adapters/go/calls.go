@@ -16,6 +16,8 @@ import (
 // began is when the clock of recorded calls started.
 var began = time.Now()
 
+func processClock() int64 { return time.Since(began).Nanoseconds() }
+
 // inTurn makes all calls one after the other.
 func inTurn(s system, threads []any) []any {
 	results := make([]any, len(threads))
@@ -34,18 +36,21 @@ func (s system) perform(calls []any) []any {
 }
 
 // atOnce makes the calls of each thread in a goroutine, and counts calls that overlap.
-func atOnce(s system, threads []any) (results []any, met int64) {
+func atOnce(s system, threads []any) (results []any, met int64, _ error) {
+	if s.elsewhere != nil {
+		return s.elsewhere(threads)
+	}
 	results = make([]any, len(threads))
 	var meter overlap.Meter
 	var wg sync.WaitGroup
 	start := make(chan struct{})
 	for i, calls := range threads {
 		calls := s.prepareAll(calls.([]any)) // before the start, so that the thread then only makes calls
-		wg.Go(func() { <-start; results[i] = timed(&meter, calls) })
+		wg.Go(func() { <-start; results[i] = timed(&meter, processClock, calls) })
 	}
 	close(start)
 	wg.Wait()
-	return results, meter.Met()
+	return results, meter.Met(), nil
 }
 
 func (s system) prepareAll(calls []any) []func() (reflect.Value, error) {
@@ -58,14 +63,14 @@ func (s system) prepareAll(calls []any) []func() (reflect.Value, error) {
 }
 
 // timed makes calls and records their times.
-func timed(meter *overlap.Meter, calls []func() (reflect.Value, error)) []any {
+func timed(meter *overlap.Meter, clock func() int64, calls []func() (reflect.Value, error)) []any {
 	results := make([]any, len(calls))
 	for i, call := range calls {
-		from := time.Since(began).Nanoseconds()
+		from := clock()
 		meter.Enter()
 		value, err := call()
 		meter.Leave()
-		to := time.Since(began).Nanoseconds()
+		to := clock()
 		result := result(value, err)
 		result["at"] = []any{from, to}
 		results[i] = result

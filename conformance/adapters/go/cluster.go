@@ -39,7 +39,26 @@ func run() error {
 		"event":   connector(servers.URL(), natscluster.Connect, eventSystem),
 		"message": connector(servers.URL(), natscluster.ConnectMessage, func(b *message.Broker) system { return system{operations: messageOperations(b)} }),
 	}}
-	return errors.Join(offered.serve(os.Stdin, os.Stdout), replica.Close())
+	return errors.Join(serve(os.Stdin, os.Stdout, offered.answer), replica.Close())
+}
+
+// proxy runs the adapter of another language, which connects to the url, and passes requests and answers
+// on. It deletes the broker before each case.
+func proxy(url string, command []string) error {
+	other, err := startChild(command, "CONFORM_CLUSTER_URL="+url)
+	if err != nil {
+		return err
+	}
+	err = serve(os.Stdin, os.Stdout, func(request object) (object, error) {
+		if _, ok := request["hello"]; ok {
+			return other.helloIn("cluster", request)
+		}
+		if err := reset(url); err != nil {
+			return nil, err
+		}
+		return other.ask(request)
+	})
+	return errors.Join(err, other.close())
 }
 
 // connector returns a constructor that deletes the broker of the previous case and connects.

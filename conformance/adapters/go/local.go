@@ -11,7 +11,7 @@ func run() error {
 	handles := flag.Bool("handles", false, "make calls by handle")
 	flag.Parse()
 	if *handles {
-		return byHandles.serve(os.Stdin, os.Stdout)
+		return serve(os.Stdin, os.Stdout, byHandles.answer)
 	}
-	return plain.serve(os.Stdin, os.Stdout)
+	return serve(os.Stdin, os.Stdout, plain.answer)
 }

@@ -1,6 +1,7 @@
 // Command adapter-go runs the Go packages of the brokers for the conformance kit. With
 // --handles it is the surface go-handles, which looks up topics and consumers of the
-// event broker once.
+// event broker once. With --file it is the surface file, whose event broker is in a file; if a
+// command follows, that adapter opens the file instead.
 //
 // With the build tag "cluster" it is adapter-cluster, which starts NATS servers and connects
 // to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go, which `conform mutate` links hundreds of times.
@@ -17,56 +18,83 @@ import (
 )
 
 func main() {
-	if err := run(); err != nil {
+	start := run
+	if len(os.Args) > 1 && os.Args[1] == "--file" {
+		start = func() error { return runOnFile(os.Args[2:]) }
+	}
+	if err := start(); err != nil {
 		fmt.Fprintln(os.Stderr, "adapter-go:", err)
 		os.Exit(1)
 	}
 }
 
+// An object is a request, an answer, or a map in one of them.
+type object = map[string]any
+
 // serve writes an answer for each line of in.
-func (o offer) serve(in io.Reader, out io.Writer) error {
+func serve(in io.Reader, out io.Writer, answer func(request object) (object, error)) error {
 	for lines := bufio.NewReader(in); ; {
-		line, err := lines.ReadBytes('\n')
+		request, err := readLine(lines)
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
-		request, err := wire.Decode(line)
 		if err != nil {
 			return err
 		}
-		response, err := wire.Encode(o.answer(request.(map[string]any)))
+		response, err := answer(request)
 		if err != nil {
 			return err
 		}
-		if _, err := out.Write(append(response, '\n')); err != nil {
+		if err := writeLine(out, response); err != nil {
 			return err
 		}
 	}
 }
 
-func (o offer) answer(request map[string]any) map[string]any {
+func readLine(lines *bufio.Reader) (object, error) {
+	line, err := lines.ReadBytes('\n')
+	if err != nil {
+		return nil, err
+	}
+	value, err := wire.Decode(line)
+	o, ok := value.(object)
+	if !ok {
+		return nil, errors.Join(errors.New("the line is no JSON object"), err)
+	}
+	return o, nil
+}
+
+func writeLine(out io.Writer, o object) error {
+	line, err := wire.Encode(o)
+	if err == nil {
+		_, err = out.Write(append(line, '\n'))
+	}
+	return err
+}
+
+func (o offer) answer(request object) (object, error) {
 	if _, ok := request["hello"]; ok {
-		return map[string]any{"hello": o.hello()}
+		return object{"hello": o.hello()}, nil
 	}
 	logged.empty()
 	s, err := o.construct(request["system"].(string), request["new"].([]any))
 	if err != nil {
-		return map[string]any{"id": request["id"], "new": failure(err), "results": []any{}}
+		return object{"id": request["id"], "new": failure(err), "results": []any{}}, nil
 	}
-	response := map[string]any{"id": request["id"]}
+	response := object{"id": request["id"]}
 	threads := request["threads"].([]any)
 	if request["record"] == true {
 		var first []any
 		if before, ok := request["before"]; ok {
 			first = inTurn(s, []any{before})
 		}
-		results, met := atOnce(s, threads)
+		results, met, err := atOnce(s, threads)
+		if err != nil {
+			return nil, err
+		}
 		response["results"], response["overlap"] = append(first, results...), met
 	} else {
 		response["results"] = inTurn(s, threads)
 	}
-	if err := s.end(); err != nil {
-		panic(err) // brokers without a file can always be closed
-	}
-	return response
+	return response, s.end()
 }

@@ -18,7 +18,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 func ask(t *testing.T, lines ...string) []map[string]any {
 	t.Helper()
 	var out bytes.Buffer
-	require.NoError(t, plain.serve(strings.NewReader(strings.Join(lines, "\n")+"\n"), &out))
+	require.NoError(t, serve(strings.NewReader(strings.Join(lines, "\n")+"\n"), &out, plain.answer))
 	var answers []map[string]any
 	for line := range strings.Lines(out.String()) {
 		v, err := wire.Decode([]byte(line))
@@ -77,7 +77,7 @@ func TestServe_RecordedThreadsRunAtOnce(t *testing.T) {
 }
 
 func TestServe_RefusesWhatIsNoRequest(t *testing.T) {
-	assert.Error(t, plain.serve(strings.NewReader("lorem ipsum\n"), &bytes.Buffer{}))
+	assert.Error(t, serve(strings.NewReader("lorem ipsum\n"), &bytes.Buffer{}, plain.answer))
 }
 
 // oks returns the results of the only thread.

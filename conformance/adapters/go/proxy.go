@@ -1,4 +1,4 @@
-//go:build cluster
+//go:build linux || darwin || cluster
 
 package main
 
@@ -15,59 +15,58 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-// proxy runs the adapter of another language, which connects to the url, and passes requests and answers
-// on. It deletes the broker before each case.
-func proxy(url string, command []string) error {
-	child := exec.Command(command[0], command[1:]...)
-	child.Env, child.Stderr = append(os.Environ(), "CONFORM_CLUSTER_URL="+url), os.Stderr
-	requests, err := child.StdinPipe()
-	if err != nil {
-		return err
-	}
-	answers, err := child.StdoutPipe()
-	if err != nil {
-		return err
-	}
-	if err := child.Start(); err != nil {
-		return err
-	}
-	return errors.Join(relay(url, requests, bufio.NewReader(answers)), requests.Close(), child.Wait())
+// A child is a process that answers each line of its input with one line.
+type child struct {
+	cmd      *exec.Cmd
+	requests io.WriteCloser
+	answers  *bufio.Reader
 }
 
-func relay(url string, requests io.Writer, answers *bufio.Reader) error {
-	for lines, first := bufio.NewReader(os.Stdin), true; ; first = false {
-		line, err := lines.ReadBytes('\n')
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if err := reset(url); err != nil {
-			return err
-		}
-		if _, err := requests.Write(line); err != nil {
-			return err
-		}
-		if line, err = answers.ReadBytes('\n'); err == nil && first {
-			line, err = helloOnCluster(line)
-		}
-		if err != nil {
-			return fmt.Errorf("the answer of the other adapter: %w", err)
-		}
-		if _, err := os.Stdout.Write(line); err != nil {
-			return err
-		}
+// startChild starts the command with these variables, in addition to the adapter's own.
+func startChild(command []string, variables ...string) (c *child, err error) {
+	c = &child{cmd: exec.Command(command[0], command[1:]...)}
+	c.cmd.Env, c.cmd.Stderr = append(os.Environ(), variables...), os.Stderr
+	if c.requests, err = c.cmd.StdinPipe(); err != nil {
+		return nil, err
 	}
+	answers, err := c.cmd.StdoutPipe()
+	if err != nil {
+		return nil, err
+	}
+	c.answers = bufio.NewReader(answers)
+	return c, c.cmd.Start()
 }
 
-func helloOnCluster(line []byte) ([]byte, error) {
-	value, err := wire.Decode(line)
-	answer, _ := value.(map[string]any)
-	hello, ok := answer["hello"].(map[string]any)
+func (c *child) send(request object) error { return writeLine(c.requests, request) }
+
+func (c *child) receive() (object, error) {
+	answer, err := readLine(c.answers)
+	if err != nil {
+		return nil, fmt.Errorf("the answer of %s: %w", c.cmd, err)
+	}
+	return answer, nil
+}
+
+func (c *child) ask(request object) (object, error) {
+	if err := c.send(request); err != nil {
+		return nil, err
+	}
+	return c.receive()
+}
+
+func (c *child) close() error { return errors.Join(c.requests.Close(), c.cmd.Wait()) }
+
+// helloIn asks the adapter of another language for its hello, and changes it to that of the surface
+// whose event broker is in the home "cluster" or "file".
+func (c *child) helloIn(home string, request object, moreFeatures ...any) (object, error) {
+	answer, err := c.ask(request)
+	hello, ok := answer["hello"].(object)
 	if !ok {
-		return nil, errors.Join(errors.New("it is no hello"), err)
+		return nil, errors.Join(fmt.Errorf("%s is no hello", wire.Format(answer)), err)
 	}
 	features, _ := hello["features"].([]any)
-	hello["features"] = slices.DeleteFunc(features, func(feature any) bool { return feature == surface.CloseWarning })
-	hello["surface"], hello["systems"] = fmt.Sprint(hello["surface"], "-cluster"), []any{"event"}
-	line, err = wire.Encode(answer)
-	return append(line, '\n'), err
+	features = slices.DeleteFunc(features, func(feature any) bool { return feature == surface.CloseWarning })
+	hello["features"] = append(features, moreFeatures...)
+	hello["surface"], hello["systems"] = fmt.Sprint(hello["surface"], "-", home), []any{"event"}
+	return answer, nil
 }

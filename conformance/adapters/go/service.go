@@ -70,14 +70,14 @@ func (s *stage) serviceOperations(in scope) map[string]any {
 			}
 			return service.Close()
 		},
-		"close":     s.broker.Close,
+		"close":     func() error { return s.broker().Close() },
 		"revoked":   func() (bool, error) { return in.record.Revoked(), nil },
 		"cancelled": func() (bool, error) { return in.ctx.Err() != nil, nil },
 		"settle": func(outcome event.Outcome, rest time.Duration, reason ...*string) (bool, error) {
 			return settle(in.record, outcome, rest, append(reason, nil)[0]), nil
 		},
-		"redeliver_all": s.withAll(s.broker.Redeliver),
-		"discard_all":   s.withAll(s.broker.Discard),
+		"redeliver_all": s.withAll((*event.Broker).Redeliver),
+		"discard_all":   s.withAll((*event.Broker).Discard),
 	}
 }
 
@@ -98,19 +98,19 @@ func settle(r *event.HeldRecord, outcome event.Outcome, rest time.Duration, reas
 }
 
 // withAll returns an operation that makes the call with the result of failures or dead_letters.
-func (s *stage) withAll(call func(topic, group string, deliveries []int64) (int, error)) any {
+func (s *stage) withAll(call func(b *event.Broker, topic, group string, deliveries []int64) (int, error)) any {
 	return func(topic, group, from string) (int, error) {
-		failures, err := s.broker.Failures(topic, group)
+		failures, err := s.broker().Failures(topic, group)
 		deliveries := event.Deliveries(failures)
 		if from == "dead_letters" {
 			var letters []event.ConsumerRecord
-			letters, err = s.broker.DeadLetters(topic, group)
+			letters, err = s.broker().DeadLetters(topic, group)
 			deliveries = event.Deliveries(letters)
 		}
 		if err != nil {
 			return 0, err
 		}
-		return call(topic, group, deliveries)
+		return call(s.broker(), topic, group, deliveries)
 	}
 }
 
@@ -162,7 +162,7 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 		}
 	}
 	body := s.body(name, rules)
-	service, err := s.broker.Serve(topic, group, func(ctx context.Context, r *event.HeldRecord) error {
+	service, err := s.broker().Serve(topic, group, func(ctx context.Context, r *event.HeldRecord) error {
 		s.handlers.Add(1)
 		defer s.handlers.Add(-1)
 		switch body(ctx, r) {
@@ -193,7 +193,7 @@ func (s *stage) consume(name, topic, group string, rules []rule, options ...even
 		}
 	}()
 	body := s.body(name, rules)
-	for r, err := range s.broker.Consume(ctx, topic, group, append(options, event.ConsumeOptions{})[0]) {
+	for r, err := range s.broker().Consume(ctx, topic, group, append(options, event.ConsumeOptions{})[0]) {
 		if err != nil {
 			return nil, err
 		}

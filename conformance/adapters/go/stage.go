@@ -15,8 +15,8 @@ import (
 
 // A stage has the services, loops, gates and notes of one case.
 type stage struct {
-	broker   *event.Broker
-	plain    map[string]any // the other operations of the system
+	broker   func() *event.Broker // returns the connection for a step
+	plain    map[string]any       // the other operations of the system
 	threads  sync.WaitGroup
 	handlers atomic.Int64    // how many are running; Stop does not wait for overdue ones
 	over     context.Context // ends with the case
@@ -44,7 +44,7 @@ type scope struct {
 }
 
 // withServices returns the system event with the given operations and the operations of services.
-func withServices(b *event.Broker, operations map[string]any) system {
+func withServices(b func() *event.Broker, operations map[string]any) system {
 	s := &stage{broker: b, plain: operations, services: map[string]*event.Service{}, loops: map[string]context.CancelFunc{},
 		handled: map[string][]*event.HeldRecord{}, gates: map[string]*gate{}, notes: map[string][]any{}}
 	s.over, s.end = context.WithCancel(context.Background())
@@ -148,7 +148,7 @@ type progress struct {
 }
 
 func (s *stage) progress(topic, group string) (p progress, _ error) {
-	description, err := s.broker.Describe(topic)
+	description, err := s.broker().Describe(topic)
 	for _, g := range description.Groups {
 		if g.Name != group {
 			continue
@@ -162,7 +162,7 @@ func (s *stage) progress(topic, group string) (p progress, _ error) {
 }
 
 func (s *stage) causes(topic, group string) (list [][]any, _ error) {
-	failures, err := s.broker.Failures(topic, group)
+	failures, err := s.broker().Failures(topic, group)
 	for _, f := range failures {
 		if f.Reason == thrownBy(f.Record.Payload, f.Record.Attempt).Error() {
 			f.Reason = "threw " + f.Reason

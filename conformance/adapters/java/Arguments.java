@@ -7,6 +7,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class Arguments {
                             .toArray()),
             Map.entry(byte[].class, Arguments::bytes),
             Map.entry(ByteBuffer.class, json -> ByteBuffer.wrap(bytes(json))),
+            Map.entry(Path.class, json -> Path.of(json.getAsString())),
             Map.entry(Duration.class, json -> Duration.ofMillis(integer(json))),
             Map.entry(Instant.class, json -> Instant.ofEpochMilli(integer(json))));
 

@@ -116,8 +116,11 @@ record Main(boolean handles, boolean virtual) {
         };
     }
 
-    /** Creates the broker in memory, or connects to the cluster that the kit has started. */
+    /** Creates the broker in memory, or opens the file or connects to the cluster that the kit names. */
     private static EventBroker openEventBroker(List<JsonElement> arguments) throws Exception {
+        if (System.getenv("CONFORM_FILE") != null) {
+            return (EventBroker) Reflection.callStatic(EventBroker.class, "open", arguments);
+        }
         String url = System.getenv("CONFORM_CLUSTER_URL");
         if (url == null) {
             return Reflection.construct(EventBroker.class, arguments);

@@ -32,7 +32,16 @@ final class Reflection {
     }
 
     static Object call(Object receiver, String operation, List<JsonElement> arguments) throws Exception {
-        Method method = METHODS.get(receiver.getClass()).get(new Signature(operation, arguments.size()));
+        return call(receiver.getClass(), receiver, operation, arguments);
+    }
+
+    static Object callStatic(Class<?> type, String operation, List<JsonElement> arguments) throws Exception {
+        return call(type, null, operation, arguments);
+    }
+
+    private static Object call(Class<?> type, Object receiver, String operation, List<JsonElement> arguments)
+            throws Exception {
+        Method method = METHODS.get(type).get(new Signature(operation, arguments.size()));
         if (method == null) {
             throw new NoSuchMethodException(operation + " with " + arguments.size() + " arguments");
         }

@@ -46,6 +46,9 @@ json read_log(const json &call);
 /// Returns the URL of the cluster to which event brokers connect, or null if they are in this process.
 inline const char *cluster_url() { return std::getenv("CONFORM_CLUSTER_URL"); }
 
+/// Reports whether event brokers are in files. Their constructor then gets a path and the options of open.
+inline bool in_file() { return std::getenv("CONFORM_FILE") != nullptr; }
+
 /// The time of a call, in nanoseconds of the system's monotonic clock.
 class Span {
   public:

@@ -10,7 +10,7 @@ namespace adapter {
 namespace {
 
 /// Creates a broker, or connects to it if the adapter runs on a cluster.
-std::int64_t open_broker(std::int64_t capacity, const eb_event_options *given, std::uint64_t *broker) {
+std::int64_t create_or_connect(std::int64_t capacity, const eb_event_options *given, std::uint64_t *broker) {
     if (cluster_url() == nullptr) {
         return eb_event_new(capacity, given, broker);
     }
@@ -25,13 +25,41 @@ std::int64_t open_broker(std::int64_t capacity, const eb_event_options *given, s
     return eb_event_connect(url.data(), url.size(), name.data(), name.size(), capacity, &options, broker);
 }
 
+/// Takes a path and the options of the step reopen.
+std::uint64_t open_file(const json &arguments) {
+    const String path(arguments.at(0));
+    const json &given = arguments.at(1);
+    const auto on_or_off = [&](const char *name) -> std::int64_t {
+        return !given.contains(name) ? 0 : given[name].get<bool>() ? EB_ON : EB_OFF;
+    };
+    eb_file_options options{};
+    options.size = sizeof options;
+    if (given.contains("capacity_per_partition")) {
+        const std::int64_t capacity = integer(given["capacity_per_partition"]);
+        options.capacity_per_partition = capacity == 0 ? -1 : capacity; // in C, 0 means that it is not set
+    }
+    options.max_payload = given.value("max_payload", std::int64_t{0});
+    options.binary = on_or_off("binary");
+    options.kafka_limits = on_or_off("kafka_limits");
+    options.max_bytes = given.value("max_bytes", std::int64_t{0});
+    options.no_create = !given.value("create", true);
+    options.sync = given.value("sync", false);
+    std::uint64_t broker = 0;
+    check(eb_event_open(path.data(), path.size(), &options, nullptr, &broker));
+    return broker;
+}
+
+std::uint64_t open_broker(const json &arguments) {
+    return in_file() ? open_file(arguments) : create_broker<eb_event_options, create_or_connect>(arguments);
+}
+
 void close_broker(std::uint64_t broker) {
     eb_report_unhandled(broker, Logged().entry());
     eb_event_close(broker);
 }
 
 /// Creates a handle for each topic and each consumer when it is first used, and keeps it.
-class Broker : public NewBroker<eb_event_options, open_broker, close_broker> {
+class Broker : public NewBroker<open_broker, close_broker> {
   public:
     using NewBroker::NewBroker;
 
@@ -333,6 +361,7 @@ const Operations<Broker> operations = {
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
+    {"backup", function(eb_event_backup, [](std::int64_t, Output &, const json &) { return json(); })},
     {"close", [](Broker &broker, const json &, Span &) { return close_broker(broker.handle), json(); }},
 };
 

@@ -185,20 +185,26 @@ json read_frame(std::int64_t count, Output &output, Make make) {
     return list;
 }
 
-/// A broker whose constructor takes an integer and options, which all brokers have.
-template <typename Options, auto Create, auto Close>
+/// Calls a constructor that takes an integer and the options that all brokers have, and returns the handle.
+template <typename Options, auto Create>
+std::uint64_t create_broker(const json &arguments) {
+    const json given = arguments.size() > 1 ? arguments[1] : json::object();
+    const Options options{sizeof options, given.value("max_payload", std::int64_t{0}), given.value("binary", false),
+                          given.value("kafka_limits", false), given.value("max_bytes", std::int64_t{0})};
+    std::uint64_t handle = 0;
+    check(Create(integer(arguments.at(0)), &options, &handle));
+    return handle;
+}
+
+/// Owns the handle of a broker.
+template <auto Create, auto Close>
 struct NewBroker {
-    explicit NewBroker(const json &arguments) {
-        const json given = arguments.size() > 1 ? arguments[1] : json::object();
-        const Options options{sizeof options, given.value("max_payload", std::int64_t{0}), given.value("binary", false),
-                              given.value("kafka_limits", false), given.value("max_bytes", std::int64_t{0})};
-        check(Create(integer(arguments.at(0)), &options, &handle));
-    }
+    explicit NewBroker(const json &arguments) : handle(Create(arguments)) {}
     NewBroker(const NewBroker &) = delete;
     NewBroker &operator=(const NewBroker &) = delete;
     ~NewBroker() { Close(handle); }
 
-    std::uint64_t handle = 0;
+    std::uint64_t handle;
 };
 
 } // namespace adapter

@@ -4,7 +4,7 @@
 namespace adapter {
 namespace {
 
-using Broker = NewBroker<eb_message_options, eb_message_new, eb_message_close>;
+using Broker = NewBroker<create_broker<eb_message_options, eb_message_new>, eb_message_close>;
 
 json messages(std::int64_t count, Output &output, const json &call, const char *attempts) {
     return read_frame<eb_message_header>(count, output, [&](const eb_message_header &m) -> json {

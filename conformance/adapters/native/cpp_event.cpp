@@ -137,8 +137,30 @@ static std::optional<milliseconds> read(const json &value, As<std::optional<mill
 
 namespace {
 
-/// Creates a broker, or connects to it if the adapter runs on a cluster.
+/// Takes a path and the options of the step reopen.
+EventBroker open_file(const json &arguments) {
+    const json &given = arguments.at(1);
+    const auto read_option = [&](const char *name, auto &option) {
+        if (given.contains(name)) {
+            given[name].get_to(option.emplace());
+        }
+    };
+    FileOptions options;
+    read_option("capacity_per_partition", options.capacity_per_partition);
+    read_option("max_payload", options.max_payload);
+    read_option("binary", options.binary);
+    read_option("kafka_limits", options.kafka_limits);
+    read_option("max_bytes", options.max_bytes);
+    options.create = given.value("create", options.create);
+    options.sync = given.value("sync", options.sync);
+    return EventBroker::open(TextArgument(arguments.at(0)), options);
+}
+
+/// Creates a broker, or opens it or connects to it if the adapter runs on a file or a cluster.
 EventBroker open_broker(const json &arguments) {
+    if (in_file()) {
+        return open_file(arguments);
+    }
     auto options = broker_limits<ConnectOptions>(arguments);
     options.lease = std::chrono::hours(1);
     const std::int64_t capacity = integer(arguments.at(0));
@@ -270,6 +292,8 @@ const Operations<Broker> operations = {
     {"topics", method(&EventBroker::topics)},
     {"groups", method(&EventBroker::groups)},
     {"describe", method(&EventBroker::describe)},
+    {"backup",
+     [](Broker &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
     {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},
 };
 

@@ -23,7 +23,8 @@ a call that returned before another began must come first.
 The calls are random, and drawn from a seed. With a PATTERN, the concurrent
 cases that it matches run instead. A PATTERN is the id of a case, or SYSTEM/ID,
 with * and ? as in a shell. Without --surface and --adapter, conform checks all
-surfaces of this project that can make calls at the same time.
+surfaces of this project that can make calls at the same time. On the surface
+file, each thread is a process.
 
 Calls that do not overlap prove nothing, so the library counts those that do,
 and conform compares the number with the times of the calls. If too few calls

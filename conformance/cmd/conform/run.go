@@ -20,9 +20,13 @@ import (
 const runLong = `Run the cases on each surface and compare the results. A surface is an
 implementation with its adapter.
 
-By default, the cases run on all surfaces of this project except the clusters;
-with --adapter alone, only on that one. A PATTERN is the id of a case, or
-SYSTEM/ID, with * and ? as in a shell. Without a pattern, all cases run.
+By default, the cases run on the surfaces that 'conform adapters' lists: the
+brokers in memory in each language, and with the surface file, the event broker
+in a file. Surfaces such as python-file and python-cluster run only if --surface
+names them. With --adapter alone, the cases run only on that adapter.
+
+A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in a shell. Without
+a pattern, all cases run.
 
 The failures of each surface are grouped by clause. Clauses with many simple
 failures come first. For the simplest failure of each clause, conform shows:

@@ -202,7 +202,7 @@ func noneOf(flag string, names, all []string) error {
 	return nil
 }
 
-var ownSurfaces = slices.Concat(surface.Surfaces, []surface.Surface{surface.JavaVirtual}, surface.Clusters, surface.BindingsOnCluster)
+var ownSurfaces = slices.Concat(surface.Surfaces, []surface.Surface{surface.JavaVirtual}, surface.Clusters, surface.BindingsOnCluster, surface.BindingsOnFile)
 
 func namesOf(surfaces []surface.Surface) []string {
 	var names []string

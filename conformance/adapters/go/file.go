@@ -1,0 +1,117 @@
+//go:build linux || darwin
+
+package main
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/surface"
+)
+
+// runOnFile answers requests on brokers in files. If there is a command, that adapter makes the calls.
+func runOnFile(command []string) error {
+	if slices.Equal(command, []string{threadFlag}) {
+		return runThread()
+	}
+	folder, err := os.MkdirTemp("", "conform-file-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(folder) }()
+	f := fileCases{folder: filepath.Join(folder, "case")}
+	if len(command) == 0 {
+		threads := &processes{page: filepath.Join(folder, "page")}
+		f.hello, f.ask = threads.answer, threads.answer
+		return errors.Join(serve(os.Stdin, os.Stdout, f.answer), threads.close())
+	}
+	other, err := startChild(command, "CONFORM_FILE=1")
+	if err != nil {
+		return err
+	}
+	f.hello = func(request object) (object, error) { return other.helloIn("file", request, surface.File) }
+	f.ask = other.ask
+	return errors.Join(serve(os.Stdin, os.Stdout, f.answer), other.close())
+}
+
+// fileCases translates cases for an adapter whose constructor is open(path, options). It turns each step
+// reopen into a new request, so that adapter needs no step of its own except backup.
+type fileCases struct {
+	folder     string // of the current case
+	hello, ask func(request object) (object, error)
+}
+
+func (f fileCases) answer(request object) (object, error) {
+	if _, ok := request["hello"]; ok {
+		return f.hello(request)
+	}
+	if err := errors.Join(os.RemoveAll(f.folder), os.Mkdir(f.folder, 0o700)); err != nil {
+		return nil, err
+	}
+	request["new"] = []any{f.path(surface.FirstFile), likeMemory(request["new"].([]any))}
+	threads := request["threads"].([]any)
+	if len(threads) != 1 || request["record"] == true {
+		return f.ask(request)
+	}
+	parts := f.split(threads[0].([]any))
+	request["threads"] = []any{parts[0].calls}
+	answer, err := f.ask(request)
+	if err != nil || answer["new"] != nil {
+		return answer, err
+	}
+	results := firstThread(answer)
+	for _, p := range parts[1:] {
+		request["new"], request["threads"] = p.open, []any{p.calls}
+		if answer, err = f.ask(request); err != nil {
+			return nil, err
+		}
+		if refusal := answer["new"]; refusal != nil {
+			noBroker := []any{failure(gocall.Misuse("reopen has failed, so there is no broker"))}
+			results = slices.Concat(results, []any{refusal}, slices.Repeat(noBroker, len(p.calls)))
+		} else {
+			results = slices.Concat(results, []any{object{"ok": nil}}, firstThread(answer))
+		}
+	}
+	return object{"id": request["id"], "results": []any{results}}, nil
+}
+
+func firstThread(answer object) []any { return answer["results"].([]any)[0].([]any) }
+
+func (f fileCases) path(name any) string { return filepath.Join(f.folder, name.(string)) }
+
+// A part has the calls of a case from one step reopen to the next.
+type part struct{ open, calls []any }
+
+// split also replaces the names of files by their paths.
+func (f fileCases) split(calls []any) []part {
+	parts := []part{{calls: []any{}}}
+	for _, c := range calls {
+		call, last := c.([]any), &parts[len(parts)-1]
+		switch call[0] {
+		case "reopen":
+			parts = append(parts, part{[]any{f.path(call[1]), append(call, object{})[2]}, []any{}})
+		case "backup":
+			last.calls = append(last.calls, []any{"backup", f.path(call[1])})
+		default:
+			last.calls = append(last.calls, call)
+		}
+	}
+	return parts
+}
+
+// likeMemory returns the options with which a new file has the limits of the constructor with these
+// arguments. They differ from the defaults of a file.
+func likeMemory(arguments []any) object {
+	options := object{"capacity_per_partition": arguments[0], "kafka_limits": false}
+	if len(arguments) > 1 {
+		maps.Copy(options, arguments[1].(object))
+	}
+	if size := options["max_payload"]; size == nil || size == int64(0) {
+		options["max_payload"] = int64(1024)
+	}
+	return options
+}

@@ -1,0 +1,191 @@
+//go:build linux || darwin
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/conformance/surface"
+)
+
+// openOptions are the options of the step reopen.
+type openOptions struct {
+	CapacityPerPartition        *int
+	MaxPayload                  int
+	Binary, KafkaLimits, Create *bool
+	MaxBytes                    int64
+	Sync                        bool
+}
+
+func (o openOptions) native() file.Options {
+	native := file.Options{
+		MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits, MaxBytes: o.MaxBytes,
+		NoCreate: o.Create != nil && !*o.Create, Sync: o.Sync,
+	}
+	if capacity := o.CapacityPerPartition; capacity != nil && *capacity == 0 {
+		native.Capacity = -1 // in Go, 0 means that the capacity is not set
+	} else if capacity != nil {
+		native.Capacity = *capacity
+	}
+	return native
+}
+
+const testVariable = "EVENTBROKER_TEST_FILE"
+
+var (
+	testModes   = os.Getenv(testVariable)
+	environment sync.Mutex // guards testVariable
+)
+
+// openFile opens connection number n of a case. Odd numbers write a checkpoint after every few calls.
+func openFile(path string, n int, options file.Options) (*event.Broker, error) {
+	environment.Lock()
+	defer environment.Unlock()
+	modes := testModes
+	if n%2 == 1 {
+		modes = strings.TrimPrefix(modes+",small", ",")
+	}
+	if err := os.Setenv(testVariable, modes); err != nil {
+		return nil, err
+	}
+	return file.Open(path, options)
+}
+
+// connections spreads the calls of a case over several connections to one file. Only the first
+// connection gets the options, so the others must take them from the file.
+type connections struct {
+	path string
+
+	mu      sync.Mutex // guards everything below
+	lasting [3]*event.Broker
+	random  *rand.Rand // has the same seed in every case, so that a failure repeats
+	closed  bool
+}
+
+// ownerless lists the operations after which the connection owns no member and no delivery.
+var ownerless = []string{
+	"create", "publish", "publish_many", "create_group", "delete_group", "delete_topic", "seek", "redeliver", "discard",
+	"topics", "groups", "describe", "dead_letters", "failures", "backup",
+}
+
+// oneVisitIn says how rarely an ownerless call gets a connection of its own.
+const oneVisitIn = 5
+
+// answer answers a request whose constructor is open(path, options).
+func (p *processes) answer(request object) (object, error) {
+	open := func(path string, options openOptions) (system, error) {
+		return p.openSystem(path, options, waitsInRule(request["threads"], false))
+	}
+	return offer{"file", []string{surface.Services, surface.Cancellation, surface.File}, object{"event": open}}.answer(request)
+}
+
+// waitsInRule reports whether a handler or the body of a loop waits for the group of a service. The services
+// and loops of such a case must share a connection, because SV-05 knows their groups only there.
+func waitsInRule(value any, inRule bool) bool {
+	switch value := value.(type) {
+	case []any:
+		return slices.ContainsFunc(value, func(item any) bool { return waitsInRule(item, inRule) })
+	case object:
+		return waitsInRule(value["do"], true)
+	}
+	return inRule && (value == "service_idle" || value == "drain")
+}
+
+func (p *processes) openSystem(path string, options openOptions, servicesTogether bool) (system, error) {
+	first, err := openFile(path, 0, options.native())
+	if err != nil {
+		return system{}, err
+	}
+	c := &connections{path: path, lasting: [3]*event.Broker{first}, random: rand.New(rand.NewPCG(1, 1))}
+	operations := map[string]any{}
+	for name, method := range fileMethods(first) {
+		operations[name] = reflect.MakeFunc(reflect.TypeOf(method), func(in []reflect.Value) []reflect.Value { return c.call(name, in) }).Interface()
+	}
+	operations["close"] = c.close
+	forServices := c.pick
+	if servicesTogether {
+		forServices = func() *event.Broker { return first }
+	}
+	s := withServices(forServices, operations)
+	return system{
+		operations: s.operations,
+		close:      func() error { return errors.Join(s.end(), c.close()) },
+		elsewhere:  func(threads []any) ([]any, int64, error) { return p.atOnce(path, threads) },
+	}, nil
+}
+
+func fileMethods(b *event.Broker) map[string]any {
+	methods := methodsByName(b)
+	methods["backup"] = b.Backup
+	return methods
+}
+
+// call makes a call on one of the lasting connections, or on a connection that is opened for this call.
+func (c *connections) call(name string, in []reflect.Value) []reflect.Value {
+	b := c.visitor(name)
+	if b == nil {
+		b = c.pick()
+	} else {
+		defer func() { must(b.Close()) }()
+	}
+	return reflect.ValueOf(fileMethods(b)[name]).Call(in)
+}
+
+// visitor returns a new connection for one call, or nil.
+func (c *connections) visitor(operation string) *event.Broker {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed || !slices.Contains(ownerless, operation) || c.random.IntN(oneVisitIn) > 0 {
+		return nil
+	}
+	return c.open(c.random.IntN(2))
+}
+
+// pick returns a lasting connection. It opens each at its first use, so they begin at different states.
+func (c *connections) pick() *event.Broker {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	n := c.random.IntN(len(c.lasting))
+	if c.closed {
+		return c.lasting[0]
+	}
+	if c.lasting[n] == nil {
+		c.lasting[n] = c.open(n)
+	}
+	return c.lasting[n]
+}
+
+func (c *connections) open(n int) *event.Broker {
+	b, err := openFile(c.path, n, file.Options{NoCreate: true})
+	must(err)
+	return b
+}
+
+func (c *connections) close() (err error) {
+	c.mu.Lock()
+	c.closed = true
+	lasting := c.lasting
+	c.mu.Unlock()
+	for _, b := range lasting {
+		if b != nil {
+			err = errors.Join(err, b.Close())
+		}
+	}
+	return err
+}
+
+// must ends the adapter, because the error is no result of a step.
+func must(err error) {
+	if err != nil {
+		panic(fmt.Errorf("another connection to the file: %w", err))
+	}
+}
