@@ -2,5 +2,5 @@
 // that users of the project do not download them.
 //
 // This module has the benchmarks of the other brokers. Command compare runs them and
-// ours, as listed in targets.yaml.
+// ours, as listed in targets.yaml. Command file has the experiments with the broker in a file.
 package bench

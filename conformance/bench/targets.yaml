@@ -5,7 +5,8 @@
 # at_most is the largest ratio of the times. at_least is the smallest ratio of the rates.
 # Without a peer, the target is for the number itself, in its unit. With a rate, the table
 # shows amounts per second. The reason says why a target is missed. The README shows
-# only rows with readme, which is the text of their first column there.
+# only rows with readme, which is the text of their first column there. A row with once is
+# slow, so only the first round measures it.
 #
 # W is the unit of work: publish a payload of 100 bytes, poll it in one group, ack it.
 groups:
@@ -92,6 +93,39 @@ groups:
       - {what: "256 workers, synced", ours: cluster synced/ours/workers=256, peer: cluster synced/jetstream/workers=256, against: JetStream consumer, rate: W}
       - {what: "256 workers, synced", ours: cluster synced/ours/workers=256, peer: cluster synced/redis/workers=256, against: Redis Streams, rate: W}
       - {what: 256 workers in 64 processes, ours: cluster ours/processes=64, peer: cluster ours/workers=256, against: in 1 process, rate: W, at_most: 6}
+  - name: file # file/main.go lists the experiments
+    title: In a file
+    rows:
+      - {what: "Go, CPU for W, 1 process", ours: file work ours 1 -> cpu, peer: file work goqite 1 -> cpu, against: goqite, at_most: 0.15}
+      - {what: "Go, CPU for W, 1 process", ours: file work ours 1 -> cpu, peer: file work table 1 -> cpu, against: a bare SQLite table, at_most: 0.6}
+      - {what: "Go, CPU for W, 1 process", ours: file work ours 1 -> cpu, peer: file work goqite-cached 1 -> cpu, against: goqite with a statement cache}
+      - {what: "Go, CPU for W, 4 processes", ours: file work ours 4 -> cpu, peer: file work goqite 4 -> cpu, against: goqite, at_most: 0.15}
+      - {what: "Go, CPU for W, 4 processes", ours: file work ours 4 -> cpu, peer: file work table 4 -> cpu, against: a bare SQLite table, at_most: 0.6}
+      - {what: "Go, 4 processes", ours: file work ours 4 -> time, peer: file work table 4 -> time, against: a bare SQLite table, rate: W}
+      - {what: "Go, 1 process, synced", ours: file work ours+sync 1 -> time, peer: file work table+sync 1 -> time, against: a bare SQLite table, rate: W}
+      - {what: "Go, 4 processes, synced", ours: file work ours+sync 4 -> time, peer: file work table+sync 4 -> time, against: a bare SQLite table, rate: W, at_most: 0.5}
+      - {what: "syncs for W, 1 process, synced", ours: file syncs ours+sync 1 -> syncs, unit: syncs, at_most: 2}
+      - {what: "syncs for W, 8 processes, synced", ours: file syncs ours+sync 8 -> syncs, unit: syncs, at_most: 1.2}
+      - {what: "Python, CPU for W, 1 process", ours: file work python/ours 1 -> cpu, peer: file work python/litequeue 1 -> cpu, against: litequeue, at_most: 0.4}
+      - {what: "Python, CPU for W, 1 process", ours: file work python/ours 1 -> cpu, peer: file work python/huey 1 -> cpu, against: "huey's storage, without an ack", at_most: 0.75}
+      - {what: "Python, CPU for W, 1 process", ours: file work python/ours 1 -> cpu, peer: file work python/honker 1 -> cpu, against: honker}
+      - {what: "Python, CPU for W, 4 processes", ours: file work python/ours 4 -> cpu, peer: file work python/litequeue 4 -> cpu, against: litequeue, at_most: 0.7}
+      - {what: "Python, longest W, 4 processes", ours: file work python/ours 4 -> longest, peer: file work python/litequeue 4 -> longest, against: litequeue, at_most: 0.25}
+      - {what: "Python, waking a worker in another process", ours: file wake python/ours -> wake, peer: file wake python/honker -> wake, against: honker, at_most: 0.75}
+      - {what: "Python, CPU of an idle worker", ours: file wake python/ours -> idle, peer: file wake python/honker -> idle, against: honker, unit: "%", at_most: 0.2}
+      - {what: memory to open a million records, ours: file backlog 1000000 -> reader-peak, peer: file replica 1000000 -> peak, against: a replica of a cluster, unit: MB, at_most: 0.1, once: true}
+      - {what: "a million records, extra memory of the publisher", ours: file backlog 1000000 -> publisher-more, unit: MB, at_most: 40, once: true}
+      - {what: "a million records, extra memory of the worker", ours: file backlog 1000000 -> worker-more, unit: MB, at_most: 40, once: true}
+      - {what: "a million records, size of the file", ours: file backlog 1000000 -> publisher-file, unit: MB, once: true}
+      - {what: "a million records, size after draining and closing", ours: file backlog 1000000 -> worker-file, unit: MB, once: true}
+      - {what: "a million records, longest call while publishing", ours: file backlog 1000000 -> publisher-longest, unit: ms, once: true}
+      - {what: "a million records, longest call while draining", ours: file backlog 1000000 -> worker-longest, unit: ms, once: true}
+      - {what: "ten million records, extra memory of the publisher", ours: file backlog 10000000 -> publisher-more, unit: MB, at_most: 40, once: true}
+      - {what: "ten million records, extra memory of the worker", ours: file backlog 10000000 -> worker-more, unit: MB, at_most: 40, once: true}
+      - {what: "ten million records, size of the file", ours: file backlog 10000000 -> publisher-file, unit: MB, once: true}
+      - {what: "ten million records, size after draining and closing", ours: file backlog 10000000 -> worker-file, unit: MB, once: true}
+      - {what: "ten million records, longest call while publishing", ours: file backlog 10000000 -> publisher-longest, unit: ms, once: true}
+      - {what: "ten million records, longest call while draining", ours: file backlog 10000000 -> worker-longest, unit: ms, once: true}
   - name: corpus # surfaces with handles run fewer cases
     title: Running the cases
     rows:

@@ -12,17 +12,19 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 )
 
 // Files, relative to the root of the checkout.
 const (
-	targetsFile = "conformance/bench/targets.yaml"
-	resultsFile = "build/bench/results.json"
-	chartFolder = "conformance/bench"
-	fullFile    = "broker/docs/performance.md"
-	readmeFile  = "README.md"
-	javaFolder  = "build/bench/java" // missing if ci/bench found no JDK
+	targetsFile  = "conformance/bench/targets.yaml"
+	resultsFile  = "build/bench/results.json"
+	chartFolder  = "conformance/bench"
+	fullFile     = "broker/docs/performance.md"
+	readmeFile   = "README.md"
+	javaFolder   = "build/bench/java"          // missing if ci/bench found no JDK
+	honkerFolder = "build/bench/python/honker" // missing if ci/bench could not build it
 )
 
 // separate are the groups with a table of their own, which --only and --write together replace.
@@ -80,6 +82,16 @@ func (o options) run() error {
 		}
 		fmt.Fprintln(os.Stderr, "Java is left out, because it needs JDK 22 or later.")
 		t.Groups = slices.DeleteFunc(t.Groups, func(g group) bool { return g.Name == "java" })
+	}
+	if _, err := os.Stat(honkerFolder); err != nil && (o.only == "" || o.only == "file") {
+		const cause = "it needs Rust and Python 3.11 or later; build/logs has the error"
+		if o.write {
+			return errors.New("honker is missing: " + cause)
+		}
+		fmt.Fprintf(os.Stderr, "honker is left out, because %s.\n", cause)
+		for i, g := range t.Groups {
+			t.Groups[i].Rows = slices.DeleteFunc(g.Rows, func(r row) bool { return strings.Contains(string(r.Peer), "honker") })
+		}
 	}
 	s := stage{seconds: 0.1}
 	if o.smoke {

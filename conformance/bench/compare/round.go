@@ -51,6 +51,9 @@ func begin(t targets) results {
 			if unit == "" {
 				unit = "ns"
 			}
+			if row.Once {
+				row.What += " (one round)"
+			}
 			result.Rows = append(result.Rows, rowResult{
 				What: row.What, Readme: row.Readme, Against: row.Against, Unit: unit, Rate: row.Rate, AtMost: row.AtMost, AtLeast: row.AtLeast, Reason: row.Reason,
 			})
@@ -78,8 +81,12 @@ func measureAll(ctx context.Context, s stage, t targets, rounds int, progress io
 
 func (r *results) addRound(ctx context.Context, s stage, t targets) error {
 	s.cluster = sync.OnceValues(func() ([]byte, error) { return s.clusterBenchmark(ctx) })
+	s.experiments = map[string]map[string]float64{}
 	for i, g := range t.Groups {
 		for j, row := range g.Rows {
+			if row.Once && r.Rounds > 0 {
+				continue
+			}
 			if err := r.Groups[i].Rows[j].add(ctx, s, row, r.Rounds%2 == 1); err != nil {
 				return err
 			}

@@ -30,6 +30,22 @@ func TestSidesAlternate(t *testing.T) {
 	assert.Equal(t, [][]float64{{3, 8}, {4, 7}}, r.Growth[0].Costs)
 }
 
+func TestAnExperimentRunsOnceInARound(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.MkdirAll("build/bench", 0o700))
+	const experiment = `#!/bin/sh
+echo >>asked
+echo "{\"cpu\": $(wc -l <asked), \"time\": $(wc -l <asked)0}"
+`
+	require.NoError(t, os.WriteFile("build/bench/file", []byte(experiment), 0o700))
+	all := targets{Groups: []group{{Rows: []row{{Ours: "file A -> cpu"}, {Ours: "file A -> time"}, {Ours: "file B -> cpu", Once: true}}}}}
+	r, err := measureAll(t.Context(), stage{}, all, 2, io.Discard)
+	require.NoError(t, err)
+	for i, want := range [][]float64{{1, 3}, {10, 30}, {2}} {
+		assert.Equal(t, want, r.Groups[0].Rows[i].Ours)
+	}
+}
+
 func TestAFailureEndsTheRounds(t *testing.T) {
 	t.Chdir(t.TempDir())
 	all := targets{Groups: []group{{Rows: []row{{Ours: "event A", Peer: "event B"}}}}}

@@ -21,6 +21,7 @@ import (
 //	python, python-c                a side of bindings/python/bench, by ctypes or the accelerator
 //	java                            a side of bindings/java/bench
 //	cluster                         a figure of BenchmarkCluster, which runs once in a round
+//	file                            an experiment of ../file, which runs once in a round, and one of its figures
 //	corpus                          a surface of the kit; a case of the corpus is the unit
 type side string
 
@@ -30,6 +31,8 @@ type stage struct {
 	cases   []string // patterns; nil for all
 
 	cluster func() ([]byte, error) // returns the output of BenchmarkCluster in this round
+
+	experiments map[string]map[string]float64 // maps an experiment of this round to its figures
 }
 
 // measure runs the side. It returns nanoseconds, unless there is another unit.
@@ -63,6 +66,8 @@ func (s stage) run(ctx context.Context, program, name, unit string) (float64, er
 			return 0, err
 		}
 		return goFigure(string(out), name)
+	case "file":
+		return s.fileFigure(ctx, name)
 	case "corpus":
 		return s.corpus(ctx, name)
 	}
@@ -87,6 +92,26 @@ func (s stage) clusterBenchmark(ctx context.Context) ([]byte, error) {
 		"-test.run", "^$", "-test.bench", exactly("Cluster"), "-test.benchtime", "1x", "-cluster.time", fmt.Sprintf("%gs", 10*s.seconds))
 	cmd.Env = append(os.Environ(), "NATS_SERVER=build/bin/nats-server", "EVENTBROKER_REPLICA=build/bin/eventbroker-replica")
 	return output(cmd)
+}
+
+// fileFigure returns a figure of an experiment, for example "work ours 4 -> cpu". The other rows of the
+// round use the same run.
+func (s stage) fileFigure(ctx context.Context, name string) (float64, error) {
+	experiment, figure, _ := strings.Cut(name, " -> ")
+	figures, found := s.experiments[experiment]
+	if !found {
+		cmd := exec.CommandContext(ctx, "build/bench/file", append([]string{"-scale", fmt.Sprint(10 * s.seconds)}, strings.Fields(experiment)...)...)
+		cmd.Env = append(os.Environ(), "NATS_SERVER=build/bin/nats-server", "EVENTBROKER_PURE=0")
+		out, err := output(cmd)
+		if err == nil {
+			err = json.Unmarshal(out, &figures)
+		}
+		if err != nil {
+			return 0, err
+		}
+		s.experiments[experiment] = figures
+	}
+	return figures[figure], nil
 }
 
 // exactly returns a pattern that matches only this benchmark.

@@ -34,6 +34,7 @@ type row struct {
 	AtMost  float64 `yaml:"at_most"`
 	AtLeast float64 `yaml:"at_least"`
 	Reason  string  `yaml:"reason"`
+	Once    bool    `yaml:"once"` // only the first round measures it
 }
 
 // A curve has the cost of a side at several points.

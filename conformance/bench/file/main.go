@@ -1,0 +1,94 @@
+// Command file runs one experiment with the event broker in a file, or with a queue on SQLite, and prints
+// its figures as JSON. Command compare starts it in the root of the checkout.
+//
+//	file [-scale X] work QUEUE PROCESSES    cpu, time and longest: nanoseconds of W
+//	file [-scale X] syncs QUEUE PROCESSES   syncs for a W
+//	file [-scale X] wake QUEUE              wake in nanoseconds, and idle CPU in percent
+//	file [-scale X] backlog RECORDS         memory and file size in MB, and the longest calls in ms
+//	file [-scale X] replica RECORDS         memory in MB
+//
+// A QUEUE is a name from queues.go, or python/ and a name from side.py. With the suffix +sync, a call that
+// has returned survives a loss of power; without it, the death of a process. The scale multiplies the
+// durations and the numbers of records.
+package main
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+)
+
+var scale = flag.Float64("scale", 1, "multiplies the durations and the numbers of records")
+
+// figures maps the name of a figure to its value.
+type figures map[string]float64
+
+func main() {
+	flag.Parse()
+	var err error
+	if flag.Arg(0) == "child" {
+		err = runChild(flag.Args()[1:])
+	} else {
+		err = run(flag.Args())
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "file:", err)
+		os.Exit(1)
+	}
+}
+
+func run(args []string) error {
+	folder, err := os.MkdirTemp("build/bench", "file-") // /tmp may be in memory, where a sync costs nothing
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(folder) }()
+	result, err := experiment(filepath.Join(folder, "queue.db"), args)
+	if err != nil {
+		return err
+	}
+	return json.NewEncoder(os.Stdout).Encode(result)
+}
+
+func experiment(path string, args []string) (figures, error) {
+	if len(args) == 2 && args[0] == "wake" {
+		return wake(path, args[1])
+	}
+	if len(args) > 1 {
+		n, _ := strconv.Atoi(args[len(args)-1])
+		switch {
+		case n < 1:
+		case len(args) == 3 && args[0] == "work":
+			return work(path, args[1], n)
+		case len(args) == 3 && args[0] == "syncs":
+			return syncs(path, args[1], n)
+		case len(args) == 2 && args[0] == "backlog":
+			return backlog(path, scaled(n))
+		case len(args) == 2 && args[0] == "replica":
+			return replica(scaled(n))
+		}
+	}
+	return nil, fmt.Errorf("there is no experiment %q", args)
+}
+
+// runChild runs a process of an experiment. Its arguments are ROLE QUEUE PATH NUMBER, as for side.py.
+func runChild(args []string) error {
+	if len(args) != 4 {
+		return fmt.Errorf("there is no child %q", args)
+	}
+	n, err := strconv.Atoi(args[3])
+	if err != nil {
+		return err
+	}
+	if args[0] == "work" {
+		return repeatWork(args[1], args[2], n)
+	}
+	return useBacklog(args[0], args[2], n)
+}
+
+// scaled multiplies by the scale. The result is at least 1.
+func scaled[T int | time.Duration](n T) T { return max(1, T(float64(n)**scale)) }
