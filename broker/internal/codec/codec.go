@@ -1,4 +1,4 @@
-// Package codec converts Go values to bytes and back, for the log and the snapshots of a cluster.
+// Package codec converts Go values to bytes and back, for a cluster and for the file of an event broker.
 // Unlike with encoding/gob, equal values give equal bytes, and a value need not fit into a buffer.
 //
 // Numbers are varints. Strings, slices, maps and pointers begin with their number of elements.
@@ -14,17 +14,16 @@ import (
 	"reflect"
 	"slices"
 	"time"
+	"unsafe"
 )
 
 // block is the number of bytes that are written or allocated at once.
 const block = 64 << 10
 
-var timeType = reflect.TypeFor[time.Time]()
-
 // Append appends the value, or the value that it points to. It leaves out fields of higher levels.
 func (l Level) Append(dst []byte, value any) []byte {
 	e := encoder{level: l, bytes: dst}
-	e.encode(reflect.Indirect(reflect.ValueOf(value)))
+	e.value(value)
 	return e.bytes
 }
 
@@ -32,7 +31,7 @@ func (l Level) Append(dst []byte, value any) []byte {
 // because its value would be lost.
 func (l Level) Write(w io.Writer, value any) error {
 	e := encoder{level: l, w: w}
-	e.encode(reflect.Indirect(reflect.ValueOf(value)))
+	e.value(value)
 	e.flush()
 	return e.err
 }
@@ -58,42 +57,65 @@ func (e *encoder) number(n int64) {
 	e.bytes = binary.AppendVarint(e.bytes, n)
 }
 
-func (e *encoder) encode(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Int, reflect.Int32, reflect.Int64:
-		e.number(v.Int())
-	case reflect.Uint64:
-		e.number(int64(v.Uint()))
+// value encodes the value, or the value that it points to.
+func (e *encoder) value(value any) {
+	v := reflect.ValueOf(value)
+	if v.Kind() != reflect.Pointer {
+		copied := reflect.New(v.Type())
+		copied.Elem().Set(v)
+		v = copied
+	}
+	e.encode(planOf(v.Type().Elem()), v.UnsafePointer())
+}
+
+func (e *encoder) flag(set bool) bool {
+	if set {
+		e.number(1)
+	} else {
+		e.number(0)
+	}
+	return set
+}
+
+// encode encodes the value at this address, which has the plan's type.
+func (e *encoder) encode(p *plan, at unsafe.Pointer) {
+	switch p.kind {
+	case reflect.Int:
+		e.number(int64(*(*int)(at)))
+	case reflect.Int32:
+		e.number(int64(*(*int32)(at)))
+	case reflect.Int64, reflect.Uint64:
+		e.number(*(*int64)(at))
 	case reflect.String:
-		e.number(int64(v.Len()))
-		e.bytes = append(e.bytes, v.String()...)
-	case reflect.Bool, reflect.Pointer:
-		if v.IsZero() {
-			e.number(0)
-		} else if e.number(1); v.Kind() == reflect.Pointer {
-			e.encode(v.Elem())
+		e.number(int64(len(*(*string)(at))))
+		e.bytes = append(e.bytes, *(*string)(at)...)
+	case reflect.Bool:
+		e.flag(*(*bool)(at))
+	case reflect.Pointer:
+		if target := *(*unsafe.Pointer)(at); e.flag(target != nil) {
+			e.encode(p.element, target)
 		}
 	case reflect.Slice:
-		e.encodeSlice(v)
+		e.encodeSlice(p, *(*[]byte)(at))
 	case reflect.Map:
-		e.encodeMap(v)
+		e.encodeMap(p, reflect.NewAt(p.typ, at).Elem())
 	default:
-		e.encodeStruct(v)
+		e.encodeStruct(p, at)
 	}
 }
 
-func (e *encoder) encodeSlice(v reflect.Value) {
-	e.number(int64(v.Len()))
-	if v.Type().Elem().Kind() == reflect.Uint8 {
-		e.bytes = append(e.bytes, v.Bytes()...)
+// encodeSlice gets a slice of any type as one of bytes, with the same address and length.
+func (e *encoder) encodeSlice(p *plan, slice []byte) {
+	if e.number(int64(len(slice))); p.isBytes {
+		e.bytes = append(e.bytes, slice...)
 		return
 	}
-	for i := range v.Len() {
-		e.encode(v.Index(i))
+	for i := range uintptr(len(slice)) {
+		e.encode(p.element, unsafe.Add(unsafe.Pointer(unsafe.SliceData(slice)), i*p.element.typ.Size()))
 	}
 }
 
-func (e *encoder) encodeMap(v reflect.Value) {
+func (e *encoder) encodeMap(p *plan, v reflect.Value) {
 	type pair struct {
 		key   []byte
 		value reflect.Value
@@ -104,24 +126,24 @@ func (e *encoder) encodeMap(v reflect.Value) {
 	}
 	slices.SortFunc(pairs, func(a, b pair) int { return bytes.Compare(a.key, b.key) })
 	e.number(int64(len(pairs)))
-	for _, p := range pairs {
-		e.bytes = append(e.bytes, p.key...)
-		e.encode(p.value)
+	copied := reflect.New(p.element.typ)
+	for _, pair := range pairs {
+		e.bytes = append(e.bytes, pair.key...)
+		copied.Elem().Set(pair.value)
+		e.encode(p.element, copied.UnsafePointer())
 	}
 }
 
-func (e *encoder) encodeStruct(v reflect.Value) {
-	if v.Type() == timeType {
-		t, _ := reflect.TypeAssert[time.Time](v)
-		e.number(t.Unix())
-		e.number(int64(t.Nanosecond()))
-		return
+func (e *encoder) encodeStruct(p *plan, at unsafe.Pointer) {
+	if p.isTime {
+		e.number((*time.Time)(at).Unix())
+		e.number(int64((*time.Time)(at).Nanosecond()))
 	}
-	for i, level := range FieldLevels(v.Type()) {
-		if level <= e.level {
-			e.encode(v.Field(i))
-		} else if e.w != nil && e.err == nil && !isEmpty(v.Field(i)) {
-			e.err = fmt.Errorf("level %d lacks the field %s.%s, which is set", e.level, v.Type(), v.Type().Field(i).Name)
+	for i := range p.fields {
+		if f := &p.fields[i]; f.level <= e.level {
+			e.encode(f.plan, unsafe.Add(at, f.offset))
+		} else if e.w != nil && e.err == nil && !isEmpty(reflect.NewAt(f.typ, unsafe.Add(at, f.offset)).Elem()) {
+			e.err = fmt.Errorf("level %d lacks the field %s.%s, which is set", e.level, p.typ, p.typ.Field(i).Name)
 		}
 	}
 }

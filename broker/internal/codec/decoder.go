@@ -1,13 +1,13 @@
 package codec
 
 import (
-	"bytes"
 	"encoding/binary"
 	"errors"
 	"io"
 	"reflect"
 	"slices"
 	"time"
+	"unsafe"
 )
 
 // A Reader is for example a [bufio.Reader].
@@ -18,9 +18,9 @@ type Reader interface {
 
 // Decode is [Level.Read] for data that holds exactly one value.
 func (l Level) Decode(data []byte, pointer any) error {
-	r := bytes.NewReader(data)
-	if err := l.Read(r, pointer); err != nil || r.Len() == 0 {
-		return err
+	d := decoder{level: l, data: data}
+	if d.value(pointer); d.err != nil || len(d.data) == 0 {
+		return d.err
 	}
 	return errors.New("bytes after the end")
 }
@@ -29,93 +29,121 @@ func (l Level) Decode(data []byte, pointer any) error {
 // levels zero. Read does not trust lengths: the memory that it takes grows only with the bytes that
 // it has read.
 func (l Level) Read(r Reader, pointer any) error {
-	d, v := decoder{level: l, r: r}, reflect.ValueOf(pointer).Elem()
-	v.SetZero()
-	d.decode(v)
+	d := decoder{level: l, r: r}
+	d.value(pointer)
 	return d.err
 }
 
 type decoder struct {
-	level  Level
-	r      Reader
-	buffer []byte
-	err    error // the first one; afterwards all numbers are 0
+	level Level
+	r     Reader // nil to read data
+	data  []byte // what is left to read, or the buffer for r
+	err   error  // the first one; afterwards all numbers are 0
+}
+
+func (d *decoder) value(pointer any) {
+	v := reflect.ValueOf(pointer)
+	v.Elem().SetZero()
+	d.decode(planOf(v.Type().Elem()), v.UnsafePointer())
 }
 
 func (d *decoder) number() (n int64) {
-	if d.err == nil {
+	switch {
+	case d.err != nil:
+	case d.r != nil:
 		n, d.err = binary.ReadVarint(d.r)
+	default:
+		var size int
+		if n, size = binary.Varint(d.data); size <= 0 {
+			d.err = errors.New("a number is cut off or too large")
+			return 0
+		}
+		d.data = d.data[size:]
 	}
 	return n
 }
 
 // text returns bytes that are valid until the next call.
-func (d *decoder) text() []byte {
-	d.buffer = d.buffer[:0]
-	for left := d.number(); left > 0 && d.err == nil; left -= block {
-		have, more := len(d.buffer), int(min(left, block))
-		d.buffer = slices.Grow(d.buffer, more)[:have+more]
-		_, d.err = io.ReadFull(d.r, d.buffer[have:])
+func (d *decoder) text() (text []byte) {
+	left := max(d.number(), 0)
+	switch {
+	case d.r != nil:
+		for d.data = d.data[:0]; left > 0 && d.err == nil; left -= block {
+			have, more := len(d.data), int(min(left, block))
+			d.data = slices.Grow(d.data, more)[:have+more]
+			_, d.err = io.ReadFull(d.r, d.data[have:])
+		}
+		return d.data
+	case left > int64(len(d.data)):
+		d.err = io.ErrUnexpectedEOF
+	default:
+		text, d.data = d.data[:left], d.data[left:]
 	}
-	return d.buffer
+	return text
 }
 
-func (d *decoder) decode(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Int, reflect.Int32, reflect.Int64:
-		v.SetInt(d.number())
-	case reflect.Uint64:
-		v.SetUint(uint64(d.number()))
+// decode sets the zero value at this address, which has the plan's type.
+func (d *decoder) decode(p *plan, at unsafe.Pointer) {
+	switch p.kind {
+	case reflect.Int:
+		*(*int)(at) = int(d.number())
+	case reflect.Int32:
+		*(*int32)(at) = int32(d.number())
+	case reflect.Int64, reflect.Uint64:
+		*(*int64)(at) = d.number()
 	case reflect.String:
-		v.SetString(string(d.text()))
+		*(*string)(at) = string(d.text())
 	case reflect.Bool:
-		v.SetBool(d.number() != 0)
+		*(*bool)(at) = d.number() != 0
 	case reflect.Pointer:
 		if d.number() != 0 {
-			v.Set(reflect.New(v.Type().Elem()))
-			d.decode(v.Elem())
+			*(*unsafe.Pointer)(at) = reflect.New(p.element.typ).UnsafePointer()
+			d.decode(p.element, *(*unsafe.Pointer)(at))
 		}
 	case reflect.Slice:
-		d.decodeSlice(v)
+		d.decodeSlice(p, at)
 	case reflect.Map:
-		d.decodeMap(v)
+		d.decodeMap(p, reflect.NewAt(p.typ, at).Elem())
 	default:
-		d.decodeStruct(v)
+		d.decodeStruct(p, at)
 	}
 }
 
-func (d *decoder) decodeSlice(v reflect.Value) {
-	if v.Type().Elem().Kind() == reflect.Uint8 {
-		v.SetBytes(append([]byte(nil), d.text()...))
+func (d *decoder) decodeSlice(p *plan, at unsafe.Pointer) {
+	if p.isBytes {
+		*(*[]byte)(at) = append([]byte(nil), d.text()...)
 		return
 	}
-	for left := d.number(); left > 0 && d.err == nil; left-- {
+	left := d.number()
+	if left <= 0 {
+		return
+	}
+	for v := reflect.NewAt(p.typ, at).Elem(); left > 0 && d.err == nil; left-- {
 		v.Grow(1)
 		v.SetLen(v.Len() + 1)
-		d.decode(v.Index(v.Len() - 1))
+		d.decode(p.element, unsafe.Add(v.UnsafePointer(), uintptr(v.Len()-1)*p.element.typ.Size()))
 	}
 }
 
-func (d *decoder) decodeMap(v reflect.Value) {
-	v.Set(reflect.MakeMap(v.Type()))
+func (d *decoder) decodeMap(p *plan, v reflect.Value) {
+	v.Set(reflect.MakeMap(p.typ))
 	for left := d.number(); left > 0 && d.err == nil; left-- {
-		key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
-		d.decode(key)
-		d.decode(value)
-		v.SetMapIndex(key, value)
+		key, value := reflect.New(p.key.typ), reflect.New(p.element.typ)
+		d.decode(p.key, key.UnsafePointer())
+		d.decode(p.element, value.UnsafePointer())
+		v.SetMapIndex(key.Elem(), value.Elem())
 	}
 }
 
-func (d *decoder) decodeStruct(v reflect.Value) {
-	if v.Type() == timeType {
+func (d *decoder) decodeStruct(p *plan, at unsafe.Pointer) {
+	if p.isTime {
 		if t := time.Unix(d.number(), d.number()); !t.IsZero() {
-			v.Set(reflect.ValueOf(t))
+			*(*time.Time)(at) = t
 		}
-		return
 	}
-	for i, level := range FieldLevels(v.Type()) {
-		if level <= d.level {
-			d.decode(v.Field(i))
+	for i := range p.fields {
+		if f := &p.fields[i]; f.level <= d.level {
+			d.decode(f.plan, unsafe.Add(at, f.offset))
 		}
 	}
 }

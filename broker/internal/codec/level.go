@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
-	"sync"
 )
 
 // A Level is a version of the format. It stands for the fields, for the operations, and for what the
@@ -41,13 +40,8 @@ func (l Level) Has(operations Operations, name string) bool {
 	return false
 }
 
-var fieldLevels sync.Map // reflect.Type => []Level
-
 // FieldLevels returns the level that added each field of a struct.
 func FieldLevels(t reflect.Type) []Level {
-	if levels, found := fieldLevels.Load(t); found {
-		return levels.([]Level)
-	}
 	levels := slices.Repeat([]Level{First}, t.NumField())
 	for i := range levels {
 		if tag, found := t.Field(i).Tag.Lookup("level"); found {
@@ -58,6 +52,5 @@ func FieldLevels(t reflect.Type) []Level {
 			levels[i] = Level(n)
 		}
 	}
-	fieldLevels.Store(t, levels)
 	return levels
 }

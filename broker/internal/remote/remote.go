@@ -31,9 +31,12 @@ type Client interface {
 	Close(ctx context.Context)
 }
 
+// usualCall is room for a call without a payload.
+const usualCall = 96
+
 // Call encodes a call, makes it, and decodes its value.
 func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (value Value, err error) {
-	data, err := c.Call(ctx, codec.Latest.Append(nil, call), keepTrying)
+	data, err := c.Call(ctx, codec.Latest.Append(make([]byte, 0, usualCall), call), keepTrying)
 	if err != nil {
 		return value, err
 	}

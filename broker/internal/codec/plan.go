@@ -1,0 +1,53 @@
+package codec
+
+import (
+	"reflect"
+	"sync"
+	"time"
+)
+
+// A plan says how to convert the values of a type. With it, numbers and strings are read and written through
+// their addresses, which takes a fifth of the time of reflection.
+type plan struct {
+	kind    reflect.Kind // Struct for a time, too
+	typ     reflect.Type
+	isTime  bool
+	isBytes bool
+	key     *plan   // of a map
+	element *plan   // of a pointer, a slice or a map
+	fields  []field // of a struct
+}
+
+type field struct {
+	*plan
+	offset uintptr
+	level  Level
+}
+
+var plans sync.Map // reflect.Type => *plan
+
+// planOf panics if the type has a part that this package cannot convert. A type must not contain itself.
+func planOf(t reflect.Type) *plan {
+	if p, found := plans.Load(t); found {
+		return p.(*plan)
+	}
+	p := &plan{kind: t.Kind(), typ: t, isTime: t == reflect.TypeFor[time.Time]()}
+	switch p.kind {
+	case reflect.Int, reflect.Int32, reflect.Int64, reflect.Uint64, reflect.String, reflect.Bool:
+	case reflect.Map:
+		p.key, p.element = planOf(t.Key()), planOf(t.Elem())
+	case reflect.Pointer, reflect.Slice:
+		if p.isBytes = p.kind == reflect.Slice && t.Elem().Kind() == reflect.Uint8; !p.isBytes {
+			p.element = planOf(t.Elem())
+		}
+	default:
+		if p.isTime {
+			break
+		}
+		for i, level := range FieldLevels(t) {
+			p.fields = append(p.fields, field{planOf(t.Field(i).Type), t.Field(i).Offset, level})
+		}
+	}
+	plans.Store(t, p)
+	return p
+}
