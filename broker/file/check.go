@@ -17,11 +17,11 @@ import (
 const checkInterval = 100 * time.Millisecond
 
 func (c *client) lockFileError() error {
-	return finalError{storageError(c.path, "another program has changed its lock file while it was open")}
+	return storageError(c.path, "another program has changed its lock file while it was open")
 }
 
 func (c *client) syncError() error {
-	return finalError{storageError(c.path, "a sync has failed, so it is unknown what the disk has; close the file in all processes")}
+	return storageError(c.path, "a sync has failed, so it is unknown what the disk has; close the file in all processes")
 }
 
 func (c *client) checkBoard() error {
@@ -53,18 +53,18 @@ func (c *client) inspect() error {
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
-		return finalError{storageError(c.path, "the file was deleted or renamed while it was open")}
+		return storageError(c.path, "the file was deleted or renamed while it was open")
 	case err == nil && !os.SameFile(named, c.info):
-		return finalError{storageError(c.path, "the file was replaced while it was open")}
+		return storageError(c.path, "the file was replaced while it was open")
 	case err == nil && named.Size() < size:
-		return finalError{storageError(c.path, "the file was truncated or overwritten while it was open")}
+		return storageError(c.path, "the file was truncated or overwritten while it was open")
 	}
 	anchors, err := c.store.readAnchors()
 	if errors.Is(err, broker.ErrStorage) {
 		return err
 	}
 	if err != nil || anchors[0].ID != c.id || anchors[0].End < end {
-		return finalError{storageError(c.path, "the file was overwritten while it was open")}
+		return storageError(c.path, "the file was overwritten while it was open")
 	}
 	return nil
 }

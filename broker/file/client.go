@@ -216,7 +216,7 @@ func (c *client) repeat(ctx context.Context, do func() error) error {
 			return err
 		}
 		if deadline.IsZero() {
-			deadline = time.Now().Add(c.options.Timeout - patience)
+			deadline = time.Now().Add(c.options.Timeout)
 		}
 		if ended != nil && ctx.Err() != nil {
 			deadline, ended = time.Now().Add(min(time.Until(deadline), remote.Grace)), nil

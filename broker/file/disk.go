@@ -86,7 +86,7 @@ func (c *client) sync() error {
 	end := c.board.end.Load()
 	if err := c.store.device.Sync(); err != nil {
 		c.board.failed.Store(1)
-		return finalError{storageError(c.path, "a sync has failed: "+err.Error())}
+		return storageError(c.path, "a sync has failed: "+err.Error())
 	}
 	if err := c.checkBoard(); err != nil {
 		return err

@@ -11,12 +11,15 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// A finalError ends the connection.
+// A finalError ends the connection, like every [broker.ErrStorage].
 type finalError struct{ error }
 
 func (e finalError) Unwrap() error { return e.error }
 
-func isFinal(err error) bool { _, found := errors.AsType[finalError](err); return found }
+func isFinal(err error) bool {
+	_, found := errors.AsType[finalError](err)
+	return found || errors.Is(err, broker.ErrStorage)
+}
 
 // A busyError means that the call has done nothing, and should be repeated after a pause. It is the cause.
 type busyError string

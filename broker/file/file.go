@@ -78,5 +78,7 @@ func Open(path string, o Options) (*event.Broker, error) {
 	if err != nil {
 		return nil, err
 	}
-	return event.NewRemote(c, c.settings.Limits), nil
+	return c.broker(), nil
 }
+
+func (c *client) broker() *event.Broker { return event.NewRemote(c, c.settings.Limits) }

@@ -1,7 +1,11 @@
 package file
 
 import (
+	"bytes"
+	"errors"
+	"log/slog"
 	"os"
+	"path/filepath"
 	"strconv"
 	"sync"
 	"syscall"
@@ -87,7 +91,7 @@ func connect(t testing.TB, path string, o Options, tuned tuning) (*event.Broker,
 	}
 	c, err := open(path, o, tuned)
 	require.NoError(t, err)
-	b := event.NewRemote(c, c.settings.Limits)
+	b := c.broker()
 	t.Cleanup(func() { _ = b.Close() })
 	return b, c
 }
@@ -97,3 +101,28 @@ func openTuned(t testing.TB, path string, o Options, tuned tuning) *event.Broker
 	b, _ := connect(t, path, o, tuned)
 	return b
 }
+
+// kill ends a connection as the death of its process would.
+func kill(b *event.Broker, c *client) {
+	c.mu.Lock()
+	_ = c.end(errors.New("killed"))
+	c.mu.Unlock()
+	_ = b.Close()
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func tempPath(t testing.TB) string { return filepath.Join(t.TempDir(), "orders.db") }
+
+func eventually(t *testing.T, what string, holds func() bool) {
+	t.Helper()
+	require.Eventually(t, holds, time.Minute, time.Millisecond, what)
+}
+
+// logTo returns a logger whose lines the buffer gets.
+func logTo(lines *bytes.Buffer) *slog.Logger { return slog.New(slog.NewTextHandler(lines, nil)) }

@@ -3,6 +3,7 @@ package file
 import (
 	"cmp"
 	"slices"
+	"sort"
 )
 
 // An extent is a range of bytes of the file.
@@ -45,6 +46,11 @@ func (s space) without(other space) (rest space) {
 		}
 	}
 	return rest
+}
+
+func (s space) has(offset int64) bool {
+	i := sort.Search(len(s), func(i int) bool { return s[i].end() > offset })
+	return i < len(s) && s[i].Offset <= offset
 }
 
 func (s space) size() (bytes int64) {

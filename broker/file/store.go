@@ -5,6 +5,7 @@ import (
 	"errors"
 	"hash/crc32"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"unsafe"
@@ -100,18 +101,18 @@ func (s *store) readBlock(b remote.Block) ([]byte, error) {
 // safe for concurrent use.
 type cache struct {
 	store      *store
-	young, old map[uint64]string // by Sum
+	young, old map[remote.Block]string
 	size       int64             // of young
 }
 
 const cacheBytes = 5 << 20
 
 func (c *cache) Get(b remote.Block) (string, error) {
-	text, found := c.young[b.Sum]
+	text, found := c.young[b]
 	if found {
 		return text, nil
 	}
-	if text, found = c.old[b.Sum]; !found {
+	if text, found = c.old[b]; !found {
 		data, err := c.store.readBlock(b)
 		if err != nil {
 			return "", err
@@ -119,8 +120,19 @@ func (c *cache) Get(b remote.Block) (string, error) {
 		text = unsafe.String(unsafe.SliceData(data), len(data))
 	}
 	if c.size += b.Size; c.young == nil || c.size > cacheBytes {
-		c.young, c.old, c.size = map[uint64]string{}, c.young, b.Size
+		c.young, c.old, c.size = map[remote.Block]string{}, c.young, b.Size
 	}
-	c.young[b.Sum] = text
+	c.young[b] = text
 	return text, nil
+}
+
+// keepOnly drops the blocks that a checkpoint no longer uses.
+func (c *cache) keepOnly(used space) {
+	maps.DeleteFunc(c.old, func(b remote.Block, _ string) bool { return !used.has(b.Offset) })
+	for b := range c.young {
+		if !used.has(b.Offset) {
+			delete(c.young, b)
+			c.size -= b.Size
+		}
+	}
 }

@@ -26,7 +26,7 @@ type tuning struct {
 // newTuning obeys the variable EVENTBROKER_TEST_FILE, so that tests in every language can reach
 // checkpoints with a few calls, and can use the way of macOS on Linux.
 func newTuning() tuning {
-	t := tuning{room: 256 << 10, maxRoom: 16 << 20, block: 64 << 10, step: 256 << 10, letters: 256 << 10, retired: 4 << 20,
+	t := tuning{room: 256 << 10, maxRoom: 16 << 20, block: 64 << 10, step: 256 << 10, letters: 128 << 10, retired: 4 << 20,
 		slack: 16 << 20, delay: time.Second}
 	switches := strings.Split(os.Getenv("EVENTBROKER_TEST_FILE"), ",")
 	if slices.Contains(switches, "small") {

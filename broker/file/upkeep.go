@@ -100,7 +100,7 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	err := step(func() error {
 		v := c.view
 		target = headerSize + v.machine.Stored() + v.machine.Unsaved() + v.base.extent().Size
-		if more = c.board.size.Load() > 2*(target+c.need(remote.Added))+slack && !c.isPinned(); !more {
+		if more = c.board.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned(); !more {
 			return nil
 		}
 		return c.endJournal()
@@ -132,7 +132,7 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 // truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write lock.
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
-	least := s.size - s.free.tail(s.size) + c.need(remote.Added)
+	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable
 	if least >= s.size {
 		return false, nil
 	}

@@ -24,6 +24,7 @@ func newView(blocks *cache, b base, saved checkpoint, level codec.Level) (*view,
 		return nil, damagedError(blocks.store.path, "the checkpoint at byte %d is malformed: %s", b.Checkpoint.Offset, err.Error())
 	}
 	saved.State, saved.Added = nil, nil
+	blocks.keepOnly(saved.Used)
 	return &view{newJournal(blocks.store, b), saved, level, m}, nil
 }
 

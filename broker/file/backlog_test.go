@@ -1,0 +1,162 @@
+package file
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// Each process has the state in its memory, and each checkpoint writes it.
+func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
+	tuned := small(&fakeDisk{})
+	tuned.block, tuned.room, tuned.maxRoom, tuned.step = 64<<10, 16<<10, 16<<10, 64<<10
+	b, c := connect(t, tempPath(t), Options{}, tuned)
+	check := func(what string) {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		at, _ := c.board.position()
+		assert.Less(t, at.Checkpoint.Size, int64(2000), what)
+		require.NoError(t, c.locked(func() error { return nil }))
+		assert.LessOrEqual(t, c.view.machine.Unsaved(), 2*at.Room, what)
+	}
+	must(b.Create("t", 1))
+	must(b.Join("t", "g", "m"))
+	for range 1000 {
+		must(b.Publish("t", 0, strings.Repeat("x", 500)))
+	}
+	check("records")
+	settleAll := func(outcome event.Outcome) (offsets []int64) {
+		var done []event.Settlement
+		for {
+			taken := must(b.NextAt("t", "g", "m", done, 1, time.Now()))
+			if len(taken.Records) == 0 {
+				return offsets
+			}
+			done, offsets = []event.Settlement{taken.Records[0].Settle(outcome)}, append(offsets, taken.Records[0].Offset)
+		}
+	}
+	rejected := settleAll(event.Reject)
+	check("dead letters")
+	must(b.Redeliver("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
+	check("dead letters that are offered again")
+	assert.Equal(t, rejected, settleAll(event.Ack))
+}
+
+// The record that stays is at the end of the file, so its block must move.
+func TestFileShrinks(t *testing.T) {
+	for _, closes := range []bool{false, true} {
+		path, tuned := tempPath(t), small(&fakeDisk{})
+		if tuned.slack = 1 << 30; closes {
+			tuned.delay = time.Hour
+		}
+		b := openTuned(t, path, Options{MaxPayload: 4000}, tuned)
+		must(b.Create("goes", 1))
+		must(b.Create("stays", 1))
+		for range 200 {
+			must(b.Publish("goes", 0, strings.Repeat("x", 4000)))
+		}
+		must(b.Publish("stays", 0, strings.Repeat("y", 4000)))
+		must(b.DeleteTopic("goes"))
+		if closes {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute) // not the two seconds of Close
+			defer cancel()
+			c := must(open(path, Options{}, tuned))
+			must(c.broker().Create("other", 1))
+			c.Close(ctx)
+		}
+		eventually(t, "the file shrinks", func() bool { return must(os.Stat(path)).Size() < 40_000 })
+		b = openTuned(t, path, Options{}, tuned)
+		must(b.Join("stays", "g", "m"))
+		assert.Equal(t, strings.Repeat("y", 4000), must(b.Poll("stays", "g", "m", 1))[0].Payload)
+	}
+}
+
+// The backup is slow, and meanwhile another connection wants to reuse the space that it reads.
+func TestBackup_WhileTheFileIsInUse(t *testing.T) {
+	path, w, disk := tempPath(t), newWorkload(1), &fakeDisk{}
+	b, c := connect(t, path, Options{}, small(&fakeDisk{}))
+	for range 118 {
+		require.NoError(t, w.step(b))
+	}
+	want := w.states[len(w.states)-1]
+	var once sync.Once
+	disk.observe = func(diskOp) {
+		once.Do(func() {
+			for range 200 {
+				assert.NoError(t, w.step(b))
+				assert.NoError(t, c.moveAnchor(c.stepper(t.Context())))
+			}
+		})
+	}
+	require.NoError(t, openTuned(t, path, Options{}, small(disk)).Backup(path+".backup"))
+	copied := openTuned(t, path+".backup", Options{NoCreate: true}, small(&fakeDisk{}))
+	assert.Equal(t, want, must(readAll(copied)))
+
+	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrInUse)
+	require.ErrorIs(t, b.Backup(path), broker.ErrInUse)
+	require.NoError(t, copied.Close())
+	before := snapshot(filepath.Dir(path))
+	disk = &fakeDisk{limit: headerSize}
+	require.ErrorIs(t, openTuned(t, path, Options{}, small(disk)).Backup(path+".backup"), broker.ErrDiskFull)
+	after := snapshot(filepath.Dir(path))
+	assert.Len(t, after, len(before), "nothing is left behind")
+	assert.True(t, before["orders.db.backup"] == after["orders.db.backup"], "the earlier backup stays")
+}
+
+// Otherwise a waiting call would wake only with the next check for dead processes.
+func TestAChangeRingsForOtherConnections(t *testing.T) {
+	path := tempPath(t)
+	publisher, c := connect(t, path, Options{}, small(&fakeDisk{}))
+	must(publisher.Create("t", 1))
+	worker := must(must(openTuned(t, path, Options{}, small(&fakeDisk{})).Topic("t")).Join("g", "m"))
+	taken := make(chan event.Taken)
+	go func() { taken <- must(worker.Next(t.Context(), nil, 1)) }()
+	eventually(t, "the worker listens", func() bool { return c.board.sleeper.Load() != 0 })
+	bell := c.board.bell.Load()
+	must(publisher.Publish("t", 0, "x"))
+	assert.Len(t, (<-taken).Records, 1)
+	assert.Greater(t, c.board.bell.Load(), bell)
+}
+
+func TestSpace_AgreesWithASetOfBytes(t *testing.T) {
+	random := newWorkload(1).random
+	draw := func() (space, uint64) {
+		var extents []extent
+		for range random.IntN(8) {
+			extents = append(extents, extent{random.Int64N(50), random.Int64N(14)})
+		}
+		set := bitsOf(extents)
+		return newSpace(extents), set
+	}
+	for range 2000 {
+		a, inA := draw()
+		b, inB := draw()
+		rest := a.without(b)
+		require.Equal(t, inA&^inB, bitsOf(rest))
+		require.True(t, slices.Equal(rest, newSpace(slices.Clone(rest))), "its extents are in order, and do not touch")
+		size := 1 + random.Int64N(10)
+		fits := a.largest() >= size
+		offset, found := a.take(size, 64)
+		if require.Equal(t, fits, found); found {
+			require.Equal(t, inA, bitsOf(a)+bitsOf([]extent{{offset, size}}))
+		}
+	}
+}
+
+func bitsOf(extents []extent) (set uint64) {
+	for _, e := range extents {
+		set |= (1<<e.Size - 1) << e.Offset
+	}
+	return set
+}

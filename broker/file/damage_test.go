@@ -1,0 +1,139 @@
+package file
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// A damaged file is refused, or is whole because the damage is in its free space. Only in the calls since the last
+// sync before a crash may damage lead to an earlier state, and then open warns.
+func TestDamage(t *testing.T) {
+	for _, killed := range []bool{false, true} {
+		path, w, tuned := tempPath(t), newWorkload(1), small(&fakeDisk{})
+		tuned.delay, tuned.retired = time.Hour, 1<<30
+		var synced int
+		for _, steps := range []int{100, 25} {
+			synced = len(w.states) - 1
+			b, c := connect(t, path, Options{}, tuned)
+			for range steps {
+				require.NoError(t, w.step(b))
+			}
+			if killed && steps == 25 {
+				kill(b, c)
+			} else if require.NoError(t, b.Close()); !killed {
+				synced = len(w.states) - 1
+			}
+		}
+		whole, outcomes := must(os.ReadFile(path)), map[string]int{}
+		for range 25 * rounds(4) {
+			at := w.random.IntN(len(bytes.TrimRight(whole, "\x00")))
+			if w.random.IntN(10) == 0 {
+				at = w.random.IntN(100) + w.random.IntN(2)*pageSize
+			}
+			file := slices.Clone(whole)
+			switch w.random.IntN(6) {
+			case 0:
+				file = file[:max(at, 1)]
+			case 1:
+				clear(file[at:min(at+sectorSize, len(file))])
+			default:
+				file[at] ^= 1 << w.random.IntN(8)
+			}
+			outcomes[openDamaged(t, path, file, w.states[synced:])]++
+		}
+		t.Log("killed", killed, outcomes)
+		assert.Positive(t, outcomes["refused"]+outcomes["damaged block"])
+		assert.Equal(t, killed, outcomes["earlier"] > 0)
+	}
+}
+
+// openDamaged returns the outcome. The last of the allowed states is the whole one.
+func openDamaged(t *testing.T, path string, file []byte, allowed []string) string {
+	require.NoError(t, os.WriteFile(path, file, 0o600))
+	require.NoError(t, os.Remove(path+"-lock")) // so that only the file tells
+	var warnings bytes.Buffer
+	c, err := open(path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
+	if err != nil {
+		require.ErrorIs(t, err, broker.ErrDamaged)
+		require.True(t, bytes.Equal(file, must(os.ReadFile(path))), "open has changed the file")
+		require.NoError(t, os.WriteFile(path+"-lock", nil, 0o600))
+		return "refused"
+	}
+	b := c.broker()
+	defer kill(b, c)
+	state, err := readAll(b)
+	switch {
+	case errors.Is(err, broker.ErrDamaged):
+		return "damaged block"
+	case err == nil && state == allowed[len(allowed)-1]:
+		return "whole"
+	}
+	require.NoError(t, err)
+	require.Contains(t, allowed, state)
+	require.Contains(t, warnings.String(), "the last calls before a crash are incomplete")
+	return "earlier"
+}
+
+func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
+	path := tempPath(t)
+	b := openTuned(t, path, Options{MaxBytes: 1 << 20}, small(&fakeDisk{}))
+	must(b.Create("t", 1))
+	for i := range 100 {
+		must(b.Publish("t", 0, fmt.Sprintf("record %03d %90s", i, "")))
+	}
+	require.NoError(t, b.Close())
+	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), []byte("record 050"), []byte("record 05o")), 0o600))
+
+	b = openTuned(t, path, Options{}, small(&fakeDisk{}))
+	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrDamaged)
+	assert.NoFileExists(t, path+".backup")
+	must(b.Join("t", "g", "m"))
+	var handled []int64
+	for skipped := false; !slices.Contains(handled, 99); {
+		records, err := b.Poll("t", "g", "m", 1)
+		if err == nil {
+			handled = append(handled, records[0].Offset)
+			must(b.Ack("t", "g", "m", 0, records[0].Offset))
+			continue
+		}
+		require.ErrorIs(t, err, broker.ErrDamaged)
+		require.False(t, skipped)
+		offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(err.Error())[1]
+		skipped = must(b.Seek("t", "g", 0, must(strconv.ParseInt(offset, 10, 64))))
+	}
+	assert.NotContains(t, handled, int64(50))
+	assert.Greater(t, len(handled), 90)
+}
+
+// An empty file and an older copy are intact, so only the lock file can tell.
+func TestOpen_WarnsOfAnEarlierFile(t *testing.T) {
+	path := tempPath(t)
+	reopen := func(topic string) string {
+		var warnings bytes.Buffer
+		b := openTuned(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
+		must(b.Create(topic, 1))
+		require.NoError(t, b.Close())
+		return warnings.String()
+	}
+	assert.Empty(t, reopen("a"))
+	older := must(os.ReadFile(path))
+	assert.Empty(t, reopen("b"))
+	require.NoError(t, os.WriteFile(path, older, 0o600))
+	assert.Contains(t, reopen("b"), "the file lacks its last calls")
+	require.NoError(t, os.Truncate(path, 0))
+	assert.Contains(t, reopen("a"), "the file is empty although it has had a broker")
+	require.NoError(t, os.Remove(path))
+	assert.Empty(t, reopen("a"))
+}

@@ -1,0 +1,195 @@
+package file
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// stop makes the connection hold the write lock, as if its process were stopped. It returns how to continue.
+func stop(c *client) (resume func()) {
+	for c.mu.Lock(); c.lockWriter() != nil; {
+	}
+	return func() {
+		c.unlockWriter(c.board.end.Load())
+		c.mu.Unlock()
+	}
+}
+
+func TestStoppedHolder(t *testing.T) {
+	path := tempPath(t)
+	other, holder := connect(t, path, Options{}, small(&fakeDisk{}))
+	b, c := connect(t, path, Options{}, small(&fakeDisk{}))
+	must(b.Create("t", 1))
+	must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Payload: "second"}}))
+	must(b.Join("t", "g", "m"))
+	first := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+
+	resume := stop(holder)
+	c.options.Timeout = time.Millisecond
+	_, err := b.Publish("t", 0, "refused")
+	require.ErrorIs(t, err, broker.ErrTimedOut)
+	assert.ErrorContains(t, err, fmt.Sprintf("process %d holds the lock", os.Getpid()))
+	assert.Equal(t, 2, must(b.Describe("t")).Partitions[0].Retained, "looking needs no lock")
+	require.NoError(t, openTuned(t, path, Options{}, small(&fakeDisk{})).Backup(path+".backup"), "nor do open and backup")
+	_, err = b.NextAt("t", "g", "m", []event.Settlement{first.Settle(event.Ack)}, 1, time.Now())
+	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
+	assert.NotErrorIs(t, err, broker.ErrTimedOut)
+
+	resume()
+	eventually(t, "the settlement is carried out, and what the call has taken is given back", func() bool {
+		p := must(other.Describe("t")).Groups[0].Partitions[0]
+		return p.Committed == 1 && !p.InFlight && p.Attempts == 0
+	})
+
+	c.options.Timeout = time.Minute
+	must(other.Join("t", "g", "dies"))
+	stop(holder)
+	_ = holder.end(errors.New("killed with the lock"))
+	holder.mu.Unlock()
+	assert.EqualValues(t, 2, must(b.Publish("t", 0, "third")))
+	eventually(t, "its member leaves", func() bool { return len(must(b.Describe("t")).Groups[0].Members) == 1 })
+}
+
+// Another program takes every byte that the file gives back, so the file must manage with its own space.
+func TestFullDisk(t *testing.T) {
+	path, disk := tempPath(t), &fakeDisk{limit: 400 << 10}
+	disk.observe = func(op diskOp) {
+		if op.kind == "truncate" {
+			disk.limit = op.offset
+		}
+	}
+	o, tuned := Options{MaxPayload: 1000}, small(disk)
+	tuned.room, tuned.maxRoom, tuned.block, tuned.letters = 4096, 4096, 4096, 4096
+	b, c := connect(t, path, o, tuned)
+	must(b.Create("t", 1))
+	must(b.CreateGroup("t", "fails"))
+	must(b.CreateGroup("t", "works"))
+	count := int64(0)
+	for ; ; count++ {
+		if _, err := b.Publish("t", 0, payloadAt(0, count)); err != nil {
+			require.ErrorIs(t, err, broker.ErrDiskFull)
+			break
+		}
+	}
+	assert.Equal(t, count, must(b.Describe("t")).Partitions[0].Next)
+	assert.Greater(t, c.view.machine.Stored(), disk.limit/2, "most of the disk has records")
+	kill(b, c)
+
+	b = openTuned(t, path, o, tuned)
+	settle := func(group string, outcome event.Outcome) int {
+		must(b.Join("t", group, "m"))
+		later := time.Now().Add(time.Duration(count) * time.Minute) // than each rest
+		count++
+		r := must(b.NextAt("t", group, "m", nil, 1, later)).Records[0]
+		require.Equal(t, payloadAt(0, r.Offset), r.Payload)
+		return must(b.NextAt("t", group, "m", []event.Settlement{r.Settle(outcome)}, 0, later)).Settled[0]
+	}
+	lag := func(group int) int { return must(b.Describe("t")).Groups[group].Partitions[0].Lag }
+	for settle("fails", event.Reject) != event.NoRoom {
+	}
+	letters := must(b.DeadLetters("t", "fails"))
+	assert.NotEmpty(t, letters)
+	_, err := b.Redeliver("t", "fails", event.Deliveries(letters))
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	for lag(1) > 0 {
+		require.Equal(t, event.Settled, settle("works", event.Ack))
+	}
+	assert.Equal(t, len(letters), must(b.Discard("t", "fails", event.Deliveries(letters))))
+	for lag(0) > 0 {
+		require.Equal(t, event.Settled, settle("fails", []event.Outcome{event.Reject, event.Ack}[min(lag(0)%50, 1)]))
+	}
+	must(b.Publish("t", 0, "there is room again"))
+}
+
+// After a failed write the call has changed nothing, and after a failed sync its outcome is unknown.
+func TestFailingDisk(t *testing.T) {
+	for seed := range 15 * rounds(4) {
+		path, w, disk, quiet := tempPath(t), newWorkload(seed), &fakeDisk{}, slog.New(slog.DiscardHandler)
+		b := openTuned(t, path, Options{Sync: true}, small(disk))
+		idle := openTuned(t, path, Options{}, small(&fakeDisk{}))
+		kind, left := []string{"write", "sync"}[seed%2], w.random.IntN(60)
+		disk.locked(func() {
+			disk.refuse = func(op diskOp) error {
+				if op.kind == kind {
+					if left--; left == -1 {
+						return syscall.EIO
+					}
+				}
+				return nil
+			}
+		})
+		var err error
+		for steps := 0; err == nil; steps++ {
+			require.Less(t, steps, 2000, "the failure has not ended the connection")
+			err = w.step(b)
+		}
+		allowed := w.states[len(w.states)-2:]
+		if !errors.Is(err, broker.ErrUnknownOutcome) {
+			require.ErrorIs(t, err, broker.ErrStorage)
+			allowed = allowed[:1]
+		}
+		_, err = b.Topics()
+		require.ErrorIs(t, err, broker.ErrStorage, "for good")
+		_, err = idle.Topics()
+		assert.Equal(t, kind == "sync", errors.Is(err, broker.ErrStorage), "only a failed sync ends the other connections")
+		require.NoError(t, idle.Close())
+		require.Contains(t, allowed, must(readAll(openTuned(t, path, Options{Logger: quiet}, small(&fakeDisk{})))))
+	}
+}
+
+func TestFileIsTakenAway(t *testing.T) {
+	for name, test := range map[string]struct {
+		do   func(path string) error
+		says string
+	}{
+		"deleted":        {os.Remove, "deleted or renamed"},
+		"renamed":        {func(path string) error { return os.Rename(path, path+".old") }, "deleted or renamed"},
+		"replaced":       {func(path string) error { return os.Rename(path+".backup", path) }, "replaced"},
+		"truncated":      {func(path string) error { return os.Truncate(path, 0) }, "truncated"},
+		"overwritten":    {func(path string) error { return os.WriteFile(path, must(os.ReadFile(path+".backup")), 0) }, "overwritten"},
+		"lock truncated": {func(path string) error { return os.Truncate(path+"-lock", 0) }, "changed its lock file"},
+		"lock overwritten": {func(path string) error { return os.WriteFile(path+"-lock", make([]byte, pageSize), 0) },
+			"changed its lock file"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			path, tuned := tempPath(t), small(&fakeDisk{})
+			tuned.delay = time.Hour
+			b := openTuned(t, path, Options{}, tuned)
+			must(b.Create("t", 1))
+			require.NoError(t, b.Backup(path+".backup"))
+			must(b.Publish("t", 0, "x"))
+			c := must(must(b.Topic("t")).Join("g", "m"))
+			must(c.Poll(1))
+			waited := make(chan error)
+			go func() {
+				_, _ = c.Next(context.Background(), nil, 1)
+				_, err := c.Next(context.Background(), nil, 1)
+				waited <- err
+			}()
+			require.NoError(t, test.do(path))
+			require.ErrorIs(t, <-waited, broker.ErrStorage)
+			_, err := b.Publish("t", 0, "x")
+			require.ErrorContains(t, err, test.says)
+
+			again := openTuned(t, path, Options{Logger: slog.New(slog.DiscardHandler)}, tuned) // while b is still open
+			assert.Equal(t, name == "deleted" || name == "renamed" || name == "truncated", must(again.Create("t", 1)))
+			if strings.HasPrefix(name, "lock") {
+				assert.EqualValues(t, 1, must(again.Publish("t", 0, "x")))
+			}
+		})
+	}
+}

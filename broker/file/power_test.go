@@ -1,0 +1,118 @@
+package file
+
+import (
+	"log/slog"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// A history has everything that a workload has given to the disk.
+type history struct {
+	ops      []diskOp
+	returned []int // by op: steps that had returned before it
+	closed   []int // by op: the same when the last Close returned
+}
+
+// record runs a workload. In between, it closes or kills its connection, so that open is part of the history, too.
+func record(t *testing.T, w *workload, o Options) (h history) {
+	path, disk, returned, closed := tempPath(t), &fakeDisk{}, 0, 0
+	disk.observe = func(op diskOp) {
+		op.data = slices.Clone(op.data)
+		h.ops, h.returned, h.closed = append(h.ops, op), append(h.returned, returned), append(h.closed, closed)
+	}
+	for range 4 {
+		b, c := connect(t, path, o, small(disk))
+		for range 50 {
+			require.NoError(t, w.step(b))
+			disk.locked(func() { returned++ })
+		}
+		if w.random.IntN(2) == 0 {
+			kill(b, c)
+		} else {
+			require.NoError(t, b.Close())
+			closed = returned
+		}
+	}
+	disk.observe(diskOp{kind: "end"})
+	return h
+}
+
+const sectorSize = 512
+
+// image returns what the disk may have if the power fails before this op, and the last sync before that. Each sector,
+// and the size, are as they were at some time since that sync. An anchor that is being written may be torn.
+func (h *history) image(random *rand.Rand, crash int) (file []byte, synced int) {
+	for synced = crash; synced > 0 && h.ops[synced-1].kind != "sync"; {
+		synced--
+	}
+	mostly := synced + random.IntN(crash-synced+1) // otherwise the first frame would nearly always be missing
+	instant := func() int {
+		if random.IntN(4) > 0 {
+			return mostly
+		}
+		return synced + random.IntN(crash-synced+1)
+	}
+	sizeAt, sectorAt, size, torn := instant(), map[int64]int{}, int64(0), int64(-1)
+	for i, op := range h.ops[:crash] {
+		end := op.offset + int64(len(op.data))
+		file = append(file, make([]byte, max(end-int64(len(file)), 0))...)
+		if op.kind == "truncate" && i < sizeAt {
+			size = end
+			clear(file[end:])
+		} else if op.kind == "write" && i < sizeAt {
+			size = max(size, end)
+		}
+		for at := op.offset; at < end; at = (at/sectorSize + 1) * sectorSize {
+			if _, chosen := sectorAt[at/sectorSize]; !chosen {
+				sectorAt[at/sectorSize] = instant()
+			}
+			if i < sectorAt[at/sectorSize] {
+				copy(file[at:min(end, (at/sectorSize+1)*sectorSize)], op.data[at-op.offset:])
+			}
+		}
+		if i >= synced && h.returned[i] > 0 && op.kind == "write" && op.offset < headerSize {
+			torn = op.offset
+		}
+	}
+	if torn >= 0 && random.IntN(2) == 0 {
+		file[torn+40]++
+	}
+	return file[:size], synced
+}
+
+// EVENTBROKER_ROUNDS=200 opens 20,000 files.
+func TestLossOfPower(t *testing.T) {
+	path, earlier := tempPath(t), 0
+	for seed := range rounds(4) {
+		w, o := newWorkload(seed), Options{Sync: seed%2 == 0, Logger: slog.New(slog.DiscardHandler)}
+		h := record(t, w, o)
+		for i := range 100 {
+			crash := w.random.IntN(len(h.ops))
+			if i < 4 { // while the file is created
+				crash = w.random.IntN(20)
+			}
+			file, synced := h.image(w.random, crash)
+			least := h.closed[crash]
+			if o.Sync {
+				least = h.returned[crash]
+			} else if synced > 0 {
+				least = max(least, h.returned[synced-1])
+			}
+			require.NoError(t, os.WriteFile(path, file, 0o600))
+			b, c := connect(t, path, o, small(&fakeDisk{}))
+			state, err := readAll(b)
+			require.NoError(t, err, "seed %d", seed)
+			require.Contains(t, w.states[least:min(h.returned[crash]+2, len(w.states))], state, "seed %d, sync %v", seed, o.Sync)
+			if !slices.Contains(w.states[h.returned[crash]:], state) {
+				earlier++
+			}
+			kill(b, c)
+		}
+	}
+	t.Logf("%d files; %d had an earlier state, all without sync", 100*rounds(4), earlier)
+	require.Positive(t, earlier, "the imitation has lost nothing")
+}

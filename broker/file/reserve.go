@@ -1,0 +1,72 @@
+package file
+
+import "github.com/eventbroker/eventbroker/broker/internal/remote"
+
+// The methods in this file need the write lock.
+
+// A reserve is free space: the size of its largest extent, and that of all extents that can hold a block.
+type reserve struct{ extent, usable int64 }
+
+func (r reserve) covers(need reserve) bool { return r.extent >= need.extent && r.usable >= need.usable }
+
+// A spare is the reserve that the file had with this checkpoint and this size.
+type spare struct {
+	reserve
+	start, size int64
+}
+
+// need returns what must be left after a change with this effect. It is enough for the next checkpoint, which frees the
+// one before; so workers can go on for ever. Publishers also leave room for dead letters.
+func (c *client) need(effect remote.Effect) reserve {
+	t, state := &c.tuning, c.view.base.Checkpoint.Size
+	next := c.view.machine.Unsaved() + 3*state + t.roomFor(state) + t.block
+	if effect != remote.Added {
+		return reserve{next, next}
+	}
+	next += state + t.roomFor(state) + t.letters // every other checkpoint may be in this extent
+	return reserve{next, next + min(int64(c.settings.Limits.MaxPayload), 8*t.letters)}
+}
+
+// keepReserve makes the file grow if a change that adds something would leave too little free space.
+func (c *client) keepReserve(effect remote.Effect) (err error) {
+	if effect < remote.Buried {
+		return nil
+	}
+	need := c.need(effect)
+	if c.spare.covers(need) && c.spare.start == c.view.base.Start && c.spare.size == c.board.size.Load() {
+		return nil
+	}
+	s := c.newSaver()
+	if !s.reserve().covers(need) {
+		err = s.grow(need.usable)
+	}
+	if c.spare = (spare{s.reserve(), c.view.base.Start, s.size}); c.spare.covers(need) && !isFinal(err) {
+		return nil
+	}
+	return err
+}
+
+func (s *saver) reserve() (r reserve) {
+	for _, e := range s.free {
+		if r.extent = max(r.extent, e.Size); e.Size > s.tuning.block {
+			r.usable += e.Size
+		}
+	}
+	return r
+}
+
+// hasGarbage reports whether squeeze may free some space. Otherwise a publisher that tries again and again would
+// hold up the workers with its syncs.
+func (c *client) hasGarbage() bool {
+	v := c.view
+	return !c.isPinned() && (v.machine.Unsaved() > 0 || v.machine.Stored() < v.saved.Used.size() || len(v.retiredAfter(c.board.anchor.Load())) > 0)
+}
+
+// squeeze frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
+func (c *client) squeeze() error {
+	now := func(step func() error) error { return step() }
+	if err := c.moveAnchor(now); err != nil || c.view.at == c.view.base.Start {
+		return err
+	}
+	return inOrder(func() error { return c.checkpoint(c.newThriftySaver(), false) }, func() error { return c.moveAnchor(now) })
+}
