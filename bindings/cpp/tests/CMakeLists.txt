@@ -33,6 +33,7 @@ set(others
     pubsub_handler_test.cpp
     pubsub_restart_test.cpp
     error_test.cpp
+    file_test.cpp
     owner_test.cpp
     hidden_test.cpp)
 if(EVENTBROKER_SANITIZE MATCHES "thread") # the other tests use only one thread

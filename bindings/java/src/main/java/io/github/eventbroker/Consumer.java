@@ -127,7 +127,7 @@ public final class Consumer implements AutoCloseable {
         Wait.checkInterrupt();
         try {
             return maxRecords == 0 ? first : new Taken(first.settled, await(maxRecords, deadline));
-        } catch (IllegalArgumentException | IllegalStateException | DamagedException _) {
+        } catch (IllegalArgumentException | IllegalStateException | StorageException _) {
             return first; // the caller needs the results of its settlements, and gets the error from its next call
         } catch (BrokerException e) {
             if (first.settled.isEmpty()) {

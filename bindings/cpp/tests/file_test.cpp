@@ -1,0 +1,50 @@
+// An EventBroker in a file. The cases judge its options and backup.
+#include "throws.hpp"
+
+#include <eventbroker/event.hpp>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+using namespace eventbroker;
+
+namespace {
+
+class File : public testing::Test {
+  protected:
+    ~File() override { std::filesystem::remove_all(folder); }
+
+    std::string folder = testing::TempDir() + "fileXXXXXX";
+    const std::string path = mkdtemp(folder.data()) + std::string("/broker"), copy = folder + "/copy";
+};
+
+TEST_F(File, BatchesHaveTheLimitOfTheFile) {
+    EventBroker broker = EventBroker::open(path);
+    broker.create("t", 1);
+    EXPECT_EQ(broker.publish_many("t", {{0, std::string(2000, 'a')}, {0, "b"}}), (std::vector<std::int64_t>{0, 1}));
+}
+
+TEST_F(File, ZeroIsNotTheDefault) {
+    FileOptions impatient;
+    impatient.timeout = {};
+    EXPECT_TRUE(refuses("timeout", [&] { (void)EventBroker::open(path, impatient); }));
+    EXPECT_TRUE(refuses("capacity_per_partition", [&] { (void)EventBroker::open(path, {0}); }));
+}
+
+TEST_F(File, OpenWarnsOfUndoneCalls) {
+    EventBroker broker = EventBroker::open(path);
+    broker.create("t", 1);
+    broker.send("t", "the last call");
+    std::ifstream original(path, std::ios::binary);
+    std::string bytes{std::istreambuf_iterator<char>(original), {}};
+    bytes.at(bytes.find("the last call")) = 'T';
+    std::ofstream(copy, std::ios::binary) << bytes;
+
+    testing::internal::CaptureStderr();
+    EXPECT_NO_THROW((void)EventBroker::open(copy));
+    EXPECT_NE(testing::internal::GetCapturedStderr().find("incomplete"), std::string::npos);
+}
+
+} // namespace

@@ -1,0 +1,75 @@
+package io.github.eventbroker;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.eventbroker.EventBroker.Message;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An EventBroker in a file. The cases judge its options and backup. */
+class FileTest {
+    final Path path;
+    final Path copy;
+
+    FileTest(@TempDir Path folder) {
+        path = folder.resolve("broker");
+        copy = folder.resolve("copy");
+    }
+
+    static void refuses(String argument, Executable call) {
+        String message = assertThrows(IllegalArgumentException.class, call).getMessage();
+        assertTrue(message.startsWith("invalid argument: " + argument + ": "), message);
+    }
+
+    @Test
+    void batchesHaveTheLimitOfTheFile() {
+        try (var broker = EventBroker.open(path)) {
+            broker.create("t", 1);
+            var messages = List.of(new Message(0, "a".repeat(2000)), new Message(0, "b"));
+            assertArrayEquals(new long[] {0, 1}, broker.publishMany("t", messages));
+        }
+    }
+
+    @Test
+    void zeroAndNullAreNotTheDefault() {
+        refuses("capacity_per_partition", () -> new FileOptions().capacityPerPartition(0));
+        refuses("timeout", () -> new FileOptions().timeout(Duration.ZERO));
+        refuses("path", () -> EventBroker.open(null));
+        refuses("options", () -> EventBroker.open(path, null));
+    }
+
+    @Test
+    void aWaitEndsWithTheFileAndTheNextCallThrows() throws Exception {
+        try (var broker = EventBroker.open(path)) {
+            broker.create("t", 1);
+            Consumer consumer = broker.topic("t").consumer("g", "m");
+            consumer.join();
+            var waiting = Threads.start(false, () -> consumer.next(List.of(), 1, Threads.HANG_LIMIT));
+            waiting.parked();
+            Files.delete(path);
+            assertEquals(List.of(), waiting.result().records());
+            assertThrows(StorageException.class, broker::topics);
+        }
+    }
+
+    @Test
+    void openWarnsOfUndoneCalls() throws Exception {
+        try (var broker = EventBroker.open(path);
+                var warnings = new Warnings()) {
+            broker.create("t", 1);
+            broker.send("t", "the last call");
+            String torn = Files.readString(path, ISO_8859_1).replace("the last call", "The last call");
+            EventBroker.open(Files.writeString(copy, torn, ISO_8859_1)).close();
+            assertEquals(1, warnings.with("incomplete").size());
+        }
+    }
+}
