@@ -28,7 +28,7 @@ const (
 )
 
 // separate are the groups with a table of their own, which --only and --write together replace.
-var separate = []string{"java", "cluster"}
+var separate = []string{"java", "cluster", "file"}
 
 type options struct {
 	rounds int
