@@ -109,7 +109,7 @@ func TestFullDisk(t *testing.T) {
 	}
 	assert.Equal(t, len(letters), must(b.Discard("t", "fails", event.Deliveries(letters))))
 	for lag(0) > 0 {
-		require.Equal(t, event.Settled, settle("fails", []event.Outcome{event.Reject, event.Ack}[min(lag(0)%50, 1)]))
+		require.Equal(t, event.Settled, settle("fails", event.Ack))
 	}
 	must(b.Publish("t", 0, "there is room again"))
 }

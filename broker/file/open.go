@@ -78,7 +78,7 @@ func (c *client) open() error {
 // begin loads the state, and ends the sessions of dead processes if that cannot wait.
 func (c *client) begin(first bool) error {
 	c.board.reaped.Store(0) // so that the first call frees the names of a dead predecessor
-	if c.catchUp() != nil {
+	if c.recovering(c.catchUp) != nil {
 		if err := c.locked(func() error { return nil }); err != nil {
 			return err
 		}

@@ -59,13 +59,21 @@ func (s *saver) reserve() (r reserve) {
 // hold up the workers with its syncs.
 func (c *client) hasGarbage() bool {
 	v := c.view
-	return !c.isPinned() && (v.machine.Unsaved() > 0 || v.machine.Stored() < v.saved.Used.size() || len(v.retiredAfter(c.board.anchor.Load())) > 0)
+	return !c.isPinned() && (v.machine.Unsaved() > 0 || v.machine.Stored() < v.saved.Used.size() ||
+		len(v.retiredAfter(c.board.anchor.Load())) > 0 || c.splitsFreeSpace())
+}
+
+// splitsFreeSpace reports whether another checkpoint would be nearer to the beginning of the file than this one.
+func (c *client) splitsFreeSpace() bool {
+	at := &c.view.base
+	_, found := c.newSaver().free.take(at.extent().Size+at.Checkpoint.Size, at.Checkpoint.Offset)
+	return found
 }
 
 // squeeze frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
 func (c *client) squeeze() error {
 	now := func(step func() error) error { return step() }
-	if err := c.moveAnchor(now); err != nil || c.view.at == c.view.base.Start {
+	if err := c.moveAnchor(now); err != nil || c.view.at == c.view.base.Start && !c.splitsFreeSpace() {
 		return err
 	}
 	return inOrder(func() error { return c.checkpoint(c.newThriftySaver(), false) }, func() error { return c.moveAnchor(now) })
