@@ -24,6 +24,7 @@ _T = TypeVar("_T")
 AGAIN = 2  # EB_EVENT_AGAIN
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
 
+_FILE_SLICE = 250  # ms: longer, because the slices are most of what an idle worker costs
 _CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
 _LONGEST = 3_600_000  # ms: of one call of the library
 _PAUSE = 0.02  # s: how often a greenlet looks again
@@ -57,7 +58,7 @@ def find_left(end: float) -> int:
 
 def find_slice(handle: int) -> int:
     """Return how many milliseconds a call with this handle may wait if its caller must react."""
-    return _CLUSTER_SLICE if handle & (CONNECTED | FILE) == CONNECTED else SLICE
+    return SLICE if handle < CONNECTED else _FILE_SLICE if handle & FILE else _CLUSTER_SLICE
 
 
 def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
