@@ -29,7 +29,7 @@ async def pay(record: HeldRecord) -> None:
 
 @asynccontextmanager
 async def lifespan(app: FastAPI) -> AsyncIterator[None]:
-    broker = EventBroker(1000)  # or: await EventBroker.aconnect(url, name="shop", capacity=1000)
+    broker = EventBroker(1000)  # or, to keep the orders: await EventBroker.aopen("orders.db")
     async with broker, httpx.AsyncClient(base_url=os.environ["PAYMENTS"], timeout=20) as payments:
         app.state.broker, app.state.payments = broker, payments
         await broker.acreate("orders", 64)  # partitions, each with room for 1000 orders
