@@ -67,3 +67,8 @@ python_servers() {
     python_environment python3 "$build/venv-servers" celery==5.7.0 gunicorn==27.0.1 setproctitle==1.3.8
     cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -q tests/forking_servers.py
 }
+
+python_shop() {
+    python_environment python3 "$build/venv-servers" gunicorn==27.0.1 fastapi httpx
+    cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -qs examples/fastapi_in_gunicorn.py
+}
