@@ -132,7 +132,7 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 // truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write lock.
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
-	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable
+	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable + 2*c.view.base.extent().Size // for the next checkpoints
 	if least >= s.size {
 		return false, nil
 	}

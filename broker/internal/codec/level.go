@@ -15,8 +15,8 @@ import (
 //   - A new field has the tag of its level, for example `level:"2"`. Lower levels leave the field out,
 //     so its zero value must mean the old behaviour.
 //   - A new operation goes into the [Operations] of its broker.
-//   - A call of a lower level keeps its result. Refused calls are in the log, too: an argument that
-//     was invalid must stay invalid at that level.
+//   - A call of a lower level keeps its result, even a wrong one, because logs and files are replayed.
+//     Refused calls are in a cluster's log, too: an argument that was invalid must stay invalid at that level.
 //   - The state uses new fields only after a call of the new level. Until then, replicas of the last
 //     release apply the same log and read the same snapshots.
 type Level uint8
