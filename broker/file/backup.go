@@ -22,17 +22,7 @@ import (
 func (c *client) Backup(path string) error {
 	c.backup.Lock()
 	defer c.backup.Unlock()
-	err := c.repeat(context.Background(), func() error {
-		if c.closing.Err() != nil {
-			return broker.ErrClosed
-		}
-		err := c.look()
-		if err == nil {
-			c.users.Add(1)
-		}
-		return err
-	})
-	if err != nil {
+	if err := c.beginBackup(); err != nil {
 		return err
 	}
 	defer c.users.Done()
@@ -59,6 +49,21 @@ func (c *client) Backup(path string) error {
 		return err
 	}
 	return syncFolder(target)
+}
+
+// beginBackup adds the caller to the users. That also works if the file has lost its name.
+func (c *client) beginBackup() error {
+	err := c.repeat(context.Background(), c.look)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closing.Err() != nil {
+		return broker.ErrClosed
+	}
+	if _, isMoved := errors.AsType[movedError](err); err != nil && !isMoved {
+		return err
+	}
+	c.users.Add(1)
+	return nil
 }
 
 // lockTarget returns the path that a backup replaces, and the file there, which is locked, or nil.

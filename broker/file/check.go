@@ -53,9 +53,9 @@ func (c *client) inspect() error {
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
-		return storageError(c.path, "the file was deleted or renamed while it was open")
+		return movedError{storageError(c.path, "the file was deleted or renamed while it was open; until you close the broker, backup can save it")}
 	case err == nil && !os.SameFile(named, c.info):
-		return storageError(c.path, "the file was replaced while it was open")
+		return movedError{storageError(c.path, "the file was replaced while it was open; until you close the broker, backup can save it")}
 	case err == nil && named.Size() < size:
 		return storageError(c.path, "the file was truncated or overwritten while it was open")
 	}

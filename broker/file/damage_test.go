@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
 )
 
 // A damaged file is refused, or is whole because the damage is in its free space. Only in the calls since the last
@@ -99,20 +100,24 @@ func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
 	b = openTuned(t, path, Options{}, small(&fakeDisk{}))
 	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrDamaged)
 	assert.NoFileExists(t, path+".backup")
-	must(b.Join("t", "g", "m"))
 	var handled []int64
-	for skipped := false; !slices.Contains(handled, 99); {
-		records, err := b.Poll("t", "g", "m", 1)
-		if err == nil {
-			handled = append(handled, records[0].Offset)
-			must(b.Ack("t", "g", "m", 0, records[0].Offset))
-			continue
+	consume := func() error {
+		for r, err := range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{}) {
+			if err != nil {
+				return err
+			}
+			if handled = append(handled, r.Offset); r.Offset == 99 {
+				break
+			}
 		}
-		require.ErrorIs(t, err, broker.ErrDamaged)
-		require.False(t, skipped)
-		offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(err.Error())[1]
-		skipped = must(b.Seek("t", "g", 0, must(strconv.ParseInt(offset, 10, 64))))
+		return nil
 	}
+	err := consume()
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	assert.EqualValues(t, len(handled), must(b.Describe("t")).Groups[0].Partitions[0].Committed, "the last record before the block is acknowledged")
+	offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(err.Error())[1]
+	must(b.Seek("t", "g", 0, must(strconv.ParseInt(offset, 10, 64))))
+	require.NoError(t, consume())
 	assert.NotContains(t, handled, int64(50))
 	assert.Greater(t, len(handled), 90)
 }

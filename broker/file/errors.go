@@ -21,6 +21,11 @@ func isFinal(err error) bool {
 	return found || errors.Is(err, broker.ErrStorage)
 }
 
+// A movedError means that the file is intact, but no longer at its path.
+type movedError struct{ error }
+
+func (e movedError) Unwrap() error { return e.error }
+
 // A busyError means that the call has done nothing, and should be repeated after a pause. It is the cause.
 type busyError string
 

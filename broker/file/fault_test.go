@@ -184,6 +184,10 @@ func TestFileIsTakenAway(t *testing.T) {
 			require.ErrorIs(t, <-waited, broker.ErrStorage)
 			_, err := b.Publish("t", 0, "x")
 			require.ErrorContains(t, err, test.says)
+			if strings.Contains(err.Error(), "backup can save it") {
+				require.NoError(t, b.Backup(path+".saved"))
+				assert.EqualValues(t, 1, must(openTuned(t, path+".saved", Options{}, tuned).Publish("t", 0, "x")))
+			}
 
 			again := openTuned(t, path, Options{Logger: slog.New(slog.DiscardHandler)}, tuned) // while b is still open
 			assert.Equal(t, name == "deleted" || name == "renamed" || name == "truncated", must(again.Create("t", 1)))

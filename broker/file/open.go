@@ -186,7 +186,9 @@ func (c *client) attach(created bool) (first bool, err error) {
 			return false, systemError(c.path, err)
 		}
 		if first {
-			err = c.recover(created)
+			if err = c.recover(created); err != nil && created {
+				c.removeIfEmpty()
+			}
 		} else if err = c.joinBoard(); errors.Is(err, broker.ErrInUse) && time.Since(began) < time.Second {
 			continue
 		}
@@ -194,6 +196,12 @@ func (c *client) attach(created bool) (first bool, err error) {
 			return false, err
 		}
 		return first, c.shareFile()
+	}
+}
+
+func (c *client) removeIfEmpty() {
+	if anchors, err := c.store.readAnchors(); err == nil && anchors[0].ID == 0 {
+		_ = os.Remove(c.absolute)
 	}
 }
 

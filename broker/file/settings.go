@@ -42,6 +42,13 @@ func (o *Options) check() error {
 	return err
 }
 
+func limitOf(bytes int64) any {
+	if bytes == 0 {
+		return "no limit"
+	}
+	return bytes
+}
+
 // match returns an error for the first option that differs from the settings of the file.
 func (o *Options) match(has settings, path string) error {
 	wanted := o.over(has)
@@ -53,7 +60,7 @@ func (o *Options) match(has settings, path string) error {
 		{"max_payload", wanted.Limits.MaxPayload, has.Limits.MaxPayload},
 		{"binary", wanted.Limits.Binary, has.Limits.Binary},
 		{"kafka_limits", wanted.Limits.KafkaLimits, has.Limits.KafkaLimits},
-		{"max_bytes", wanted.Limits.MaxBytes, has.Limits.MaxBytes},
+		{"max_bytes", limitOf(wanted.Limits.MaxBytes), limitOf(has.Limits.MaxBytes)},
 	} {
 		if a.wanted != a.has {
 			return &broker.ArgumentError{Argument: a.name, Reason: fmt.Sprintf("is %v, but the file %q was created with %v", a.wanted, path, a.has)}

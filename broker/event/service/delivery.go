@@ -2,12 +2,14 @@ package service
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -148,6 +150,8 @@ func (s *Service) tell(ctx context.Context, settlement Settlement) Result {
 		return result
 	case remote.IsOutage(err):
 		return unanswered
+	case errors.Is(err, broker.ErrDamaged): // the member may remain, and then its record would stay in flight
+		s.noteGone(err)
 	}
 	return late // the member has left, or the broker is closed
 }

@@ -65,6 +65,9 @@ func (s *Service) take(done Settlement, timeout, slice time.Duration) (Record, S
 		wait = slice
 	}
 	record, err := s.member.Next(s.taking, done, wait)
+	if done.Delivery != 0 && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
+		_, _ = s.member.Settle(s.taking, done)
+	}
 	switch {
 	case record.Delivery != 0:
 		return record, Step{}
