@@ -58,6 +58,24 @@ broker/docs/cluster.md:
     wrap: connect.java
     prints: 'true'
 
+broker/docs/file.md:
+  - starts: b, err := file.Open
+    wrap: open.go
+    prints: true <nil>
+  - starts: auto b
+    wrap: connect.cpp
+    prints: '1'
+  - starts: var b
+    wrap: connect.java
+    prints: 'true'
+  - starts: int64_t status
+    wrap: open.c
+  - starts: import functools
+    wrap: wsgi.py
+    prints: |-
+      202 Accepted
+      a pen
+
 broker/docs/install.md:
   - starts: load("@com_github
     source: conformance/bazel/testdata/WORKSPACE
@@ -379,6 +397,47 @@ broker/docs/troubleshooting.md:
           broker.publish("t", "a")
           broker.drain()
       END
+  - starts: 'ValueError: invalid argument: capacity_per_partition: is 1000'
+    fails: |
+      py 'from eventbroker import EventBroker as B; B.open("orders.db").close(); B.open("orders.db", 1000)'
+  - starts: … does not exist
+    source: broker/file/open.go broker/file/errors.go
+  - starts: 'eventbroker.InUseError: in use: "orders.db": another'
+    fails: |
+      py - <<'END'
+      import os
+      from eventbroker import EventBroker
+      with EventBroker.open("orders.db"):
+          os.remove("orders.db-lock")
+          EventBroker.open("orders.db")
+      END
+  - starts: 'eventbroker.InUseError: in use: "orders.db" is open'
+    fails: |
+      py 'from eventbroker import EventBroker; EventBroker.open("orders.db").backup("orders.db")'
+    also:
+    - |
+      echo text >notes.txt
+      py 'from eventbroker import EventBroker; EventBroker.open("orders.db").backup("notes.txt")'
+    - |
+      py 'from eventbroker import EventBroker; EventBroker(1).backup("backup.db")'
+  - starts: … holds the lock
+    source: broker/file/lock.go broker/file/open.go broker/file/change.go broker/file/client.go
+  - starts: 'eventbroker.DiskFullError: disk full: "orders.db"'
+    fails: |
+      ulimit -f 4000
+      py - <<'END'
+      from eventbroker import EventBroker
+      with EventBroker.open("orders.db") as broker:
+          broker.create("t", 1)
+          for _ in range(9):
+              broker.send("t", "x" * 1_000_000)
+      END
+  - starts: the file was deleted
+    source: broker/file/check.go broker/file/open.go broker/file/disk.go broker/file/client.go
+  - starts: it is not the file of an event broker
+    source: broker/file/anchor.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/client.go broker/event/file_record.go
+  - starts: the last calls before a crash
+    source: broker/file/open.go
   - starts: 'eventbroker.InUseError: in use: orders.db'
     fails: |
       py - <<'END'

@@ -62,8 +62,9 @@ func wrap(t *testing.T, b block) string {
 	})
 }
 
+// check runs the program in a new folder, because it may create files.
 func (p program) check(t *testing.T, c call) {
-	c.stop = p.stop
+	c.Dir, c.stop = t.TempDir(), p.stop
 	printed := strings.TrimSpace(c.prints(t))
 	if !p.comments {
 		assert.Equal(t, strings.TrimSpace(p.prints), printed, p.where)

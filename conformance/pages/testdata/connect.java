@@ -1,4 +1,5 @@
 import io.github.eventbroker.*;
+import java.nio.file.Path;
 
 public class Main {
     public static void main(String[] args) {
