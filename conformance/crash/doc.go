@@ -1,0 +1,10 @@
+// Package crash tests the event broker in a file with real processes, which are killed or stopped, and
+// with a disk that is full or read-only. It has only tests, which run on Linux and use the public API.
+//
+// The processes are publishers and workers: program_test.go has them in Go, and testdata in Python, C++ and
+// Java. They report each record to a ledger, which finds lost, changed, reordered and repeated records.
+//
+// `go test` runs everything in Go, and `ci/test 'Event file: kills'` adds the other languages.
+// EVENTBROKER_ROUNDS=n selects the long form with n rounds of 100 kills, which also fails where the
+// short form skips: without Java, or if the system refuses a user namespace.
+package crash

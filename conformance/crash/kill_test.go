@@ -1,0 +1,104 @@
+//go:build linux
+
+package crash
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestKills_AllLanguages(t *testing.T) {
+	if languages := allLanguages(t); !t.Failed() {
+		testKills(t, languages)
+	}
+}
+
+func TestKills_Portable(t *testing.T) {
+	t.Setenv(switches, "portable")
+	testKills(t, []language{golang})
+}
+
+// A mix has the percentages of the processes of a round that use sync and the switch "small".
+type mix struct{ sync, small int }
+
+var mixes = []mix{{0, 100}, {100, 100}, {30, 50}, {0, 0}}
+
+// testKills kills publishers and the workers of two groups at random moments. All rounds use the same
+// file, and each ends with a drain.
+func testKills(t *testing.T, languages []language) {
+	r := newRig(t, t.TempDir(), 1000, "a", "b")
+	var drawn []language
+	for _, l := range languages {
+		drawn = append(drawn, slices.Repeat([]language{l}, l.share)...)
+		// Random kills could end all processes of a slow language before their first record.
+		r.awaitRecords(r.start(program{language: l, role: publisher}), 10)
+		r.awaitRecords(r.start(program{language: l, role: "a"}), 10)
+		r.kill(r.running...)
+		require.Positive(t, r.drain(), "dead letters")
+	}
+
+	kills, perRound := map[string]int{}, 100
+	if rounds(t) == 0 {
+		perRound = 15
+	}
+	for round := range cmp.Or(rounds(t), len(mixes)) {
+		m := mixes[round%len(mixes)]
+		draw := func(publishers int) program {
+			p := program{language: pick(drawn), role: pick(r.groups), sync: chance(m.sync), small: chance(m.small)}
+			if chance(publishers) {
+				p.role = publisher
+			}
+			return p
+		}
+		for done := 0; done < perRound; {
+			for len(r.running) < min(5, perRound-done) {
+				r.start(draw([]int{60, 30, 10}[done/7%3])) // the backlog grows and shrinks
+			}
+			victims := r.chooseVictims()
+			for _, p := range victims {
+				kills[p.language.name]++
+			}
+			done += len(victims)
+			r.kill(victims...)
+		}
+		r.drain()
+	}
+
+	total, records := 0, 0
+	for _, n := range kills {
+		total += n
+	}
+	for _, n := range r.ledger.sent {
+		records += n
+	}
+	fmt.Printf("%s: %d kills %v; of %d records none was lost or reordered, and %d in flight came again\n",
+		t.Name(), total, kills, records, r.ledger.repeated)
+}
+
+// chooseVictims waits for a random moment. Mostly it returns one process that is ready. Sometimes it returns a
+// process that may still be opening the file, or all processes.
+func (r *rig) chooseVictims() []*process {
+	time.Sleep(rand.N(60 * time.Millisecond))
+	if chance(10) {
+		return []*process{pick(r.running)}
+	}
+	var ready []*process
+	r.await(func() error {
+		ready = slices.DeleteFunc(slices.Clone(r.running), func(p *process) bool { return !r.account(p).ready })
+		return expect(len(ready) > 0, "no process has opened the file")
+	})
+	if chance(5) {
+		return r.running
+	}
+	return []*process{pick(ready)}
+}
+
+func pick[T any](list []T) T { return list[rand.N(len(list))] }
+
+func chance(percent int) bool { return rand.N(100) < percent }

@@ -1,0 +1,265 @@
+//go:build linux
+
+package crash
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/stretchr/testify/require"
+	"golang.org/x/sys/unix"
+)
+
+// side is a topic whose records the ledger does not see.
+const side = "side"
+
+// impatient are the options of a connection that expects a stopped process.
+var impatient = file.Options{Timeout: 100 * time.Millisecond}
+
+// bothWays runs the test with the locks of Linux, and with the portable ones.
+func bothWays(t *testing.T, test func(t *testing.T)) {
+	for name, value := range map[string]string{"linux": "", "portable": "portable"} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv(switches, value)
+			test(t)
+		})
+	}
+}
+
+func (r *rig) awaitMembers(b *event.Broker, topic, group string, names ...string) {
+	r.t.Helper()
+	r.await(func() error {
+		members := r.describe(b, topic, group).Members
+		return expect(slices.Equal(members, names), fmt.Sprintf("the members are %q, not %q", members, names))
+	})
+}
+
+func (p *process) signal(t *testing.T, s syscall.Signal) { require.NoError(t, p.cmd.Process.Signal(s)) }
+
+// stop stops the process again and again, until it is caught with the lock or without it. To find that out, it publishes
+// to side, and returns how often that has succeeded.
+func (r *rig) stop(p *process, withLock bool, b *event.Broker) (published int) {
+	r.await(func() error {
+		p.signal(r.t, syscall.SIGSTOP)
+		var err error = unix.EINTR
+		for errors.Is(err, unix.EINTR) {
+			err = unix.Waitid(unix.P_PID, p.cmd.Process.Pid, new(unix.Siginfo), unix.WSTOPPED, nil)
+		}
+		require.NoError(r.t, err)
+		if _, err = b.Publish(side, 0, "probe"); err == nil {
+			published++
+		} else {
+			require.ErrorIs(r.t, err, broker.ErrTimedOut)
+		}
+		if withLock && strings.Contains(fmt.Sprint(err), fmt.Sprintf("process %d holds the lock", p.cmd.Process.Pid)) || !withLock && err == nil {
+			return nil
+		}
+		p.signal(r.t, syscall.SIGCONT)
+		return fmt.Errorf("the last publish returned %v", err) //nolint:errorlint // it may be nil
+	})
+	return published
+}
+
+func TestMembers_LeaveOnlyIfTheirProcessIsDead(t *testing.T) {
+	bothWays(t, func(t *testing.T) {
+		r := newRig(t, t.TempDir(), 0, "a")
+		b := r.open(file.Options{})
+		_, err := b.Create(side, 1)
+		require.NoError(t, err)
+		probe := r.open(impatient)
+		stopped := r.start(program{role: "a"})
+		r.awaitRecords(stopped, 0)
+		r.stop(stopped, false, probe)
+
+		// The living processes look for dead ones at least once for each kill.
+		var times []time.Duration
+		for range 5 {
+			p := r.start(program{role: "a"})
+			r.awaitMembers(b, topic, "a", stopped.name, p.name)
+			killed := time.Now()
+			r.kill(p)
+			r.awaitMembers(b, topic, "a", stopped.name)
+			times = append(times, time.Since(killed).Round(time.Millisecond))
+		}
+		fmt.Printf("%s: the members of killed processes left after %v\n", t.Name(), times)
+
+		require.NoError(t, r.send(b, "k", 1))
+		stopped.signal(t, syscall.SIGCONT)
+		r.awaitRecords(stopped, 1)
+
+		// Members also leave if no connection has seen the death.
+		require.NoError(t, probe.Close())
+		require.NoError(t, b.Close())
+		r.kill(stopped)
+		r.awaitMembers(r.open(file.Options{}), topic, "a")
+	})
+}
+
+// Two workers are started again whenever the killer has sent one of them SIGKILL.
+func TestKiller_IsTheOnlyRecordToBeGivenUp(t *testing.T) {
+	for _, attempts := range []int{1, 3} {
+		t.Run(fmt.Sprint(attempts, " attempts"), func(t *testing.T) {
+			r := newRig(t, t.TempDir(), 0, "a")
+			b := r.open(file.Options{})
+			for n := 1; n <= 40; n++ {
+				for key := range 2 * partitions {
+					require.NoError(t, r.send(b, fmt.Sprint("k", key), n))
+				}
+				if n == 10 {
+					_, err := b.Send(t.Context(), topic, "", event.SendOptions{Key: killer})
+					require.NoError(t, err)
+				}
+			}
+			worker, deaths := program{role: "a", small: true, maxAttempts: attempts}, 0
+			r.await(func() error {
+				idle := r.lag(b, topic, "a") == 0
+				for _, p := range slices.Clone(r.running) {
+					if p.hasExited() {
+						r.kill(p)
+						deaths++
+					}
+				}
+				require.LessOrEqual(t, deaths, attempts+1)
+				for len(r.running) < 2 {
+					r.doom(r.start(worker))
+				}
+				// A record must be a suspect before its last attempt, so it kills at least twice.
+				return expect(idle && deaths == max(attempts, 2), fmt.Sprint("records are left, or too few deaths: ", deaths))
+			})
+
+			failures, err := b.Failures(topic, "a")
+			require.NoError(t, err)
+			lost := slices.DeleteFunc(failures, func(f event.Failure) bool { return f.Reason != "the process was lost" })
+			require.Len(t, lost, 1)
+			require.Equal(t, killer, lost[0].Record.Key())
+			_, err = b.Discard(topic, "a", event.Deliveries(lost))
+			require.NoError(t, err)
+			r.drain()
+		})
+	}
+}
+
+func TestStoppedHolder_Continues(t *testing.T) {
+	bothWays(t, func(t *testing.T) {
+		testStoppedHolder(t, func(r *rig, holder *process) {
+			holder.signal(t, syscall.SIGCONT)
+			r.awaitRecords(holder, r.account(holder).records+10)
+			r.kill(holder)
+		})
+	})
+}
+
+func TestStoppedHolder_IsKilled(t *testing.T) {
+	bothWays(t, func(t *testing.T) { testStoppedHolder(t, func(r *rig, holder *process) { r.kill(holder) }) })
+}
+
+// testStoppedHolder stops a publisher while it holds the lock. Meanwhile a publish, a settlement, a leave and a
+// service each need the lock, on connections of their own.
+func testStoppedHolder(t *testing.T, release func(*rig, *process)) {
+	r := newRig(t, t.TempDir(), 0, "a")
+	logged := captureLog(t)
+	b := r.open(file.Options{})
+	_, err := b.Create(side, 1)
+	require.NoError(t, err)
+	_, err = b.Publish(side, 0, "first")
+	require.NoError(t, err)
+	// The impatient connections may time out on a busy machine, even before a process is stopped.
+	connect := func() (c *event.Broker) {
+		r.await(func() error {
+			c, err = file.Open(r.path, impatient)
+			return err
+		})
+		t.Cleanup(func() { _ = c.Close() })
+		return c
+	}
+	publishing, settling, leaving, serving := connect(), connect(), connect(), connect()
+
+	var consumer *event.Consumer
+	sideTopic, err := settling.Topic(side)
+	require.NoError(t, err)
+	r.await(func() error {
+		consumer, err = sideTopic.Join("settling", "m")
+		return err
+	})
+	var taken event.Taken
+	r.await(func() error {
+		taken, err = consumer.Next(t.Context(), nil, 1)
+		return err
+	})
+	r.await(func() error {
+		_, err = leaving.Join(side, "leaving", "m")
+		return err
+	})
+	held, finish := context.WithCancel(t.Context())
+	var service *event.Service
+	r.await(func() error {
+		service, err = serving.Serve(side, "serving", func(context.Context, *event.HeldRecord) error {
+			<-held.Done()
+			return nil
+		}, event.ServeOptions{})
+		return err
+	})
+	defer finish()
+	r.await(func() error { return expect(r.describe(b, side, "serving").Partitions[0].InFlight, "no handler runs") })
+
+	holder := r.start(program{role: publisher})
+	r.awaitRecords(holder, 1)
+	published := 1 + r.stop(holder, true, publishing)
+
+	_, err = consumer.Next(t.Context(), []event.Settlement{taken.Records[0].Settle(event.Ack)}, 0)
+	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
+	_, err = leaving.Leave(side, "leaving", "m")
+	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
+	finish()
+	r.await(func() error {
+		return expect(strings.Contains(logged(), "waiting for the file"), "the log is: "+logged())
+	})
+	// Looking needs no lock.
+	require.Equal(t, published, r.lag(b, side, "settling"))
+	require.Equal(t, []string{"m"}, r.describe(b, side, "leaving").Members)
+	require.NoError(t, b.Backup(filepath.Join(t.TempDir(), "backup")))
+
+	release(r, holder)
+	r.await(func() error {
+		return expect(r.describe(b, side, "settling").Partitions[0].Committed == 1, "the settlement is not carried out")
+	})
+	r.awaitMembers(b, side, "leaving")
+	var offset int64
+	r.await(func() error {
+		offset, err = publishing.Publish(side, 0, "last")
+		return err
+	})
+	require.EqualValues(t, published, offset, "a publish that timed out has had an effect")
+	r.await(func() error { return expect(r.lag(b, side, "serving") == 0, "the service stands still") })
+	require.True(t, service.Running())
+	require.NoError(t, service.Close())
+	r.drain()
+}
+
+// captureLog redirects the default logger, and returns a function that reads what it has logged.
+func captureLog(t *testing.T) func() string {
+	f, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	require.NoError(t, err)
+	log.SetOutput(f)
+	t.Cleanup(func() {
+		log.SetOutput(os.Stderr)
+		_ = f.Close()
+	})
+	return func() string {
+		text, err := os.ReadFile(f.Name())
+		require.NoError(t, err)
+		return string(text)
+	}
+}

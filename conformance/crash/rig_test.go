@@ -1,0 +1,275 @@
+//go:build linux
+
+package crash
+
+import (
+	"bufio"
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	partitions = 6
+	patience   = 3 * time.Minute // for a busy machine
+	switches   = "EVENTBROKER_TEST_FILE"
+)
+
+// rounds returns the rounds of the long form, or 0 for the short form.
+func rounds(t *testing.T) int {
+	n, err := strconv.Atoi(cmp.Or(os.Getenv("EVENTBROKER_ROUNDS"), "0"))
+	require.NoError(t, err)
+	return n
+}
+
+// A rig is a file and its processes. It keeps no connection, so that a process can be the only one.
+type rig struct {
+	t       *testing.T
+	path    string
+	groups  []string
+	ledger  *ledger
+	output  *os.File // a pipe that all processes share; it keeps their lines whole and in order
+	flushed chan struct{}
+	running []*process
+	started int
+}
+
+// A program says how to start a process.
+type program struct {
+	language    language
+	role        string
+	sync        bool
+	small       bool // adds "small" to the switches of the test
+	maxAttempts int  // the default is no limit
+}
+
+type process struct {
+	program
+	name   string
+	cmd    *exec.Cmd
+	exited chan struct{}
+}
+
+// newRig creates a file with the topic and its groups in folder. It must be called by the goroutine of the test.
+func newRig(t *testing.T, folder string, capacity int, groups ...string) *rig {
+	runtime.LockOSThread() // Linux kills a child when the thread that started it ends
+	lines, output, err := os.Pipe()
+	require.NoError(t, err)
+	r := &rig{t: t, path: filepath.Join(folder, "broker"), groups: groups, ledger: newLedger(), output: output, flushed: make(chan struct{})}
+	go func() {
+		defer func() { _ = lines.Close() }()
+		for scanner := bufio.NewScanner(lines); scanner.Scan(); {
+			if scanner.Text() == "flush" {
+				r.flushed <- struct{}{}
+			} else {
+				r.ledger.enter(scanner.Text())
+			}
+		}
+	}()
+	t.Cleanup(func() {
+		defer runtime.UnlockOSThread()
+		defer func() { _ = output.Close() }()
+		r.kill(r.running...)
+		r.flush()
+		if problems := r.problems(); problems != "" {
+			t.Error(problems)
+		}
+	})
+	b := r.open(file.Options{Capacity: capacity})
+	_, err = b.Create(topic, partitions)
+	require.NoError(t, err)
+	for _, group := range groups {
+		_, err = b.CreateGroup(topic, group)
+		require.NoError(t, err)
+	}
+	require.NoError(t, b.Close())
+	return r
+}
+
+func (r *rig) open(o file.Options) *event.Broker {
+	b, err := file.Open(r.path, o)
+	require.NoError(r.t, err)
+	r.t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+// start starts a process, and does not wait until it is ready.
+func (r *rig) start(with program) *process {
+	r.started++
+	if with.language.name == "" {
+		with.language = golang
+	}
+	p := &process{program: with, name: fmt.Sprint(with.language.name, r.started), exited: make(chan struct{})}
+	r.ledger.locked(func() { r.ledger.accounts[p.name] = &account{role: p.role} })
+	p.cmd = exec.Command(p.language.command[0], slices.Concat(p.language.command[1:],
+		[]string{r.path, p.name, p.role, fmt.Sprint(p.sync), fmt.Sprint(cmp.Or(p.maxAttempts, event.NoLimit))})...)
+	if p.small {
+		p.cmd.Env = append(os.Environ(), switches+"="+strings.TrimSuffix("small,"+os.Getenv(switches), ","))
+	}
+	p.cmd.Stdout, p.cmd.Stderr = r.output, r.output
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	require.NoError(r.t, p.cmd.Start())
+	go func() {
+		defer close(p.exited)
+		_ = p.cmd.Wait()
+	}()
+	r.running = append(r.running, p)
+	return p
+}
+
+func (p *process) hasExited() bool {
+	select {
+	case <-p.exited:
+		return true
+	default:
+		return false
+	}
+}
+
+// doom tells the ledger that others may get the records of the process.
+func (r *rig) doom(p *process) {
+	r.ledger.locked(func() { r.ledger.accounts[p.name].doomed = true })
+}
+
+// kill sends SIGKILL to all victims, and then waits for their ends.
+func (r *rig) kill(victims ...*process) {
+	victims = slices.Clone(victims)
+	for _, p := range victims {
+		r.doom(p)
+		_ = p.cmd.Process.Kill()
+	}
+	for _, p := range victims {
+		<-p.exited
+		if p.cmd.ProcessState.Sys().(syscall.WaitStatus).Signal() != syscall.SIGKILL {
+			r.ledger.locked(func() { r.ledger.complain("%s has ended by itself: %v", p.name, p.cmd.ProcessState) })
+		}
+	}
+	r.running = slices.DeleteFunc(r.running, func(p *process) bool { return slices.Contains(victims, p) })
+}
+
+func (r *rig) account(p *process) (a account) {
+	r.ledger.locked(func() { a = *r.ledger.accounts[p.name] })
+	return a
+}
+
+// flush waits until the ledger has all lines that were written before.
+func (r *rig) flush() {
+	_, err := fmt.Fprintln(r.output, "flush")
+	require.NoError(r.t, err)
+	<-r.flushed
+}
+
+func (r *rig) problems() (text string) {
+	r.ledger.locked(func() { text = strings.Join(r.ledger.problems, "\n") })
+	return text
+}
+
+// check ends the test if the ledger has found a problem. The clean-up prints it.
+func (r *rig) check() {
+	if r.problems() != "" {
+		r.t.FailNow()
+	}
+}
+
+// await waits until the condition returns nil.
+func (r *rig) await(condition func() error) {
+	r.t.Helper()
+	for deadline := time.Now().Add(patience); ; time.Sleep(2 * time.Millisecond) {
+		r.check()
+		err := condition()
+		if err == nil {
+			return
+		}
+		require.True(r.t, time.Now().Before(deadline), "after %v: %v", patience, err)
+	}
+}
+
+func expect(holds bool, otherwise string) error {
+	if holds {
+		return nil
+	}
+	return errors.New(otherwise)
+}
+
+// awaitRecords waits until the process is ready, and has sent or settled at least n records.
+func (r *rig) awaitRecords(p *process, n int) {
+	r.t.Helper()
+	r.await(func() error {
+		a := r.account(p)
+		return expect(a.ready && a.records >= n, fmt.Sprintf("%s stands still: %+v", p.name, a))
+	})
+}
+
+// send sends the nth record of the key, and enters it into the ledger if it is accepted.
+func (r *rig) send(b *event.Broker, key string, n int) error {
+	_, err := b.Send(r.t.Context(), topic, payload(key, n), event.SendOptions{Key: key})
+	if err == nil {
+		r.ledger.locked(func() { r.ledger.sent[key] = n })
+	}
+	return err
+}
+
+func (r *rig) describe(b *event.Broker, topic, group string) event.GroupDescription {
+	d, err := b.Describe(topic)
+	require.NoError(r.t, err)
+	return d.Groups[slices.IndexFunc(d.Groups, func(g event.GroupDescription) bool { return g.Name == group })]
+}
+
+// lag returns the number of records that the group has not settled.
+func (r *rig) lag(b *event.Broker, topic, group string) (records int) {
+	for _, p := range r.describe(b, topic, group).Partitions {
+		records += p.Lag
+	}
+	return records
+}
+
+// drain lets new workers settle all records, kills them, and balances the ledger. It then discards every second
+// dead letter, and returns how many there were.
+func (r *rig) drain() (letters int) {
+	for _, group := range r.groups {
+		r.start(program{role: group})
+	}
+	for _, p := range r.running {
+		r.awaitRecords(p, 0)
+	}
+	b := r.open(file.Options{})
+	for _, group := range r.groups {
+		r.await(func() error {
+			lag := r.lag(b, topic, group)
+			return expect(lag == 0, fmt.Sprintf("%d records are left in group %s", lag, group))
+		})
+	}
+	r.kill(r.running...)
+	r.flush()
+	for _, group := range r.groups {
+		list, err := b.DeadLetters(topic, group)
+		require.NoError(r.t, err)
+		letters += len(list)
+		r.ledger.balance(group, list)
+		var deliveries []int64
+		for i := 0; i < len(list); i += 2 {
+			deliveries = append(deliveries, list[i].Delivery)
+			r.ledger.locked(func() { delete(r.ledger.letters, letterOf(group, list[i])) })
+		}
+		discarded, err := b.Discard(topic, group, deliveries)
+		require.NoError(r.t, err)
+		require.Len(r.t, deliveries, discarded)
+	}
+	require.NoError(r.t, b.Close())
+	r.check()
+	return letters
+}

@@ -1,0 +1,74 @@
+// A publisher or a worker, as program_test.go describes.
+#include <eventbroker/event.hpp>
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <stdexcept>
+#include <string>
+
+namespace {
+
+std::string name;
+
+void report(const std::string &text) {
+    const std::string line = name + " " + text + "\n";
+    if (write(STDOUT_FILENO, line.data(), line.size()) < 0) {
+        std::abort();
+    }
+}
+
+std::string payload(const std::string &key, int n) {
+    const std::string word = std::to_string(n) + " " + key + " ";
+    std::string text;
+    for (int words = n % 64 == 0 ? 3000 : 1 + n % 20; words > 0; --words) {
+        text += word;
+    }
+    return text;
+}
+
+void handle(const eventbroker::HeldRecord &record) {
+    const std::string key = record.attributes.key();
+    const int n = std::stoi(record.payload);
+    if (record.payload != payload(key, n)) {
+        throw std::runtime_error(name + " got a wrong payload");
+    }
+    report("took " + key + " " + std::to_string(n));
+    if (!(n % 16 == 2 && n < 100 ? record.reject() : record.ack())) {
+        throw std::runtime_error(name + " could not settle");
+    }
+    report("settled " + key + " " + std::to_string(n));
+}
+
+[[noreturn]] void publish(eventbroker::EventBroker &broker) {
+    eventbroker::SendOptions options;
+    options.timeout.reset();
+    report("ready");
+    for (int n = 1;; ++n) {
+        for (const std::string &key : {name + "x", name + "y", name + "z"}) {
+            options.key = key;
+            broker.send("t", payload(key, n), options);
+            report("sent " + key + " " + std::to_string(n));
+        }
+    }
+}
+
+} // namespace
+
+int main(int, char **argv) {
+    name = argv[2];
+    const std::string role = argv[3];
+    eventbroker::FileOptions file;
+    file.sync = std::string(argv[4]) == "true";
+    auto broker = eventbroker::EventBroker::open(argv[1], file);
+    if (role == "publisher") {
+        publish(broker);
+    }
+    eventbroker::ServeOptions options;
+    options.workers = 3;
+    options.member = name;
+    options.max_attempts = std::stoi(argv[5]);
+    eventbroker::Service service = broker.serve("t", role, handle, options);
+    report("ready");
+    service.wait();
+}
