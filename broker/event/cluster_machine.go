@@ -26,11 +26,12 @@ type machine struct {
 	unsaved int64        // see [remote.FileMachine]
 
 	// Of the current call.
-	level   codec.Level
-	session remote.Session
-	now     time.Time
-	undo    *call
-	cramped bool // see [remote.Entry]
+	level         codec.Level
+	session       remote.Session
+	now           time.Time
+	undo          *call
+	noRoom        bool // see [remote.Entry]
+	skipsPayloads bool // shelved records are taken as empty ones; see [fileMachine.needsNoPayloads]
 }
 
 type ownedSender struct {

@@ -134,7 +134,7 @@ func firstFrom(set uint64, from int) int {
 func (t *topicState) read(r *ConsumerRecord, g *group, partition int, letter bool) {
 	p := &g.work.places[partition]
 	if letter {
-		*r = p.offered[0]
+		*r = g.work.firstOffered(partition)
 	} else {
 		r.Topic, r.Partition, r.Offset = t.name, partition, g.committed[partition]
 		e := t.record(partition, r.Offset)
@@ -158,7 +158,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, reason string, now
 	if m.rules != nil && (outcome == Fail || outcome == Retry) {
 		outcome, rest, result = m.rules.judge(s, *p.failuresOf(letter)+1)
 	}
-	if outcome == Reject && (!letter && p.letters >= t.capacity || t.machine.isCramped()) {
+	if outcome == Reject && (!letter && p.letters >= t.capacity || t.machine.hasNoRoom()) {
 		outcome, rest, result = Retry, max(rest, fullRest), NoRoom
 	}
 	g.inFlight &^= bit(i)
@@ -177,8 +177,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, reason string, now
 		p.fail(letter)
 	case outcome == Release: // counts no attempt
 	case letter:
-		t.countLetters(-letterSize(&p.offered[0]))
-		w.forget(i)
+		t.countLetters(-w.forget(i))
 	default:
 		t.commit(g, i)
 	}
@@ -204,13 +203,20 @@ func (p *place) failuresOf(letter bool) *int {
 	return &p.failures
 }
 
-// forget removes the partition's first dead letter that is offered again.
-func (w *work) forget(partition int) {
-	p := &w.places[partition]
+// firstOffered returns the partition's first dead letter that is offered again.
+func (w *work) firstOffered(partition int) ConsumerRecord {
+	first := w.places[partition].offered[0]
 	if w.shelved.offeredCount(partition) > 0 { // mutation: the cases for mutants have no files
-		p.offered[0] = w.shelved.takeOffered(partition) // mutation: as above
-	} else {
-		p.offered[0] = ConsumerRecord{} // mutation: frees the payload
+		return w.shelved.firstOffered(partition, first.Attempt) // mutation: as above
+	}
+	return first
+}
+
+// forget removes the partition's first dead letter that is offered again, and returns its size.
+func (w *work) forget(partition int) int {
+	p, size := &w.places[partition], letterSize(new(w.firstOffered(partition)))
+	p.offered[0] = ConsumerRecord{}              // mutation: frees the payload
+	if !w.shelved.dropOffered(partition, size) { // mutation: the cases for mutants have no files
 		p.offered = p.offered[1:]
 	}
 	p.letters--
@@ -218,6 +224,7 @@ func (w *work) forget(partition int) {
 	if len(p.offered) == 0 {
 		w.offered &^= bit(partition)
 	}
+	return size
 }
 
 // setRest starts a rest, or ends it if rest is 0.

@@ -18,7 +18,7 @@ type fileImage struct {
 }
 
 type shelvedImage struct {
-	Records          []pile                   // by partition; empty if the topic has no records
+	Records          []blockQueue             // by partition; empty if the topic has no records
 	Letters          map[string]*lettersImage // by group, if it has some
 	Bytes, OfLetters int64                    // that the whole topic counts for the budget
 }
@@ -81,9 +81,9 @@ func (t *topicState) shelve(copied topicImage, to *packer, level codec.Level) sh
 		if t.retained(i) == 0 {
 			continue
 		} else if saved.Records == nil {
-			saved.Records = make([]pile, len(t.partitions))
+			saved.Records = make([]blockQueue, len(t.partitions))
 		}
-		old := &pile{First: p.Base, End: p.Base}
+		old := &blockQueue{First: p.Base, End: p.Base}
 		if t.retained(i) > len(p.Records) {
 			old = &t.shelved[i]
 		}

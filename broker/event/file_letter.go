@@ -13,16 +13,16 @@ import (
 )
 
 // shelvedLetters are the dead letters of a group that are in the blocks of a file. All methods but
-// takeOffered accept nil.
+// firstOffered accept nil.
 type shelvedLetters struct {
 	lettersImage
 	shelf remote.Shelf
 }
 
 type lettersImage struct {
-	Dead    []letterBlock // they come before those of work.dead
-	Offered map[int]*pile // by partition: they come after the first of place.offered, and before the others
-	Bytes   int           // that all of them count for the budget
+	Dead    []letterBlock       // they come before those of work.dead
+	Offered map[int]*blockQueue // by partition; place.offered then begins with an empty letter, which has the Attempt of the first
+	Bytes   int                 // that all of them count for the budget
 }
 
 type letterBlock struct {
@@ -76,11 +76,16 @@ func (b *letterBlock) each(from remote.Shelf, do func(i int, item string)) {
 	}
 }
 
+// bytes returns what the letters count beside the empty ones in place.offered.
 func (s *shelvedLetters) bytes() int {
 	if s == nil {
 		return 0
 	}
-	return s.Bytes
+	bytes := s.Bytes
+	for partition := range s.Offered {
+		bytes -= min(s.offeredCount(partition), 1) * letterSize(&ConsumerRecord{})
+	}
+	return bytes
 }
 
 // all is [letterList.all]. The numbers of the letters are below those of a letterList.
@@ -134,13 +139,23 @@ func (s *shelvedLetters) offeredCount(partition int) int {
 	return s.Offered[partition].len()
 }
 
-func (s *shelvedLetters) takeOffered(partition int) ConsumerRecord {
+func (s *shelvedLetters) firstOffered(partition, attempt int) ConsumerRecord {
 	p := s.Offered[partition]
 	item, err := p.at(s.shelf, p.First)
 	letter := readLetter(must(item, letterError(err))).Record
-	p.dropBefore(p.First + 1)
-	s.Bytes -= letterSize(&letter)
+	letter.Attempt = attempt
 	return letter
+}
+
+// dropOffered removes the partition's first letter, which has this size, and reports whether more are left.
+func (s *shelvedLetters) dropOffered(partition, size int) bool {
+	if s.offeredCount(partition) == 0 {
+		return false
+	}
+	p := s.Offered[partition]
+	p.dropBefore(p.First + 1)
+	s.Bytes -= size
+	return p.len() > 0
 }
 
 func (s *shelvedLetters) stored() (bytes int64) {
@@ -156,29 +171,32 @@ func (s *shelvedLetters) stored() (bytes int64) {
 	return bytes
 }
 
-// extend moves the letters of the group's image into blocks, except the first that each partition offers
-// again. It returns them together with s, which it does not change, or nil if there are none.
+// extend moves the letters of the group's image into blocks. It returns them together with s, which it
+// does not change, or nil if there are none.
 func (s *shelvedLetters) extend(g *groupImage, to *packer, level codec.Level) *lettersImage {
 	if s == nil {
 		s = &shelvedLetters{}
 	}
-	made := &lettersImage{s.extendDead(g, to, level), map[int]*pile{}, s.Bytes}
+	made := &lettersImage{s.extendDead(g, to, level), map[int]*blockQueue{}, s.Bytes}
 	for i := range g.Dead {
 		made.Bytes += letterSize(&g.Dead[i])
 	}
 	g.Dead, g.Causes = nil, nil
 	for i := range g.Places {
 		old, offered := s.Offered[i], g.Places[i].Offered
-		if len(offered)+s.offeredCount(i) < 2 {
+		if len(offered) == 0 {
 			continue
-		} else if old == nil {
-			old = &pile{}
 		}
-		made.Offered[i] = new(old.extend(s.shelf, to, len(offered)-1, func(dst []byte, k int) []byte {
-			made.Bytes += letterSize(&offered[k+1])
-			return (&letterItem{Record: offered[k+1]}).appendItem(dst, level)
+		g.Places[i].Offered = []ConsumerRecord{{Attempt: offered[0].Attempt}}
+		if s.offeredCount(i) > 0 {
+			offered = offered[1:]
+		} else {
+			old = &blockQueue{}
+		}
+		made.Offered[i] = new(old.extend(s.shelf, to, len(offered), func(dst []byte, k int) []byte {
+			made.Bytes += letterSize(&offered[k])
+			return (&letterItem{Record: offered[k]}).appendItem(dst, level)
 		}))
-		g.Places[i].Offered = offered[:1]
 	}
 	if made.Bytes == 0 {
 		return nil

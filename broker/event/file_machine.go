@@ -25,7 +25,7 @@ func IsQuery(call []byte) bool {
 }
 
 func (m fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
-	value, effect, err := m.carryOut(&e)
+	value, effect, err := m.carryOut(&e, false)
 	result := remote.NewResult(e.Level, value, err)
 	if m.undo != nil && e.Undoable {
 		result.Undo = e.Level.Append(nil, m.undo)
@@ -33,9 +33,9 @@ func (m fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
 	return result, effect
 }
 
-func (m fileMachine) Replay(e remote.Entry) { _, _, _ = m.carryOut(&e) }
+func (m fileMachine) Replay(e remote.Entry) { _, _, _ = m.carryOut(&e, true) }
 
-func (m fileMachine) carryOut(e *remote.Entry) (any, remote.Effect, error) {
+func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effect, error) {
 	var c call
 	if e.Level.Decode(e.Call, &c) != nil || !e.Level.Has(operations, c.Op) {
 		return nil, remote.Nothing, remote.ErrMalformed
@@ -45,14 +45,14 @@ func (m fileMachine) carryOut(e *remote.Entry) (any, remote.Effect, error) {
 	if isQuery(c.Op) {
 		m.stamp = stamp // ownership returns it, and the next change must have a higher one
 	}
-	m.cramped = e.Cramped
+	m.noRoom, m.skipsPayloads = e.NoRoom, isReplay && m.needsNoPayloads(&c)
 	value, err := m.apply(&c)
 	effect := m.effect(&c, value, err)
 	switch {
 	case effect == remote.Nothing:
 		m.stamp = stamp
-	case effect == remote.Added:
-		m.countRecords(&c)
+	case effect == remote.Added || effect == remote.Joined:
+		m.countAdded(&c)
 	case m.unsaved > unsaved:
 		effect = remote.Buried
 	}
@@ -60,10 +60,18 @@ func (m fileMachine) carryOut(e *remote.Entry) (any, remote.Effect, error) {
 	return value, effect, err
 }
 
+// needsNoPayloads reports whether a call that has had an effect has the same one with empty records. Otherwise every
+// process would read every record that any process takes.
+func (m fileMachine) needsNoPayloads(c *call) bool {
+	mayBury := func(s Settlement) bool { return s.Outcome != Ack && s.Outcome != Release && s.Outcome != Keep }
+	fits := c.Room == 0 || c.Room >= c.Count*m.broker.maxRecord()
+	return c.Op == "poll" || c.Op == "next" && fits && !slices.ContainsFunc(c.Settlements, mayBury)
+}
+
 // effect returns Changed unless it knows better, so a new operation is safe.
 func (m fileMachine) effect(c *call, value any, err error) remote.Effect {
 	switch {
-	case c.Op == "leave" || c.Op == "stop_send" || len(m.changes) > 0: // also if they fail
+	case c.Op == "leave" || c.Op == "stop_send": // also if they fail
 		return remote.Changed
 	case err != nil || isQuery(c.Op):
 		return remote.Nothing
@@ -77,9 +85,18 @@ func (m fileMachine) effect(c *call, value any, err error) remote.Effect {
 		return remote.Added
 	case "redeliver":
 		return effectIf(value != 0, remote.Added)
-	case "create", "create_group", "delete_topic", "delete_group", "ack", "retry", "seek":
+	case "create":
+		return effectIf(value.(bool), remote.Added)
+	case "create_group":
+		return effectIf(value.(bool), remote.Joined)
+	case "join", "join_new", "join_with":
+		return remote.Joined
+	case "delete_topic", "delete_group", "ack", "retry", "seek":
 		return effectIf(value.(bool), remote.Changed)
 	case "next":
+		if len(m.changes) > 0 { // a hand-over has ended
+			return remote.Changed
+		}
 		for i, result := range value.(Taken).Settled {
 			if result != Late && c.Settlements[i].Outcome != Keep {
 				return remote.Changed
@@ -101,7 +118,7 @@ func effectIf(happened bool, effect remote.Effect) remote.Effect {
 
 func (m fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 	unsaved := m.unsaved
-	if m.cramped = e.Cramped; lost {
+	if m.noRoom, m.skipsPayloads = e.NoRoom, false; lost {
 		m.SetPresence(e.Session, remote.Absent, e.Time)
 	}
 	m.SetPresence(e.Session, remote.Gone, e.Time)
@@ -110,8 +127,18 @@ func (m fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 
 func (m fileMachine) Unsaved() int64 { return m.unsaved }
 
-// countRecords adds the records of the call to unsaved.
-func (m fileMachine) countRecords(c *call) {
+// At most the bytes that the state needs for a topic, group or member beside its names, and for each partition.
+const (
+	nameStateBytes      = 64
+	partitionStateBytes = 64
+)
+
+// countAdded adds the call's records, topic, group or member to unsaved.
+func (m fileMachine) countAdded(c *call) {
+	if c.Op == "create" || c.Group != "" {
+		t, _ := m.broker.topics.find(c.Topic)
+		m.unsaved += int64(nameStateBytes + 2*(len(c.Topic)+len(c.Group)+len(c.Member)) + partitionStateBytes*len(t.partitions))
+	}
 	m.unsaved += int64(recordItemBytes + len(c.Payload))
 	if c.Send != nil {
 		m.unsaved += int64(attributesSize(c.Send.Key, c.Send.Headers))
@@ -128,5 +155,5 @@ func (m *machine) countLetter(letter *ConsumerRecord, cause string) {
 	}
 }
 
-// isCramped reports whether the current call must make no dead letter. m may be nil.
-func (m *machine) isCramped() bool { return m != nil && m.cramped }
+// hasNoRoom reports whether the current call must make no dead letter. m may be nil.
+func (m *machine) hasNoRoom() bool { return m != nil && m.noRoom }

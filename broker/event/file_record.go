@@ -18,7 +18,15 @@ func (r recordImage) appendItem(dst []byte) []byte {
 	return append(binary.LittleEndian.AppendUint32(dst, uint32(r.Attributes)), r.Text...)
 }
 
+// shelvedRecord returns a record for a delivery.
 func (t *topicState) shelvedRecord(partition int, offset int64) *entry {
+	if t.machine.skipsPayloads {
+		return &entry{}
+	}
+	return t.readShelved(partition, offset)
+}
+
+func (t *topicState) readShelved(partition int, offset int64) *entry {
 	item, err := t.shelved[partition].at(t.machine.shelf, offset)
 	if err != nil {
 		err = fmt.Errorf("%w; a seek to offset %d of partition %d of topic %q skips these records", err, t.shelved[partition].blockOf(offset).end(), partition, t.name)
@@ -28,7 +36,7 @@ func (t *topicState) shelvedRecord(partition int, offset int64) *entry {
 }
 
 // trimShelved removes the shelved records that every group has acknowledged, and reports whether some
-// remain. It reads blocks only to count bytes for a budget.
+// remain. It reads a block only if a budget must count a part of it.
 func (t *topicState) trimShelved(partition int) bool {
 	p := &t.shelved[partition]
 	passed := p.End
@@ -38,12 +46,13 @@ func (t *topicState) trimShelved(partition int) bool {
 		}
 	}
 	for t.budget != nil && p.First < passed {
-		if b := &p.Blocks[0]; b.First == p.First && b.end() <= passed {
-			t.count(-int(b.Size) - (broker.RecordBytes-recordItemBytes)*b.Count)
+		if b := &p.Blocks[0]; b.end() <= passed {
+			t.count(p.Freed - int(b.Size) - (broker.RecordBytes-recordItemBytes)*b.Count)
 			p.dropBefore(b.end())
 		} else {
-			t.count(-t.shelvedRecord(partition, p.First).size())
-			p.dropBefore(p.First + 1)
+			size := t.readShelved(partition, p.First).size()
+			t.count(-size)
+			p.First, p.Freed = p.First+1, p.Freed+size
 		}
 	}
 	p.dropBefore(passed)

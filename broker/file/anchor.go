@@ -80,3 +80,8 @@ func (s *store) readAnchors() (intact []anchor, err error) {
 	}
 	return intact, nil
 }
+
+// setAnchor is [client.moveAnchor] for a file that nobody else has open.
+func (s *store) setAnchor(a anchor) error {
+	return runSteps(s.sync, func() error { return s.writeAnchor(0, a) }, s.sync, func() error { return s.writeAnchor(1, a) })
+}

@@ -32,8 +32,8 @@ func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 	}
 	must(b.Create("t", 1))
 	must(b.Join("t", "g", "m"))
-	for range 1000 {
-		must(b.Publish("t", 0, strings.Repeat("x", 500)))
+	for i := range 1000 {
+		must(b.Publish("t", 0, strings.Repeat("x", 500+5000/(i+1)))) // the first ones alone would be too much
 	}
 	check("records")
 	settleAll := func(outcome event.Outcome) (offsets []int64) {
@@ -51,6 +51,22 @@ func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 	must(b.Redeliver("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
 	check("dead letters that are offered again")
 	assert.Equal(t, rejected, settleAll(event.Ack))
+}
+
+func TestOthersDoNotReadWhatAWorkerTakes(t *testing.T) {
+	path, tuned := tempPath(t), small(&fakeDisk{})
+	tuned.room, tuned.maxRoom, tuned.delay = 2000, 2000, time.Hour
+	worker := openTuned(t, path, Options{}, tuned)
+	must(worker.Create("t", 1))
+	for range 3 {
+		must(worker.Publish("t", 0, strings.Repeat("x", 3000)))
+	}
+	must(worker.Join("t", "g", "m"))
+	must(worker.Ack("t", "g", "m", 0, must(worker.Poll("t", "g", "m", 1))[0].Offset))
+	must(worker.NextAt("t", "g", "m", nil, 1, time.Now()))
+	other, c := connect(t, path, Options{}, tuned)
+	assert.True(t, must(other.Describe("t")).Groups[0].Partitions[0].InFlight)
+	assert.Empty(t, c.blocks.young)
 }
 
 // The record that stays is at the end of the file, so its block must move.
@@ -95,7 +111,7 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 		once.Do(func() {
 			for range 200 {
 				assert.NoError(t, w.step(b))
-				assert.NoError(t, c.moveAnchor(c.stepper(t.Context())))
+				assert.NoError(t, c.moveAnchor(c.lockedUntil(t.Context())))
 			}
 		})
 	}

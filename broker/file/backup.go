@@ -28,7 +28,7 @@ func (c *client) Backup(path string) error {
 	defer c.users.Done()
 	target, old, err := lockTarget(path)
 	if old != nil {
-		defer release(old)
+		defer closeLocked(old)
 	}
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func (c *client) Backup(path string) error {
 	copyOwner(file.Name(), c.info)
 	_ = file.Chmod(c.info.Mode().Perm())
 	to := newStore(file, path, &c.tuning)
-	err = cmp.Or(inOrder(func() error { return c.copyTo(to) }, to.sync), systemError(path, file.Close()))
+	err = cmp.Or(runSteps(func() error { return c.copyTo(to) }, to.sync), systemError(path, file.Close()))
 	if err == nil {
 		err = openError(path, os.Rename(file.Name(), target))
 	}
@@ -114,6 +114,6 @@ func (c *client) copyTo(to *store) (err error) {
 	for _, session := range slices.Sorted(maps.Keys(v.saved.Sessions)) {
 		v.apply(&entry{closeFrame, remote.Entry{Session: session, Time: time.Now(), Level: v.level}})
 	}
-	_, _, err = create(to, v, &c.tuning)
+	_, _, err = writeNew(to, v, &c.tuning)
 	return err
 }

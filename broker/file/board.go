@@ -7,21 +7,25 @@ import (
 	"unsafe"
 )
 
-// boardMagic also stands for the layout of the board and the rules of its locks.
-const boardMagic = 0x316b636f6c2d6265 // "eb-lock1"
+const (
+	boardMagic = 0x006b636f6c2d6265 // "eb-lock"
+	// boardVersion stands for the layout of the board and the rules of its locks. Versions with different numbers
+	// cannot share a file. The rest of the page is zero, so a field that older versions may ignore needs no new number.
+	boardVersion = 1
+)
 
 // A board is the page of PATH-lock that all processes share. It holds nothing of value: the first process
 // that opens the file fills it anew. Only the holder of the write lock changes the fields down to bases.
 type board struct {
-	magic     atomic.Uint64
-	token     atomic.Int64  // names the lock that all connections with this board share
-	id, inode atomic.Uint64 // of the file
+	magic, version atomic.Uint64
+	token          atomic.Int64  // names the lock that all connections with this board share
+	id, inode      atomic.Uint64 // of the file
 
-	size              atomic.Int64 // of the file
-	end               atomic.Int64 // position after the last frame; to store it commits a call
-	wanted            atomic.Int64 // position after the last change by a connection with Options.Sync
-	anchoring, anchor atomic.Int64 // the ends in the two copies of the anchor
-	bases             [2]struct{ offset, size, sum, room, start atomic.Int64 }
+	size    atomic.Int64    // of the file
+	end     atomic.Int64    // position after the last frame; to store it commits a call
+	wanted  atomic.Int64    // position after the last change by a connection with Options.Sync
+	anchors [2]atomic.Int64 // the ends in the two copies of the anchor
+	bases   [2]struct{ offset, size, sum, room, start atomic.Int64 }
 
 	synced  atomic.Int64  // position up to which the disk has the calls
 	reaped  atomic.Int64  // when a process last looked for dead ones, in nanoseconds since 1970
@@ -49,6 +53,9 @@ func (b *board) position() (found base, end int64) {
 		}
 	}
 }
+
+// anchored returns the position that both copies of the anchor have reached.
+func (b *board) anchored() int64 { return b.anchors[1].Load() }
 
 // current returns the index of the latest base that begins at or before the position.
 func (b *board) current(position int64) int {

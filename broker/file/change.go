@@ -12,40 +12,47 @@ import (
 
 // change carries out an entry, and commits it if it has an effect. It may drop the view.
 func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, err error) {
-	for squeezed := false; ; {
-		if err := c.current(); err != nil {
-			return remote.Result{}, remote.Nothing, err
-		}
-		err = c.recovering(func() error {
-			if result, effect = c.view.apply(e); effect == remote.Nothing {
-				return nil
-			}
-			return c.commit(e, effect)
-		})
-		if err == nil {
-			return result, effect, nil
-		}
-		c.view = nil // it is ahead of the file
-		if !errors.Is(err, broker.ErrDiskFull) {
-			return remote.Result{}, remote.Nothing, cmp.Or(c.inspect(), err) // what looks like damage may be another file
+	for reclaimed := false; ; {
+		if result, effect, err = c.tryChange(e); !errors.Is(err, broker.ErrDiskFull) {
+			return result, effect, err
 		}
 		if err := c.current(); err != nil {
-			return remote.Result{}, remote.Nothing, err
+			return result, effect, err
 		}
-		switch {
-		case effect != remote.Added && c.isPinned():
-			return remote.Result{}, remote.Nothing, busyError("the disk is full, and a backup keeps the file from reusing its space")
-		case !squeezed && (effect < remote.Buried || c.hasGarbage()):
-			squeezed = true
-			if err := c.squeeze(); err != nil && !errors.Is(err, broker.ErrDiskFull) {
-				return remote.Result{}, remote.Nothing, finalError{err}
+		switch grows := effect >= remote.Joined; {
+		case effect != remote.Added && c.isPinned(): // a worker can wait
+			return result, effect, busyError("the disk is full, and a backup keeps the file from reusing its space")
+		case !reclaimed && (!grows || c.hasGarbage()):
+			reclaimed = true
+			if err := c.reclaim(); endsConnection(err) {
+				return result, effect, err
 			}
-		case effect == remote.Buried && !e.Cramped:
-			e.Cramped = true
+		case effect == remote.Buried && !e.NoRoom: // the same call, but without a dead letter
+			e.NoRoom = true
 		default:
-			return remote.Result{}, remote.Nothing, err
+			return result, effect, err
 		}
 	}
+}
+
+// tryChange is change without a cure for a full disk. If it fails, the result is empty.
+func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect, err error) {
+	if err := c.current(); err != nil {
+		return result, effect, err
+	}
+	err = c.recovering(func() error {
+		if result, effect = c.view.apply(e); effect == remote.Nothing {
+			return nil
+		}
+		return c.commit(e, effect)
+	})
+	if err == nil {
+		return result, effect, nil
+	}
+	if c.view = nil; errors.Is(err, broker.ErrDamaged) { // the view is ahead of the file
+		err = cmp.Or(c.inspect(), err) // what looks like damage may be another file
+	}
+	return remote.Result{}, effect, err
 }
 
 // commit writes an entry that the view has applied: as a frame, or as part of a checkpoint if the journal has
@@ -55,11 +62,12 @@ func (c *client) commit(e *entry, effect remote.Effect) error {
 	if err := c.keepReserve(effect); err != nil {
 		return err
 	}
+	c.written.raise()
 	isWanted := c.options.Sync && effect != remote.Took && e.kind == callFrame
 	if !v.fits(e) || v.machine.Unsaved() > 2*v.base.Room {
 		err := c.checkpoint(c.newSaver(), isWanted)
 		if errors.Is(err, broker.ErrDiskFull) {
-			err = c.checkpoint(c.newThriftySaver(), isWanted)
+			err = c.checkpoint(c.newMinimalSaver(), isWanted)
 		}
 		return err
 	}
@@ -77,7 +85,6 @@ func (c *client) advance(end int64, isWanted bool) {
 	}
 	c.board.end.Store(end)
 	c.wrote = true
-	c.written.raise()
 }
 
 // checkpoint commits the state of the view as a new checkpoint. If it succeeds, it drops the view, whose records are in
@@ -99,7 +106,7 @@ func (c *client) checkpoint(to *saver, isWanted bool) error {
 		waiting += r.Space.size()
 	}
 	if waiting > c.tuning.retired {
-		c.crowded.raise()
+		c.urgent.raise()
 	}
 	return nil
 }
@@ -110,15 +117,15 @@ func (c *client) isPinned() bool { return c.pinned.Load() || c.system.probe(back
 func (c *client) newSaver() *saver {
 	kept := c.view.saved.Retired
 	if !c.isPinned() {
-		kept = c.view.retiredAfter(c.board.anchor.Load())
+		kept = c.view.retiredAfter(c.board.anchored())
 	}
 	size := c.board.size.Load()
-	return &saver{store: c.store, source: c.store, tuning: &c.tuning, kept: kept, size: size, grown: c.board.size.Store,
+	return &saver{store: c.store, tuning: &c.tuning, kept: kept, size: size, grown: c.board.size.Store,
 		free: space{{0, size}}.without(c.view.taken(kept))}
 }
 
-func (c *client) newThriftySaver() *saver {
+func (c *client) newMinimalSaver() *saver {
 	s := c.newSaver()
-	s.thrifty = true
+	s.minimal = true
 	return s
 }

@@ -49,7 +49,7 @@ func (c *client) checkFile(now time.Time) error {
 // inspect fails if another program has taken the file away or has overwritten it. Only with the write lock is that
 // certain. It succeeds if the system does not tell, for example because the process has given up the permission to look.
 func (c *client) inspect() error {
-	size, end := c.board.size.Load(), c.board.anchor.Load()
+	size, end := c.board.size.Load(), c.board.anchored()
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):

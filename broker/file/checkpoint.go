@@ -55,8 +55,8 @@ type saver struct {
 	size   int64            // of the file
 	grown  func(size int64) // may be nil
 
-	source   *store // has the old blocks; if it is not store, all are copied
-	thrifty  bool   // write nothing that can wait, because the disk is full
+	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
+	minimal  bool   // write nothing that can wait, because the disk is full
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 
@@ -101,8 +101,8 @@ func (s *saver) Put(data []byte) (remote.Block, error) {
 }
 
 func (s *saver) Keep(b remote.Block) (remote.Block, error) {
-	if s.source != s.store {
-		data, err := s.source.readBlock(b)
+	if s.copyFrom != nil {
+		data, err := s.copyFrom.readBlock(b)
 		if err != nil {
 			return b, err
 		}
@@ -118,7 +118,7 @@ func (s *saver) Keep(b remote.Block) (remote.Block, error) {
 
 // move leaves the block where it is if it is damaged, or if there is no room before it.
 func (s *saver) move(b remote.Block) (remote.Block, error) {
-	offset, found := s.free.take(b.Size, s.moveFrom)
+	offset, found := s.free.take(b.Size, b.Offset)
 	if !found {
 		return b, nil
 	}
@@ -134,7 +134,7 @@ func (s *saver) move(b remote.Block) (remote.Block, error) {
 }
 
 func (s *saver) Sizes() (complete, small int64) {
-	if s.thrifty {
+	if s.minimal {
 		return s.tuning.block, 0
 	}
 	return s.tuning.block, max(s.tuning.block/16, 128)
@@ -147,7 +147,7 @@ func (s *saver) save(v *view) (next base, err error) {
 		return next, err
 	}
 	saved.Used = newSpace(s.used)
-	if s.source == s.store {
+	if s.copyFrom == nil {
 		dropped := newSpace(append(v.saved.Used.without(saved.Used), v.base.extent()))
 		saved.Added, saved.Retired = s.added, append(slices.Clip(s.kept), retired{saved.Start, dropped})
 	}
@@ -163,7 +163,7 @@ func (s *saver) place(data []byte, start int64) (next base, err error) {
 	size := int64(len(data))
 	next = base{Start: start, Room: s.tuning.roomFor(size)}
 	offset, err := s.allocate(size + next.Room)
-	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.thrifty && left >= linkSize+frameHead {
+	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.minimal && left >= linkSize+frameHead {
 		next.Room = left
 		offset, err = s.allocate(size + left)
 	}

@@ -43,15 +43,15 @@ type client struct {
 	token          int64  // of the board
 	session        uint32
 
-	closing context.Context // ends when Close begins; canceled under mu
-	close   context.CancelFunc
-	once    sync.Once      // of Close
-	users   sync.WaitGroup // goroutines that use the board or the file without mu
+	closing    context.Context // ends when Close begins; canceled under mu
+	beginClose context.CancelFunc
+	once       sync.Once      // of Close
+	users      sync.WaitGroup // goroutines that use the board or the file without mu
 
-	written, crowded signal // for keepUp: there is something to sync; that should happen at once
-	disk             disk
-	backup           sync.Mutex  // one backup at a time
-	pinned           atomic.Bool // a backup of this connection reads the file
+	written, urgent signal // for keepUp: there is something to sync; that should happen at once
+	disk            disk
+	backup          sync.Mutex  // one backup at a time
+	pinned          atomic.Bool // a backup of this connection reads the file
 
 	mu       sync.Mutex
 	failure  error // why the connection has ended, or nil
@@ -76,8 +76,8 @@ func (s signal) raise() {
 }
 
 func newClient(path string, o Options, t tuning) *client {
-	c := &client{path: path, options: o, tuning: t, written: make(signal, 1), crowded: make(signal, 1)}
-	c.closing, c.close = context.WithCancel(context.Background())
+	c := &client{path: path, options: o, tuning: t, written: make(signal, 1), urgent: make(signal, 1)}
+	c.closing, c.beginClose = context.WithCancel(context.Background())
 	return c
 }
 
@@ -120,7 +120,10 @@ func unknownOutcome(what string, cause error) error {
 
 func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, err error) {
 	e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: time.Now(), Level: codec.Latest, Call: call}}
-	if event.IsQuery(call) && len(c.pending) == 0 {
+	if event.IsQuery(call) {
+		if len(c.pending) > 0 {
+			_ = c.locked(func() error { return c.prepare(e.Time) }) // looking must also work while the file is busy
+		}
 		err := c.recovering(func() error {
 			if err := c.refresh(e.Time); err != nil {
 				return err
@@ -157,7 +160,7 @@ func (c *client) prepare(now time.Time) error {
 	for len(c.pending) > 0 {
 		e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: codec.Latest, Call: c.pending[0], Undoable: true}}
 		result, _, err := c.change(&e)
-		if err != nil && (isFinal(err) || !errors.Is(err, broker.ErrDamaged)) {
+		if err != nil && (endsConnection(err) || !errors.Is(err, broker.ErrDamaged)) {
 			return err
 		}
 		if c.pending[0] = result.Undo; result.Undo == nil { // nobody handles what the call has taken
@@ -241,7 +244,7 @@ func (c *client) attempt(do func() error) error {
 		defer c.checkWatches()
 		return do()
 	})
-	if isFinal(err) {
+	if endsConnection(err) {
 		return c.end(err)
 	}
 	return err
@@ -286,14 +289,14 @@ func (c *client) end(reason error) error {
 func (c *client) Close(ctx context.Context) {
 	c.once.Do(func() {
 		c.mu.Lock()
-		c.close()
+		c.beginClose()
 		c.watchers.wakeAll()
 		wrote := c.wrote || len(c.pending) > 0
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
 		_ = guard(func() { c.board.wake(c.system) }) // ends the wait of listen
 		c.users.Wait()
-		if left && wrote {
+		if wrote {
 			c.finish(ctx)
 		}
 		c.mu.Lock()
@@ -308,9 +311,9 @@ func (c *client) Close(ctx context.Context) {
 
 // leave ends the session, so that its deliveries count no attempt. It takes mu.
 func (c *client) leave(ctx context.Context) error {
-	return c.stepper(ctx)(func() error {
+	return c.lockedUntil(ctx)(func() error {
 		now := time.Now()
-		err := inOrder(func() error { return c.prepare(now) }, c.current)
+		err := runSteps(func() error { return c.prepare(now) }, c.current)
 		if err == nil && c.view.saved.Sessions[remote.Session(c.session)] {
 			_, _, err = c.change(&entry{closeFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: c.view.level}})
 		}

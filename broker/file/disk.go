@@ -3,7 +3,6 @@ package file
 import (
 	"math"
 	"sync"
-	"sync/atomic"
 	"time"
 )
 
@@ -99,19 +98,25 @@ func (c *client) sync() error {
 // its copies, and the other one is complete then. locked runs a step with the write lock.
 func (c *client) moveAnchor(locked func(step func() error) error) error {
 	b, a := c.board, anchor{ID: c.id}
-	if a.Base, a.End = b.position(); b.anchor.Load() >= a.End {
+	if a.Base, a.End = b.position(); b.anchored() >= a.End {
 		return nil
 	}
-	for which, end := range []*atomic.Int64{&b.anchoring, &b.anchor} {
+	for which := 0; which < 2; {
+		end, other := &b.anchors[which], &b.anchors[1-which]
+		synced := other.Load()
 		if err := c.sync(); err != nil {
 			return err
 		}
 		err := locked(func() error {
+			if end.Load() < a.End && other.Load() != synced { // another connection has just written the other copy
+				return nil
+			}
 			if err := c.inspect(); err != nil || end.Load() >= a.End {
+				which++
 				return err
 			}
 			err := c.store.writeAnchor(which, a)
-			if err == nil {
+			if which++; err == nil {
 				end.Store(a.End)
 			}
 			return err

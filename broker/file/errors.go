@@ -16,7 +16,7 @@ type finalError struct{ error }
 
 func (e finalError) Unwrap() error { return e.error }
 
-func isFinal(err error) bool {
+func endsConnection(err error) bool {
 	_, found := errors.AsType[finalError](err)
 	return found || errors.Is(err, broker.ErrStorage)
 }
@@ -75,4 +75,14 @@ func openError(path string, err error) error {
 		return invalidPath(path, "cannot be opened for writing: "+number.Error())
 	}
 	return systemError(path, err)
+}
+
+// runSteps runs the steps until one fails.
+func runSteps(steps ...func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
 }

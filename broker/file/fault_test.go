@@ -31,22 +31,31 @@ func stop(c *client) (resume func()) {
 func TestStoppedHolder(t *testing.T) {
 	path := tempPath(t)
 	other, holder := connect(t, path, Options{}, small(&fakeDisk{}))
-	b, c := connect(t, path, Options{}, small(&fakeDisk{}))
+	slow := small(&fakeDisk{})
+	slow.delay = time.Hour
+	b, c := connect(t, path, Options{}, slow)
 	must(b.Create("t", 1))
 	must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Payload: "second"}}))
 	must(b.Join("t", "g", "m"))
 	first := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+
+	third, closing := connect(t, path, Options{}, slow)
+	must(third.Create("other", 1))
 
 	resume := stop(holder)
 	c.options.Timeout = time.Millisecond
 	_, err := b.Publish("t", 0, "refused")
 	require.ErrorIs(t, err, broker.ErrTimedOut)
 	assert.ErrorContains(t, err, fmt.Sprintf("process %d holds the lock", os.Getpid()))
-	assert.Equal(t, 2, must(b.Describe("t")).Partitions[0].Retained, "looking needs no lock")
-	require.NoError(t, openTuned(t, path, Options{}, small(&fakeDisk{})).Backup(path+".backup"), "nor do open and backup")
+	require.NoError(t, openTuned(t, path, Options{}, small(&fakeDisk{})).Backup(path+".backup"), "open and backup need no lock")
 	_, err = b.NextAt("t", "g", "m", []event.Settlement{first.Settle(event.Ack)}, 1, time.Now())
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.NotErrorIs(t, err, broker.ErrTimedOut)
+	assert.Equal(t, 2, must(b.Describe("t")).Partitions[0].Retained, "looking needs no lock")
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	closing.Close(ended)
+	assert.Equal(t, c.board.end.Load(), c.board.synced.Load(), "Close syncs without the lock")
 
 	resume()
 	eventually(t, "the settlement is carried out, and what the call has taken is given back", func() bool {
@@ -90,7 +99,6 @@ func TestFullDisk(t *testing.T) {
 
 	b = openTuned(t, path, o, tuned)
 	settle := func(group string, outcome event.Outcome) int {
-		must(b.Join("t", group, "m"))
 		later := time.Now().Add(time.Duration(count) * time.Minute) // than each rest
 		count++
 		r := must(b.NextAt("t", group, "m", nil, 1, later)).Records[0]
@@ -98,14 +106,24 @@ func TestFullDisk(t *testing.T) {
 		return must(b.NextAt("t", group, "m", []event.Settlement{r.Settle(outcome)}, 0, later)).Settled[0]
 	}
 	lag := func(group int) int { return must(b.Describe("t")).Groups[group].Partitions[0].Lag }
+	must(b.Join("t", "fails", "m"))
 	for settle("fails", event.Reject) != event.NoRoom {
 	}
 	letters := must(b.DeadLetters("t", "fails"))
 	assert.NotEmpty(t, letters)
 	_, err := b.Redeliver("t", "fails", event.Deliveries(letters))
 	require.ErrorIs(t, err, broker.ErrDiskFull)
+	must(b.Join("t", "works", "m"))
+	groups := 0
+	for err = nil; err == nil; groups++ { // they must not use up what the workers need
+		_, err = b.CreateGroup("t", fmt.Sprint("x", groups))
+	}
+	require.ErrorIs(t, err, broker.ErrDiskFull)
 	for lag(1) > 0 {
 		require.Equal(t, event.Settled, settle("works", event.Ack))
+	}
+	for i := range groups {
+		must(b.DeleteGroup("t", fmt.Sprint("x", i)))
 	}
 	assert.Equal(t, len(letters), must(b.Discard("t", "fails", event.Deliveries(letters))))
 	for lag(0) > 0 {

@@ -49,7 +49,7 @@ type Options struct {
 	Sync bool
 	// Timeout is how long a call waits for the lock of the file, at most 24 hours. The default is 30 seconds.
 	Timeout time.Duration
-	// Logger gets the warnings of Open, for example about calls that a loss of power has undone. The
+	// Logger gets the warnings of Open and Close, for example about calls that a loss of power has undone. The
 	// default is [slog.Default].
 	Logger *slog.Logger
 }

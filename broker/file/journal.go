@@ -31,7 +31,7 @@ const (
 	lossFrame       // the process of the session has died
 	linkFrame       // the last frame of a journal; it names the next checkpoint
 
-	cramped = 0x80 // a bit in the byte of the kind; see remote.Entry
+	noRoomBit = 0x80 // a bit in the byte of the kind; see remote.Entry
 )
 
 // An entry is a frame that changes the machine.
@@ -44,15 +44,15 @@ func (e *entry) frameSize() int64 { return int64(frameHead + entryHead + len(e.C
 
 func (e *entry) appendBody(dst []byte) []byte {
 	first := byte(e.kind)
-	if e.Cramped {
-		first |= cramped
+	if e.NoRoom {
+		first |= noRoomBit
 	}
 	dst = le.AppendUint32(append(dst, first, byte(e.Level)), uint32(e.Session))
 	return append(le.AppendUint64(dst, uint64(e.Time.UnixMilli())), e.Call...)
 }
 
 func readEntry(body []byte) entry {
-	return entry{kind(body[0] &^ cramped), remote.Entry{Cramped: body[0]&cramped != 0, Level: codec.Level(body[1]),
+	return entry{kind(body[0] &^ noRoomBit), remote.Entry{NoRoom: body[0]&noRoomBit != 0, Level: codec.Level(body[1]),
 		Session: remote.Session(le.Uint32(body[2:])), Time: time.UnixMilli(int64(le.Uint64(body[6:]))), Call: body[entryHead:]}}
 }
 

@@ -47,7 +47,7 @@ func (c *client) current() error {
 	if err != nil {
 		return finalError{err}
 	}
-	return err
+	return nil
 }
 
 // catchUp applies what the others have appended. Without the write lock it may fail, because they may reuse the

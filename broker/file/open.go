@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"time"
-	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -60,7 +59,6 @@ func (c *client) open() error {
 	if err := c.takeLock(gateLock, false, "another process is opening the file; is it stopped?"); err != nil {
 		return err
 	}
-	defer c.system.unlock(gateLock, false)
 	first, err := c.attach(created)
 	for got := false; err == nil && !got; {
 		c.session = firstSession + rand.Uint32N(firstToken-firstSession-1)
@@ -72,7 +70,10 @@ func (c *client) open() error {
 	if !first {
 		c.system.unlock(gateLock, false)
 	}
-	return c.repeat(context.Background(), func() error { return c.begin(first) })
+	if err = c.repeat(context.Background(), func() error { return c.begin(first) }); err == nil {
+		c.system.unlock(gateLock, false) // otherwise release frees it last, so that the next connection is the first again
+	}
+	return err
 }
 
 // begin loads the state, and ends the sessions of dead processes if that cannot wait.
@@ -93,39 +94,6 @@ func (c *client) begin(first bool) error {
 	return c.locked(func() error {
 		return c.endSessions(func(s remote.Session) bool { return first || s == remote.Session(c.session) })
 	})
-}
-
-// checkPath fails unless the path can name a regular file on a local disk. It reports whether the file exists.
-func checkPath(path string) (exists bool, err error) {
-	if path == "" {
-		return false, &broker.ArgumentError{Argument: "path", Reason: "is empty"}
-	}
-	info, err := os.Stat(path)
-	switch exists = err == nil; {
-	case errors.Is(err, fs.ErrNotExist):
-		if _, err := os.Stat(filepath.Dir(path)); err != nil {
-			return false, invalidPath(path, "is in a folder that does not exist")
-		}
-	case err != nil:
-		return false, openError(path, err)
-	case info.IsDir():
-		return false, invalidPath(path, "is a folder")
-	case !info.Mode().IsRegular():
-		return false, invalidPath(path, "is not a regular file")
-	}
-	return exists, nil
-}
-
-// realPath returns the absolute path of an existing file, without links.
-func realPath(path string) (string, error) {
-	if !filepath.IsAbs(path) {
-		folder, err := os.Getwd()
-		if err != nil {
-			return "", err
-		}
-		path = folder + string(filepath.Separator) + path // Join would resolve ".." without regard to links
-	}
-	return filepath.EvalSymlinks(path)
 }
 
 func (c *client) openFile() (created bool, err error) {
@@ -223,84 +191,6 @@ func (c *client) shareFile() error {
 	return nil
 }
 
-func (c *client) inUseError() error {
-	return fmt.Errorf("%w: %q: another process uses the file without the lock file %q; was that deleted, or has the file "+
-		"a second name, or is it mounted without its folder?", broker.ErrInUse, c.path, filepath.Base(c.absolute)+"-lock")
-}
-
-// joinBoard maps the board of the other connections.
-func (c *client) joinBoard() error {
-	c.releaseBoard()
-	size, err := c.openLockFile(0)
-	switch {
-	case errors.Is(err, fs.ErrNotExist), err == nil && size != pageSize:
-		return c.inUseError()
-	case err != nil:
-		return openError(c.absolute+"-lock", err)
-	}
-	if err := c.mapBoard(); err != nil {
-		return err
-	}
-	if c.token = c.board.token.Load(); c.board.magic.Load() != boardMagic || c.token < firstToken || c.system.probe(c.token) != held {
-		return c.inUseError()
-	}
-	c.id = c.board.id.Load()
-	return nil
-}
-
-func (c *client) openLockFile(flags int) (size int64, err error) {
-	if c.lockFile, err = os.OpenFile(c.absolute+"-lock", os.O_RDWR|noFollow|flags, 0o600); err != nil {
-		return 0, err
-	}
-	OnLock(c.lockFile.Fd(), true)
-	info, err := c.lockFile.Stat()
-	if err != nil {
-		return 0, err
-	}
-	if !info.Mode().IsRegular() {
-		return 2 * pageSize, nil
-	}
-	return info.Size(), nil
-}
-
-func (c *client) mapBoard() (err error) {
-	if c.page, err = mapPage(c.lockFile); err == nil {
-		c.board = (*board)(unsafe.Pointer(&c.page[0]))
-	}
-	return systemError(c.absolute+"-lock", err)
-}
-
-// claimLockFile opens a lock file that nobody else uses. It keeps the old one if it can, because the disk may be
-// full. The connections of a file that has had this name before may still use the old one.
-func (c *client) claimLockFile() error {
-	path := c.absolute + "-lock"
-	size, err := c.openLockFile(os.O_CREATE)
-	if size > pageSize {
-		return invalidPath(c.path, fmt.Sprintf("needs the name %q for its lock file, but another file has it", path))
-	}
-	alone := false
-	if err == nil {
-		alone, _ = lockFile(c.lockFile, false)
-	}
-	if !alone && (err == nil || errors.Is(err, fs.ErrPermission)) && os.Remove(path) == nil {
-		c.releaseBoard()
-		size, err = c.openLockFile(os.O_CREATE | os.O_EXCL)
-	} else if !alone && err == nil {
-		return c.inUseError()
-	}
-	if err != nil {
-		return openError(path, err)
-	}
-	copyOwner(path, c.info)
-	_ = c.lockFile.Chmod(c.info.Mode().Perm()) // only its owner may
-	page := make([]byte, pageSize)
-	_, _ = c.lockFile.ReadAt(page[:size], 0)
-	if _, err := c.lockFile.WriteAt(page, 0); err != nil { // so that the mapping has room on the disk
-		return systemError(path, err)
-	}
-	return c.mapBoard()
-}
-
 // recover is the open of the first connection. It creates the file or finds its last call, and fills the board.
 func (c *client) recover(created bool) error {
 	anchors, err := c.store.readAnchors()
@@ -342,7 +232,7 @@ func (c *client) recover(created bool) error {
 // warn logs what the file or the old board tells about lost calls. found is nil if the file is empty.
 func (c *client) warn(found *recovery, created bool) {
 	old, log := c.board, c.options.Logger.With(slog.String("path", c.path))
-	isOurs := old.magic.Load() == boardMagic && old.inode.Load() == inodeOf(c.info)
+	isOurs := old.magic.Load() == boardMagic && old.version.Load() == boardVersion && old.inode.Load() == inodeOf(c.info)
 	switch {
 	case found == nil && isOurs && !created:
 		log.Warn("the file is empty although it has had a broker; a new one is created")
@@ -361,36 +251,10 @@ func (c *client) create() (a anchor, size int64, err error) {
 	if err != nil {
 		return a, 0, err
 	}
-	if a, size, err = create(c.store, v, &c.tuning); err != nil {
+	if a, size, err = writeNew(c.store, v, &c.tuning); err != nil {
 		return a, 0, err
 	}
 	return a, size, syncFolder(c.absolute)
-}
-
-func (c *client) fillBoard(a anchor, size int64) {
-	clear(c.page)
-	b := c.board
-	c.id, c.token = a.ID, firstToken+rand.Int64N(1<<62)
-	b.id.Store(c.id)
-	b.token.Store(c.token)
-	b.inode.Store(inodeOf(c.info))
-	b.size.Store(size)
-	b.prepare(a.Base)
-	b.end.Store(a.End)
-	b.anchoring.Store(a.End)
-	b.anchor.Store(a.End)
-	b.synced.Store(a.End)
-	b.magic.Store(boardMagic)
-}
-
-func (c *client) releaseBoard() {
-	if c.page != nil {
-		unmapPage(c.page)
-	}
-	if c.lockFile != nil {
-		release(c.lockFile)
-	}
-	c.page, c.board, c.lockFile = nil, nil, nil
 }
 
 // releaseLocks tells the other connections that this one has ended.
@@ -406,6 +270,6 @@ func (c *client) release() {
 	if c.file != nil {
 		c.releaseLocks()
 		c.releaseBoard()
-		release(c.file)
+		closeLocked(c.file)
 	}
 }

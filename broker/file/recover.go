@@ -3,20 +3,15 @@ package file
 import (
 	"errors"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// create writes a file with the state of the view, over whatever the store has. It returns the anchor and the
+// writeNew writes a file with the state of the view, over whatever the store has. It returns the anchor and the
 // size. Until the end, the file counts as empty.
-func create(s *store, v *view, t *tuning) (a anchor, size int64, err error) {
-	to := &saver{store: s, tuning: t, source: v.store}
-	if to.source == s {
-		to.source = nil // the view has no blocks, and no space to retire
-	}
-	err = inOrder(
+func writeNew(s *store, v *view, t *tuning) (a anchor, size int64, err error) {
+	to := &saver{store: s, tuning: t, copyFrom: v.store}
+	err = runSteps(
 		func() error { return s.writeAnchor(0, anchor{}) },
 		s.sync,
 		func() (err error) { to.size, err = s.fill(anchorSize, headerSize); return err },
@@ -27,31 +22,7 @@ func create(s *store, v *view, t *tuning) (a anchor, size int64, err error) {
 		return a, 0, err
 	}
 	a.ID, a.End = rand.Uint64()|1, a.Base.Start
-	return a, to.size, s.moveAnchor(a)
-}
-
-// inOrder runs the steps until one fails.
-func inOrder(steps ...func() error) error {
-	for _, step := range steps {
-		if err := step(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// moveAnchor is [client.moveAnchor] for a file that nobody else has open.
-func (s *store) moveAnchor(a anchor) error {
-	return inOrder(s.sync, func() error { return s.writeAnchor(0, a) }, s.sync, func() error { return s.writeAnchor(1, a) })
-}
-
-// syncFolder makes the name of a new file survive a loss of power.
-func syncFolder(path string) error {
-	folder, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return openError(filepath.Dir(path), err)
-	}
-	return systemError(path, errors.Join(folder.Sync(), folder.Close()))
+	return a, to.size, s.setAnchor(a)
 }
 
 // A recovery finds the last call of a file that nobody has open.
@@ -144,5 +115,5 @@ func (r *recovery) finish(size int64) (int64, error) {
 		return 0, err
 	}
 	r.anchor.Base, r.anchor.End = r.base, r.at
-	return size, r.store.moveAnchor(r.anchor)
+	return size, r.store.setAnchor(r.anchor)
 }

@@ -16,20 +16,24 @@ type spare struct {
 }
 
 // need returns what must be left after a change with this effect. It is enough for the next checkpoint, which frees the
-// one before; so workers can go on for ever. Publishers also leave room for dead letters.
+// one before; so workers can go on for ever. Dead letters leave room for members, and publishers for both.
 func (c *client) need(effect remote.Effect) reserve {
 	t, state := &c.tuning, c.view.base.Checkpoint.Size
-	next := c.view.machine.Unsaved() + 3*state + t.roomFor(state) + t.block
-	if effect != remote.Added {
+	room := t.roomFor(state)
+	next := c.view.machine.Unsaved() + 2*state + room/4 // with a short journal
+	if effect == remote.Joined {
 		return reserve{next, next}
 	}
-	next += state + t.roomFor(state) + t.letters // every other checkpoint may be in this extent
+	if next += state + room + t.block; effect == remote.Buried {
+		return reserve{next, next}
+	}
+	next += state + room + t.letters // every other checkpoint may be in this extent
 	return reserve{next, next + min(int64(c.settings.Limits.MaxPayload), 8*t.letters)}
 }
 
 // keepReserve makes the file grow if a change that adds something would leave too little free space.
 func (c *client) keepReserve(effect remote.Effect) (err error) {
-	if effect < remote.Buried {
+	if effect < remote.Joined {
 		return nil
 	}
 	need := c.need(effect)
@@ -40,7 +44,7 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 	if !s.reserve().covers(need) {
 		err = s.grow(need.usable)
 	}
-	if c.spare = (spare{s.reserve(), c.view.base.Start, s.size}); c.spare.covers(need) && !isFinal(err) {
+	if c.spare = (spare{s.reserve(), c.view.base.Start, s.size}); c.spare.covers(need) && !endsConnection(err) {
 		return nil
 	}
 	return err
@@ -55,12 +59,12 @@ func (s *saver) reserve() (r reserve) {
 	return r
 }
 
-// hasGarbage reports whether squeeze may free some space. Otherwise a publisher that tries again and again would
+// hasGarbage reports whether reclaim may free some space. Otherwise a publisher that tries again and again would
 // hold up the workers with its syncs.
 func (c *client) hasGarbage() bool {
 	v := c.view
 	return !c.isPinned() && (v.machine.Unsaved() > 0 || v.machine.Stored() < v.saved.Used.size() ||
-		len(v.retiredAfter(c.board.anchor.Load())) > 0 || c.splitsFreeSpace())
+		len(v.retiredAfter(c.board.anchored())) > 0 || c.splitsFreeSpace())
 }
 
 // splitsFreeSpace reports whether another checkpoint would be nearer to the beginning of the file than this one.
@@ -70,11 +74,11 @@ func (c *client) splitsFreeSpace() bool {
 	return found
 }
 
-// squeeze frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
-func (c *client) squeeze() error {
+// reclaim frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
+func (c *client) reclaim() error {
 	now := func(step func() error) error { return step() }
 	if err := c.moveAnchor(now); err != nil || c.view.at == c.view.base.Start && !c.splitsFreeSpace() {
 		return err
 	}
-	return inOrder(func() error { return c.checkpoint(c.newThriftySaver(), false) }, func() error { return c.moveAnchor(now) })
+	return runSteps(func() error { return c.checkpoint(c.newMinimalSaver(), false) }, func() error { return c.moveAnchor(now) })
 }

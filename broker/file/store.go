@@ -102,7 +102,7 @@ func (s *store) readBlock(b remote.Block) ([]byte, error) {
 type cache struct {
 	store      *store
 	young, old map[remote.Block]string
-	size       int64             // of young
+	size       int64 // of young
 }
 
 const cacheBytes = 5 << 20

@@ -85,7 +85,7 @@ func (s *portableSystem) lock(number int64, shared bool) (bool, error) {
 	OnLock(file.Fd(), true)
 	got, err := lockFile(file, shared)
 	if !got {
-		release(file)
+		closeLocked(file)
 		return false, systemError(file.Name(), err)
 	}
 	s.mu.Lock()
@@ -94,9 +94,9 @@ func (s *portableSystem) lock(number int64, shared bool) (bool, error) {
 	return true, nil
 }
 
-// release closes a file that OnLock knows. It unlocks the file first, because a process that is just being started
+// closeLocked closes a file that OnLock knows. It unlocks the file first, because a process that is just being started
 // has a copy of the descriptor.
-func release(file *os.File) {
+func closeLocked(file *os.File) {
 	unlockFile(file)
 	OnLock(file.Fd(), false)
 	_ = file.Close()
@@ -106,7 +106,7 @@ func (s *portableSystem) unlock(number int64, last bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if file := s.files[number]; file != nil {
-		release(file)
+		closeLocked(file)
 		delete(s.files, number)
 	}
 	if last {
@@ -121,7 +121,7 @@ func (s *portableSystem) probe(number int64) lockState {
 		return unknown
 	}
 	OnLock(file.Fd(), true)
-	defer release(file)
+	defer closeLocked(file)
 	isSession := firstSession <= number && number < firstToken // then a shared lock tells it, and disturbs no other probe
 	switch got, err := lockFile(file, isSession); {
 	case got:
@@ -145,7 +145,7 @@ func (s *portableSystem) unlockAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, file := range s.files {
-		release(file)
+		closeLocked(file)
 	}
 	clear(s.files)
 }

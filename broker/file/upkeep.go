@@ -2,6 +2,7 @@ package file
 
 import (
 	"context"
+	"log/slog"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -26,13 +27,13 @@ func (c *client) keepUp() {
 		}
 		for due := time.After(c.tuning.delay); due != nil; {
 			select {
-			case <-c.crowded:
+			case <-c.urgent:
 			case <-due:
 				due = nil
 			case <-c.closing.Done():
 				return
 			}
-			c.upkeep(func() error { return c.moveAnchor(c.stepper(c.closing)) })
+			c.upkeep(func() error { return c.moveAnchor(c.lockedUntil(c.closing)) })
 		}
 		c.upkeep(func() error { return c.shrink(c.closing, c.tuning.slack) })
 		if len(c.written) == 0 && c.pause(c.tuning.delay/4) && c.isIdle() {
@@ -43,7 +44,7 @@ func (c *client) keepUp() {
 
 // isIdle reports whether no connection has made a change since the anchor has moved.
 func (c *client) isIdle() (idle bool) {
-	guard(func() { idle = c.board.end.Load() == c.board.anchor.Load() })
+	guard(func() { idle = c.board.end.Load() == c.board.anchored() })
 	return idle
 }
 
@@ -56,15 +57,15 @@ func (c *client) upkeep(do func() error) {
 	if !guard(func() { err = do() }) {
 		err = c.lockFileError()
 	}
-	if isFinal(err) {
+	if endsConnection(err) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		_ = c.end(err)
 	}
 }
 
-// stepper returns a function that runs a step with mu and the write lock. It waits for a busy file until ctx ends.
-func (c *client) stepper(ctx context.Context) func(step func() error) error {
+// lockedUntil returns a function that runs a step with mu and the write lock. It waits for a busy file until ctx ends.
+func (c *client) lockedUntil(ctx context.Context) func(step func() error) error {
 	return func(step func() error) error {
 		for {
 			err := c.attempt(func() error { return c.locked(step) })
@@ -78,11 +79,14 @@ func (c *client) stepper(ctx context.Context) func(step func() error) error {
 // finish is the last upkeep of a connection that has made changes. It ends with a checkpoint, so that the next open
 // reads no calls.
 func (c *client) finish(ctx context.Context) {
-	step := c.stepper(ctx)
+	step, before := c.lockedUntil(ctx), c.ended()
 	c.upkeep(func() error {
-		_ = step(c.endJournal) // the disk may be full
-		return inOrder(func() error { return c.moveAnchor(step) }, func() error { return c.shrink(ctx, 0) })
+		_ = step(c.endJournal) // the file may be busy, or the disk full; moveAnchor syncs before it needs the lock
+		return runSteps(func() error { return c.moveAnchor(step) }, func() error { return c.shrink(ctx, 0) })
 	})
+	if err := c.ended(); err != nil && before == nil {
+		c.options.Logger.Warn("the disk may lack the last calls", slog.Any("error", err))
+	}
 }
 
 // endJournal writes a checkpoint unless the journal is empty. It needs mu and the write lock.
@@ -96,7 +100,7 @@ func (c *client) endJournal() error {
 // shrink truncates the file if more than half of it is free, beside the slack. Before that it moves the blocks
 // at the end of the file into the free space.
 func (c *client) shrink(ctx context.Context, slack int64) error {
-	step, target, more := c.stepper(ctx), int64(0), false
+	step, target, more := c.lockedUntil(ctx), int64(0), false
 	err := step(func() error {
 		v := c.view
 		target = headerSize + v.machine.Stored() + v.machine.Unsaved() + v.base.extent().Size
@@ -108,19 +112,19 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	if err != nil || !more {
 		return err
 	}
+	move := func() error {
+		to := c.newSaver()
+		to.moveFrom, to.moveLeft = target+target/4, moveStep+8*c.view.base.Checkpoint.Size
+		err := c.checkpoint(to, false)
+		more = to.moveLeft <= 0
+		return err
+	}
 	for err = c.moveAnchor(step); err == nil && more && ctx.Err() == nil; {
-		err = step(func() error {
-			to := c.newSaver()
-			to.moveFrom, to.moveLeft = target+target/4, moveStep
-			defer func() { more = to.moveLeft <= 0 }()
-			return c.checkpoint(to, false)
-		})
-		time.Sleep(time.Millisecond) // lets the others have the lock
+		if err = step(move); err == nil {
+			err = c.moveAnchor(step)
+		}
 	}
-	if err == nil {
-		err = c.moveAnchor(step)
-	}
-	for more = true; err == nil && more && ctx.Err() == nil; time.Sleep(time.Millisecond) {
+	for more = true; err == nil && more && ctx.Err() == nil; time.Sleep(time.Millisecond) { // lets the others have the lock
 		err = step(func() (err error) {
 			more, err = c.truncate()
 			return err

@@ -50,7 +50,7 @@ func (v *view) follow(end int64) error {
 		if body, _, err = v.peek(data); err != nil {
 			return err
 		}
-		if len(body) < entryHead || kind(body[0]&^cramped) >= linkFrame {
+		if len(body) < entryHead || kind(body[0]&^noRoomBit) >= linkFrame {
 			return v.damagedError()
 		}
 		if e := readEntry(body); e.kind == callFrame {

@@ -75,7 +75,7 @@ func removeLetters(b *event.Broker, group string, again bool) error {
 // settleNext has a new member each time, so that the choice of the partition does not depend on a connection.
 func settleNext(b *event.Broker, group string, outcome event.Outcome) error {
 	var taken event.Taken
-	return inOrder(
+	return runSteps(
 		func() error { _, err := b.Leave("t", group, "m"); return err },
 		func() error { _, err := b.Join("t", group, "m"); return err },
 		func() (err error) { taken, err = b.NextAt("t", group, "m", nil, 1, time.Now()); return err },

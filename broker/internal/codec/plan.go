@@ -45,6 +45,9 @@ func planOf(t reflect.Type) *plan {
 			break
 		}
 		for i, level := range FieldLevels(t) {
+			if !t.Field(i).IsExported() {
+				panic("codec: " + t.String() + " has an unexported field")
+			}
 			p.fields = append(p.fields, field{planOf(t.Field(i).Type), t.Field(i).Offset, level})
 		}
 	}

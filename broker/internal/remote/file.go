@@ -21,7 +21,7 @@ type FileMachine interface {
 	Watch(level codec.Level, condition []byte) (due func() int64)
 	// Stored returns the size of the blocks in use.
 	Stored() int64
-	// Unsaved returns at most how many bytes of new records and dead letters Save writes.
+	// Unsaved returns at most by how many bytes the state and its blocks have grown.
 	Unsaved() int64
 	// Save puts the records and dead letters that are in memory into blocks, and returns the rest of the
 	// state. The machine stays as it was.
@@ -33,13 +33,14 @@ type Entry struct {
 	Session Session
 	Time    time.Time
 	Level   codec.Level
-	Cramped bool // the disk has no room for a dead letter
+	NoRoom bool // the disk has no room for a dead letter
 	Call    []byte
 
 	Undoable bool // the result needs its Undo; this is not stored
 }
 
-// An Effect says what a call has done to a [FileMachine].
+// An Effect says what a call has done to a [FileMachine]. From Joined on, the state has grown, and each effect
+// is refused earlier than the one before when the disk fills.
 type Effect int
 
 // The effects.
@@ -47,11 +48,13 @@ const (
 	Nothing Effect = iota
 	Took           // it has only taken records, which a crash would give back anyway
 	Changed
+	Joined // it has added a member or a group
 	Buried // it has made dead letters
-	Added  // it has added records, or has offered dead letters again
+	Added  // it has added a topic or records, or has offered dead letters again
 )
 
-// A Block is a part of a file that never changes while a state refers to it.
+// A Block is a part of a file that never changes while a state refers to it. It can get no further field, because
+// the header of the file has one at a fixed place.
 type Block struct {
 	Offset, Size int64
 	Sum          uint64

@@ -25,7 +25,7 @@ type Client interface {
 	// keepTrying, the client goes on trying after Call has given up.
 	Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error)
 	// Watch returns nil when the condition of [Machine.Watch] has held at some time since the
-	// last call. It fails only if ctx ends or the client is closed.
+	// last call. It fails only if ctx or the connection ends.
 	Watch(ctx context.Context, condition []byte) error
 	// Close finishes the calls in progress and ends the session. It gives up when ctx ends.
 	Close(ctx context.Context)

@@ -65,28 +65,29 @@ func (p *packer) continues(from remote.Shelf, b remote.Block) bool {
 	return err == nil // a damaged block must not stop all checkpoints
 }
 
-// A pile is a queue of items in blocks. It has the items with the numbers from First up to, but not
+// A blockQueue is a queue of items in blocks. It has the items with the numbers from First up to, but not
 // including, End. The first block may begin before First.
-type pile struct {
+type blockQueue struct {
 	First, End int64
-	Blocks     []pileBlock
+	Blocks     []queueBlock
+	Freed      int // bytes that a budget has counted off for the records of the first block before First
 }
 
-type pileBlock struct {
+type queueBlock struct {
 	remote.Block
 	First int64 // number of its first item
 	Count int
 }
 
-func (b *pileBlock) end() int64 { return b.First + int64(b.Count) }
+func (b *queueBlock) end() int64 { return b.First + int64(b.Count) }
 
-func (p *pile) len() int { return int(p.End - p.First) }
+func (p *blockQueue) len() int { return int(p.End - p.First) }
 
-func (p *pile) blockOf(number int64) *pileBlock {
+func (p *blockQueue) blockOf(number int64) *queueBlock {
 	return &p.Blocks[sort.Search(len(p.Blocks), func(i int) bool { return p.Blocks[i].end() > number })]
 }
 
-func (p *pile) at(from remote.Shelf, number int64) (string, error) {
+func (p *blockQueue) at(from remote.Shelf, number int64) (string, error) {
 	b := p.blockOf(number)
 	data, err := from.Get(b.Block)
 	if err != nil {
@@ -96,26 +97,29 @@ func (p *pile) at(from remote.Shelf, number int64) (string, error) {
 }
 
 // dropBefore removes the items before this number.
-func (p *pile) dropBefore(number int64) {
+func (p *blockQueue) dropBefore(number int64) {
 	for p.First = number; len(p.Blocks) > 0 && p.Blocks[0].end() <= number; {
-		p.Blocks = p.Blocks[1:]
+		p.Blocks, p.Freed = p.Blocks[1:], 0
 	}
 }
 
-func (p *pile) stored() (bytes int64) {
+func (p *blockQueue) stored() (bytes int64) {
 	for i := range p.Blocks {
 		bytes += p.Blocks[i].Size
 	}
 	return bytes
 }
 
-// extend returns a pile that also has count new items, which appendItem encodes. It does not change p.
-func (p *pile) extend(from remote.Shelf, to *packer, count int, appendItem func(dst []byte, i int) []byte) pile {
+// extend returns a blockQueue that also has count new items, which appendItem encodes. It does not change p.
+func (p *blockQueue) extend(from remote.Shelf, to *packer, count int, appendItem func(dst []byte, i int) []byte) blockQueue {
 	kept, next := p.Blocks, p.End
 	if last := len(kept) - 1; count > 0 && last >= 0 && to.continues(from, kept[last].Block) {
 		kept, next = kept[:last], max(kept[last].First, p.First)
 	}
-	made := pile{p.First, p.End + int64(count), make([]pileBlock, 0, len(kept)+1)}
+	made := blockQueue{p.First, p.End + int64(count), make([]queueBlock, 0, len(kept)+1), 0}
+	if len(kept) > 0 {
+		made.Freed = p.Freed
+	}
 	for _, b := range kept {
 		b.Block = must(to.to.Keep(b.Block))
 		made.Blocks = append(made.Blocks, b)
@@ -128,7 +132,7 @@ func (p *pile) extend(from remote.Shelf, to *packer, count int, appendItem func(
 		}
 		if next++; to.add() || next == made.End {
 			b, count := to.put()
-			made.Blocks = append(made.Blocks, pileBlock{b, next - int64(count), count})
+			made.Blocks = append(made.Blocks, queueBlock{b, next - int64(count), count})
 		}
 	}
 	return made

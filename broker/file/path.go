@@ -1,0 +1,52 @@
+package file
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// checkPath fails unless the path can name a regular file on a local disk. It reports whether the file exists.
+func checkPath(path string) (exists bool, err error) {
+	if path == "" {
+		return false, &broker.ArgumentError{Argument: "path", Reason: "is empty"}
+	}
+	info, err := os.Stat(path)
+	switch exists = err == nil; {
+	case errors.Is(err, fs.ErrNotExist):
+		if _, err := os.Stat(filepath.Dir(path)); err != nil {
+			return false, invalidPath(path, "is in a folder that does not exist")
+		}
+	case err != nil:
+		return false, openError(path, err)
+	case info.IsDir():
+		return false, invalidPath(path, "is a folder")
+	case !info.Mode().IsRegular():
+		return false, invalidPath(path, "is not a regular file")
+	}
+	return exists, nil
+}
+
+// realPath returns the absolute path of an existing file, without links.
+func realPath(path string) (string, error) {
+	if !filepath.IsAbs(path) {
+		folder, err := os.Getwd()
+		if err != nil {
+			return "", err
+		}
+		path = folder + string(filepath.Separator) + path // Join would resolve ".." without regard to links
+	}
+	return filepath.EvalSymlinks(path)
+}
+
+// syncFolder makes the name of a new file survive a loss of power.
+func syncFolder(path string) error {
+	folder, err := os.Open(filepath.Dir(path))
+	if err != nil {
+		return openError(filepath.Dir(path), err)
+	}
+	return systemError(path, errors.Join(folder.Sync(), folder.Close()))
+}
