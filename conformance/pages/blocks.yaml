@@ -401,7 +401,7 @@ broker/docs/troubleshooting.md:
     fails: |
       py 'from eventbroker import EventBroker as B; B.open("orders.db").close(); B.open("orders.db", 1000)'
   - starts: … does not exist
-    source: broker/file/open.go broker/file/errors.go
+    source: broker/file/open.go broker/file/path.go broker/file/lock_file.go broker/file/errors.go
   - starts: 'eventbroker.InUseError: in use: "orders.db": another'
     fails: |
       py - <<'END'
