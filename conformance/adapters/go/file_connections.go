@@ -63,7 +63,8 @@ func openFile(path string, n int, options file.Options) (*event.Broker, error) {
 // connections spreads the calls of a case over several connections to one file. Only the first
 // connection gets the options, so the others must take them from the file.
 type connections struct {
-	path string
+	path    string
+	methods sync.Map // *event.Broker => its fileMethods
 
 	mu      sync.Mutex // guards everything below
 	lasting [3]*event.Broker
@@ -137,7 +138,11 @@ func (c *connections) call(name string, in []reflect.Value) []reflect.Value {
 	} else {
 		defer func() { must(b.Close()) }()
 	}
-	return reflect.ValueOf(fileMethods(b)[name]).Call(in)
+	methods, ok := c.methods.Load(b)
+	if !ok {
+		methods, _ = c.methods.LoadOrStore(b, fileMethods(b))
+	}
+	return reflect.ValueOf(methods.(map[string]any)[name]).Call(in)
 }
 
 // visitor returns a new connection for one call, or nil.
