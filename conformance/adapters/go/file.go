@@ -11,6 +11,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/conformance/gocall"
 	"github.com/eventbroker/eventbroker/conformance/surface"
+	"golang.org/x/sys/unix"
 )
 
 // runOnFile answers requests on brokers in files. If there is a command, that adapter makes the calls.
@@ -18,7 +19,7 @@ func runOnFile(command []string) error {
 	if slices.Equal(command, []string{threadFlag}) {
 		return runThread()
 	}
-	folder, err := os.MkdirTemp("", "conform-file-")
+	folder, err := os.MkdirTemp(tempRoot(), "conform-file-")
 	if err != nil {
 		return err
 	}
@@ -36,6 +37,15 @@ func runOnFile(command []string) error {
 	f.hello = func(request object) (object, error) { return other.helloIn("file", request, surface.File) }
 	f.ask = other.ask
 	return errors.Join(serve(os.Stdin, os.Stdout, f.answer), other.close())
+}
+
+// tempRoot prefers a folder in memory, because each case would otherwise wait for the disk several times.
+func tempRoot() string {
+	const inMemory = "/dev/shm"
+	if os.Getenv("TMPDIR") == "" && unix.Access(inMemory, unix.W_OK) == nil {
+		return inMemory
+	}
+	return os.TempDir()
 }
 
 // fileCases translates cases for an adapter whose constructor is open(path, options). It turns each step
