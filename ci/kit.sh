@@ -48,6 +48,10 @@ cluster_programs() {
     go build -o "$build/bin/adapter-cluster" -tags cluster ./conformance/adapters/go
 }
 
+# The surfaces that open a file from the other languages.
+# shellcheck disable=SC2034 # ci/test and ci/prove use it
+bindings_on_file=c-file,python-file,python-c-file,python-async-file,cpp-file,java-file
+
 # with_cluster COMMAND...: runs tests that start servers and replicas. Without these variables,
 # such tests are skipped. It requires `needs cluster`.
 with_cluster() {
