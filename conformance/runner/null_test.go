@@ -1,6 +1,7 @@
 package runner_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 func TestNullAdapters(t *testing.T) {
 	all, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
+	modelled := slices.DeleteFunc(slices.Clone(all), func(c corpus.Case) bool { return !c.IsModelled() }) // the stubs lack the others
 
 	for _, tc := range []struct {
 		stub    string
@@ -45,7 +47,7 @@ func TestNullAdapters(t *testing.T) {
 			assert.LessOrEqual(t, 100*passes, 5*len(all), "%d of %d pass", passes, len(all))
 			assert.NotEqual(t, runner.ExitOK, exit)
 			if tc.judged {
-				assert.Greater(t, 100*judged, 90*len(all))
+				assert.Greater(t, 100*judged, 90*len(modelled))
 			}
 			t.Logf("%d of %d pass, exit %d, %v", passes, judged, exit, time.Since(began))
 		})
