@@ -11,8 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// addedSample matches a line of git log --raw: the blob, the path and the release.
-var addedSample = regexp.MustCompile("(?m)^:.* (\\w+) A\t(conformance/released/testdata/([0-9a-f]{7})/.*)$")
+// addedSample matches a line of git log --raw: the blob, the path, and the release unless
+// the sample belongs to a level of the file.
+var addedSample = regexp.MustCompile("(?m)^:.* (\\w+) A\t(conformance/released/testdata/(?:([0-9a-f]{7})|file-\\d+)/.*)$")
 
 // Every sample is as it was first committed. A release with samples cannot leave releases.txt.
 func TestSamples_Unchanged(t *testing.T) {
@@ -28,6 +29,7 @@ func TestSamples_Unchanged(t *testing.T) {
 	for _, added := range addedSample.FindAllStringSubmatch(history, -1) { // newest first
 		first[added[2]], sampled[added[3]] = added[1], true
 	}
+	delete(sampled, "")
 	assert.ElementsMatch(t, listed, slices.Collect(maps.Keys(sampled)),
 		"list A has the releases in releases.txt, list B the releases with committed samples")
 

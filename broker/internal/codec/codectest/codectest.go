@@ -1,4 +1,5 @@
-// Package codectest compares the layout of types with the layout that each release recorded.
+// Package codectest compares the layout of types with the layout that was recorded for each release of the
+// cluster, and for each level of the file.
 package codectest
 
 import (
@@ -18,18 +19,33 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// Record is the folder for the samples of a new release, or "". The folder must exist:
+// Record is the folder for new samples, or "". The folder must exist:
 //
 //	go test ./broker/{cluster,event,message} -run Released -record "$PWD/conformance/released/testdata/COMMIT/cluster"
-var Record = flag.String("record", "", "write the samples of a new release into this folder")
+//	go test ./broker/{event,file} -run FileFormat -record "$PWD/conformance/released/testdata/file-LEVEL"
+var Record = flag.String("record", "", "write new samples into this folder")
 
 // Samples returns the paths of the file with this name in all releases. The test must run in a
 // folder directly below broker.
-func Samples(t *testing.T, name string) []string {
-	paths, err := filepath.Glob("../../conformance/released/testdata/*/cluster/" + name)
+func Samples(t *testing.T, name string) []string { return find(t, "*/cluster/"+name) }
+
+// FileSamples is [Samples] for all levels of the file of an event broker.
+func FileSamples(t *testing.T, name string) []string { return find(t, "file-*/"+name) }
+
+func find(t *testing.T, pattern string) []string {
+	paths, err := filepath.Glob("../../conformance/released/testdata/" + pattern)
 	require.NoError(t, err)
-	require.NotEmpty(t, paths, "no release has the sample %s", name)
+	if !strings.HasPrefix(pattern, "file-") {
+		require.NotEmpty(t, paths, "no sample matches %s", pattern)
+	}
 	return paths
+}
+
+// ReadText returns the content of a sample that is text.
+func ReadText(t *testing.T, path string) string {
+	data, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return strings.ReplaceAll(string(data), "\r\n", "\n") // Git converts line ends on Windows
 }
 
 // WriteSample writes a file into the folder [Record]. It never replaces a file.
@@ -43,21 +59,23 @@ func WriteSample(t *testing.T, name string, data []byte) {
 
 // Pin fails unless each part is, at the level of each release, as that release recorded it. A part is
 // a struct or a map for its layout, [codec.Operations], or a constant. Parts may be added.
-func Pin(t *testing.T, name string, parts map[string]any) {
+func Pin(t *testing.T, name string, parts map[string]any) { pin(t, Samples, name, parts) }
+
+// PinFile is [Pin] for the levels in [FileSamples].
+func PinFile(t *testing.T, name string, parts map[string]any) { pin(t, FileSamples, name, parts) }
+
+func pin(t *testing.T, samples func(*testing.T, string) []string, name string, parts map[string]any) {
 	name += "-layout.txt"
 	if *Record != "" {
 		WriteSample(t, name, fmt.Appendf(nil, "level %d\n%s", codec.Latest, describe(codec.Latest, parts, nil)))
 	}
-	for _, path := range Samples(t, name) {
-		data, err := os.ReadFile(path)
-		require.NoError(t, err)
-		text := strings.ReplaceAll(string(data), "\r\n", "\n") // Git converts line ends on Windows
-		head, recorded, _ := strings.Cut(text, "\n")
+	for _, path := range samples(t, name) {
+		head, recorded, _ := strings.Cut(ReadText(t, path), "\n")
 		var level codec.Level
-		_, err = fmt.Sscanf(head, "level %d", &level)
+		_, err := fmt.Sscanf(head, "level %d", &level)
 		require.NoError(t, err)
 		isNew := func(part string) bool { return !strings.Contains(recorded, "\n"+part+":\n") }
-		assert.Equal(t, recorded, describe(level, parts, isNew), "level %d is released and must not change; see codec.Level", level)
+		assert.Equal(t, recorded, describe(level, parts, isNew), "level %d has samples, so it must not change; see codec.Level", level)
 	}
 }
 

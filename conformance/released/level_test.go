@@ -17,7 +17,7 @@ const levelFile = "broker/internal/codec/level.go"
 
 var latestLevel = regexp.MustCompile(`Latest Level = (\d+)`)
 
-// levelOf returns the highest level of the cluster's format that the tree knows.
+// levelOf returns the highest level of the format that the tree knows.
 func levelOf(t *testing.T, tr tree) int {
 	if !tr.has(levelFile) { // 0.1.0
 		return 1
@@ -31,7 +31,8 @@ func levelOf(t *testing.T, tr tree) int {
 
 // nextLevel returns a file for go build -overlay that raises the level as a later version would.
 // The level has a new operation, and new fields in front of requests, calls, results and the state.
-// New clients and the replica set some of them, and new clients send only with the new operation.
+// New clients and the replica set some of them, and new clients send only with the new operation. The
+// level also corrects the operation publish, which now numbers its payloads; a file keeps the count.
 func nextLevel(t *testing.T) string {
 	today := todaysTree(t)
 	level := levelOf(t, today)
@@ -55,7 +56,7 @@ func nextLevel(t *testing.T) string {
 			{"s.Opened++", fmt.Sprintf("s.Opened++\nif level > %d { s.Probe += \"opened\" }", level)},
 		},
 		"broker/event/cluster_client.go": {
-			{"type call struct {", "type call struct {" + field},
+			{"Op, Topic, Group, Member, Payload string", "Op string" + field + "\nTopic, Group, Member, Payload string"}, // see IsQuery
 			{"type sent struct {", "type sent struct {" + field},
 			{`c.Op = "start_send"`, `c.Op, c.Probe = "probe", "start_send"`},
 		},
@@ -63,7 +64,19 @@ func nextLevel(t *testing.T) string {
 			{"codec.Operations{", fmt.Sprintf(`codec.Operations{%d: {"probe"},`, level+1)},
 			{`case "create":`, "case \"probe\":\nc.Op = c.Probe\nreturn m.apply(c)\ncase \"create\":"},
 			{"sent{Position: position}", `sent{Probe: "sent", Position: position}`},
+			{"type machine struct {", "type machine struct {\nprobe string"},
+			{`case "publish":`, fmt.Sprintf("case \"publish\":\nif m.has(%d) { m.probe += \"#\"; c.Payload += m.probe }", level+1)},
 		},
+		"broker/event/file_image.go": {
+			{"type fileImage struct {", "type fileImage struct {" + field},
+			{"fileImage{m.Image()", "fileImage{m.probe, m.Image()"},
+			{"m.Restore(saved.Image)", "m.Restore(saved.Image)\nm.probe = saved.Probe"},
+		},
+		"broker/event/file_letter.go": {
+			{"type letterItem struct {", "type letterItem struct {" + field},
+			{"letterItem{letter, ", `letterItem{"letter", letter, `},
+		},
+		"broker/file/checkpoint.go": {{"type checkpoint struct {", "type checkpoint struct {" + field}},
 	} {
 		source := today.read(t, name)
 		for _, edit := range edits {
