@@ -81,7 +81,8 @@ func NewRemote(client remote.Client, limits broker.Limits) *Broker {
 
 // standIn returns a topic that has only a name.
 func standIn(name string) *topicState {
-	t := &topicState{name: name, mu: new(sync.Mutex)}
+	t := &topicState{name: name}
+	t.mu = &t.ownLock
 	t.stale.Store(true)
 	return t
 }

@@ -11,7 +11,7 @@ import (
 // A remoteConsumer makes the calls of a [Consumer] in a cluster.
 type remoteConsumer struct {
 	*connection
-	names   call            // Topic, Group, Member, Joined and Rules
+	names   memberNames
 	hurried context.Context // ends with [Consumer.Hurry]
 	hurry   context.CancelFunc
 	leader  chan struct{} // full while a call of Next watches; see [waiter]
@@ -20,10 +20,18 @@ type remoteConsumer struct {
 	known ownership  // at the last call of nextRebalance
 }
 
-func (n *connection) newConsumer(topic, group, member string) *remoteConsumer {
-	r := &remoteConsumer{connection: n, names: call{Topic: topic, Group: group, Member: member}, leader: make(chan struct{}, 1)}
-	r.hurried, r.hurry = context.WithCancel(context.Background())
-	return r
+// memberNames are the fields of a [call] that name a member.
+type memberNames struct {
+	Topic, Group, Member string
+	Joined               int64
+	Rules                *Rules
+}
+
+// connect gives a new consumer of a file or a cluster its link.
+func (c *Consumer) connect() {
+	c.link = c.remote()
+	c.link.hurried, c.link.hurry = context.WithCancel(context.Background())
+	c.link.leader = make(chan struct{}, 1)
 }
 
 // Hurry keeps an outage of a cluster from holding up a worker that stops. From now on,
@@ -38,8 +46,8 @@ func (c *Consumer) Hurry() {
 
 // remote returns nil if the broker is in this process.
 func (c *Consumer) remote() *remoteConsumer {
-	if b := c.topic.broker; c.link == nil && b != nil && b.remote != nil { // a consumer for one call
-		return b.remote.newConsumer(c.topic.state.name, c.group, c.member)
+	if b := c.topic.broker; c.link == nil && b != nil && b.remote != nil { // a consumer for one call, which does not wait
+		return &remoteConsumer{connection: b.remote, names: memberNames{Topic: c.topic.state.name, Group: c.group, Member: c.member}, hurried: context.Background()}
 	}
 	return c.link
 }

@@ -30,7 +30,7 @@ func NewFileMachine(capacityPerPartition int, options Options, shelf remote.Shel
 	if err != nil {
 		return nil, err
 	}
-	m := fileMachine{plain.(*machine)}
+	m := fileMachine{plain.(*machine), &call{}}
 	if m.shelf = shelf; len(state) == 0 {
 		return m, nil
 	}

@@ -8,7 +8,10 @@ import (
 )
 
 // A fileMachine is a [remote.FileMachine].
-type fileMachine struct{ *machine }
+type fileMachine struct {
+	*machine
+	call *call // the current one; it is reused, because each process decodes the calls of all
+}
 
 // isQuery reports whether the operation only looks.
 func isQuery(op string) bool {
@@ -36,8 +39,9 @@ func (m fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
 func (m fileMachine) Replay(e remote.Entry) { _, _, _ = m.carryOut(&e, true) }
 
 func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effect, error) {
-	var c call
-	if e.Level.Decode(e.Call, &c) != nil || !e.Level.Has(operations, c.Op) {
+	c := m.call
+	defer func() { *c = call{} }() // frees the payloads
+	if e.Level.Decode(e.Call, c) != nil || !e.Level.Has(operations, c.Op) {
 		return nil, remote.Nothing, remote.ErrMalformed
 	}
 	stamp, unsaved := m.stamp, m.unsaved
@@ -45,14 +49,14 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 	if isQuery(c.Op) {
 		m.stamp = stamp // ownership returns it, and the next change must have a higher one
 	}
-	m.noRoom, m.skipsPayloads = e.NoRoom, isReplay && m.needsNoPayloads(&c)
-	value, err := m.apply(&c)
-	effect := m.effect(&c, value, err)
+	m.noRoom, m.skipsPayloads = e.NoRoom, isReplay && m.needsNoPayloads(c)
+	value, err := m.apply(c)
+	effect := m.effect(c, value, err)
 	switch {
 	case effect == remote.Nothing:
 		m.stamp = stamp
 	case effect == remote.Added || effect == remote.Joined:
-		m.countAdded(&c)
+		m.countAdded(c)
 	case m.unsaved > unsaved:
 		effect = remote.Buried
 	}

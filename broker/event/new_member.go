@@ -28,7 +28,7 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 func (c *Consumer) Clone() *Consumer {
 	clone := &Consumer{topic: c.topic, group: c.group, member: c.member, fixed: c.fixed}
 	if c.link != nil {
-		clone.link = clone.remote()
+		clone.connect()
 		clone.link.names = c.link.names
 	} else if c.fixed {
 		clone.cached = c.cached // never changes, so it needs no lock
@@ -47,7 +47,7 @@ func (b *Broker) addMember(ctx context.Context, topic, group, member string, rul
 	c := &Consumer{topic: Topic{broker: b}, group: group, member: member, fixed: true}
 	if b.remote != nil {
 		c.topic.state = standIn(topic)
-		c.link = c.remote()
+		c.connect()
 		joined, err := c.link.addMember(ctx, rules)
 		if err != nil {
 			return nil, added{}, err

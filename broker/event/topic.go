@@ -42,7 +42,7 @@ func (t *Topic) Consumer(group, member string) (*Consumer, error) {
 		if _, err := t.broker.Topic(state.name); err != nil {
 			return nil, err
 		}
-		c.link = c.remote()
+		c.connect()
 	}
 	return c, nil
 }

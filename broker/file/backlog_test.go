@@ -127,7 +127,7 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 	require.ErrorIs(t, openTuned(t, path, Options{}, small(disk)).Backup(path+".backup"), broker.ErrDiskFull)
 	after := snapshot(filepath.Dir(path))
 	assert.Len(t, after, len(before), "nothing is left behind")
-	assert.True(t, before["orders.db.backup"] == after["orders.db.backup"], "the earlier backup stays")
+	assert.Equal(t, before["orders.db.backup"], after["orders.db.backup"], "the earlier backup stays")
 }
 
 // Otherwise a waiting call would wake only with the next check for dead processes.

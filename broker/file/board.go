@@ -114,6 +114,9 @@ func (b *board) isTimeToReap(now time.Time) bool {
 }
 
 func raise(v *atomic.Int64, to int64) {
-	for old := v.Load(); old < to && !v.CompareAndSwap(old, to); old = v.Load() {
+	for {
+		if old := v.Load(); old >= to || v.CompareAndSwap(old, to) {
+			return
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -21,6 +22,7 @@ import (
 // stop makes the connection hold the write lock, as if its process were stopped. It returns how to continue.
 func stop(c *client) (resume func()) {
 	for c.mu.Lock(); c.lockWriter() != nil; {
+		runtime.Gosched()
 	}
 	return func() {
 		c.unlockWriter(c.board.end.Load())
@@ -107,10 +109,13 @@ func TestFullDisk(t *testing.T) {
 	}
 	lag := func(group int) int { return must(b.Describe("t")).Groups[group].Partitions[0].Lag }
 	must(b.Join("t", "fails", "m"))
+	rejected := 0
 	for settle("fails", event.Reject) != event.NoRoom {
+		rejected++
 	}
 	letters := must(b.DeadLetters("t", "fails"))
-	assert.NotEmpty(t, letters)
+	assert.Positive(t, rejected)
+	assert.Len(t, letters, rejected)
 	_, err := b.Redeliver("t", "fails", event.Deliveries(letters))
 	require.ErrorIs(t, err, broker.ErrDiskFull)
 	must(b.Join("t", "works", "m"))

@@ -51,7 +51,7 @@ func (d *fakeDisk) locked(do func()) {
 	do()
 }
 
-func (d *fakeDisk) do(op diskOp, real func() error) error {
+func (d *fakeDisk) do(op diskOp, carryOut func() error) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.limit != 0 && op.offset+int64(len(op.data)) > d.limit && op.kind == "write" {
@@ -65,7 +65,7 @@ func (d *fakeDisk) do(op diskOp, real func() error) error {
 	if d.observe != nil {
 		d.observe(op)
 	}
-	return real()
+	return carryOut()
 }
 
 func (f fakeDevice) WriteAt(data []byte, offset int64) (n int, err error) {

@@ -33,7 +33,7 @@ type Entry struct {
 	Session Session
 	Time    time.Time
 	Level   codec.Level
-	NoRoom bool // the disk has no room for a dead letter
+	NoRoom  bool // the disk has no room for a dead letter
 	Call    []byte
 
 	Undoable bool // the result needs its Undo; this is not stored

@@ -31,8 +31,11 @@ type Client interface {
 	Close(ctx context.Context)
 }
 
-// usualCall is room for a call without a payload.
-const usualCall = 96
+// Room for a call and for a result without a payload.
+const (
+	usualCall   = 96
+	usualResult = 32
+)
 
 // Call encodes a call, makes it, and decodes its value.
 func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (value Value, err error) {
@@ -93,7 +96,7 @@ func NewResult(level codec.Level, value any, err error) Result {
 	if err != nil {
 		return Result{Error: NewError(err)}
 	}
-	return Result{Value: level.Append(nil, value)}
+	return Result{Value: level.Append(make([]byte, 0, usualResult), value)}
 }
 
 // An Error is an error of a broker that package codec can encode.
