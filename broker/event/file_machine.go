@@ -23,8 +23,8 @@ func isQuery(op string) bool {
 }
 
 // IsQuery is for package file. It reports whether a call of this process only looks, whatever the state is.
-func IsQuery(call []byte) bool {
-	return isQuery(string(call[1 : 1+call[0]/2])) // call.Op comes first, and its length is a varint of one byte
+func IsQuery(e *remote.Entry) bool {
+	return isQuery(string(e.Call[1 : 1+e.Call[0]/2])) // call.Op comes first, and its length is a varint of one byte
 }
 
 func (m fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {

@@ -120,7 +120,7 @@ func unknownOutcome(what string, cause error) error {
 
 func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, err error) {
 	e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: time.Now(), Level: codec.Latest, Call: call}}
-	if event.IsQuery(call) {
+	if event.IsQuery(&e.Entry) {
 		if len(c.pending) > 0 {
 			_ = c.locked(func() error { return c.prepare(e.Time) }) // looking must also work while the file is busy
 		}
