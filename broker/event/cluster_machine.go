@@ -22,8 +22,8 @@ type machine struct {
 	senders map[int64]ownedSender // by stamp: senders that had to wait and are not stopped yet
 	changes changes
 
-	shelf   remote.Shelf // nil unless this is a [fileMachine]
-	unsaved int64        // see [remote.FileMachine]
+	shelf           remote.Shelf // nil unless this is a [fileMachine]
+	unsaved, growth int64        // see [remote.FileMachine]
 
 	// Of the current call.
 	level         codec.Level

@@ -41,6 +41,7 @@ func NewFileMachine(capacityPerPartition int, options Options, shelf remote.Shel
 	m.Restore(saved.Image)
 	for _, t := range m.broker.topics.all() {
 		t.unshelve(saved.Shelved[t.name])
+		m.growth += int64(partitionStateBytes * len(t.partitions) * len(t.groups)) // numbers and times get longer
 	}
 	return m, nil
 }
@@ -68,6 +69,12 @@ func (m fileMachine) Save(level codec.Level, to remote.Saver) (_ []byte, err err
 	for _, name := range slices.Sorted(maps.Keys(saved.Image.Topics)) { // so that the blocks of a topic stay together
 		t, _ := m.broker.topics.find(name)
 		saved.Shelved[name] = t.shelve(saved.Image.Topics[name], blocks, level)
+	}
+	for stamp, s := range saved.Image.Senders {
+		if !s.Waiting { // its record is in a block now, or not needed
+			s.Record = recordImage{}
+			saved.Image.Senders[stamp] = s
+		}
 	}
 	var state bytes.Buffer
 	err = level.Write(&state, &saved)

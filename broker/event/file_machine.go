@@ -56,7 +56,7 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 	case effect == remote.Nothing:
 		m.stamp = stamp
 	case effect == remote.Added || effect == remote.Joined:
-		m.countAdded(c)
+		m.countAdded(c, value)
 	case m.unsaved > unsaved:
 		effect = remote.Buried
 	}
@@ -131,24 +131,32 @@ func (m fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 
 func (m fileMachine) Unsaved() int64 { return m.unsaved }
 
-// At most the bytes that the state needs for a topic, group or member beside its names, and for each partition.
+func (m fileMachine) Growth() int64 { return m.growth }
+
+// At most the bytes that the state needs for a topic, group, member or sender beside its texts, and for each partition
+// of a topic or group.
 const (
 	nameStateBytes      = 64
 	partitionStateBytes = 64
 )
 
-// countAdded adds the call's records, topic, group or member to unsaved.
-func (m fileMachine) countAdded(c *call) {
+// countAdded adds the call's records to unsaved, and its topic, group, member or waiting sender to growth.
+func (m fileMachine) countAdded(c *call, value any) {
 	if c.Op == "create" || c.Group != "" {
 		t, _ := m.broker.topics.find(c.Topic)
-		m.unsaved += int64(nameStateBytes + 2*(len(c.Topic)+len(c.Group)+len(c.Member)) + partitionStateBytes*len(t.partitions))
+		m.growth += int64(nameStateBytes + 2*(len(c.Topic)+len(c.Group)+len(c.Member)) + partitionStateBytes*len(t.partitions))
+		return
 	}
-	m.unsaved += int64(recordItemBytes + len(c.Payload))
+	bytes := recordItemBytes + len(c.Payload)
 	if c.Send != nil {
-		m.unsaved += int64(attributesSize(c.Send.Key, c.Send.Headers))
+		bytes += attributesSize(c.Send.Key, c.Send.Headers)
 	}
 	for i := range c.Messages {
-		m.unsaved += int64(recordItemBytes + len(c.Messages[i].Payload))
+		bytes += recordItemBytes + len(c.Messages[i].Payload)
+	}
+	m.unsaved += int64(bytes)
+	if s, _ := value.(sent); s.Waiting != 0 {
+		m.growth += int64(nameStateBytes + len(c.Topic) + bytes)
 	}
 }
 

@@ -57,6 +57,7 @@ type saver struct {
 
 	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal  bool   // write nothing that can wait, because the disk is full
+	leave    int64  // free bytes for the checkpoint after this one, if that may not fit where the last one is
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 
@@ -162,10 +163,10 @@ func (s *saver) save(v *view) (next base, err error) {
 func (s *saver) place(data []byte, start int64) (next base, err error) {
 	size := int64(len(data))
 	next = base{Start: start, Room: s.tuning.roomFor(size)}
-	offset, err := s.allocate(size + next.Room)
+	offset, err := s.allocate(size + next.Room + s.leave)
 	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.minimal && left >= linkSize+frameHead {
-		next.Room = left
-		offset, err = s.allocate(size + left)
+		next.Room = min(max(left-s.leave, linkSize+frameHead), next.Room)
+		offset, err = s.allocate(size + next.Room)
 	}
 	if err != nil {
 		return next, err

@@ -99,7 +99,7 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 		operations, _, _ = strings.Cut(operations, "\n\n")
 		for operation := range strings.SplitSeq(strings.TrimSpace(operations), "\n") {
 			head := firstLevel.Append(nil, operation)
-			assert.True(t, event.IsQuery(head) || strings.Contains("\n"+strings.Join(calls, "\n"), "\n"+string(head)), "%s lacks %s", path, operation)
+			assert.True(t, event.IsQuery(&remote.Entry{Call: head}) || strings.Contains("\n"+strings.Join(calls, "\n"), "\n"+string(head)), "%s lacks %s", path, operation)
 		}
 	}
 }

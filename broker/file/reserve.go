@@ -15,16 +15,21 @@ type spare struct {
 	start, size int64
 }
 
-// need returns what must be left after a change with this effect. It is enough for the next checkpoint, which frees the
-// one before; so workers can go on for ever. Dead letters leave room for members, and publishers for both.
+// leastExtent returns the size that is enough for every checkpoint with a short journal, until a change adds something.
+func (c *client) leastExtent() int64 {
+	return c.view.base.Checkpoint.Size + c.view.machine.Growth() + c.tuning.room/4
+}
+
+// need returns what must be left after a change with this effect. It is enough for the next two checkpoints, and each
+// frees the one before; so workers can go on for ever. Dead letters leave room for members, and publishers for both.
 func (c *client) need(effect remote.Effect) reserve {
 	t, state := &c.tuning, c.view.base.Checkpoint.Size
 	room := t.roomFor(state)
-	next := c.view.machine.Unsaved() + 2*state + room/4 // with a short journal
+	next := c.view.machine.Unsaved() + 2*c.leastExtent()
 	if effect == remote.Joined {
 		return reserve{next, next}
 	}
-	if next += state + room + t.block; effect == remote.Buried {
+	if next += room + t.block; effect == remote.Buried {
 		return reserve{next, next}
 	}
 	next += state + room + t.letters // every other checkpoint may be in this extent

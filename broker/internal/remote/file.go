@@ -21,8 +21,11 @@ type FileMachine interface {
 	Watch(level codec.Level, condition []byte) (due func() int64)
 	// Stored returns the size of the blocks in use.
 	Stored() int64
-	// Unsaved returns at most by how many bytes the state and its blocks have grown.
+	// Unsaved returns at most how many bytes Save adds to the blocks.
 	Unsaved() int64
+	// Growth returns at most by how many bytes the rest of the state can exceed the one that was loaded, if no call with
+	// the effect Joined or a later one follows.
+	Growth() int64
 	// Save puts the records and dead letters that are in memory into blocks, and returns the rest of the
 	// state. The machine stays as it was.
 	Save(level codec.Level, to Saver) ([]byte, error)
