@@ -74,7 +74,7 @@ func connect[Broker any](open connector[Broker], url, name string, o *C.eb_conne
 	if err != nil {
 		return report(err)
 	}
-	warnings := callLog{lines: new([]string)}
+	warnings := newCallLog()
 	defer warnings.put(o.log)
 	b, err := open(context.Background(), url, name, natscluster.Options{
 		MaxPayload: usual.MaxPayload, Binary: usual.Binary, KafkaLimits: usual.KafkaLimits, MaxBytes: usual.MaxBytes,

@@ -35,7 +35,7 @@ func shim_go_event_open(path string, o C.eb_file_options, adopted *C.eb_event_op
 	if err != nil {
 		return report(err)
 	}
-	warnings := callLog{lines: new([]string)}
+	warnings := newCallLog()
 	defer warnings.put(o.log)
 	b, err := file.Open(path, file.Options{
 		Capacity: int(o.capacity_per_partition), MaxPayload: int(o.max_payload), Binary: binary, KafkaLimits: kafkaLimits,

@@ -44,9 +44,9 @@ func shorten(text string, size int) string {
 }
 
 // A callLog is a [slog.Handler] that joins the warnings of one call, because an eb_log holds only one
-// line. It has no lock, so only the goroutine of the call may log to it.
+// line. It has no lock, so until put only the goroutine of the call may log to it. Later warnings go to standard error.
 type callLog struct {
-	lines      *[]string
+	lines      *[]string // points to nil after put
 	attributes []slog.Attr
 }
 
@@ -55,13 +55,20 @@ func (l callLog) put(log *C.eb_log) {
 	if len(*l.lines) > 0 {
 		putLine(log, slog.LevelWarn, strings.Join(*l.lines, "; "))
 	}
+	*l.lines = nil
 }
+
+func newCallLog() callLog { return callLog{lines: &[]string{}} }
 
 func (callLog) Enabled(_ context.Context, level slog.Level) bool { return level >= slog.LevelWarn }
 
 func (l callLog) Handle(_ context.Context, r slog.Record) error {
 	e := notice.Entry{Message: r.Message, Attributes: slices.AppendSeq(slices.Clone(l.attributes), r.Attrs)}
-	*l.lines = append(*l.lines, strings.TrimSuffix(e.String(), ":"))
+	if line := strings.TrimSuffix(e.String(), ":"); *l.lines == nil {
+		putLine(nil, slog.LevelWarn, line)
+	} else {
+		*l.lines = append(*l.lines, line)
+	}
 	return nil
 }
 

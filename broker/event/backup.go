@@ -8,7 +8,7 @@ import "github.com/eventbroker/eventbroker/broker"
 // backup is on the disk. If path names an earlier backup, the new one replaces it when it is complete.
 //
 // It fails with [broker.ErrInvalidArgument] if the broker is not in a file, if no file can be created at
-// path, or if the file there does not belong to an event broker; with [broker.ErrInUse] if the file at path
+// path, or if the file there is no unchanged backup; with [broker.ErrInUse] if the file at path
 // is open; and like the other calls of package file.
 func (b *Broker) Backup(path string) error {
 	if err := b.topics.checkOpen(); err != nil {

@@ -88,7 +88,11 @@ func (m fileMachine) effect(c *call, value any, err error) remote.Effect {
 	case "send", "start_send":
 		return remote.Added
 	case "redeliver":
-		return effectIf(value != 0, remote.Added)
+		return effectIf(value != 0, remote.Buried)
+	case "discard":
+		return effectIf(value != 0, remote.Changed)
+	case "ack_many":
+		return effectIf(slices.Contains(value.([]bool), true), remote.Changed)
 	case "create":
 		return effectIf(value.(bool), remote.Added)
 	case "create_group":

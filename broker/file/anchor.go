@@ -39,6 +39,8 @@ type anchor struct {
 	ID   uint64 // of the file; a backup has another one
 	Base base
 	End  int64 // position in that journal
+
+	IsBackup bool // and nothing has changed it since
 }
 
 // writeAnchor writes the copy 0 or 1.
@@ -46,6 +48,12 @@ func (s *store) writeAnchor(which int, a anchor) error {
 	sector, _ := binary.Append(le.AppendUint32([]byte(magic), format), le, &a)
 	sector = append(sector, zeros[:anchorSize-4-len(sector)]...)
 	return s.write(le.AppendUint32(sector, crc32.Checksum(sector, castagnoli)), int64(which)*pageSize)
+}
+
+// endsAt reports whether the mark is at the anchor's end, as in a copy of the closed file.
+func (s *store) endsAt(a anchor) bool {
+	length, err := s.read(make([]byte, 4), a.Base.offset(a.End))
+	return err == nil && bytes.Equal(length, zeros[:4])
 }
 
 // readAnchors returns the intact copies, the first copy first. An empty file has one zero anchor.

@@ -122,6 +122,9 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrInUse)
 	require.ErrorIs(t, b.Backup(path), broker.ErrInUse)
 	require.NoError(t, copied.Close())
+	require.ErrorContains(t, b.Backup(path+".backup"), "a backup replaces only an earlier backup", "readAll has changed it")
+	require.NoError(t, os.Remove(path+".backup"))
+	require.NoError(t, b.Backup(path+".backup"))
 	before := snapshot(filepath.Dir(path))
 	disk = &fakeDisk{limit: headerSize}
 	require.ErrorIs(t, openTuned(t, path, Options{}, small(disk)).Backup(path+".backup"), broker.ErrDiskFull)

@@ -10,11 +10,15 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
+
+// maxName leaves room for a suffix in the name of a file.
+const maxName = 200
 
 // The methods in this file take their locks themselves.
 
@@ -33,7 +37,8 @@ func (c *client) Backup(path string) error {
 	if err != nil {
 		return err
 	}
-	file, err := os.CreateTemp(filepath.Dir(target), filepath.Base(target)+".making-*")
+	name := filepath.Base(target)
+	file, err := os.CreateTemp(filepath.Dir(target), strings.ToValidUTF8(name[:min(len(name), maxName)], "")+".making-*")
 	if err != nil {
 		return openError(path, err)
 	}
@@ -82,11 +87,16 @@ func lockTarget(path string) (target string, old *os.File, err error) {
 	if got, err := lockFile(old, false); !got {
 		return "", old, cmp.Or(systemError(path, err), fmt.Errorf("%w: %q is open, so a backup cannot replace it", broker.ErrInUse, path))
 	}
-	_, err = (&store{dataFile{old}, path}).readAnchors()
-	if errors.Is(err, broker.ErrDamaged) {
-		err = invalidPath(path, "is not the file of an event broker, or it is damaged")
+	s := &store{dataFile{old}, path}
+	switch anchors, err := s.readAnchors(); {
+	case errors.Is(err, broker.ErrDamaged):
+		return "", old, invalidPath(path, "is not the file of an event broker, or it is damaged")
+	case err != nil:
+		return "", old, err
+	case anchors[0].ID != 0 && (!anchors[0].IsBackup || !s.endsAt(anchors[0])):
+		return "", old, invalidPath(path, "has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
 	}
-	return target, old, err
+	return target, old, nil
 }
 
 // copyTo writes the state of one instant, with a view of its own.

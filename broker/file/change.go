@@ -120,11 +120,7 @@ func (c *client) newSaver() *saver {
 		kept = c.view.retiredAfter(c.board.anchored())
 	}
 	size := c.board.size.Load()
-	leave := c.leastExtent()
-	if c.view.base.extent().Size >= leave {
-		leave = 0
-	}
-	return &saver{leave: leave, store: c.store, tuning: &c.tuning, kept: kept, size: size, grown: c.board.size.Store,
+	return &saver{leave: c.secondExtent(), store: c.store, tuning: &c.tuning, kept: kept, size: size, grown: c.board.size.Store,
 		free: space{{0, size}}.without(c.view.taken(kept))}
 }
 

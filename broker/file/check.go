@@ -49,7 +49,7 @@ func (c *client) checkFile(now time.Time) error {
 // inspect fails if another program has taken the file away or has overwritten it. Only with the write lock is that
 // certain. It succeeds if the system does not tell, for example because the process has given up the permission to look.
 func (c *client) inspect() error {
-	size, end := c.board.size.Load(), c.board.anchored()
+	size, anchored, end := c.board.size.Load(), c.board.anchored(), c.board.end.Load()
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
@@ -63,7 +63,7 @@ func (c *client) inspect() error {
 	if errors.Is(err, broker.ErrStorage) {
 		return err
 	}
-	if err != nil || anchors[0].ID != c.id || anchors[0].End < end {
+	if err != nil || anchors[0].ID != c.id || anchors[0].End < anchored || anchors[0].End < end && c.store.endsAt(anchors[0]) {
 		return storageError(c.path, "the file was overwritten while it was open")
 	}
 	return nil

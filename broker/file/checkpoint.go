@@ -57,7 +57,7 @@ type saver struct {
 
 	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal  bool   // write nothing that can wait, because the disk is full
-	leave    int64  // free bytes for the checkpoint after this one, if that may not fit where the last one is
+	leave    int64  // free bytes for the checkpoint after this one
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 

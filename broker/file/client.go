@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -291,13 +292,17 @@ func (c *client) Close(ctx context.Context) {
 		c.mu.Lock()
 		c.beginClose()
 		c.watchers.wakeAll()
-		wrote := c.wrote || len(c.pending) > 0
+		wrote, hadEnded := c.wrote || len(c.pending) > 0, c.failure != nil
+		c.checked = time.Time{} // so that leave looks at the file
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
 		_ = guard(func() { c.board.wake(c.system) }) // ends the wait of listen
 		c.users.Wait()
 		if wrote {
 			c.finish(ctx)
+		}
+		if err := c.ended(); err != nil && wrote && !hadEnded {
+			c.options.Logger.Warn("the file may lack the last calls", slog.Any("error", err))
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()

@@ -1,6 +1,7 @@
 package file
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -109,6 +110,8 @@ func TestFullDisk(t *testing.T) {
 	}
 	lag := func(group int) int { return must(b.Describe("t")).Groups[group].Partitions[0].Lag }
 	must(b.Join("t", "fails", "m"))
+	require.Equal(t, event.Settled, settle("fails", event.Reject))
+	must(b.Redeliver("t", "fails", event.Deliveries(must(b.DeadLetters("t", "fails")))))
 	rejected := 0
 	for settle("fails", event.Reject) != event.NoRoom {
 		rejected++
@@ -135,6 +138,27 @@ func TestFullDisk(t *testing.T) {
 		require.Equal(t, event.Settled, settle("fails", event.Ack))
 	}
 	must(b.Publish("t", 0, "there is room again"))
+}
+
+// The record of a sender that waits is in every checkpoint, and moves into a block when a worker makes room.
+func TestFullDisk_WithWaitingSenders(t *testing.T) {
+	disk := &fakeDisk{}
+	tuned := small(disk)
+	tuned.delay = time.Hour
+	b, c := connect(t, tempPath(t), Options{Capacity: 300, MaxPayload: 20_000}, tuned)
+	must(b.Create("t", 1))
+	must(b.Join("t", "fast", "m"))
+	must(b.Join("t", "slow", "m"))
+	must(b.PublishMany("t", make([]event.Message, 300)))
+	must(must(b.Topic("t")).StartSend(strings.Repeat("x", 20_000), event.SendOptions{}))
+	disk.locked(func() { disk.limit = c.board.size.Load() })
+	for _, group := range groups {
+		for offset := range int64(300) {
+			must(b.Poll("t", group, "m", 1))
+			require.True(t, must(b.Ack("t", group, "m", 0, offset)))
+		}
+	}
+	assert.Len(t, must(b.Poll("t", "slow", "m", 1))[0].Payload, 20_000)
 }
 
 // After a failed write the call has changed nothing, and after a failed sync its outcome is unknown.
@@ -178,23 +202,29 @@ func TestFileIsTakenAway(t *testing.T) {
 		do   func(path string) error
 		says string
 	}{
-		"deleted":        {os.Remove, "deleted or renamed"},
-		"renamed":        {func(path string) error { return os.Rename(path, path+".old") }, "deleted or renamed"},
-		"replaced":       {func(path string) error { return os.Rename(path+".backup", path) }, "replaced"},
-		"truncated":      {func(path string) error { return os.Truncate(path, 0) }, "truncated"},
-		"overwritten":    {func(path string) error { return os.WriteFile(path, must(os.ReadFile(path+".backup")), 0) }, "overwritten"},
-		"lock truncated": {func(path string) error { return os.Truncate(path+"-lock", 0) }, "changed its lock file"},
+		"deleted":                       {os.Remove, "deleted or renamed"},
+		"renamed":                       {func(path string) error { return os.Rename(path, path+".old") }, "deleted or renamed"},
+		"replaced":                      {func(path string) error { return os.Rename(path+".backup", path) }, "replaced"},
+		"truncated":                     {func(path string) error { return os.Truncate(path, 0) }, "truncated"},
+		"overwritten":                   {func(path string) error { return os.WriteFile(path, must(os.ReadFile(path+".backup")), 0) }, "overwritten"},
+		"overwritten with its own copy": {func(path string) error { return os.WriteFile(path, must(os.ReadFile(path+".copy")), 0) }, "overwritten"},
+		"lock truncated":                {func(path string) error { return os.Truncate(path+"-lock", 0) }, "changed its lock file"},
 		"lock overwritten": {func(path string) error { return os.WriteFile(path+"-lock", make([]byte, pageSize), 0) },
 			"changed its lock file"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			path, tuned := tempPath(t), small(&fakeDisk{})
-			tuned.delay = time.Hour
+			tuned.delay, tuned.room, tuned.maxRoom = time.Hour, 4096, 4096
 			b := openTuned(t, path, Options{}, tuned)
 			must(b.Create("t", 1))
 			require.NoError(t, b.Backup(path+".backup"))
-			must(b.Publish("t", 0, "x"))
+			require.NoError(t, b.Close())
+			require.NoError(t, os.WriteFile(path+".copy", must(os.ReadFile(path)), 0o600))
+			b = openTuned(t, path, Options{}, tuned)
+			var warnings bytes.Buffer
+			closed := openTuned(t, path, Options{Logger: logTo(&warnings)}, tuned)
+			must(closed.Publish("t", 0, "x"))
 			c := must(must(b.Topic("t")).Join("g", "m"))
 			must(c.Poll(1))
 			waited := make(chan error)
@@ -207,6 +237,8 @@ func TestFileIsTakenAway(t *testing.T) {
 			require.ErrorIs(t, <-waited, broker.ErrStorage)
 			_, err := b.Publish("t", 0, "x")
 			require.ErrorContains(t, err, test.says)
+			require.NoError(t, closed.Close())
+			assert.Contains(t, warnings.String(), "the file may lack the last calls")
 			if strings.Contains(err.Error(), "backup can save it") {
 				require.NoError(t, b.Backup(path+".saved"))
 				assert.EqualValues(t, 1, must(openTuned(t, path+".saved", Options{}, tuned).Publish("t", 0, "x")))

@@ -48,7 +48,7 @@ func (c *client) open() error {
 	if err != nil {
 		return err
 	}
-	if _, err := c.store.readAnchors(); err != nil && !c.isOpenElsewhere() { // so that a foreign file gets no lock file
+	if _, err := c.store.readAnchors(); err != nil { // so that a foreign file gets no lock file
 		return err
 	}
 	if c.system = newNativeSystem(c.file); c.tuning.portable {
@@ -124,13 +124,6 @@ func (c *client) openFile() (created bool, err error) {
 	return !exists, openError(c.path, err)
 }
 
-// isOpenElsewhere reports whether another process may be writing the header.
-func (c *client) isOpenElsewhere() bool {
-	alone, _ := lockFile(c.file, false)
-	unlockFile(c.file)
-	return !alone
-}
-
 // takeLock waits for a lock of the system, up to the timeout.
 func (c *client) takeLock(number int64, shared bool, cause string) error {
 	for began, pause := time.Now(), retryInterval/32; ; pause = min(2*pause, retryInterval) {
@@ -179,13 +172,8 @@ func (c *client) shareFile() error {
 		return err
 	}
 	for _, file := range []*os.File{c.lockFile, c.file} {
-		// Another process may try for the exclusive lock in isOpenElsewhere.
-		for began := time.Now(); ; time.Sleep(retryInterval / 8) {
-			if got, err := lockFile(file, true); got {
-				break
-			} else if err != nil || time.Since(began) > time.Second {
-				return cmp.Or(systemError(c.path, err), c.inUseError())
-			}
+		if got, err := lockFile(file, true); !got { // a backup is about to replace the file
+			return cmp.Or(systemError(c.path, err), errReplaced)
 		}
 	}
 	return nil

@@ -16,6 +16,8 @@ func checkPath(path string) (exists bool, err error) {
 	}
 	info, err := os.Stat(path)
 	switch exists = err == nil; {
+	case os.IsPathSeparator(path[len(path)-1]):
+		return false, invalidPath(path, "is a folder")
 	case errors.Is(err, fs.ErrNotExist):
 		if _, err := os.Stat(filepath.Dir(path)); err != nil {
 			return false, invalidPath(path, "is in a folder that does not exist")

@@ -21,7 +21,7 @@ func writeNew(s *store, v *view, t *tuning) (a anchor, size int64, err error) {
 	if err != nil {
 		return a, 0, err
 	}
-	a.ID, a.End = rand.Uint64()|1, a.Base.Start
+	a.ID, a.End, a.IsBackup = rand.Uint64()|1, a.Base.Start, v.store != s
 	return a, to.size, s.setAnchor(a)
 }
 
@@ -114,6 +114,6 @@ func (r *recovery) finish(size int64) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	r.anchor.Base, r.anchor.End = r.base, r.at
+	r.anchor = anchor{r.anchor.ID, r.base, r.at, r.anchor.IsBackup && r.at == r.anchor.End}
 	return size, r.store.setAnchor(r.anchor)
 }

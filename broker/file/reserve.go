@@ -20,16 +20,26 @@ func (c *client) leastExtent() int64 {
 	return c.view.base.Checkpoint.Size + c.view.machine.Growth() + c.tuning.room/4
 }
 
+// secondExtent returns what the checkpoint after the next one needs of the free space: nothing if it fits where the
+// current one is.
+func (c *client) secondExtent() int64 {
+	if least := c.leastExtent(); c.view.base.extent().Size < least {
+		return least
+	}
+	return 0
+}
+
 // need returns what must be left after a change with this effect. It is enough for the next two checkpoints, and each
 // frees the one before; so workers can go on for ever. Dead letters leave room for members, and publishers for both.
 func (c *client) need(effect remote.Effect) reserve {
 	t, state := &c.tuning, c.view.base.Checkpoint.Size
 	room := t.roomFor(state)
-	next := c.view.machine.Unsaved() + 2*c.leastExtent()
+	next := c.view.machine.Unsaved() + c.leastExtent()
 	if effect == remote.Joined {
+		next += c.secondExtent()
 		return reserve{next, next}
 	}
-	if next += room + t.block; effect == remote.Buried {
+	if next += c.leastExtent() + room + t.block; effect == remote.Buried {
 		return reserve{next, next}
 	}
 	next += state + room + t.letters // every other checkpoint may be in this extent

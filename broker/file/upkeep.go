@@ -2,7 +2,6 @@ package file
 
 import (
 	"context"
-	"log/slog"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -79,14 +78,11 @@ func (c *client) lockedUntil(ctx context.Context) func(step func() error) error 
 // finish is the last upkeep of a connection that has made changes. It ends with a checkpoint, so that the next open
 // reads no calls.
 func (c *client) finish(ctx context.Context) {
-	step, before := c.lockedUntil(ctx), c.ended()
+	step := c.lockedUntil(ctx)
 	c.upkeep(func() error {
 		_ = step(c.endJournal) // the file may be busy, or the disk full; moveAnchor syncs before it needs the lock
 		return runSteps(func() error { return c.moveAnchor(step) }, func() error { return c.shrink(ctx, 0) })
 	})
-	if err := c.ended(); err != nil && before == nil {
-		c.options.Logger.Warn("the disk may lack the last calls", slog.Any("error", err))
-	}
 }
 
 // endJournal writes a checkpoint unless the journal is empty. It needs mu and the write lock.

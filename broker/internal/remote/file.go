@@ -52,8 +52,8 @@ const (
 	Took           // it has only taken records, which a crash would give back anyway
 	Changed
 	Joined // it has added a member or a group
-	Buried // it has made dead letters
-	Added  // it has added a topic or records, or has offered dead letters again
+	Buried // it has made dead letters, or has offered them again
+	Added  // it has added a topic or records
 )
 
 // A Block is a part of a file that never changes while a state refers to it. It can get no further field, because

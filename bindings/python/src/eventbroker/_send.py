@@ -121,11 +121,13 @@ class ConnectedSending(Sending):
             if position := begin() if is_direct else run(begin, lambda _: self._stop()):
                 return position
             call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
-            return self._end() if is_direct else run(self._end)
+            if is_direct:
+                return self._end()
         except BaseException:
             if self._sender or not is_direct:
                 self._cancel()
             raise
+        return run(self._end)
 
     async def asend(self, timeout: float | None) -> Position:
         """Do the same as send for asyncio."""
