@@ -23,13 +23,15 @@ import (
 func TestDamage(t *testing.T) {
 	for _, killed := range []bool{false, true} {
 		path, w, tuned := tempPath(t), newWorkload(1), small(&fakeDisk{})
-		tuned.delay, tuned.retired = time.Hour, 1<<30
+		tuned.delay, tuned.retired, tuned.room, tuned.maxRoom = time.Hour, 1<<30, 8192, 8192
 		var synced int
 		for _, steps := range []int{100, 25} {
-			synced = len(w.states) - 1
 			b, c := connect(t, path, Options{}, tuned)
-			for range steps {
-				require.NoError(t, w.step(b))
+			for i := range steps {
+				if require.NoError(t, w.step(b)); i == 15 { // in the middle of a journal
+					require.NoError(t, c.moveAnchor(c.lockedUntil(t.Context())))
+					synced = len(w.states) - 1
+				}
 			}
 			if killed && steps == 25 {
 				kill(b, c)

@@ -46,12 +46,26 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [backup, copy], returns: null}
       - {call: [reopen, copy], returns: null}
-      - {call: [create, lost, 1], returns: true}
+      - {call: [topics], returns: [t]}
       - {call: [reopen, first], returns: null}
       - {call: [create, u, 1], returns: true}
       - {call: [backup, copy], returns: null}
       - {call: [reopen, copy], returns: null}
       - {call: [topics], returns: [t, u]}
+
+  - id: file-backup-replaces-no-broker-that-was-in-use
+    spec: [FI-09]
+    why: a wrong path must not cost the records of another broker
+    new: [2]
+    steps:
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, copy], returns: null}
+      - {call: [create, kept, 1], returns: true}
+      - {call: [backup, first], raises: invalid_argument}
+      - {call: [reopen, first], returns: null}
+      - {call: [backup, copy], raises: invalid_argument}
+      - {call: [reopen, copy], returns: null}
+      - {call: [topics], returns: [kept]}
 
   - id: file-backup-of-a-closed-broker
     spec: [FI-09]

@@ -414,7 +414,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// replaced when the new backup is complete.
     ///
     /// Throws std::invalid_argument if the broker is not in a file, if no file can be created at path, or if the file
-    /// there does not belong to an event broker. Throws in_use_error if the file at path is open.
+    /// there is no unchanged backup. Throws in_use_error if the file at path is open.
     void backup(Text path) { detail::check(eb_event_backup(handle(), path.data(), path.size())); }
 
     /// Looks up a topic once, for many calls.

@@ -1153,7 +1153,7 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the broker is not in a file, no file can be created at path, or the file
-                there does not belong to an event broker.
+                there is no unchanged backup.
             TypeError: path has the wrong type.
             ClosedError: the broker is closed.
             InUseError: the file at path is open.

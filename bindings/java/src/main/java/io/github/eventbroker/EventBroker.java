@@ -571,7 +571,7 @@ public final class EventBroker implements AutoCloseable {
      * replaced when the new backup is complete.
      *
      * @throws IllegalArgumentException also if the broker is not in a file, if no file can be created at the path, or
-     *     if the file there does not belong to an event broker
+     *     if the file there is no unchanged backup
      * @throws InUseException if the file at the path is open
      */
     public void backup(Path path) {
