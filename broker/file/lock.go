@@ -52,8 +52,10 @@ func (c *client) current() error {
 
 // catchUp applies what the others have appended. Without the write lock it may fail, because they may reuse the
 // space that it is about to read. A connection that has missed a checkpoint skips the calls before it.
-func (c *client) catchUp() (err error) {
-	b, end := c.board.position()
+func (c *client) catchUp() error { return c.moveTo(c.board.position()) }
+
+// moveTo brings the view to a position. If it fails, there is no view.
+func (c *client) moveTo(b base, end int64) (err error) {
 	v := c.view
 	if c.view = nil; v == nil || v.base != b {
 		if v, err = loadView(&c.blocks, b); err != nil {

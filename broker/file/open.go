@@ -195,7 +195,10 @@ func (c *client) recover(created bool) error {
 	size := c.info.Size()
 	var found *recovery
 	if !isEmpty {
-		if found, err = scan(c.store, a, size); err != nil {
+		if found, err = scan(c.store, a, size); err == nil { // a replay may meet a damaged block, so it comes before all writes
+			err = c.recovering(func() error { return c.moveTo(found.base, found.at) })
+		}
+		if err != nil {
 			return err
 		}
 	}
