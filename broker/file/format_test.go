@@ -33,7 +33,7 @@ import (
 func TestFileFormat_Layout(t *testing.T) {
 	s, _ := storeWith(t, nil)
 	b := base{Checkpoint: remote.Block{Offset: 0x400, Size: 0x20, Sum: 0x1112131415161718}, Start: 0x21, Room: 0x31}
-	require.NoError(t, s.writeAnchor(0, anchor{ID: 0x4142434445464748, Base: b, End: 0x51}))
+	require.NoError(t, s.writeAnchor(0, anchor{ID: 0x4142434445464748, Base: b, End: 0x51, IsBackup: true}))
 	j := newJournal(s, b)
 	written := func(err error) string {
 		require.NoError(t, err)

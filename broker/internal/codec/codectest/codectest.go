@@ -35,9 +35,7 @@ func FileSamples(t *testing.T, name string) []string { return find(t, "file-*/"+
 func find(t *testing.T, pattern string) []string {
 	paths, err := filepath.Glob("../../conformance/released/testdata/" + pattern)
 	require.NoError(t, err)
-	if !strings.HasPrefix(pattern, "file-") {
-		require.NotEmpty(t, paths, "no sample matches %s", pattern)
-	}
+	require.NotEmpty(t, paths, "no sample matches %s", pattern)
 	return paths
 }
 
