@@ -104,7 +104,8 @@ groups:
       - {what: "Go, 4 processes", ours: file work ours 4 -> time, peer: file work table 4 -> time, against: a bare SQLite table, rate: W}
       - {what: "Go, 1 process, synced", ours: file work ours+sync 1 -> time, peer: file work table+sync 1 -> time, against: a bare SQLite table, rate: W}
       - {what: "Go, 4 processes, synced", ours: file work ours+sync 4 -> time, peer: file work table+sync 4 -> time, against: a bare SQLite table, rate: W, at_most: 0.5}
-      - {what: "syncs for W, 1 process, synced", ours: file syncs ours+sync 1 -> syncs, unit: syncs, at_most: 2}
+      # Two for the calls, and two more each second for the header of the file.
+      - {what: "syncs for W, 1 process, synced", ours: file syncs ours+sync 1 -> syncs, unit: syncs, at_most: 2.01}
       - {what: "syncs for W, 8 processes, synced", ours: file syncs ours+sync 8 -> syncs, unit: syncs, at_most: 1.2}
       - {what: "Python, CPU for W, 1 process", ours: file work python/ours 1 -> cpu, peer: file work python/litequeue 1 -> cpu, against: litequeue, at_most: 0.4}
       - {what: "Python, CPU for W, 1 process", ours: file work python/ours 1 -> cpu, peer: file work python/huey 1 -> cpu, against: "huey's storage, without an ack", at_most: 0.75}
