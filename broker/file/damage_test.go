@@ -40,7 +40,7 @@ func TestDamage(t *testing.T) {
 			}
 		}
 		whole, outcomes := must(os.ReadFile(path)), map[string]int{}
-		for range 25 * rounds(4) {
+		for range 25 * rounds() {
 			at := w.random.IntN(len(bytes.TrimRight(whole, "\x00")))
 			if w.random.IntN(10) == 0 {
 				at = w.random.IntN(100) + w.random.IntN(2)*pageSize

@@ -163,7 +163,7 @@ func TestFullDisk_WithWaitingSenders(t *testing.T) {
 
 // After a failed write the call has changed nothing, and after a failed sync its outcome is unknown.
 func TestFailingDisk(t *testing.T) {
-	for seed := range 15 * rounds(4) {
+	for seed := range 15 * rounds() {
 		path, w, disk, quiet := tempPath(t), newWorkload(seed), &fakeDisk{}, slog.New(slog.DiscardHandler)
 		b := openTuned(t, path, Options{Sync: true}, small(disk))
 		idle := openTuned(t, path, Options{}, small(&fakeDisk{}))

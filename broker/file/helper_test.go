@@ -17,12 +17,12 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// rounds returns how often a random test runs. EVENTBROKER_ROUNDS replaces the usual number.
-func rounds(usual int) int {
+// rounds returns how often a random test runs. EVENTBROKER_ROUNDS sets that.
+func rounds() int {
 	if n, err := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS")); err == nil {
 		return n
 	}
-	return usual
+	return 4
 }
 
 // A fakeDisk is between the connections and a real file. Its syncs take no time.

@@ -87,7 +87,7 @@ func (h *history) image(random *rand.Rand, crash int) (file []byte, synced int) 
 // EVENTBROKER_ROUNDS=200 opens 20,000 files.
 func TestLossOfPower(t *testing.T) {
 	path, earlier := tempPath(t), 0
-	for seed := range rounds(4) {
+	for seed := range rounds() {
 		w, o := newWorkload(seed), Options{Sync: seed%2 == 0, Logger: slog.New(slog.DiscardHandler)}
 		h := record(t, w, o)
 		for i := range 100 {
@@ -115,6 +115,6 @@ func TestLossOfPower(t *testing.T) {
 			kill(b, c)
 		}
 	}
-	t.Logf("%d files; %d had an earlier state, all without sync", 100*rounds(4), earlier)
+	t.Logf("%d files; %d had an earlier state, all without sync", 100*rounds(), earlier)
 	require.Positive(t, earlier, "the imitation has lost nothing")
 }
