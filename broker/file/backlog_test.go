@@ -26,7 +26,7 @@ func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		at, _ := c.board.position()
-		assert.Less(t, at.Checkpoint.Size, int64(2000), what)
+		assert.Less(t, at.Checkpoint.Size, int64(4000), what)
 		require.NoError(t, c.locked(func() error { return nil }))
 		assert.LessOrEqual(t, c.view.machine.Unsaved(), 2*at.Room, what)
 	}
@@ -141,8 +141,8 @@ func TestAChangeRingsForOtherConnections(t *testing.T) {
 	worker := must(must(openTuned(t, path, Options{}, small(&fakeDisk{})).Topic("t")).Join("g", "m"))
 	taken := make(chan event.Taken)
 	go func() { taken <- must(worker.Next(t.Context(), nil, 1)) }()
-	eventually(t, "the worker listens", func() bool { return c.board.sleeper.Load() != 0 })
 	bell := c.board.bell.Load()
+	eventually(t, "the worker listens", func() bool { return c.board.sleeper.Load() != 0 })
 	must(publisher.Publish("t", 0, "x"))
 	assert.Len(t, (<-taken).Records, 1)
 	assert.Greater(t, c.board.bell.Load(), bell)

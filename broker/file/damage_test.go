@@ -24,7 +24,7 @@ func TestDamage(t *testing.T) {
 	for _, killed := range []bool{false, true} {
 		path, w, tuned := tempPath(t), newWorkload(1), small(&fakeDisk{})
 		tuned.delay, tuned.retired, tuned.room, tuned.maxRoom = time.Hour, 1<<30, 8192, 8192
-		var synced int
+		var synced, end int // the last state that was synced, and where the calls end in the file
 		for _, steps := range []int{100, 25} {
 			b, c := connect(t, path, Options{}, tuned)
 			for i := range steps {
@@ -33,7 +33,8 @@ func TestDamage(t *testing.T) {
 					synced = len(w.states) - 1
 				}
 			}
-			if killed && steps == 25 {
+			at, position := c.board.position()
+			if end = int(at.offset(position)); killed && steps == 25 {
 				kill(b, c)
 			} else if require.NoError(t, b.Close()); !killed {
 				synced = len(w.states) - 1
@@ -42,8 +43,11 @@ func TestDamage(t *testing.T) {
 		whole, outcomes := must(os.ReadFile(path)), map[string]int{}
 		for range 25 * rounds() {
 			at := w.random.IntN(len(bytes.TrimRight(whole, "\x00")))
-			if w.random.IntN(10) == 0 {
+			switch w.random.IntN(10) {
+			case 0:
 				at = w.random.IntN(100) + w.random.IntN(2)*pageSize
+			case 1, 2, 3:
+				at = min(end, len(whole)) - 1 - w.random.IntN(1000)
 			}
 			file := slices.Clone(whole)
 			switch w.random.IntN(6) {

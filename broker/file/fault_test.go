@@ -77,7 +77,8 @@ func TestStoppedHolder(t *testing.T) {
 
 // Another program takes every byte that the file gives back, so the file must manage with its own space.
 func TestFullDisk(t *testing.T) {
-	path, disk := tempPath(t), &fakeDisk{limit: 400 << 10}
+	const size = 400 << 10
+	path, disk := tempPath(t), &fakeDisk{limit: size}
 	disk.observe = func(op diskOp) {
 		if op.kind == "truncate" {
 			disk.limit = op.offset
@@ -89,15 +90,16 @@ func TestFullDisk(t *testing.T) {
 	must(b.Create("t", 1))
 	must(b.CreateGroup("t", "fails"))
 	must(b.CreateGroup("t", "works"))
-	count := int64(0)
+	count, stored := int64(0), 0
 	for ; ; count++ {
 		if _, err := b.Publish("t", 0, payloadAt(0, count)); err != nil {
 			require.ErrorIs(t, err, broker.ErrDiskFull)
 			break
 		}
+		stored += len(payloadAt(0, count))
 	}
 	assert.Equal(t, count, must(b.Describe("t")).Partitions[0].Next)
-	assert.Greater(t, c.view.machine.Stored(), disk.limit/2, "most of the disk has records")
+	assert.Greater(t, stored, size/2, "most of the disk has records")
 	kill(b, c)
 
 	b = openTuned(t, path, o, tuned)
