@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"sync/atomic"
+	"syscall"
 	"time"
 	"unsafe"
 
@@ -66,8 +67,29 @@ const (
 
 func (linuxSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
 	t := unix.NsecToTimespec(int64(limit))
-	_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), uintptr(unsafe.Pointer(&t)), 0, 0)
+	if limit >= checkInterval {
+		waitInKernel(word, value, &t)
+	} else { // mostly so short that the runtime should keep its processor here
+		_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), uintptr(unsafe.Pointer(&t)), 0, 0)
+	}
 }
+
+// waitInKernel tells Go's runtime that the call blocks. Otherwise the runtime would watch it for 10 ms, which is a
+// third of the CPU of an idle worker. The runtime promises to keep both functions: https://go.dev/issue/67401.
+//
+//go:nosplit
+//go:norace
+func waitInKernel(word *atomic.Uint32, value uint32, limit *unix.Timespec) {
+	entersyscallblock()
+	_, _, _ = syscall.RawSyscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), uintptr(unsafe.Pointer(limit)), 0, 0)
+	exitsyscall()
+}
+
+//go:linkname entersyscallblock runtime.entersyscallblock
+func entersyscallblock()
+
+//go:linkname exitsyscall runtime.exitsyscall
+func exitsyscall()
 
 func (linuxSystem) wake(word *atomic.Uint32, count int) {
 	_, _, _ = unix.Syscall(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWake, uintptr(count))
