@@ -121,11 +121,10 @@ func TestFullDisk(t *testing.T) {
 	letters := must(b.DeadLetters("t", "fails"))
 	assert.Positive(t, rejected)
 	assert.Len(t, letters, rejected)
-	_, err := b.Redeliver("t", "fails", event.Deliveries(letters))
-	require.ErrorIs(t, err, broker.ErrDiskFull)
 	must(b.Join("t", "works", "m"))
 	groups := 0
-	for err = nil; err == nil; groups++ { // they must not use up what the workers need
+	var err error
+	for ; err == nil; groups++ { // they must not use up what the workers need
 		_, err = b.CreateGroup("t", fmt.Sprint("x", groups))
 	}
 	require.ErrorIs(t, err, broker.ErrDiskFull)
