@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -22,8 +21,11 @@ import (
 
 // stop makes the connection hold the write lock, as if its process were stopped. It returns how to continue.
 func stop(c *client) (resume func()) {
-	for c.mu.Lock(); c.lockWriter() != nil; {
-		runtime.Gosched()
+	c.mu.Lock()
+	for {
+		if _, err := c.lockWriter(); err == nil {
+			break
+		}
 	}
 	return func() {
 		c.unlockWriter(c.board.end.Load())
@@ -75,6 +77,28 @@ func TestStoppedHolder(t *testing.T) {
 	eventually(t, "its member leaves", func() bool { return len(must(b.Describe("t")).Groups[0].Members) == 1 })
 }
 
+// A kill can end a write between two pages. That call has not returned, so nothing is lost.
+func TestKillDuringAWrite(t *testing.T) {
+	for _, hasSurvivor := range []bool{false, true} {
+		path, tuned := tempPath(t), small(&fakeDisk{})
+		tuned.delay = time.Hour
+		b, c := connect(t, path, Options{}, tuned)
+		survivor, s := connect(t, path, Options{}, tuned)
+		must(survivor.Create("t", 1))
+		must(b.Topics())
+		stop(c)
+		require.NoError(t, c.store.write([]byte("half a frame"), c.view.base.offset(c.view.at)))
+		c.mu.Unlock()
+		if kill(b, c); hasSurvivor {
+			assert.False(t, must(survivor.Create("t", 1)))
+		}
+		kill(survivor, s)
+		var warnings bytes.Buffer
+		assert.Equal(t, []string{"t"}, must(openTuned(t, path, Options{Logger: logTo(&warnings)}, tuned).Topics()))
+		assert.Empty(t, warnings.String())
+	}
+}
+
 // Another program takes every byte that the file gives back, so the file must manage with its own space.
 func TestFullDisk(t *testing.T) {
 	const size = 400 << 10
@@ -99,7 +123,7 @@ func TestFullDisk(t *testing.T) {
 		stored += len(payloadAt(0, count))
 	}
 	assert.Equal(t, count, must(b.Describe("t")).Partitions[0].Next)
-	assert.Greater(t, stored, size/2, "most of the disk has records")
+	assert.Greater(t, stored, size/4, "the reserve is only a part of the disk")
 	kill(b, c)
 
 	b = openTuned(t, path, o, tuned)

@@ -25,13 +25,17 @@ func (c *client) locked(do func() error) error {
 	if c.view == nil || c.board.end.Load()-c.view.at > 4<<10 { // the others need not wait for that
 		_ = c.recovering(c.catchUp)
 	}
-	if err := c.lockWriter(); err != nil {
+	wasDead, err := c.lockWriter()
+	if err != nil {
 		return err
 	}
 	before := c.board.end.Load()
 	defer c.unlockWriter(before)
 	if err := c.current(); err != nil {
 		return err
+	}
+	if wasDead && c.inspect() == nil {
+		_ = c.view.mark() // otherwise a recovery might find the frame that the process was writing
 	}
 	return do()
 }
@@ -69,12 +73,12 @@ func (c *client) moveTo(b base, end int64) (err error) {
 }
 
 // lockWriter takes the write lock, without a system call if it is free. It takes the lock away from a dead
-// process. That needs no repair, because nothing counts before the board has the new end.
-func (c *client) lockWriter() error {
+// process, and reports that. The state needs no repair, because nothing counts before the board has the new end.
+func (c *client) lockWriter() (wasDead bool, err error) {
 	b, mine := c.board, processID<<32|uint64(c.session)
 	for range 200 { // another core mostly needs only a few microseconds
 		if b.writer.Load() == 0 && b.writer.CompareAndSwap(0, mine) {
-			return nil
+			return false, nil
 		}
 	}
 	for began, slept := time.Now(), false; ; {
@@ -84,11 +88,11 @@ func (c *client) lockWriter() error {
 		switch session := uint32(holder) &^ contended; {
 		case holder == 0 || session == c.session || isLong && c.system.probe(int64(session)) == free:
 			if b.writer.CompareAndSwap(holder, mine|contended) {
-				return nil
+				return holder != 0, nil
 			}
 		case now == c.stuck || time.Since(began) > patience:
 			c.stuck = now
-			return busyError(fmt.Sprintf("process %d holds the lock; is it stopped?", holder>>32))
+			return false, busyError(fmt.Sprintf("process %d holds the lock; is it stopped?", holder>>32))
 		case b.writer.CompareAndSwap(holder, now.holder):
 			c.system.wait(b.writerWord(), uint32(now.holder), patience/3)
 			slept = true

@@ -224,13 +224,15 @@ func (c *client) recover(created bool) error {
 func (c *client) warn(found *recovery, created bool) {
 	old, log := c.board, c.options.Logger.With(slog.String("path", c.path))
 	isOurs := old.magic.Load() == boardMagic && old.version.Load() == boardVersion && old.inode.Load() == inodeOf(c.info)
+	isSame := isOurs && found != nil && old.id.Load() == found.anchor.ID
+	diedWriting := isSame && old.end.Load() == found.at && old.writer.Load() != 0 // so that call had not returned
 	switch {
 	case found == nil && isOurs && !created:
 		log.Warn("the file is empty although it has had a broker; a new one is created")
 	case found == nil:
-	case found.cut:
+	case found.cut && !diedWriting:
 		log.Warn("the last calls before a crash are incomplete, and are undone", slog.Int64("byte", found.base.offset(found.at)))
-	case isOurs && old.id.Load() == found.anchor.ID && old.end.Load() > found.at:
+	case isSame && old.end.Load() > found.at:
 		log.Warn("the file lacks its last calls; the power has failed, or it is an older copy")
 	case isOurs && old.failed.Load() != 0:
 		log.Warn("a sync of the file has failed; check the disk")

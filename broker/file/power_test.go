@@ -104,8 +104,11 @@ func TestLossOfPower(t *testing.T) {
 			}
 			require.NoError(t, os.WriteFile(path, file, 0o600))
 			b, c := connect(t, path, o, small(&fakeDisk{}))
+			c.mu.Lock()
 			at, _ := c.board.position()
-			require.GreaterOrEqual(t, must(os.Stat(path)).Size(), at.extent().end(), "otherwise growing would write over the journal")
+			size := must(os.Stat(path)).Size()
+			c.mu.Unlock()
+			require.GreaterOrEqual(t, size, at.extent().end(), "otherwise growing would write over the journal")
 			state, err := readAll(b)
 			require.NoError(t, err, "seed %d", seed)
 			require.Contains(t, w.states[least:min(h.returned[crash]+2, len(w.states))], state, "seed %d, sync %v", seed, o.Sync)
