@@ -111,7 +111,7 @@ func (b *Broker) removeLetters(topic, name string, deliveries []int64, then func
 
 // offer makes Next deliver a dead letter again.
 func offer(t *topicState, g *group, letter ConsumerRecord) {
-	t.machine.countLetter(&letter, "") // mutation: the cases for mutants have no files
+	t.machine.countLetter(&letter, 0) // mutation: the cases for mutants have no files
 	letter.Attempt = 0
 	p := &g.work.places[letter.Partition]
 	p.offered = append(p.offered, letter)

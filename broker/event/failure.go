@@ -69,7 +69,7 @@ func (t *topicState) bury(m *member, letter ConsumerRecord, reason string, now i
 	}
 	w := m.group.work
 	w.dead.add(f)
-	t.machine.countLetter(&letter, f.Reason+f.Member) // mutation: the cases for mutants have no files
+	t.machine.countLetter(&letter, len(f.Reason)+len(f.Member)) // mutation: the cases for mutants have no files
 	t.countLetters(letterSize(&letter))
 	w.places[letter.Partition].letters++
 }

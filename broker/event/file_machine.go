@@ -165,9 +165,9 @@ func (m fileMachine) countAdded(c *call, value any) {
 }
 
 // countLetter adds a dead letter and the texts of its cause to unsaved. m may be nil.
-func (m *machine) countLetter(letter *ConsumerRecord, cause string) {
+func (m *machine) countLetter(letter *ConsumerRecord, causeBytes int) {
 	if m != nil {
-		m.unsaved += int64(letterItemBytes + len(letter.Topic) + len(letter.Payload) + len(letter.Attributes) + len(cause))
+		m.unsaved += int64(letterItemBytes + len(letter.Topic) + len(letter.Payload) + len(letter.Attributes) + causeBytes)
 	}
 }
 

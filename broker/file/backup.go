@@ -42,8 +42,7 @@ func (c *client) Backup(path string) error {
 	if err != nil {
 		return openError(path, err)
 	}
-	copyOwner(file.Name(), c.info)
-	_ = file.Chmod(c.info.Mode().Perm())
+	copyAccess(file, c.info)
 	to := newStore(file, path, &c.tuning)
 	err = cmp.Or(runSteps(func() error { return c.copyTo(to) }, to.sync), systemError(path, file.Close()))
 	if err == nil {

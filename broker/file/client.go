@@ -326,6 +326,19 @@ func (c *client) leave(ctx context.Context) error {
 	})
 }
 
+// unlocked calls a function that uses the board without mu, and ends the connection if its error requires that.
+func (c *client) unlocked(do func() error) (err error) {
+	if !guard(func() { err = do() }) {
+		err = c.lockFileError()
+	}
+	if !endsConnection(err) {
+		return err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.end(err)
+}
+
 // guard calls a function that uses the board without mu, and reports whether the board was there.
 func guard(do func()) (ok bool) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))

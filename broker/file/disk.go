@@ -20,21 +20,13 @@ type disk struct {
 // The methods in this file need no lock.
 
 // awaitDisk returns when the disk has the calls up to this position. If it fails, the connection has ended.
-func (c *client) awaitDisk(position int64) (err error) {
-	ok := guard(func() {
+func (c *client) awaitDisk(position int64) error {
+	return c.unlocked(func() (err error) {
 		for err == nil && c.board.synced.Load() < position {
 			err = c.disk.share(func() error { return c.syncForAll(position) })
 		}
+		return err
 	})
-	if !ok {
-		err = c.lockFileError()
-	}
-	if err == nil {
-		return nil
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.end(err)
 }
 
 // share calls do, or waits for the end of another goroutine's do. To queue for a lock would hold up those whose

@@ -64,8 +64,8 @@ func (c *client) mapBoard() (err error) {
 	return systemError(c.absolute+"-lock", err)
 }
 
-// claimLockFile opens a lock file that nobody else uses. It keeps the old one if it can, because the disk may be
-// full. The connections of a file that has had this name before may still use the old one.
+// claimLockFile opens a lock file that no other connection uses. It reuses the existing lock file, because the disk
+// may be full. It creates a new one if the connections of a replaced file still use the existing one.
 func (c *client) claimLockFile() error {
 	path := c.absolute + "-lock"
 	size, err := c.openLockFile(os.O_CREATE)
@@ -85,8 +85,7 @@ func (c *client) claimLockFile() error {
 	if err != nil {
 		return openError(path, err)
 	}
-	copyOwner(path, c.info)
-	_ = c.lockFile.Chmod(c.info.Mode().Perm()) // only its owner may
+	copyAccess(c.lockFile, c.info)
 	page := make([]byte, pageSize)
 	_, _ = c.lockFile.ReadAt(page[:size], 0)
 	if _, err := c.lockFile.WriteAt(page, 0); err != nil { // so that the mapping has room on the disk

@@ -9,7 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// checkPath fails unless the path can name a regular file on a local disk. It reports whether the file exists.
+// checkPath fails unless the path can name a regular file. It reports whether the file exists.
 func checkPath(path string) (exists bool, err error) {
 	if path == "" {
 		return false, &broker.ArgumentError{Argument: "path", Reason: "is empty"}
@@ -42,6 +42,12 @@ func realPath(path string) (string, error) {
 		path = folder + string(filepath.Separator) + path // Join would resolve ".." without regard to links
 	}
 	return filepath.EvalSymlinks(path)
+}
+
+// copyAccess gives a file the owner, group and mode of another file, as far as the process may.
+func copyAccess(file *os.File, like fs.FileInfo) {
+	copyOwner(file.Name(), like)
+	_ = file.Chmod(like.Mode().Perm())
 }
 
 // syncFolder makes the name of a new file survive a loss of power.

@@ -80,8 +80,7 @@ func (s *portableSystem) lock(number int64, shared bool) (bool, error) {
 	if err != nil {
 		return false, openError(s.path(number), err)
 	}
-	copyOwner(file.Name(), s.like)
-	_ = file.Chmod(s.like.Mode().Perm()) // only its owner may
+	copyAccess(file, s.like)
 	OnLock(file.Fd(), true)
 	got, err := lockFile(file, shared)
 	if !got {

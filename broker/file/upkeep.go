@@ -47,19 +47,10 @@ func (c *client) isIdle() (idle bool) {
 	return idle
 }
 
-// upkeep calls a function that uses the board without mu. Only a final error matters.
+// upkeep runs a task unless the connection has ended. It ignores the errors that do not end the connection.
 func (c *client) upkeep(do func() error) {
-	if c.ended() != nil {
-		return
-	}
-	var err error
-	if !guard(func() { err = do() }) {
-		err = c.lockFileError()
-	}
-	if endsConnection(err) {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		_ = c.end(err)
+	if c.ended() == nil {
+		_ = c.unlocked(do)
 	}
 }
 
