@@ -20,7 +20,7 @@ type shelvedLetters struct {
 }
 
 type lettersImage struct {
-	Dead    []letterBlock       // they come before those of work.dead
+	Dead    []letterBlock       // older than the letters in work.dead
 	Offered map[int]*blockQueue // by partition; place.offered then begins with an empty letter, which has the Attempt of the first
 	Bytes   int                 // that all of them count for the budget
 }
@@ -171,8 +171,8 @@ func (s *shelvedLetters) stored() (bytes int64) {
 	return bytes
 }
 
-// extend moves the letters of the group's image into blocks. It returns them together with s, which it
-// does not change, or nil if there are none.
+// extend moves the letters of the group's image into blocks. It returns these letters together with the
+// letters of s, or nil if the group has no letters. It does not change s.
 func (s *shelvedLetters) extend(g *groupImage, to *packer, level codec.Level) *lettersImage {
 	if s == nil {
 		s = &shelvedLetters{}

@@ -4,7 +4,7 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 
 // The methods in this file need the write lock.
 
-// A reserve is free space: the size of its largest extent, and that of all extents that can hold a block.
+// A reserve measures free space: the size of the largest extent, and the total size of the extents that can hold a block.
 type reserve struct{ extent, usable int64 }
 
 func (r reserve) covers(need reserve) bool { return r.extent >= need.extent && r.usable >= need.usable }

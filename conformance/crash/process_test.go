@@ -107,7 +107,7 @@ func TestMembers_LeaveOnlyIfTheirProcessIsDead(t *testing.T) {
 	})
 }
 
-// Two workers are started again whenever the killer has sent one of them SIGKILL.
+// Two workers run. The test restarts a worker each time the killer record has ended it with SIGKILL.
 func TestKiller_IsTheOnlyRecordToBeGivenUp(t *testing.T) {
 	for _, attempts := range []int{1, 3} {
 		t.Run(fmt.Sprint(attempts, " attempts"), func(t *testing.T) {

@@ -49,7 +49,8 @@ func backlog(path string, records int) (figures, error) {
 	return result, nil
 }
 
-// roles maps the name of a process to what it does with the records. It returns its longest call.
+// roles maps the name of a process to what it does with the records. Each function returns the duration
+// of its longest call.
 var roles = map[string]func(b *event.Broker, records int) (time.Duration, error){
 	"publisher": fill,
 	"reader":    describe,
@@ -117,7 +118,7 @@ func describe(b *event.Broker, _ int) (time.Duration, error) {
 	return time.Since(began), err
 }
 
-// drain takes and acknowledges all records, and fails unless they are those of fill.
+// drain takes and acknowledges all records, and fails unless they are the records that fill has published.
 func drain(b *event.Broker, records int) (longest time.Duration, _ error) {
 	t, err := b.Topic(topic)
 	if err != nil {

@@ -28,7 +28,7 @@ func work(path, queue string, processes int) (figures, error) {
 	return figures{"cpu": l.cpu / l.count, "time": float64(scaled(workTime)) / l.count, "longest": l.longest}, err
 }
 
-// syncs counts system calls with strace. It leaves out those of opening and closing.
+// syncs counts system calls with strace. It leaves out the syncs of open and close.
 func syncs(path, queue string, processes int) (figures, error) {
 	trace := func(process int) string { return fmt.Sprint(path, "-trace", process) }
 	l, err := runLoad(path, queue, processes, func(process int) []string {
