@@ -36,6 +36,7 @@
 package event
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -200,8 +201,8 @@ func (b *Broker) consumer(topic, group, member string) (c Consumer, err error) {
 // flight is delivered again, to the new owner, except between the members of
 // [Broker.JoinWith], services and loops. Joining again changes nothing.
 //
-// It fails with [broker.ErrInvalidArgument] if the topic does not exist or a
-// name is malformed, and with [broker.ErrClosed] after [Broker.Close].
+// It fails with [broker.ErrInvalidArgument] if the topic does not exist, a name is malformed or
+// the group is ordered [ByKey], and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Join(topic, group, member string) ([]int, error) {
 	c, err := b.consumer(topic, group, member)
 	if err != nil {
@@ -237,22 +238,25 @@ func (b *Broker) Leave(topic, group, member string) (bool, error) {
 }
 
 // CreateGroup creates a group without members and returns true, or returns false if the group exists.
-// The topic keeps its records for the group from now on, so call it before you send.
+// The topic keeps its records for the group from now on, so call it before you send. It takes at most one
+// order; the default is [ByPartition].
 //
-// It fails like [Broker.DeleteGroup].
-func (b *Broker) CreateGroup(topic, group string) (bool, error) {
+// It fails like [Broker.DeleteGroup], and with [broker.ErrInvalidArgument] if the group has another order.
+func (b *Broker) CreateGroup(topic, group string, order ...Order) (bool, error) {
+	wanted := cmp.Or(order...)
+	if err := cmp.Or(b.topics.checkOpen(), broker.CheckCount("order", len(order), 1), wanted.check()); err != nil {
+		return false, err
+	}
 	if b.remote != nil {
-		return ask[bool](b.remote, call{Op: "create_group", Topic: topic, Group: group})
+		return ask[bool](b.remote, call{Op: "create_group", Topic: topic, Group: group, Order: wanted})
 	}
 	t, g, err := b.lockGroup(topic, group)
 	if err != nil {
 		return false, err
 	}
 	defer t.mu.Unlock()
-	if g == nil {
-		t.addGroup(group)
-	}
-	return g == nil, nil
+	_, err = t.groupWith(group, wanted)
+	return g == nil, err
 }
 
 // DeleteGroup deletes the group with its members and its progress, and returns

@@ -29,10 +29,18 @@ func letterSize(r *ConsumerRecord) int {
 	return broker.RecordBytes + len(r.Payload) + len(r.Attributes)
 }
 
-// refuses reports whether the budget has no room for another record in a partition. An empty partition
-// has room in a full broker; otherwise a handler that sends to it would wait for its own acknowledgement.
-func (b *budget) refuses(retained int) bool {
-	return b.stored.all >= b.max && (retained > 0 || b.stored.letters >= b.max)
+// isExempt reports whether a full budget has room for a record in this partition. An empty partition
+// has room; otherwise a handler that sends to it would wait for its own acknowledgement.
+func (t *topicState) isExempt(partition int) bool {
+	if t.retained(partition) > 0 || t.budget.stored.letters >= t.budget.max {
+		return false
+	}
+	for _, g := range t.groups {
+		if g.keyed != nil && len(g.keyed.windows[partition].slots) > 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // count adds to the bytes that the topic stores.

@@ -60,9 +60,10 @@ func (c changes) stamp(stamp int64) {
 
 // giveBack ends the chosen deliveries without counting an attempt. It is only for deliveries that
 // no worker handles, because their call was abandoned or their client is away.
-func (g *group) giveBack(chosen func(partitionClaim) bool) {
+func (g *group) giveBack(chosen func(session remote.Session, taken int64) bool) {
+	g.keyed.release(func(s *slot) bool { return chosen(s.Claim.Session, s.Claim.Taken) })
 	for i, p := range g.claims.Partitions {
-		if chosen(p) {
+		if chosen(p.Session, p.Taken) {
 			g.endDeliveries(bit(i))
 		}
 	}

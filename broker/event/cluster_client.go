@@ -42,6 +42,20 @@ type call struct {
 
 	Reason   string `level:"3"`
 	Delivery int64  `level:"3"`
+
+	Order        Order      `level:"4"`
+	Batch        batchState `level:"4"`
+	Shared       bool       `level:"4"` // see cause
+	UntilDelayed bool       `level:"4"` // see Broker.waitIdle
+}
+
+// nextResult is the result of the call next. Without records, it says what the client should do instead of waiting.
+type nextResult struct {
+	Settled []int
+	Records []ConsumerRecord
+
+	Repeat bool `level:"4"` // the call has moved records, and another one may take one (EX-23)
+	Return bool `level:"4"` // a record is available, but not for this call, for example because it does not fit
 }
 
 // sized is the result of a call for a limited buffer.
@@ -143,14 +157,16 @@ func (n *connection) publish(topic string, partition int, payload string) (int64
 	return ask[int64](n, call{Op: "publish", Topic: topic, Partition: partition, Payload: payload})
 }
 
-func (n *connection) waitIdle(ctx context.Context, topic, group string) error {
-	for c := (call{Op: "backlog", Topic: topic, Group: group}); ; _ = n.watch(ctx, c) {
+func (n *connection) waitIdle(ctx context.Context, topic, group string, untilDelayed bool) error {
+	for c := (call{Op: "backlog", Topic: topic, Group: group, UntilDelayed: untilDelayed}); ; _ = n.watch(ctx, c) {
 		ended := ctx.Err()
 		backlog, err := askUntil[string](ctx, n, c)
 		if remote.IsOutage(err) {
 			backlog, ended = "the "+n.broker.home()+" does not answer", ctx.Err()
 		} else if backlog == "" {
 			return err
+		} else if backlog == errDelayed.Error() {
+			return errDelayed
 		}
 		if ended != nil {
 			return notIdleError(ended, backlog)

@@ -96,42 +96,51 @@ func (r *remoteConsumer) settle(partition int, offset int64, commit bool) (bool,
 }
 
 func (r *remoteConsumer) next(ctx context.Context, dst Taken, settlements []Settlement, maxRecords int, o *NextOptions) (Taken, error) {
-	c := r.named(call{Op: "next", Settlements: onHeap(settlements), Count: maxRecords, Room: o.Room, Now: o.Now, Reason: cutReason(o.Reason)})
+	c := r.named(call{Op: "next", Settlements: onHeap(settlements), Count: maxRecords, Room: o.Room, Now: o.Now, Reason: cutReason(o.Reason),
+		Batch: o.batch, Shared: o.shared})
 	taken, err := r.askNext(ctx, c)
-	if err == nil && len(taken.Records) == 0 && maxRecords > 0 && o.Timeout != 0 {
+	c = r.named(call{Op: "next", Count: maxRecords, Room: o.Room, Batch: o.batch})
+	for taken.Repeat && o.Now.IsZero() && ctx.Err() == nil {
+		more, _ := r.askNext(ctx, c) // the settlements have counted, so the following call reports an error
+		taken.Records, taken.Repeat, taken.Return = more.Records, more.Repeat, more.Return
+	}
+	if err == nil && len(taken.Records) == 0 && maxRecords > 0 && o.Timeout != 0 && !taken.Return {
 		if o.Timeout != Forever {
 			var cancel context.CancelFunc
 			ctx, cancel = context.WithTimeout(ctx, o.Timeout)
 			defer cancel()
 		}
-		taken.Records = r.take(ctx, r.named(call{Op: "next", Count: maxRecords, Room: o.Room}))
+		more := r.take(ctx, c)
+		taken.Records, taken.Return = more.Records, more.Return
+	}
+	if o.batch == begunBatch {
+		o.refused = taken.Return
 	}
 	return Taken{append(dst.Settled, taken.Settled...), append(dst.Records, taken.Records...)}, err
 }
 
 // askNext treats Hurry like the end of ctx.
-func (r *remoteConsumer) askNext(ctx context.Context, next call) (Taken, error) {
+func (r *remoteConsumer) askNext(ctx context.Context, next call) (nextResult, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(r.hurried, cancel)()
-	return askUntil[Taken](ctx, r.connection, next)
+	return askUntil[nextResult](ctx, r.connection, next)
 }
 
 // take waits for records, like [waiter.take].
-func (r *remoteConsumer) take(ctx context.Context, next call) []ConsumerRecord {
+func (r *remoteConsumer) take(ctx context.Context, next call) nextResult {
 	select {
 	case r.leader <- struct{}{}:
 		defer func() { <-r.leader }()
 	case <-ctx.Done():
-		return nil
+		return nextResult{}
 	}
-	cramped := next.Room != 0 && next.Room < r.broker.maxRecord() // then a record may never fit
 	for r.watch(ctx, next) == nil {
-		if taken, err := r.askNext(ctx, next); len(taken.Records) > 0 || isFinal(err) || cramped {
-			return taken.Records
+		if taken, err := r.askNext(ctx, next); len(taken.Records) > 0 || isFinal(err) || taken.Return {
+			return taken
 		}
 	}
-	return nil
+	return nextResult{}
 }
 
 // isFinal reports whether an error ends a wait. An outage does not.
@@ -139,7 +148,7 @@ func isFinal(err error) bool { return err != nil && !remote.IsOutage(err) }
 
 func (r *remoteConsumer) wait(ctx context.Context) error {
 	c := r.named(call{Op: "next"})
-	if _, err := askUntil[Taken](ctx, r.connection, c); isFinal(err) {
+	if _, err := askUntil[nextResult](ctx, r.connection, c); isFinal(err) {
 		return err
 	}
 	_ = r.watch(ctx, c)

@@ -20,6 +20,9 @@ type topicImage struct {
 	Partitions []partitionImage
 	Groups     map[string]groupImage
 	Turn       int
+
+	Delays       *delaysImage `level:"4"`
+	CrampedUntil int64        `level:"4"`
 }
 
 type partitionImage struct {
@@ -43,6 +46,8 @@ type groupImage struct {
 	Kept                     map[string]uint64    `level:"3"` // name => member.kept, unless that is 0
 	Causes                   map[int64]causeImage `level:"3"` // by delivery, of the dead letters that have one
 	Suspects, SuspectLetters uint64               `level:"3"`
+
+	Windows []windowImage `level:"4"` // by partition; empty unless the group is ordered by key
 }
 
 type causeImage struct {
@@ -107,7 +112,7 @@ func (e *entry) image() recordImage { return recordImage{e.text, e.attributes} }
 func (r recordImage) restore() entry { return entry{text: r.Text, attributes: r.Attributes} }
 
 func (t *topicState) image() topicImage {
-	copied := topicImage{Groups: map[string]groupImage{}, Turn: t.turn}
+	copied := topicImage{Groups: map[string]groupImage{}, Turn: t.turn, Delays: t.delays.image(), CrampedUntil: t.crampedUntil}
 	for i := range t.partitions {
 		log := &t.partitions[i].log
 		records := make([]recordImage, log.Len())
@@ -123,7 +128,8 @@ func (t *topicState) image() topicImage {
 }
 
 func (t *topicState) restore(saved topicImage) {
-	t.turn = saved.Turn
+	t.turn, t.crampedUntil = saved.Turn, saved.CrampedUntil
+	t.restoreDelays(saved.Delays)
 	for i, p := range saved.Partitions {
 		t.partitions[i].log.StartAt(p.Base)
 		for _, r := range p.Records {
@@ -139,7 +145,9 @@ func (t *topicState) restore(saved topicImage) {
 			t.partitions[i].addGroup(g, g.committed[i], bit(i))
 		}
 		t.groups[name] = g
-		t.countLetters(g.work.letterBytes())
+		records, letters := g.keyed.bytes()
+		t.count(records)
+		t.countLetters(letters + g.work.letterBytes())
 	}
 }
 
@@ -149,7 +157,8 @@ func (g *group) image() groupImage {
 	copied := groupImage{Members: map[string]int{}, Dead: recordsOf(letters),
 		Claims:   claims{maps.Clone(g.claims.Members), slices.Clone(g.claims.Partitions), g.claims.Changed},
 		InFlight: g.inFlight, Numbered: w.numbered, Redelivered: w.redelivered, Offered: w.offered, Resting: w.resting,
-		Kept: map[string]uint64{}, Causes: map[int64]causeImage{}, Suspects: w.suspects, SuspectLetters: w.suspectLetters}
+		Kept: map[string]uint64{}, Causes: map[int64]causeImage{}, Suspects: w.suspects, SuspectLetters: w.suspectLetters,
+		Windows: g.keyed.image(slices.Sorted(maps.Keys(g.byName)))}
 	for _, m := range g.byName {
 		if copied.Members[m.name] = m.next; m.kept != 0 {
 			copied.Kept[m.name] = m.kept
@@ -175,12 +184,16 @@ func (saved groupImage) restore(name string) *group {
 		g.committed = append(g.committed, p.Committed)
 		places = append(places, place{p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered, nil})
 	}
+	if len(saved.Windows) > 0 {
+		g.addWindows()
+	}
 	for member, next := range saved.Members { // before the deliveries, which a rebalance would end
 		g.join(member, saved.Claims.Members[member].Rules).next = next
 	}
 	g.inFlight = saved.InFlight
 	g.work = &work{places, saved.failures(), nil, saved.Numbered, saved.Redelivered, saved.Offered, saved.Resting, 0,
 		saved.Suspects, saved.SuspectLetters, false}
+	g.restoreWindows(saved.Windows, slices.Sorted(maps.Keys(saved.Members)))
 	for member, kept := range saved.Kept {
 		for _, i := range indices(kept) {
 			g.work.beginHandOver(i, g.byName[member])

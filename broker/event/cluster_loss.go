@@ -43,7 +43,7 @@ func (t *topicState) lose(g *group, session remote.Session, now int64, suspect b
 		m, p := g.holder(i), &w.places[i]
 		letter := w.redelivered&bit(i) != 0
 		if suspected&bit(i) != 0 && m.rules.isLast(w.attempt(i)) {
-			t.settleDelivery(m, &Settlement{Partition: i, Delivery: p.delivery, Outcome: Reject}, reasonLost, now)
+			t.settleDelivery(m, &Settlement{Partition: i, Delivery: p.delivery, Outcome: Reject}, cause{reason: reasonLost}, now)
 			t.finish(g)
 			continue
 		}
@@ -74,15 +74,20 @@ func (m *machine) isolate(taker *member, available uint64, now int64) (set uint6
 	if suspects == 0 {
 		return available, 0
 	}
-	for _, t := range m.broker.topics.all() {
-		for _, other := range t.groups {
-			left = max(left, other.busyFor(session, now))
-		}
-	}
-	if left > 0 {
+	if left = m.busyFor(session, now); left > 0 {
 		return available &^ suspects, left
 	}
 	return lowest(suspects, 1), 0
+}
+
+// busyFor is the longest [group.busyFor] of all groups.
+func (m *machine) busyFor(session remote.Session, now int64) (left int64) {
+	for _, t := range m.broker.topics.all() {
+		for _, g := range t.groups {
+			left = max(left, g.busyFor(session, now))
+		}
+	}
+	return left
 }
 
 // busyFor returns how long the session's suspects in flight in this group can still hold up other
@@ -91,13 +96,16 @@ func (g *group) busyFor(session remote.Session, now int64) (left int64) {
 	for _, i := range indices(g.heldBy(session, g.suspected())) {
 		left = max(left, g.deadline(i)-now)
 	}
-	return left
+	return max(left, g.keyed.busyFor(session, now))
 }
 
 // Pause makes an outage count for no deadline (CL-06).
 func (m *machine) Pause(outage time.Duration) {
 	for _, t := range m.broker.topics.all() {
 		for _, g := range t.groups {
+			for _, s := range g.keyed.flightsWhere(func(*slot) bool { return true }) {
+				s.Claim.Paused += outage.Milliseconds()
+			}
 			for _, i := range indices(g.inFlight & g.work.numbered) {
 				if g.holder(i).handsOver() {
 					g.claims.Partitions[i].Paused += outage.Milliseconds()
@@ -110,6 +118,9 @@ func (m *machine) Pause(outage time.Duration) {
 // paused returns the milliseconds of outages during a delivery, or 0 if the delivery is over.
 func (m *machine) paused(c *call) int64 {
 	g := m.group(c)
+	if g != nil && g.keyed != nil && g.keyed.flights[c.Delivery] != nil {
+		return g.keyed.flights[c.Delivery].Claim.Paused
+	}
 	if g == nil || c.Partition < 0 || c.Partition >= len(g.committed) ||
 		g.inFlight&g.work.numbered&bit(c.Partition) == 0 || g.work.places[c.Partition].delivery != c.Delivery {
 		return 0
@@ -121,6 +132,11 @@ func (m *machine) paused(c *call) int64 {
 func (m *machine) makesSuspects(session remote.Session) bool {
 	for _, t := range m.broker.topics.all() {
 		for _, g := range t.groups {
+			for _, s := range g.keyed.takenBy(session) {
+				if s.holder.rules.isLast(s.Failures + 2) {
+					return true
+				}
+			}
 			for _, i := range indices(g.heldBy(session, ^uint64(0))) {
 				if g.holder(i).rules.isLast(g.work.attempt(i) + 1) {
 					return true

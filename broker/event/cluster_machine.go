@@ -24,6 +24,7 @@ type machine struct {
 
 	shelf           remote.Shelf // nil unless this is a [fileMachine]
 	unsaved, growth int64        // see [remote.FileMachine]
+	freeSlots       int          // slots that growth has counted, and that no window has now
 
 	// Of the current call.
 	level         codec.Level
@@ -46,6 +47,7 @@ var operations = codec.Operations{
 		"send", "start_send", "stop_send", "ack", "retry", "leave", "poll", "next", "ownership"},
 	2: {"join_with"},
 	3: {"create_group", "failures", "paused"},
+	4: {"details", "progress"},
 }
 
 // handOverLevel is the level from which members with rules hand over, and dead letters have causes.
@@ -53,6 +55,14 @@ const handOverLevel codec.Level = 3
 
 // has reports whether the current call has the behaviour of this level. Without a machine, every call has.
 func (m *machine) has(level codec.Level) bool { return m == nil || m.level >= level }
+
+// time returns the time of the current or last call in milliseconds since 1970, or 0 if m is nil.
+func (m *machine) time() int64 {
+	if m == nil {
+		return 0
+	}
+	return max(m.now.UnixMilli(), 0)
+}
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
 func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
@@ -102,10 +112,14 @@ func (m *machine) apply(c *call) (any, error) {
 		return b.Groups(c.Topic)
 	case "describe":
 		return b.Describe(c.Topic)
+	case "details":
+		return b.Details(c.Topic)
+	case "progress":
+		return b.progress(c.Topic, c.Group)
 	case "delete_topic":
 		return b.DeleteTopic(c.Topic)
 	case "create_group":
-		return b.CreateGroup(c.Topic, c.Group)
+		return b.CreateGroup(c.Topic, c.Group, c.Order)
 	case "delete_group":
 		return b.DeleteGroup(c.Topic, c.Group)
 	case "publish":
@@ -133,7 +147,7 @@ func (m *machine) apply(c *call) (any, error) {
 		return m.addMember(c, cmp.Or(c.Rules, &Rules{}))
 	case "give_back":
 		if g := m.group(c); g != nil {
-			g.giveBack(func(p partitionClaim) bool { return p.Session == m.session && p.Taken == c.Stamp })
+			g.giveBack(func(session remote.Session, taken int64) bool { return session == m.session && taken == c.Stamp })
 		}
 		return true, nil
 	case "paused":
@@ -238,23 +252,37 @@ func (m *machine) leave(consumer *Consumer, c *call) (bool, error) {
 func (m *machine) poll(consumer *Consumer, c *call) (sized[Record], error) {
 	records, need, err := consumer.AppendPollWithin(nil, c.Count, c.Room)
 	for _, r := range records {
-		m.claimRecord(c, r.Partition)
+		m.claimRecord(c, r.Partition, 0)
 	}
 	return sized[Record]{records, need}, err
 }
 
-func (m *machine) next(consumer *Consumer, c *call) (Taken, error) {
+func (m *machine) next(consumer *Consumer, c *call) (nextResult, error) {
 	if consumer.fixed && m.isNameTaken(c) {
-		return Taken{}, memberError("%q was removed from the group %q or lost its lease, and a new member has the name", c)
+		return nextResult{}, memberError("%q was removed from the group %q or lost its lease, and a new member has the name", c)
 	}
 	if c.Rules != nil && (consumer.fixed || !m.isNameTaken(c)) { // see Consumer.hadRules
-		return Taken{}, consumer.notMemberError()
+		return nextResult{}, consumer.notMemberError()
 	}
-	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, &NextOptions{Room: c.Room, Now: m.orNow(c.Now), Reason: c.Reason})
+	t, o := consumer.topic.state, &NextOptions{Room: c.Room, Now: m.orNow(c.Now), Reason: c.Reason, batch: c.Batch, shared: c.Shared}
+	moves := t.moves
+	taken, err := consumer.AppendNext(context.Background(), Taken{}, c.Settlements, c.Count, o)
 	for _, r := range taken.Records {
-		m.claimRecord(c, r.Partition)
+		m.claimRecord(c, r.Partition, r.Delivery)
 	}
-	return taken, err
+	result := nextResult{Settled: taken.Settled, Records: taken.Records}
+	if err != nil || c.Count == 0 {
+		return result, err
+	}
+	taker, now := t.find(consumer), o.Now.UnixMilli()
+	if k := taker.group.keyed; k != nil && m.shelf == nil {
+		k.turns.note(taker, len(taken.Records) > 0, m.time())
+	}
+	if len(taken.Records) == 0 && t.outlook(taker, now) <= now {
+		result.Repeat = t.moves != moves
+		result.Return = !result.Repeat && (c.Batch == begunBatch || c.Room != 0 && c.Room < m.broker.maxRecord())
+	}
+	return result, nil
 }
 
 // orNow replaces the zero time by the log's time; otherwise the broker would read the clock.
@@ -265,9 +293,13 @@ func (m *machine) orNow(given time.Time) time.Time {
 	return given
 }
 
-func (m *machine) claimRecord(c *call, partition int) {
-	p := &m.group(c).claims.Partitions[partition]
-	p.Session, p.Taken, p.Paused = m.session, m.stamp, 0
+func (m *machine) claimRecord(c *call, partition int, delivery int64) {
+	if g := m.group(c); g.keyed != nil {
+		g.keyed.flights[delivery].Claim = deliveryClaim{Session: m.session, Taken: m.stamp}
+	} else {
+		p := &g.claims.Partitions[partition]
+		p.Session, p.Taken, p.Paused = m.session, m.stamp, 0
+	}
 	if m.undo == nil {
 		m.undo = &call{Op: "give_back", Topic: c.Topic, Group: c.Group, Stamp: m.stamp}
 	}
@@ -297,8 +329,10 @@ func (m *machine) backlog(c *call) (string, error) {
 	switch {
 	case g == nil:
 		return "", unknownGroup(c.Group)
-	case g.isIdle():
+	case t.isIdle(g):
 		return "", nil
+	case c.UntilDelayed && t.delays != nil:
+		return errDelayed.Error(), nil
 	}
 	return t.backlog(g), nil
 }
@@ -347,17 +381,20 @@ func (m *machine) due(c *call) int64 {
 		s, found := m.senders[c.Stamp]
 		waits = found && s.place != nil
 	} else if g := m.group(c); c.matchesMember(g) {
+		t, _ := m.broker.topics.find(c.Topic) // has the group
 		switch found := g.byName[c.Member]; {
 		case c.Op == "backlog":
-			waits = !g.isIdle()
+			waits = !t.isIdle(g) && (!c.UntilDelayed || t.delays == nil)
 		case c.Op == "ownership":
 			waits = g.claims.Changed <= c.Stamp
 		case found != nil:
-			t, _ := m.broker.topics.find(c.Topic) // has the group
-			now := max(m.now.UnixMilli(), 0)      // of the last call; if it is too early, the client makes one call in vain
-			available, left := t.available(found, now)
-			if waits = available == 0; waits && left > 0 {
-				return now + left
+			now := m.time() // of the last call; if it is too early, the client makes one call in vain
+			at := t.outlook(found, now)
+			if g.keyed != nil {
+				at = g.keyed.turns.postpone(found, at, now)
+			}
+			if at > now {
+				return at
 			}
 		}
 	}
@@ -378,6 +415,7 @@ func (m *machine) SetPresence(session remote.Session, presence remote.Presence, 
 		for _, name := range slices.Sorted(maps.Keys(t.groups)) {
 			if lost {
 				t.lose(t.groups[name], session, m.now.UnixMilli(), suspect)
+				t.loseByKey(t.groups[name], session, m.now.UnixMilli(), suspect)
 			}
 			m.setPresence(t.groups[name], session, presence)
 		}
@@ -392,7 +430,7 @@ func (m *machine) SetPresence(session remote.Session, presence remote.Presence, 
 }
 
 func (m *machine) setPresence(g *group, session remote.Session, presence remote.Presence) {
-	g.giveBack(func(p partitionClaim) bool { return p.Session == session })
+	g.giveBack(func(holder remote.Session, _ int64) bool { return holder == session })
 	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
 		if g.claims.Members[name].Session != session {
 			continue

@@ -48,9 +48,12 @@ func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) 
 		return nil, need, nil
 	}
 	t.mu.Lock()
-	owned := t.join(c.group, c.member, nil).owned
-	t.mu.Unlock()
-	return indices(owned), need, nil
+	defer t.mu.Unlock()
+	m, err := t.join(c.group, c.member, nil)
+	if err != nil {
+		return nil, 0, err
+	}
+	return indices(m.owned), need, nil
 }
 
 // Leave removes the member from the group and reports whether it was a member,
@@ -102,6 +105,9 @@ func (c *Consumer) AppendPollWithin(dst []Record, maxRecords, room int) (records
 	t.mu.Lock()
 	m := t.find(c)
 	if m != nil {
+		if t.delays != nil {
+			t.publishDue(c.topic.broker.currentTime())
+		}
 		dst, need = t.reserve(dst, m, maxRecords, room)
 	}
 	t.mu.Unlock()

@@ -71,12 +71,70 @@ func (t *topicState) available(m *member, now int64) (set uint64, left int64) {
 	return set, left
 }
 
-// take puts up to limit records for the member in flight and appends them to dst. It begins
-// with the partition after the last one from which the member took a record (EX-02), and stops
-// before the records exceed room, the number of bytes.
-func (t *topicState) take(dst []ConsumerRecord, m *member, limit, room int, now int64) []ConsumerRecord {
-	if limit == 0 {
+// never is the time of something that only another call can bring about.
+const never = math.MaxInt64
+
+// outlook returns the time from which [topicState.take] takes or moves a record for the member, in milliseconds
+// since 1970. That may be in the past, or never. It changes nothing. The group must have its work.
+func (t *topicState) outlook(m *member, now int64) int64 {
+	if k := m.group.keyed; k != nil {
+		at := t.outlookByKey(m.group)
+		if len(k.suspects) > 0 || k.isolated > 0 { // mutation: the cases for mutants run in one process
+			others, suspect := t.machine.isolateByKey(m, now) // mutation: as above
+			at = min(max(at, others), suspect)                // mutation: as above
+		}
+		return min(at, t.nextDue(^uint64(0)))
+	}
+	switch available, left := t.available(m, now); {
+	case available != 0:
+		return 0
+	case left > 0:
+		return min(now+left, t.nextDue(m.owned)) // mutation: only calls that wait need the time
+	}
+	return t.nextDue(m.owned)
+}
+
+// A demand says which records a call takes.
+type demand struct {
+	limit, room int // records, and their bytes
+	batch       batchState
+}
+
+// A batchState says whether a call takes records for a batch of a loop (SV-21).
+type batchState int
+
+const (
+	noBatch batchState = iota
+	emptyBatch
+	begunBatch
+)
+
+// accept reports whether the call takes the record, and counts it. A record that has failed is a batch of its own.
+func (d *demand) accept(r *ConsumerRecord) bool {
+	switch {
+	case d.batch == noBatch:
+	case r.Attempt == 1: // mutation: the cases for mutants have no loops
+		d.batch = begunBatch // mutation: as above
+	case d.batch == begunBatch: // mutation: as above
+		return false // mutation: as above
+	default:
+		d.limit = 1 // mutation: as above
+	}
+	d.limit--
+	return true
+}
+
+// take publishes the records that are due, puts records for the member in flight and appends them to dst. It begins
+// with the partition after the last one from which the member took a record (EX-02).
+func (t *topicState) take(dst []ConsumerRecord, m *member, want demand, now int64) []ConsumerRecord {
+	if want.limit == 0 {
 		return dst
+	}
+	if t.delays != nil {
+		t.publishDue(now)
+	}
+	if m.group.keyed != nil {
+		return t.takeByKey(dst, m, want, now)
 	}
 	g, w := m.group, m.group.worker()
 	first := len(dst)
@@ -87,24 +145,27 @@ func (t *topicState) take(dst []ConsumerRecord, m *member, limit, room int, now 
 		}
 		set, _ = t.available(m, now)
 	}
-	dst = slices.Grow(dst, min(limit, bits.OnesCount64(set))) // mutation: only capacity
-	for ; set != 0 && limit > 0; limit-- {
+	dst = slices.Grow(dst, min(want.limit, bits.OnesCount64(set))) // mutation: only capacity
+	for set != 0 && want.limit > 0 {
 		i := firstFrom(set, m.next)
 		letter := w.offered&bit(i) != 0
 		dst = append(dst, ConsumerRecord{})
 		r := &dst[len(dst)-1]
 		t.read(r, g, i, letter)
-		room -= r.Size() // mutation: the buffers of the adapters are large enough
-		if room < 0 {    // mutation: as above
+		want.room -= r.Size() // mutation: the buffers of the adapters are large enough
+		if want.room < 0 {    // mutation: as above
 			dst = dst[:len(dst)-1] // mutation: as above
 			break                  // mutation: as above
+		}
+		if set &^= bit(i); !want.accept(r) {
+			dst = dst[:len(dst)-1] // mutation: the cases for mutants have no loops
+			continue               // mutation: as above
 		}
 		w.numbered |= bit(i)
 		if letter {
 			w.redelivered |= bit(i)
 		}
 		g.inFlight |= bit(i)
-		set &^= bit(i)
 		m.next = i + 1
 	}
 	t.number(w, dst[first:], now)
@@ -138,13 +199,16 @@ func (t *topicState) read(r *ConsumerRecord, g *group, partition int, letter boo
 	} else {
 		r.Topic, r.Partition, r.Offset = t.name, partition, g.committed[partition]
 		e := t.record(partition, r.Offset)
-		r.Payload, r.Attributes, r.Attempt = e.payload(), Attributes(e.text[len(e.payload()):]), p.failures
+		r.Payload, r.Attributes, r.Attempt = e.payload(), e.frame(), p.failures
 	}
 	r.Attempt++
 }
 
-// settleDelivery carries out a settlement and returns its result (EX-04). The reason is for a dead letter.
-func (t *topicState) settleDelivery(m *member, s *Settlement, reason string, now int64) int {
+// settleDelivery carries out a settlement and returns its result (EX-04).
+func (t *topicState) settleDelivery(m *member, s *Settlement, why cause, now int64) int {
+	if m.group.keyed != nil {
+		return t.settleByKey(m, s, why, now)
+	}
 	g, w, i := m.group, m.group.worker(), s.Partition
 	if w.settledBy(m)&g.inFlight&w.numbered&bit(i) == 0 || w.places[i].delivery != s.Delivery {
 		return Late
@@ -154,13 +218,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, reason string, now
 	}
 	p := &w.places[i]
 	letter := w.redelivered&bit(i) != 0
-	outcome, rest, result := s.Outcome, milliseconds(s.Rest), Settled
-	if m.rules != nil && (outcome == Fail || outcome == Retry) {
-		outcome, rest, result = m.rules.judge(s, *p.failuresOf(letter)+1)
-	}
-	if outcome == Reject && (!letter && p.letters >= t.capacity || t.machine.hasNoRoom()) {
-		outcome, rest, result = Retry, max(rest, fullRest), NoRoom
-	}
+	outcome, rest, result := t.judge(m, s, why, *p.failuresOf(letter)+1, letter)
 	g.inFlight &^= bit(i)
 	w.redelivered &^= bit(i)
 	if m.kept != 0 {
@@ -170,7 +228,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, reason string, now
 		var r ConsumerRecord
 		t.read(&r, g, i, letter)
 		r.Delivery = s.Delivery
-		t.bury(m, r, reason, now)
+		t.bury(m, r, why.reason, now)
 	}
 	switch {
 	case outcome == Retry:

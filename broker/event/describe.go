@@ -28,7 +28,7 @@ type GroupDescription struct {
 
 // A GroupPartition is the state of a group in one partition.
 type GroupPartition struct {
-	Owner       *string   // the member that owns the partition, or nil if the group has no members
+	Owner       *string   // the member that owns the partition, or nil if the group has no members or is ordered by key
 	Committed   int64     // offset of the first record that the group has not acknowledged
 	Lag         int       // number of records from there on, plus dead letters that are delivered again
 	Attempts    int       // how often the record at Committed has failed
@@ -112,6 +112,9 @@ func (t *topicState) describeGroup(g *group) GroupDescription {
 		}
 		if g.work != nil {
 			g.work.describe(p, i)
+		}
+		if g.keyed != nil {
+			t.describeWindow(p, &g.keyed.windows[i])
 		}
 	}
 	return d

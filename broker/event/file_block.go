@@ -26,6 +26,8 @@ func (s items) at(i int) string {
 
 func readUint32(data string) int { return int(binary.LittleEndian.Uint32([]byte(data[:4]))) }
 
+func readInt64(data string) int64 { return int64(binary.LittleEndian.Uint64([]byte(data[:8]))) }
+
 // must returns the value, or ends the call; see [remote.ShelfError].
 func must[T any](value T, err error) T {
 	if err != nil {
@@ -38,6 +40,17 @@ func must[T any](value T, err error) T {
 type packer struct {
 	to         remote.Saver
 	data, ends []byte
+	kept       map[remote.Block]remote.Block // an old block => where it is now
+}
+
+// keep is [remote.Saver.Keep], but may be repeated for a block, because slots share blocks.
+func (p *packer) keep(b remote.Block) remote.Block {
+	now, found := p.kept[b]
+	if !found {
+		now = must(p.to.Keep(b))
+		p.kept[b] = now
+	}
+	return now
 }
 
 // add ends the item that the caller has appended to data. It reports whether the block is complete.
@@ -121,7 +134,7 @@ func (p *blockQueue) extend(from remote.Shelf, to *packer, count int, appendItem
 		made.Freed = p.Freed
 	}
 	for _, b := range kept {
-		b.Block = must(to.to.Keep(b.Block))
+		b.Block = to.keep(b.Block)
 		made.Blocks = append(made.Blocks, b)
 	}
 	for next < made.End {

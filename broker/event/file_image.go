@@ -42,6 +42,9 @@ func NewFileMachine(capacityPerPartition int, options Options, shelf remote.Shel
 	for _, t := range m.broker.topics.all() {
 		t.unshelve(saved.Shelved[t.name])
 		m.growth += int64(partitionStateBytes * len(t.partitions) * len(t.groups)) // numbers and times get longer
+		for _, g := range t.groups {
+			m.growth += int64(g.keyed.stateGrowth())
+		}
 	}
 	return m, nil
 }
@@ -65,7 +68,7 @@ func (m fileMachine) Save(level codec.Level, to remote.Saver) (_ []byte, err err
 			panic(p)
 		}
 	}()
-	saved, blocks := fileImage{m.Image().(*image), map[string]shelvedImage{}}, &packer{to: to}
+	saved, blocks := fileImage{m.Image().(*image), map[string]shelvedImage{}}, &packer{to: to, kept: map[remote.Block]remote.Block{}}
 	for _, name := range slices.Sorted(maps.Keys(saved.Image.Topics)) { // so that the blocks of a topic stay together
 		t, _ := m.broker.topics.find(name)
 		saved.Shelved[name] = t.shelve(saved.Image.Topics[name], blocks, level)
@@ -97,7 +100,13 @@ func (t *topicState) shelve(copied topicImage, to *packer, level codec.Level) sh
 		saved.Records[i] = old.extend(t.machine.shelf, to, len(p.Records), func(dst []byte, k int) []byte { return p.Records[k].appendItem(dst) })
 		copied.Partitions[i] = partitionImage{Base: saved.Records[i].End}
 	}
-	for name, g := range copied.Groups {
+	names := slices.Sorted(maps.Keys(copied.Groups))
+	t.shelveWindows(copied, names, saved.Records, to)
+	for i := 0; copied.Delays != nil && i < len(t.partitions); i++ {
+		copied.Delays.Partitions[i].shelve(t.machine.shelf, to)
+	}
+	for _, name := range names {
+		g := copied.Groups[name]
 		if letters := t.groups[name].work.shelved.extend(&g, to, level); letters != nil {
 			saved.Letters[name] = letters
 		}
@@ -108,11 +117,12 @@ func (t *topicState) shelve(copied topicImage, to *packer, level codec.Level) sh
 
 func (m fileMachine) Stored() (bytes int64) {
 	for _, t := range m.broker.topics.all() {
+		bytes += t.delays.stored()
 		for i := range t.shelved {
 			bytes += t.shelved[i].stored()
 		}
 		for _, g := range t.groups {
-			bytes += g.work.shelved.stored()
+			bytes += g.work.shelved.stored() + g.keyed.stored()
 		}
 	}
 	return bytes

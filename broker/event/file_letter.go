@@ -48,9 +48,7 @@ func (l *letterItem) appendItem(dst []byte, level codec.Level) []byte {
 	return level.Append(append(binary.LittleEndian.AppendUint64(dst, uint64(l.Record.Delivery)), byte(level)), l)
 }
 
-func deliveryOf(item string) int64 {
-	return int64(binary.LittleEndian.Uint64([]byte(item[:deliveryBytes])))
-}
+func deliveryOf(item string) int64 { return readInt64(item) }
 
 func readLetter(item string) Failure {
 	var l letterItem
@@ -211,7 +209,7 @@ func (s *shelvedLetters) extendDead(g *groupImage, to *packer, level codec.Level
 		kept = kept[:last]
 	}
 	for _, b := range kept {
-		b.Block = must(to.to.Keep(b.Block))
+		b.Block = to.keep(b.Block)
 		blocks = append(blocks, b)
 	}
 	low, high, count := int64(math.MaxInt64), int64(0), len(continued)+len(g.Dead)

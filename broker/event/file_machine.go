@@ -16,7 +16,7 @@ type fileMachine struct {
 // isQuery reports whether the operation only looks.
 func isQuery(op string) bool {
 	switch op {
-	case "topic", "topics", "groups", "describe", "dead_letters", "failures", "backlog", "ownership", "paused":
+	case "topic", "topics", "groups", "describe", "dead_letters", "failures", "backlog", "ownership", "paused", "details", "progress":
 		return true
 	}
 	return false
@@ -44,24 +44,47 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 	if e.Level.Decode(e.Call, c) != nil || !e.Level.Has(operations, c.Op) {
 		return nil, remote.Nothing, remote.ErrMalformed
 	}
-	stamp, unsaved := m.stamp, m.unsaved
+	stamp, unsaved, growth := m.stamp, m.unsaved, m.growth
 	m.begin(e.Session, e.Time, e.Level)
 	if isQuery(c.Op) {
 		m.stamp = stamp // ownership returns it, and the next change must have a higher one
 	}
 	m.noRoom, m.skipsPayloads = e.NoRoom, isReplay && m.needsNoPayloads(c)
+	var t *topicState
+	var moves int
+	if c.Op == "next" || c.Op == "poll" || e.NoRoom {
+		if t, _ = m.broker.topics.find(c.Topic); t != nil {
+			moves = t.moves
+		}
+	}
+	cramped := e.NoRoom && t != nil && !isQuery(c.Op) && t.cramp()
 	value, err := m.apply(c)
 	effect := m.effect(c, value, err)
+	if cramped || t != nil && t.moves != moves {
+		effect = max(effect, remote.Took)
+	}
 	switch {
 	case effect == remote.Nothing:
 		m.stamp = stamp
 	case effect == remote.Added || effect == remote.Joined:
 		m.countAdded(c, value)
-	case m.unsaved > unsaved:
+	case !e.NoRoom && (m.unsaved > unsaved || m.growth > growth):
 		effect = remote.Buried
 	}
 	m.changes.stamp(m.stamp)
 	return value, effect, err
+}
+
+// cramp keeps records from moving for a while, because that needs disk (FI-06). It reports whether the topic has such records.
+func (t *topicState) cramp() bool {
+	moves := t.delays != nil
+	for _, g := range t.groups {
+		moves = moves || g.keyed != nil
+	}
+	if moves {
+		t.crampedUntil = t.machine.time() + fullRest
+	}
+	return moves
 }
 
 // needsNoPayloads reports whether a call that has had an effect has the same one with empty records. Otherwise every
@@ -105,7 +128,7 @@ func (m fileMachine) effect(c *call, value any, err error) remote.Effect {
 		if len(m.changes) > 0 { // a hand-over has ended
 			return remote.Changed
 		}
-		for i, result := range value.(Taken).Settled {
+		for i, result := range value.(nextResult).Settled {
 			if result != Late && c.Settlements[i].Outcome != Keep {
 				return remote.Changed
 			}
@@ -130,7 +153,7 @@ func (m fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 		m.SetPresence(e.Session, remote.Absent, e.Time)
 	}
 	m.SetPresence(e.Session, remote.Gone, e.Time)
-	return max(remote.Changed, effectIf(m.unsaved > unsaved, remote.Buried))
+	return max(remote.Changed, effectIf(m.unsaved > unsaved && !e.NoRoom, remote.Buried))
 }
 
 func (m fileMachine) Unsaved() int64 { return m.unsaved }
@@ -149,11 +172,14 @@ func (m fileMachine) countAdded(c *call, value any) {
 	if c.Op == "create" || c.Group != "" {
 		t, _ := m.broker.topics.find(c.Topic)
 		m.growth += int64(nameStateBytes + 2*(len(c.Topic)+len(c.Group)+len(c.Member)) + partitionStateBytes*len(t.partitions))
+		if g := t.groups[c.Group]; g != nil && g.keyed != nil {
+			m.growth += int64(slotStateBytes * len(t.partitions))
+		}
 		return
 	}
 	bytes := recordItemBytes + len(c.Payload)
 	if c.Send != nil {
-		bytes += attributesSize(c.Send.Key, c.Send.Headers)
+		bytes += attributesSize(c.Send.Key, c.Send.Headers) + 2*numberBytes // these numbers if it is delayed
 	}
 	for i := range c.Messages {
 		bytes += recordItemBytes + len(c.Messages[i].Payload)
@@ -161,6 +187,10 @@ func (m fileMachine) countAdded(c *call, value any) {
 	m.unsaved += int64(bytes)
 	if s, _ := value.(sent); s.Waiting != 0 {
 		m.growth += int64(nameStateBytes + len(c.Topic) + bytes)
+	} else if s.Position.Offset == Delayed {
+		if t, _ := m.broker.topics.find(c.Topic); len(t.delays.partitions[s.Position.Partition].recent) == 1 { // begins a run
+			m.growth += int64(slotStateBytes + len(t.partitions))
+		}
 	}
 }
 

@@ -31,8 +31,11 @@ func (t *topicState) readShelved(partition int, offset int64) *entry {
 	if err != nil {
 		err = fmt.Errorf("%w; a seek to offset %d of partition %d of topic %q skips these records", err, t.shelved[partition].blockOf(offset).end(), partition, t.name)
 	}
-	item = must(item, err)
-	return &entry{text: item[attributesLengthBytes:], attributes: int32(readUint32(item))}
+	return new(readRecord(must(item, err)))
+}
+
+func readRecord(item string) entry {
+	return entry{text: item[attributesLengthBytes:], attributes: int32(readUint32(item))}
 }
 
 // trimShelved removes the shelved records that every group has acknowledged, and reports whether some

@@ -4,14 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/bits"
 	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
 
 // WaitIdle waits until the group has settled every record of the topic: each is acknowledged or
-// a dead letter. Use it in tests, after you have published something and before you check what
+// a dead letter, also the delayed ones. Use it in tests, after you have published something and before you check what
 // your workers did with it. Do not call it in a handler of the group, because it would also wait
 // for this handler.
 //
@@ -20,8 +19,16 @@ import (
 // [broker.ErrInvalidArgument] if the topic or the group does not exist, and with
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) WaitIdle(ctx context.Context, topic, group string) error {
+	return b.waitIdle(ctx, topic, group, false)
+}
+
+// errDelayed ends a wait for an idle group that must not wait for delayed records.
+var errDelayed = errors.New("the topic has delayed records")
+
+// waitIdle is WaitIdle. With untilDelayed, it returns errDelayed as soon as the topic has a delayed record.
+func (b *Broker) waitIdle(ctx context.Context, topic, group string, untilDelayed bool) error {
 	if b.remote != nil {
-		return b.remote.waitIdle(ctx, topic, group)
+		return b.remote.waitIdle(ctx, topic, group, untilDelayed)
 	}
 	for {
 		t, g, err := b.lockGroup(topic, group)
@@ -36,7 +43,11 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string) error {
 			t.mu.Unlock()
 			return unknownGroup(group)
 		}
-		wait := g.watchIdle()
+		if untilDelayed && t.delays != nil { // mutation: the cases for mutants have no services
+			t.mu.Unlock()     // mutation: as above
+			return errDelayed // mutation: as above
+		}
+		wait := t.watchIdle(g)
 		t.mu.Unlock()
 		select {
 		case <-wait.over:
@@ -45,7 +56,7 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string) error {
 				return err
 			}
 		}
-		if !wait.deleted {
+		if !wait.repeat {
 			return nil
 		}
 	}
@@ -57,31 +68,33 @@ func unknownGroup(group string) error {
 
 // An idleWait ends when a group has settled every record.
 type idleWait struct {
-	over    chan struct{} // closed at the end
-	deleted bool          // whether it ended because the group no longer exists; set before
+	over   chan struct{} // closed at the end
+	repeat bool          // whether the calls must look again, for example because the group no longer exists; set before
 }
 
 // isIdle reports whether the group has settled every record.
-func (g *group) isIdle() bool { return g.ready|g.work.offered == 0 }
+func (t *topicState) isIdle(g *group) bool {
+	return g.ready|g.work.offered == 0 && t.delays == nil && !g.keyed.hasRecords()
+}
 
 // watchIdle returns a wait that ends when the group is idle, perhaps at once.
-func (g *group) watchIdle() *idleWait {
+func (t *topicState) watchIdle(g *group) *idleWait {
 	if g.idle == nil {
 		g.worker() // isIdle needs it
 		g.idle = &idleWait{over: make(chan struct{})}
 	}
 	wait := g.idle
-	if g.isIdle() {
+	if t.isIdle(g) {
 		g.endIdleWait(false)
 	}
 	return wait
 }
 
-// endIdleWait ends the calls of WaitIdle. They fail if the group is deleted.
-func (g *group) endIdleWait(deleted bool) {
+// endIdleWait ends the calls of WaitIdle, or makes them look again.
+func (g *group) endIdleWait(repeat bool) {
 	if g.idle != nil {
-		g.idle.deleted = deleted // mutation: no sequential case waits for another call
-		close(g.idle.over)       // mutation: as above
+		g.idle.repeat = repeat // mutation: no sequential case waits for another call
+		close(g.idle.over)     // mutation: as above
 		g.idle = nil
 	}
 }
@@ -103,8 +116,9 @@ func notIdleError(cause error, backlog string) error {
 	return fmt.Errorf("%w: %s", cause, backlog)
 }
 
-// lag returns the number of records that the group has not settled.
-func (t *topicState) lag(g *group) (records int) {
+// lag returns the number of records that the group has not settled, with the delayed ones.
+func (t *topicState) lag(g *group) int {
+	records := t.delays.len()
 	for _, p := range t.describeGroup(g).Partitions {
 		records += p.Lag // mutation: cases do not compare messages
 	}
@@ -113,9 +127,19 @@ func (t *topicState) lag(g *group) (records int) {
 
 // backlog describes the unsettled records of a busy group.
 func (t *topicState) backlog(g *group) string {
-	var first ConsumerRecord
-	i := bits.TrailingZeros64(g.ready | g.work.offered)
-	t.read(&first, g, i, g.work.offered&bit(i) != 0) // mutation: cases do not compare messages
-	return fmt.Sprintf("group %q has not settled all records of topic %q: %d left, the first in partition %d at offset %d, attempt %d",
-		g.name, t.name, t.lag(g), first.Partition, first.Offset, first.Attempt)
+	text := fmt.Sprintf("group %q has not settled all records of topic %q: %d left", g.name, t.name, t.lag(g))
+	if t.delays != nil { // mutation: cases do not compare messages
+		text += fmt.Sprintf(", %d of them delayed", t.delays.count) // mutation: as above
+	}
+	for i, p := range t.describeGroup(g).Partitions {
+		if p.Lag == 0 { // mutation: as above
+			continue // mutation: as above
+		}
+		first := ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1} // mutation: as above
+		if g.keyed == nil {                                                   // mutation: as above
+			t.read(&first, g, i, g.work.offered&bit(i) != 0) // mutation: as above
+		}
+		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d", i, first.Offset, first.Attempt)
+	}
+	return text
 }

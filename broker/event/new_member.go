@@ -46,6 +46,11 @@ func (b *Broker) joinNew(ctx context.Context, topic, group, member string) (*Con
 func (b *Broker) addMember(ctx context.Context, topic, group, member string, rules *Rules) (*Consumer, added, error) {
 	c := &Consumer{topic: Topic{broker: b}, group: group, member: member, fixed: true}
 	if b.remote != nil {
+		if rules != nil { // keeps a long text out of the log
+			if err := rules.Order.check(); err != nil {
+				return nil, added{}, err
+			}
+		}
 		c.topic.state = standIn(topic)
 		c.connect()
 		joined, err := c.link.addMember(ctx, rules)
@@ -74,6 +79,9 @@ func (b *Broker) addMember(ctx context.Context, topic, group, member string, rul
 	if t.member(group, member) != nil {
 		return nil, added{}, &broker.ArgumentError{Argument: "member", Reason: strconv.Quote(member) + " is already in the group " + strconv.Quote(group)}
 	}
-	c.topic.state, c.cached = t, t.join(group, member, rules)
+	if c.cached, err = t.join(group, member, rules); err != nil {
+		return nil, added{}, err
+	}
+	c.topic.state = t
 	return c, added{Owned: c.cached.owned, Partitions: len(t.partitions)}, nil
 }

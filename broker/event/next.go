@@ -61,7 +61,8 @@ type Settlement struct {
 	Delivery  int64 // from [ConsumerRecord]
 	Outcome   Outcome
 	// Rest is how long [Consumer.Next] then takes nothing from the partition for this group, for
-	// example before the next attempt. It is at most [MaxWait], rounded up to milliseconds. With
+	// example before the next attempt. With [ByKey], only the record rests.
+	// It is at most [MaxWait], rounded up to milliseconds. With
 	// [Keep] and [Fail] it must be 0.
 	Rest time.Duration
 }
@@ -114,6 +115,10 @@ type NextOptions struct {
 	// Reason is kept with each record that the call makes a dead letter; see [Broker.Failures]. It is
 	// cut to [MaxReason] bytes, and each byte that is not valid UTF-8 becomes a question mark.
 	Reason string
+
+	batch   batchState
+	shared  bool // see cause
+	refused bool // set by a call for a begunBatch that ends because a record cannot join it
 }
 
 // Forever is the NextOptions.Timeout of a call that waits without limit.
@@ -169,15 +174,25 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 		return dst, err
 	}
 	for i := range settlements {
-		dst.Settled = append(dst.Settled, t.settleDelivery(m, &settlements[i], o.Reason, now))
+		dst.Settled = append(dst.Settled, t.settleDelivery(m, &settlements[i], cause{o.Reason, o.shared}, now))
 	}
-	before, room := len(dst.Records), cmp.Or(o.Room, math.MaxInt)
-	dst.Records = t.take(dst.Records, m, maxRecords, room, now)
+	before, moves, want := len(dst.Records), t.moves, demand{maxRecords, cmp.Or(o.Room, math.MaxInt), o.batch}
+	dst.Records = t.take(dst.Records, m, want, now)
 	t.finish(m.group) // mutation: no sequential case waits for another call
+	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero()
 	t.mu.Unlock()
-	if len(dst.Records) == before && maxRecords > 0 && o.Timeout != 0 {
-		w := waiter{ctx: ctx, consumer: c, topic: t, member: m, maxRecords: maxRecords, room: room}
+	if len(dst.Records) > before || maxRecords == 0 || o.Timeout == 0 && !goesOn {
+		return dst, nil
+	}
+	w, over := waiter{ctx: ctx, consumer: c, topic: t, member: m, want: want}, false
+	if goesOn {
+		dst.Records, over = w.persist(dst.Records)
+	}
+	if !over && o.Timeout != 0 {
 		dst.Records = w.take(dst.Records, o.Timeout)
+	}
+	if o.batch == begunBatch { // mutation: the cases for mutants have no loops
+		o.refused = w.refused // mutation: as above
 	}
 	return dst, nil
 }
@@ -199,6 +214,14 @@ func (b *Broker) timeOf(argument string, given time.Time) (int64, error) {
 // now returns the time in milliseconds since 1970. If the system's clock is set while the broker
 // exists, that does not affect it.
 func (b *Broker) now() int64 { return b.createdAt + time.Since(b.created).Milliseconds() }
+
+// currentTime is now, or in a machine the time of its current call.
+func (b *Broker) currentTime() int64 {
+	if b.machine != nil { // mutation: the cases for mutants run in one process
+		return b.machine.time() // mutation: as above
+	}
+	return b.now()
+}
 
 // lockMember validates the settlements, locks the topic and returns the consumer's member.
 //

@@ -26,6 +26,8 @@ type entry struct {
 
 func (e *entry) payload() string { return e.text[:len(e.text)-int(e.attributes)] }
 
+func (e *entry) frame() Attributes { return Attributes(e.text[len(e.text)-int(e.attributes):]) }
+
 // addGroup counts the group at its committed offset, which is the offset of a record
 // or the end of the log.
 func (p *partition) addGroup(g *group, offset int64, mask uint64) {

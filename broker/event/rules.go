@@ -28,6 +28,8 @@ type Rules struct {
 	// HandOver is how long after its beginning a delivery may hold up the new owner of its partition.
 	// 0 means five minutes.
 	HandOver time.Duration `level:"3"`
+	// Order must be that of the group. A new group gets this order. The default is [ByPartition].
+	Order Order `level:"4"`
 }
 
 const (
@@ -40,8 +42,8 @@ const (
 // If a partition moves between members with rules, the old owner still settles the record that it has
 // taken with Next, and the new owner waits for that. The member keeps its rules until it leaves.
 //
-// It fails like Join, and with [broker.ErrInvalidArgument] if a rule is out of range or the group
-// already has a member of this name.
+// It fails like Join, and with [broker.ErrInvalidArgument] if a rule is out of range, or the group
+// has another order or already has a member of this name.
 func (b *Broker) JoinWith(topic, group, member string, rules Rules) ([]int, error) {
 	_, joined, err := b.addMember(context.Background(), topic, group, member, &rules)
 	if err != nil {
@@ -52,7 +54,7 @@ func (b *Broker) JoinWith(topic, group, member string, rules Rules) ([]int, erro
 
 func (r *Rules) check() error {
 	err := cmp.Or(broker.CheckRange("max_attempts", r.MaxAttempts, 0, math.MaxInt32), checkWait("backoff", r.Backoff),
-		checkWait("max_backoff", r.MaxBackoff), checkWait("hand_over", r.HandOver))
+		checkWait("max_backoff", r.MaxBackoff), checkWait("hand_over", r.HandOver), r.Order.check())
 	if err == nil && r.MaxBackoff != 0 && r.MaxBackoff < r.Backoff {
 		return &broker.ArgumentError{Argument: "max_backoff", Reason: fmt.Sprintf("%v is less than the backoff, %v", r.MaxBackoff, r.Backoff)}
 	}
@@ -77,14 +79,25 @@ func (r *Rules) backoffAfter(attempt int, delivery int64) int64 {
 // isLast reports whether the rules allow no attempt after this one.
 func (r *Rules) isLast(attempt int) bool { return r.MaxAttempts != 0 && attempt >= r.MaxAttempts }
 
-// judge returns what a settlement with [Fail] or [Retry] does in this attempt: the outcome, the rest
-// in milliseconds, and the result (EX-19).
-func (r *Rules) judge(s *Settlement, attempt int) (outcome Outcome, rest int64, result int) {
+// A cause says why the attempts of a call's settlements have failed.
+type cause struct {
+	reason string // for a dead letter
+	shared bool   // a batch has failed, so no record is known to be at fault (SV-21)
+}
+
+// judge returns what a settlement does in this attempt: the outcome, the rest in milliseconds, and the
+// result (EX-07, EX-19). letter says whether the record is a dead letter that is offered again.
+func (t *topicState) judge(m *member, s *Settlement, why cause, attempt int, letter bool) (outcome Outcome, rest int64, result int) {
+	outcome, rest, result = s.Outcome, milliseconds(s.Rest), Settled
 	switch {
-	case r.isLast(attempt):
-		return Reject, 0, DeadLettered
-	case s.Outcome == Fail:
-		return Retry, r.backoffAfter(attempt, s.Delivery), Settled
+	case m.rules == nil || outcome != Fail && outcome != Retry:
+	case m.rules.isLast(attempt) && !why.shared:
+		outcome, rest, result = Reject, 0, DeadLettered
+	case outcome == Fail:
+		outcome, rest = Retry, m.rules.backoffAfter(attempt, s.Delivery)
 	}
-	return Retry, milliseconds(s.Rest), Settled
+	if outcome == Reject && (!letter && m.group.work.places[s.Partition].letters >= t.capacity || t.machine.hasNoRoom()) {
+		return Retry, max(rest, fullRest), NoRoom
+	}
+	return outcome, rest, result
 }

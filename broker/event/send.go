@@ -26,6 +26,12 @@ type SendOptions struct {
 	// Timeout is how long to wait for room, at most [MaxWait], or [Forever] to wait until the
 	// context ends. By default Send does not wait.
 	Timeout time.Duration
+	// Delay keeps the record out of its partition for this long, at most [MaxDelay]. Until then it holds
+	// back no other record. Send returns the offset [Delayed], and does not wait for room: a partition can have
+	// as many delayed records as its capacity. The default, 0, means no delay.
+	Delay time.Duration `level:"4"`
+	// NotBefore is Delay with a point in time. Set at most one of the two.
+	NotBefore time.Time `level:"4"`
 }
 
 // Send publishes a record with a key, headers and a time, and returns its position.

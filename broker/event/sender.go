@@ -86,11 +86,19 @@ func (t *Topic) startSend(ctx context.Context, payload string, o *SendOptions, m
 	if err != nil {
 		return Position{}, nil, err
 	}
+	due, err := t.broker.dueAt(o)
+	if err != nil {
+		return Position{}, nil, err
+	}
 	s := Sender{topic: *t, record: record}
 	if err := s.lock(o); err != nil {
 		return Position{}, nil, err
 	}
 	defer s.state.mu.Unlock()
+	if due != 0 {
+		position, err := s.state.delay(s.partition, record, due)
+		return position, nil, err
+	}
 	if s.state.send(&s) {
 		return s.position, nil, nil
 	}
@@ -238,20 +246,28 @@ func (t *topicState) dequeueAll() {
 	}
 }
 
+func partitionName(partition int) string {
+	if partition == anyPartition {
+		return "every partition"
+	}
+	return "partition " + strconv.Itoa(partition)
+}
+
 // fullError says which group is behind.
 func (t *topicState) fullError(partition int) error {
 	if b := t.budget; b != nil && b.stored.all >= b.max {
 		return b.fullError()
 	}
-	name := "partition " + strconv.Itoa(partition)
-	if partition == anyPartition {
-		partition, name = 0, "every partition"
-	}
+	name := partitionName(partition)
+	partition = max(partition, 0)
 	behind := "no group has joined, so it keeps all records"
 	base := t.earliest(partition)
 	for _, group := range slices.Sorted(maps.Keys(t.groups)) {
-		if t.groups[group].committed[partition] == base {
+		if g := t.groups[group]; g.committed[partition] == base {
 			behind = fmt.Sprintf("group %q has not acknowledged offset %d of partition %d", group, base, partition)
+			if g.keyed != nil && t.opensAt(g, partition) == never {
+				behind += fmt.Sprintf(", because %d earlier records are not settled", g.keyed.windows[partition].records)
+			}
 			break
 		}
 	}

@@ -26,9 +26,10 @@ type Handler func(ctx context.Context, record *HeldRecord) error
 // ServeOptions are the options of [Broker.Serve]. The zero value has the defaults.
 type ServeOptions struct {
 	// Workers is how many records the service handles at the same time, at most [MaxWorkers].
-	// The default, 0, means 1. More workers than partitions are of no use, and are logged.
+	// The default, 0, means 1. In order of partitions, more workers than partitions are of no use, and are logged.
 	Workers int
-	// Member, MaxAttempts, Backoff, MaxBackoff and Jitter are the same as in [ConsumeOptions].
+	// Order, Member, MaxAttempts, Backoff, MaxBackoff and Jitter are the same as in [ConsumeOptions].
+	Order       Order
 	Member      string
 	MaxAttempts int
 	Backoff     time.Duration
@@ -41,7 +42,7 @@ type ServeOptions struct {
 	HandlerTimeout time.Duration
 	// OnAssigned and OnRevoked are called with the partitions that the service has got or lost,
 	// in ascending order, also when it starts and stops. They never run at the same time. If one
-	// panics, that is logged, and the service goes on.
+	// panics, that is logged, and the service goes on. With [ByKey] they must be nil.
 	OnAssigned func(partitions []int)
 	OnRevoked  func(partitions []int)
 	// OnError is called after each failed attempt, before the record is settled, so it may settle
@@ -62,7 +63,7 @@ type Service struct {
 // and returns. End the service with [Service.Stop].
 //
 // The workers share the member, and each partition delivers one record at a time, so create
-// more partitions than workers. A failed record is delivered again after the back-off, and
+// more partitions than workers, or set the order [ByKey]. A failed record is delivered again after the back-off, and
 // becomes a dead letter after the last attempt; other partitions go on meanwhile. Each failure
 // is logged with [slog.Default]. The service also ends, and logs that, if its member is removed from
 // the group or the topic is deleted. When a partition moves to another service or loop, its running
@@ -76,7 +77,7 @@ type Service struct {
 func (b *Broker) Serve(topic, group string, handler Handler, o ServeOptions) (*Service, error) {
 	s := &Service{topic: topic, handler: handler, options: o}
 	options := service.Options{Member: nameOrNil(o.Member), Workers: o.Workers, MaxAttempts: o.MaxAttempts, Backoff: o.Backoff,
-		MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout, Replaces: true,
+		MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout, Order: string(o.Order), Replaces: true,
 		Callbacks: o.OnAssigned != nil || o.OnRevoked != nil, OnError: o.OnError != nil, Attach: s.attach}
 	options.SetDefaults()
 	var err error
@@ -128,7 +129,7 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 // lost with the process. Stop publishing first. On a cluster, use Stop: the records remain, and other
 // processes may go on publishing.
 //
-// Drain stops earlier, and logs how many records are left, if ctx ends, the service has stopped,
+// Drain also waits for delayed records, and logs that. It stops earlier, and logs how many records are left, if ctx ends, the service has stopped,
 // or full dead letters block all records that are left.
 func (s *Service) Drain(ctx context.Context) (late []*HeldRecord) {
 	return lateRecords(s.rules.Drain(ctx, ctx.Done() != nil, s.stopper()))

@@ -40,6 +40,8 @@ type ConsumeOptions struct {
 	// HandlerTimeout is how long the body may run, from 1 ms through [MaxWait]. Then the attempt has failed, and the
 	// record is [HeldRecord.Revoked]. The body is not interrupted. The default, 0, means no limit.
 	HandlerTimeout time.Duration
+	// Order must be that of the group. A new group gets this order. The default is [ByPartition].
+	Order Order
 }
 
 // Consume returns a loop over the records of a group. The loop joins the group as a new member
@@ -70,20 +72,28 @@ type ConsumeOptions struct {
 // other's records.
 func (b *Broker) Consume(ctx context.Context, topic, group string, o ConsumeOptions) iter.Seq2[*HeldRecord, error] {
 	return func(yield func(*HeldRecord, error) bool) {
-		if err := b.consume(ctx, topic, group, o, yield); err != nil {
+		err := b.runLoop(ctx, topic, group, o, nil, func(loop *service.Service, step service.Step) bool {
+			record := heldRecord(loop, topic, step.Delivery)
+			return runBody(loop, step, func() bool { return yield(&record, nil) })
+		})
+		if err != nil {
 			yield(nil, err)
 		}
 	}
 }
 
-// consume returns an error if the loop must end with it.
-func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOptions, yield func(*HeldRecord, error) bool) error {
+// runLoop returns an error if the loop must end with it. batches is nil for a loop over single records. body
+// returns false to leave the loop.
+func (b *Broker) runLoop(ctx context.Context, topic, group string, o ConsumeOptions, batches *BatchOptions, body func(*service.Service, service.Step) bool) error {
 	options := service.Options{Loop: true, Member: nameOrNil(o.Member), MaxAttempts: o.MaxAttempts, Backoff: o.Backoff,
-		MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout}
+		MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout, Order: string(o.Order)}
 	options.SetDefaults()
 	loop, _, err := b.NewService(topic, group, options)
 	if err == nil && o.Timeout != Forever {
 		err = checkWait("timeout", o.Timeout)
+	}
+	if err == nil && batches != nil {
+		err = loop.CheckBatches(batches.Size, batches.Wait)
 	}
 	if err != nil {
 		return err
@@ -92,40 +102,41 @@ func (b *Broker) consume(ctx context.Context, topic, group string, o ConsumeOpti
 		return err
 	}
 	defer loop.AwaitNotices(context.Background())
-	defer loop.Close() // gives back the record in flight
+	defer loop.Close() // gives back the records in flight
 	defer context.AfterFunc(ctx, loop.Stop)()
 	if o.HandlerTimeout != 0 {
 		go supervise(loop, nil)
 	}
-	thread := service.Thread(handler.WaitingGoroutineID())
+	thread, timeout := service.Thread(handler.WaitingGoroutineID()), cmp.Or(o.Timeout, Forever)
 	for last := int64(0); ; {
 		if ctx.Err() != nil { // AfterFunc does not wait for its function
 			loop.Stop()
 		}
-		step := loop.Next(thread, last, cmp.Or(o.Timeout, Forever), Forever)
+		var step service.Step
+		if batches == nil {
+			step = loop.Next(thread, last, timeout, Forever)
+		} else {
+			step = loop.NextBatch(thread, last, batches.Size, batches.Wait, timeout, Forever)
+		}
 		step.Entry.Log()
 		if step.End {
 			return step.Err
 		}
-		if d := step.Delivery; d != nil {
-			if ctx.Err() != nil {
-				return nil // Close gives the record back
-			}
-			last = d.Delivery
-			if record := heldRecord(loop, topic, d); !record.yield(yield) {
-				return nil
+		if step.Delivery != nil {
+			if last = step.Delivery.Delivery; ctx.Err() != nil || !body(loop, step) {
+				return nil // Close gives the records back
 			}
 		}
 	}
 }
 
-// yield runs the body of the loop, and returns false if the body leaves the loop.
-func (r *HeldRecord) yield(yield func(*HeldRecord, error) bool) bool {
+// runBody runs the body of the loop, and returns false if the body leaves the loop.
+func runBody(loop *service.Service, step service.Step, body func() bool) bool {
 	defer func() {
 		if cause := recover(); cause != nil {
-			r.rules.Finish(r.delivery.Delivery, service.Fail, handler.PanicText(cause)).Log()
+			loop.Finish(step.Delivery.Delivery, service.Fail, handler.PanicText(cause)).Log()
 			panic(cause)
 		}
 	}()
-	return yield(r, nil)
+	return body()
 }

@@ -27,13 +27,16 @@ func (b *Broker) NewService(topic, group string, o service.Options) (s *service.
 	if 0 < o.HandlerTimeout && o.HandlerTimeout < time.Millisecond { // a number without a unit
 		return nil, 0, &broker.ArgumentError{Argument: "handler_timeout", Reason: o.HandlerTimeout.String() + " is less than 1ms"}
 	}
-	rules := Rules{o.MaxAttempts, o.Backoff, o.MaxBackoff, o.Jitter, min(defaultHandOver+o.HandlerTimeout, MaxWait)}
+	rules := Rules{o.MaxAttempts, o.Backoff, o.MaxBackoff, o.Jitter, min(defaultHandOver+o.HandlerTimeout, MaxWait), Order(strings.Clone(o.Order))}
 	name := rand.Text()
 	if o.Member != nil {
 		name = *o.Member
 	}
 	if err := rules.check(); err != nil {
 		return nil, 0, err
+	}
+	if o.Callbacks && rules.Order == ByKey {
+		return nil, 0, &broker.ArgumentError{Argument: "order", Reason: `is "key", so partitions have no owners, and on_assigned and on_revoked cannot be used`}
 	}
 	if err := broker.CheckRange("workers", o.Workers, 1, MaxWorkers); err != nil && !o.Loop {
 		return nil, 0, err
@@ -47,7 +50,7 @@ func (b *Broker) NewService(topic, group string, o service.Options) (s *service.
 	if err := b.checkNames(group, name); err != nil {
 		return nil, 0, err
 	}
-	o.Member = nil // the C interface passes strings whose memory is reused
+	o.Member, o.Order = nil, string(rules.Order) // the C interface passes strings whose memory is reused
 	m := &serviceMember{broker: b, topic: strings.Clone(topic), group: strings.Clone(group), name: strings.Clone(name), rules: rules}
 	return service.New(m, service.Group{Broker: b, Topic: m.topic, Name: m.group, Home: b.home()}, o), b.maxRecord(), nil
 }
@@ -90,7 +93,7 @@ func (m *serviceMember) next(ctx context.Context, s service.Settlement, maxRecor
 	if s.Delivery == 0 {
 		settlements = nil
 	}
-	taken, err := m.consumer.AppendNext(ctx, Taken{settled[:0], records[:0]}, settlements, maxRecords, &NextOptions{Timeout: timeout, Reason: s.Reason})
+	taken, err := m.consumer.AppendNext(ctx, Taken{settled[:0], records[:0]}, settlements, maxRecords, &NextOptions{Timeout: timeout, Reason: s.Reason, shared: s.Shared})
 	if err != nil {
 		return 0, record, explainMissing(err)
 	}
@@ -98,11 +101,38 @@ func (m *serviceMember) next(ctx context.Context, s service.Settlement, maxRecor
 		result = service.Result(taken.Settled[0])
 	}
 	if len(taken.Records) > 0 {
-		r := &taken.Records[0]
-		record = service.Record{Partition: r.Partition, Offset: r.Offset, Payload: r.Payload, Attributes: string(r.Attributes),
-			Attempt: r.Attempt, Delivery: r.Delivery}
+		record = serviceRecord(&taken.Records[0])
 	}
 	return result, record, nil
+}
+
+func serviceRecord(r *ConsumerRecord) service.Record {
+	return service.Record{Partition: r.Partition, Offset: r.Offset, Payload: r.Payload, Attributes: string(r.Attributes),
+		Attempt: r.Attempt, Delivery: r.Delivery}
+}
+
+func (m *serviceMember) NextBatch(ctx context.Context, done []service.Settlement, maxRecords int, begun bool, timeout time.Duration) ([]service.Result, []service.Record, error) {
+	o := &NextOptions{Timeout: timeout, batch: emptyBatch}
+	if begun {
+		o.batch = begunBatch
+	}
+	settlements := make([]Settlement, len(done))
+	for i, s := range done {
+		settlements[i] = Settlement{Partition: s.Partition, Delivery: s.Delivery, Outcome: Outcome(s.Outcome)}
+		o.Reason, o.shared = s.Reason, s.Shared
+	}
+	taken, err := m.consumer.AppendNext(ctx, Taken{}, settlements, maxRecords, o)
+	if o.refused {
+		err = service.ErrAlone
+	}
+	results, records := make([]service.Result, len(taken.Settled)), make([]service.Record, len(taken.Records))
+	for i, result := range taken.Settled {
+		results[i] = service.Result(result)
+	}
+	for i := range records {
+		records[i] = serviceRecord(&taken.Records[i])
+	}
+	return results, records, explainMissing(err)
 }
 
 // explainMissing adds the cause to an error about the member, because the user may not know its random name.
@@ -128,31 +158,27 @@ func (m *serviceMember) WaitIdle(ctx context.Context) error {
 	return m.broker.WaitIdle(ctx, m.topic, m.group)
 }
 
-func (m *serviceMember) Backlog(ctx context.Context) (service.Backlog, error) {
-	topic, err := m.describe(ctx)
-	if err != nil {
-		return service.Backlog{}, err
+func (m *serviceMember) WaitIdleOrDelayed(ctx context.Context) (delayed bool, err error) {
+	if err = m.broker.waitIdle(ctx, m.topic, m.group, true); errors.Is(err, errDelayed) {
+		return true, nil
 	}
-	for _, g := range topic.Groups {
-		if g.Name != m.group {
-			continue
-		}
-		backlog := service.Backlog{Members: len(g.Members)}
-		for _, p := range g.Partitions {
-			backlog.Partitions = append(backlog.Partitions, service.Partition{Committed: p.Committed, Lag: p.Lag,
-				Owned: p.Owner != nil && *p.Owner == m.name, InFlight: p.InFlight, Since: p.Since})
-		}
-		return backlog, nil
-	}
-	return service.Backlog{}, unknownGroup(m.group)
+	return false, err
 }
 
-// describe is [Broker.Describe] with a context for a cluster.
-func (m *serviceMember) describe(ctx context.Context) (TopicDescription, error) {
+func (m *serviceMember) Backlog(ctx context.Context) (service.Backlog, error) {
+	var found progress
+	var err error
 	if m.broker.remote != nil {
-		return askUntil[TopicDescription](ctx, m.broker.remote, call{Op: "describe", Topic: m.topic})
+		found, err = askUntil[progress](ctx, m.broker.remote, call{Op: "progress", Topic: m.topic, Group: m.group})
+	} else {
+		found, err = m.broker.progress(m.topic, m.group)
 	}
-	return m.broker.Describe(m.topic)
+	backlog := service.Backlog{Members: len(found.Group.Members), Delayed: found.Delayed, NextDue: found.NextDue}
+	for i, p := range found.Group.Partitions {
+		backlog.Partitions = append(backlog.Partitions, service.Partition{Committed: p.Committed, Lag: p.Lag, InFlight: found.InFlight[i],
+			Owned: m.rules.Order == ByKey || p.Owner != nil && *p.Owner == m.name, Refused: found.Refused&bit(i) != 0, Since: p.Since})
+	}
+	return backlog, err
 }
 
 func (m *serviceMember) BackoffAfter(attempt int, delivery int64) time.Duration {
@@ -189,7 +215,7 @@ func (b *Broker) ReportUnhandled() notice.Unhandled {
 	for _, t := range b.topics.all() {
 		t.mu.Lock()
 		for _, g := range t.groups {
-			if g.work != nil && g.work.served && !g.isIdle() {
+			if g.work != nil && g.work.served && !t.isIdle(g) {
 				unhandled[t.name+"/"+g.name] = t.lag(g)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 
 // Next settles deliveries, and then takes the next records for the member. If there are
 // none, it waits for one. It returns at most one record from each partition that the member
-// owns, and at most maxRecords, from 0 through 64. Each record is then in flight until a
+// owns, or with [ByKey] one of each key, and at most maxRecords, from 0 through 64. Each record is then in flight until a
 // call of Next settles it, or the partition changes its owner; but see [Broker.JoinWith].
 //
 // If ctx ends before Next has taken a record, Next returns the error of ctx. The deliveries
@@ -52,11 +52,12 @@ func (c *Consumer) Wait(ctx context.Context) error {
 // record wakes only the leader. When the leader returns, the next leader looks for records
 // before it watches, so that no record is missed. Calls of Wait take nothing, so they all watch.
 type waiter struct {
-	ctx              context.Context
-	consumer         *Consumer
-	topic            *topicState
-	member           *member
-	maxRecords, room int
+	ctx      context.Context
+	consumer *Consumer
+	topic    *topicState
+	member   *member
+	want     demand
+	refused  bool // the call ends because it cannot take the available records
 }
 
 // take waits for records and appends them to dst. It returns dst unchanged if the time is over
@@ -73,6 +74,24 @@ func (w *waiter) take(dst []ConsumerRecord, timeout time.Duration) []ConsumerRec
 		return dst
 	}
 	return w.watch(dst, over)
+}
+
+// again is the channel that look returns if it has moved records, and should go on at once.
+var again = func() <-chan struct{} {
+	closed := make(chan struct{})
+	close(closed)
+	return closed
+}()
+
+// persist looks as long as that moves records (EX-23), and lets other calls have the lock in between. It reports
+// whether the call must return.
+func (w *waiter) persist(dst []ConsumerRecord) (records []ConsumerRecord, over bool) {
+	for w.ctx.Err() == nil {
+		if records, changed, _ := w.look(dst); changed != again {
+			return records, changed == nil
+		}
+	}
+	return dst, true
 }
 
 // watch looks for records after each change, until it finds some or the call must end.
@@ -102,7 +121,7 @@ func (w *waiter) sleep(changed <-chan struct{}, over <-chan time.Time, rest time
 }
 
 // look takes records. If there are none, it returns a channel that is closed when there may be
-// some, and the time after which to look again because a rest or a hand-over ends, or 0. The channel is nil if
+// some, and the time after which to look again because a rest, a hand-over or a delay ends, or 0. The channel is nil if
 // the call must return.
 //
 // Close and DeleteTopic wake the waiters only once. To not miss that, look checks under the
@@ -115,13 +134,22 @@ func (w *waiter) look(dst []ConsumerRecord) (records []ConsumerRecord, changed <
 	if current, _ := w.consumer.topic.current(); current != t || m.group == nil {
 		return dst, nil, 0
 	}
-	m.group.worker() // available needs it
-	available, left := t.available(m, now)
-	if available != 0 {
-		return t.take(dst, m, w.maxRecords, w.room, now), nil, 0
+	m.group.worker() // outlook needs it
+	switch at := t.outlook(m, now); {
+	case at == never:
+		return dst, m.watch(), 0
+	case at > now: // NextAt may have set a time that would overflow
+		return dst, m.watch(), time.Duration(min(at-now, milliseconds(MaxWait))) * time.Millisecond
 	}
-	left = min(left, milliseconds(MaxWait)) // NextAt may have set a later time, which could overflow
-	return dst, m.watch(), time.Duration(left) * time.Millisecond
+	moves := t.moves
+	if records = t.take(dst, m, w.want, now); t.moves == moves {
+		w.refused = len(records) == len(dst)
+		return records, nil, 0
+	}
+	if t.finish(m.group); len(records) > len(dst) {
+		return records, nil, 0
+	}
+	return dst, again, 0
 }
 
 // after returns a channel that receives a value after the duration, and a function that stops
@@ -138,6 +166,9 @@ func after(d time.Duration) (<-chan time.Time, func() bool) {
 func (m *member) watch() <-chan struct{} {
 	if m.changed == nil {
 		m.changed = make(chan struct{})
+		if k := m.group.keyed; k != nil {
+			k.watchers, m.group.watched = append(k.watchers, m), ^uint64(0)
+		}
 	}
 	m.group.watched |= m.owned
 	return m.changed
@@ -162,10 +193,22 @@ func (g *group) wake(partition int) {
 //
 //go:noinline
 func (g *group) wakeOwner(partition int) {
-	if owner := g.owner(partition); owner != nil && (g.ready|g.work.offered)&bit(partition) != 0 {
+	if g.keyed != nil {
+		g.wakeWatchers()
+	} else if owner := g.owner(partition); owner != nil && (g.ready|g.work.offered)&bit(partition) != 0 {
 		owner.wake()
 		g.watched &^= owner.owned
 	}
+}
+
+// wakeWatchers wakes the members of a group ordered by key that wait for a record.
+func (g *group) wakeWatchers() {
+	k := g.keyed
+	for _, m := range k.watchers {
+		m.wake()
+	}
+	clear(k.watchers)
+	k.watchers, g.watched = k.watchers[:0], 0
 }
 
 // wakeAll wakes all calls that wait for the member.
@@ -174,8 +217,14 @@ func (m *member) wakeAll() {
 	m.moves.wake()
 }
 
-// wakeHolders wakes all members that own partitions, and those that hand over these partitions.
+// wakeHolders wakes all members that own partitions or are ordered by key, and those that hand over these partitions.
 func (g *group) wakeHolders(partitions uint64) {
+	if g.keyed != nil {
+		g.wakeWatchers()
+		for _, m := range g.byName {
+			m.wakeAll()
+		}
+	}
 	for _, m := range g.owners {
 		m.wakeAll()
 	}

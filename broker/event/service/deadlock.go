@@ -112,12 +112,18 @@ func (set *waitSet) noteNoRoom(group Group, partition int, offset int64) {
 }
 
 // isBlocked reports whether, since the drain began, the first record of every partition that has records
-// has found no room among the dead letters.
+// has found no room among the dead letters. By key, the broker knows that.
 func (set *waitSet) isBlocked(w *wait, backlog Backlog) bool {
 	set.mu.Lock()
 	defer set.mu.Unlock()
 	for i, p := range backlog.Partitions {
-		if offset, full := w.full[i]; p.Lag > 0 && (!full || offset != p.Committed) {
+		offset, full := w.full[i]
+		if w.target.options.isByKey() {
+			full = p.Refused
+		} else {
+			full = full && offset == p.Committed
+		}
+		if p.Lag > 0 && !full {
 			return false
 		}
 	}

@@ -20,6 +20,7 @@ type Delivery struct {
 	Handler Handler // from Options.Attach, or nil
 
 	thread Thread      // that holds it
+	batch  []*Delivery // that it came in, or nil
 	late   atomic.Bool // a stop has given up on its handler; set under the service's lock
 
 	// The service's lock guards these.
@@ -121,7 +122,7 @@ func (s *Service) settle(ctx context.Context, d *Delivery, outcome Outcome, rest
 	if d.late.Load() || d.revoked {
 		return late
 	}
-	result := s.tell(ctx, Settlement{d.Partition, d.Delivery, outcome, rest, reason})
+	result := s.tell(ctx, Settlement{d.Partition, d.Delivery, outcome, rest, reason, false})
 	d.settled = result != late
 	return result
 }
@@ -140,7 +141,7 @@ func (s *Service) takeAway(d *Delivery, outcome Outcome, reason string, cause er
 	if d.revoked = true; d.late.Load() {
 		return late
 	}
-	return s.tell(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason})
+	return s.tell(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
 }
 
 func (s *Service) tell(ctx context.Context, settlement Settlement) Result {

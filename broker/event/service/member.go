@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"errors"
 	"time"
 )
 
@@ -16,6 +17,9 @@ type Member interface {
 	// Next is Settle, but then waits for a record, like event.Consumer.AppendNext. If it takes none, the
 	// record has no delivery.
 	Next(ctx context.Context, s Settlement, timeout time.Duration) (Record, error)
+	// NextBatch is Next for several settlements, which have the same Reason and Shared, and several records. A record that has
+	// failed comes alone, and not at all if the batch has begun; the call then fails with [ErrAlone].
+	NextBatch(ctx context.Context, done []Settlement, maxRecords int, begun bool, timeout time.Duration) ([]Result, []Record, error)
 	// Wait returns when Next need not wait.
 	Wait(ctx context.Context) error
 	// NextRebalance waits until the member's partitions change.
@@ -25,6 +29,8 @@ type Member interface {
 	WatchDeliveries(ctx context.Context) <-chan struct{}
 	// WaitIdle waits until the group has settled every record.
 	WaitIdle(ctx context.Context) error
+	// WaitIdleOrDelayed is WaitIdle, but returns true as soon as the topic has a delayed record.
+	WaitIdleOrDelayed(ctx context.Context) (delayed bool, err error)
 	// Backlog returns what the group has not settled.
 	Backlog(ctx context.Context) (Backlog, error)
 	// BackoffAfter returns the back-off that the broker chooses after this failed attempt.
@@ -38,6 +44,9 @@ type Member interface {
 	// Closed reports whether the broker is closed.
 	Closed() bool
 }
+
+// ErrAlone says that the available records cannot join a batch that has begun.
+var ErrAlone = errors.New("the next record must come alone")
 
 // A Record is a record in flight.
 type Record struct {
@@ -55,6 +64,7 @@ type Settlement struct {
 	Outcome   Outcome
 	Rest      time.Duration
 	Reason    string // for a dead letter
+	Shared    bool   // the record has failed with others, so it becomes no dead letter (SV-21)
 }
 
 // An Outcome is an event.Outcome.
@@ -85,14 +95,17 @@ const (
 type Backlog struct {
 	Members    int
 	Partitions []Partition
+	Delayed    int       // records of the topic
+	NextDue    time.Time // of these
 }
 
 // A Partition is the state of a group in one partition.
 type Partition struct {
-	Committed       int64
-	Lag             int
-	Owned, InFlight bool      // Owned by this member
-	Since           time.Time // of the delivery in flight
+	Committed     int64
+	Lag, InFlight int       // records
+	Owned         bool      // this member may take its records
+	Refused       bool      // by key: full dead letters block all its records
+	Since         time.Time // of the delivery in flight
 }
 
 // count returns the sum of a number over all partitions.
@@ -106,9 +119,4 @@ func (b Backlog) count(of func(Partition) int) (sum int) {
 func (p Partition) unsettled() int { return p.Lag }
 
 // waiting returns the number of records that are not in flight.
-func (p Partition) waiting() int {
-	if p.InFlight {
-		return p.Lag - 1
-	}
-	return p.Lag
-}
+func (p Partition) waiting() int { return p.Lag - p.InFlight }

@@ -14,6 +14,7 @@ import (
 // A Step is the result of [Service.Next]. If it has no delivery and is not the end, repeat the call.
 type Step struct {
 	Delivery *Delivery     // the worker holds it until it passes its number to Next or Finish
+	Batch    []*Delivery   // from NextBatch; Delivery is the first of these
 	Entry    *notice.Entry // to log
 	End      bool
 	Err      error // why a loop has ended, unless it has stopped or timed out
@@ -34,6 +35,10 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 	if s.phase < joined {
 		s.mu.Unlock()
 		return Step{End: true, Err: errNotJoined}
+	}
+	if s.batches.used {
+		s.mu.Unlock()
+		return s.NextBatch(thread, last, 1, 0, timeout, slice)
 	}
 	if s.limits.comeBack(last) && s.options.Replaces {
 		s.mu.Unlock()
@@ -60,25 +65,36 @@ func (s *Service) take(done Settlement, timeout, slice time.Duration) (Record, S
 	if done.Delivery == 0 && s.isStopping() {
 		return Record{}, Step{End: true}
 	}
-	wait, sliced := timeout, slice != Forever && (timeout == Forever || slice < timeout)
-	if sliced {
-		wait = slice
-	}
+	wait, sliced := shorter(timeout, slice)
 	record, err := s.member.Next(s.taking, done, wait)
 	if done.Delivery != 0 && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
 		_, _ = s.member.Settle(s.taking, done)
 	}
-	switch {
-	case record.Delivery != 0:
-		return record, Step{}
-	case s.isStopping():
-		return record, Step{End: true}
-	case err != nil:
-		return record, s.stepAfter(err, timeout)
-	case sliced || timeout == Forever: // if the member is gone, the next call says so
+	if record.Delivery != 0 {
 		return record, Step{}
 	}
-	return record, s.timeOut(timeout)
+	return record, s.stepWithout(err, timeout, sliced)
+}
+
+// shorter returns how long a call waits, and whether that is the slice.
+func shorter(timeout, slice time.Duration) (wait time.Duration, sliced bool) {
+	if slice != Forever && (timeout == Forever || slice < timeout) {
+		return slice, true
+	}
+	return timeout, false
+}
+
+// stepWithout returns the step after a call has taken no record.
+func (s *Service) stepWithout(err error, timeout time.Duration, sliced bool) Step {
+	switch {
+	case s.isStopping():
+		return Step{End: true}
+	case err != nil:
+		return s.stepAfter(err, timeout)
+	case sliced || timeout == Forever: // if the member is gone, the next call says so
+		return Step{}
+	}
+	return s.timeOut(timeout)
 }
 
 // stepAfter returns the step after a call has failed. Without a timeout, a worker waits for the end
@@ -197,10 +213,13 @@ func (s *Service) drop(number int64) *Delivery {
 }
 
 // Finish finishes a delivery with this outcome, unless it is settled or has failed, and takes no other
-// record. The reason is for a dead letter. It waits only briefly for a cluster.
+// record. For the first record of a batch, it finishes the whole batch. The reason is for a dead letter. It waits only briefly for a cluster.
 func (s *Service) Finish(number int64, outcome Outcome, reason string) *notice.Entry {
 	s.mu.Lock()
 	s.calls++
+	if s.batches.held[number] != nil {
+		return s.finishBatch(number, outcome, reason)
+	}
 	s.limits.comeBack(number)
 	d := s.drop(number)
 	if d != nil && d.failure != nil {

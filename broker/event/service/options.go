@@ -20,6 +20,7 @@ type Options struct {
 	MaxBackoff     time.Duration // 0 means the default
 	Jitter         bool
 	HandlerTimeout time.Duration // 0 means none
+	Order          string        // an event.Order
 
 	Loop      bool // the user's threads take the records, and only Close leaves the group
 	Callbacks bool // a thread calls NextCallback until it returns End
@@ -35,6 +36,8 @@ type Options struct {
 	// delivery ends without it.
 	Attach func(*Delivery) Handler
 }
+
+func (o *Options) isByKey() bool { return o.Order == "key" }
 
 // A Handler is a binding's call of a handler.
 type Handler interface {

@@ -48,7 +48,7 @@ type Service struct {
 	mu       sync.Mutex // guards everything below; never held during a call of member, except Hurry and Closed
 	phase    phase
 	closed   bool
-	held     []*Delivery   // at most one for each thread; faster than a map
+	held     []*Delivery   // at most one record or batch for each thread; faster than a map
 	calls    int           // calls of workers that may still settle or take a record
 	scans    int           // counts the checks for revoked records
 	failing  int           // failures that a worker is still reporting
@@ -58,6 +58,7 @@ type Service struct {
 	unsent   error         // of a leave that a cluster has not answered
 	callback callbacks
 	limits   limits
+	batches  batches
 	changed  chan struct{} // closed to wake await; nil if no call waits
 }
 
@@ -120,7 +121,7 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 		return nil, nil
 	}
 	go s.watch()
-	if s.options.Workers <= partitions {
+	if s.options.Workers <= partitions || s.options.isByKey() {
 		return nil, nil
 	}
 	return s.warning("more workers than partitions", slog.Int("workers", s.options.Workers), slog.Int("partitions", partitions)), nil
@@ -139,6 +140,9 @@ func (s *Service) Ready(ctx context.Context) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(s.taking, cancel)()
+		if left, gathers := s.gatheringLeft(); gathers {
+			defer time.AfterFunc(left, cancel).Stop()
+		}
 		_ = s.member.Wait(ctx) // Next reports the error
 	}
 }

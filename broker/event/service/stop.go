@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
@@ -234,6 +235,15 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) bool {
 			}
 		}
 	}()
+	delayed, err := s.member.WaitIdleOrDelayed(ctx)
+	if !delayed {
+		return err == nil
+	}
+	if backlog, _ := s.member.Backlog(ctx); backlog.Delayed > 0 && ctx.Err() == nil {
+		entry := s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
+			slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339)))
+		s.locked(func() { s.limits.notices = append(s.limits.notices, Notice{Entry: entry}) })
+	}
 	return s.member.WaitIdle(ctx) == nil
 }
 
@@ -244,10 +254,10 @@ func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped
 	if err == nil {
 		backlog, err = s.member.Backlog(expired())
 	}
-	result.NotIdle = err != nil || backlog.count(Partition.unsettled) > 0
+	result.NotIdle = err != nil || backlog.count(Partition.unsettled)+backlog.Delayed > 0
 	if err != nil {
 		result.Entry = s.warning(message, slog.Any("error", err))
-	} else if records := backlog.count(counted); records > 0 {
+	} else if records := backlog.count(counted) + backlog.Delayed; records > 0 {
 		result.Entry = s.warning(message, slog.Int("records", records))
 	}
 	return result

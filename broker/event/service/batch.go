@@ -1,0 +1,238 @@
+package service
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// Limits of [Service.NextBatch].
+const (
+	maxBatch     = 64
+	maxBatchWait = 24 * time.Hour
+)
+
+// batches is the state of a loop over batches (SV-20). The number of its first delivery stands for a batch.
+type batches struct {
+	used      bool
+	held      map[int64][]*Delivery // by their numbers
+	gathering []*gathering          // that a call has left at the end of its slice
+}
+
+// A gathering is a batch that waits for more records. They are in flight, but no worker holds them yet.
+type gathering struct {
+	records []Record
+	until   time.Time
+	waited  bool
+}
+
+// CheckBatches validates the arguments of [Service.NextBatch].
+func (s *Service) CheckBatches(size int, wait time.Duration) error {
+	switch {
+	case !s.options.Loop:
+		return &broker.ArgumentError{Argument: "service", Reason: "is not a loop"}
+	case wait < 0 || wait > maxBatchWait:
+		return &broker.ArgumentError{Argument: "wait", Reason: wait.String() + " is outside 0 through 24 hours"}
+	}
+	return broker.CheckRange("size", size, 1, maxBatch)
+}
+
+// Batch returns the batch with this number, or nil if no worker holds it.
+func (s *Service) Batch(number int64) []*Delivery {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.batches.held[number]
+}
+
+// BatchNumber returns the number that stands for the batch of the delivery.
+func (d *Delivery) BatchNumber() int64 {
+	if d.batch == nil {
+		return d.Delivery
+	}
+	return d.batch[0].Delivery
+}
+
+// NextBatch is [Service.Next] for up to size records. When it has one, it waits for the others at most for wait, which
+// may take several calls with a slice. [Service.CheckBatches] must have succeeded.
+func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, slice time.Duration) Step {
+	s.mu.Lock()
+	if s.phase < joined {
+		s.mu.Unlock()
+		return Step{End: true, Err: errNotJoined}
+	}
+	s.calls++
+	s.batches.used = true
+	finished, g := s.dropBatch(last), (*gathering)(nil)
+	if n := len(s.batches.gathering); n > 0 {
+		g, s.batches.gathering = s.batches.gathering[n-1], s.batches.gathering[:n-1]
+	}
+	s.mu.Unlock()
+
+	if holdings := s.holdings(thread); holdings != nil {
+		defer s.takeOver(holdings)()
+	}
+	began, done := time.Now(), settlements(finished, Ack, "")
+	if g == nil {
+		records, step := s.beginBatch(done, size, timeout, slice)
+		if len(records) == 0 {
+			return s.endNext(step)
+		}
+		if timeout != Forever {
+			wait = min(wait, timeout-time.Since(began))
+		}
+		g, done = &gathering{records: records, until: time.Now().Add(wait)}, nil
+	}
+	if len(done) > 0 {
+		_, _, _ = s.member.NextBatch(s.taking, done, 0, true, 0)
+	}
+	if !s.gather(g, size, slice, began) {
+		s.locked(func() { s.batches.gathering = append(s.batches.gathering, g) })
+		return s.endNext(Step{})
+	}
+	return s.holdBatch(thread, g, size)
+}
+
+// beginBatch is [Service.take] for a batch.
+func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Duration) ([]Record, Step) {
+	if len(done) == 0 && s.isStopping() {
+		return nil, Step{End: true}
+	}
+	wait, sliced := shorter(timeout, slice)
+	_, records, err := s.member.NextBatch(s.taking, done, size, false, wait)
+	if len(done) > 0 && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
+		_, _, _ = s.member.NextBatch(s.taking, done, 0, false, 0)
+	}
+	if len(records) > 0 {
+		return records, Step{}
+	}
+	return nil, s.stepWithout(err, timeout, sliced)
+}
+
+// gather adds records to the batch. It returns false if the slice ends before the batch is complete.
+func (s *Service) gather(g *gathering, size int, slice time.Duration, began time.Time) bool {
+	for len(g.records) < size && g.records[0].Attempt == 1 && !s.isStopping() {
+		left := time.Until(g.until)
+		if left <= 0 {
+			break
+		}
+		wait, sliced := left, false
+		if slice != Forever {
+			wait, sliced = shorter(left, max(slice-time.Since(began), 0))
+		}
+		_, records, err := s.member.NextBatch(s.taking, nil, size-len(g.records), true, wait)
+		g.records, g.waited = append(g.records, records...), true
+		if len(records) == 0 {
+			return err != nil || !sliced
+		}
+	}
+	return true
+}
+
+// gatheringLeft returns the time after which a batch that waits for more records is complete.
+func (s *Service) gatheringLeft() (left time.Duration, gathers bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if n := len(s.batches.gathering); n > 0 {
+		return time.Until(s.batches.gathering[n-1].until), true
+	}
+	return 0, false
+}
+
+// holdBatch ends a call of NextBatch that has records. It gives back those beyond the size, or all after a stop.
+func (s *Service) holdBatch(thread Thread, g *gathering, size int) Step {
+	batch := make([]*Delivery, len(g.records))
+	for i, r := range g.records {
+		batch[i] = &Delivery{Record: r, thread: thread}
+	}
+	if g.waited {
+		batch = s.dropRevoked(batch)
+	}
+	s.threads.Or(thread.bit())
+	s.mu.Lock()
+	stopping := s.isStopping()
+	if stopping {
+		size = 0
+	}
+	batch, surplus := batch[:min(size, len(batch))], batch[min(size, len(batch)):]
+	for _, d := range batch {
+		if d.batch, s.held = batch, append(s.held, d); s.limits.limit != 0 {
+			d.began = time.Since(s.limits.began)
+			s.setDue(d, d.began+s.limits.limit)
+		}
+	}
+	step := Step{End: stopping}
+	if len(batch) > 0 {
+		if s.batches.held == nil {
+			s.batches.held = map[int64][]*Delivery{}
+		}
+		s.batches.held[batch[0].Delivery], step = batch, Step{Delivery: batch[0], Batch: batch}
+	}
+	s.mu.Unlock()
+	if len(surplus) > 0 {
+		_, _, _ = s.member.NextBatch(s.taking, settlements(surplus, Release, ""), 0, true, 0)
+	}
+	return s.endNext(step)
+}
+
+// dropRevoked removes the records that were taken away while the batch waited.
+func (s *Service) dropRevoked(batch []*Delivery) []*Delivery {
+	questions := make([]Settlement, len(batch))
+	for i, d := range batch {
+		questions[i] = d.settlement(Keep)
+	}
+	results, _, err := s.member.NextBatch(s.taking, questions, 0, true, 0)
+	if err != nil && !remote.IsOutage(err) { // the next call reports it
+		return nil
+	}
+	for i, result := range results {
+		if result == late {
+			batch[i] = nil
+		}
+	}
+	return slices.DeleteFunc(batch, func(d *Delivery) bool { return d == nil })
+}
+
+// dropBatch is [Service.drop] for a batch or a single record. The caller holds the lock.
+func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
+	batch := s.batches.held[number]
+	if delete(s.batches.held, number); batch == nil {
+		batch = []*Delivery{{Record: Record{Delivery: number}}}
+	}
+	for _, d := range batch {
+		s.limits.comeBack(d.Delivery)
+		if held := s.drop(d.Delivery); held != nil {
+			dropped = append(dropped, held)
+		}
+	}
+	return dropped
+}
+
+// settlements marks the records as settled, and returns the settlements that the caller must carry out.
+func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Settlement) {
+	for _, d := range batch {
+		if s := d.acknowledgement(); s.Delivery != 0 {
+			s.Outcome, s.Reason, s.Shared = outcome, reason, len(d.batch) > 1
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// finishBatch is [Service.Finish]. The caller has begun a call and holds the lock, which finishBatch releases.
+func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *notice.Entry {
+	batch := s.dropBatch(number)
+	s.mu.Unlock()
+	defer s.locked(s.endCall)
+	done := settlements(batch, outcome, reason)
+	if len(done) == 0 {
+		return nil
+	}
+	if results, _, _ := s.member.NextBatch(expired(), done, 0, true, 0); len(results) == 1 {
+		return s.checkRoom(batch[0], results[0]) // only a batch of one record can make a dead letter
+	}
+	return nil
+}
