@@ -12,8 +12,13 @@ import (
 
 //export shim_go_event_send
 func shim_go_event_send(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) C.int64_t {
+	return shim_go_event_send_later(handle, topic, partition, payload, attributes, 0, 0, timeout, offset)
+}
+
+//export shim_go_event_send_later
+func shim_go_event_send_later(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t, offset *C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		options, err := readSendOptions(e, partition, attributes, timeout)
+		options, err := readSendOptions(e, partition, attributes, delay, notBefore, timeout)
 		if err != nil {
 			return 0, err
 		}
@@ -29,7 +34,7 @@ func shim_go_event_sender(handle C.uint64_t, topic string, partition C.int64_t, 
 		if err != nil {
 			return 0, err
 		}
-		options, err := readSendOptions(e, partition, attributes, 0)
+		options, err := readSendOptions(e, partition, attributes, 0, 0, 0)
 		if err != nil {
 			return 0, err
 		}
@@ -64,8 +69,13 @@ func shim_go_event_sender_check(handle C.uint64_t) C.int64_t {
 
 //export shim_go_event_topic_send
 func shim_go_event_topic_send(handle C.uint64_t, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) C.int64_t {
+	return shim_go_event_topic_send_later(handle, partition, payload, attributes, 0, 0, timeout, offset)
+}
+
+//export shim_go_event_topic_send_later
+func shim_go_event_topic_send_later(handle C.uint64_t, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t, offset *C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, t *event.Topic) (int64, error) {
-		options, err := readSendOptions(e, partition, attributes, timeout)
+		options, err := readSendOptions(e, partition, attributes, delay, notBefore, timeout)
 		if err != nil {
 			return 0, err
 		}
@@ -82,7 +92,7 @@ func putPosition(offset *C.int64_t, at event.Position, err error) (int64, error)
 	return int64(at.Partition), err
 }
 
-func readSendOptions(e *entry, partition C.int64_t, attributes string, timeout C.int64_t) (event.SendOptions, error) {
+func readSendOptions(e *entry, partition C.int64_t, attributes string, delay, notBefore, timeout C.int64_t) (event.SendOptions, error) {
 	if err := e.checkOpen(); err != nil {
 		return event.SendOptions{}, err
 	}
@@ -93,7 +103,10 @@ func readSendOptions(e *entry, partition C.int64_t, attributes string, timeout C
 	if partition != -1 {
 		options.Partition = new(int(partition))
 	}
-	options.Timeout = readTimeout(timeout)
+	if notBefore != 0 {
+		options.NotBefore = timeOf(int64(notBefore))
+	}
+	options.Delay, options.Timeout = duration(delay), readTimeout(timeout)
 	return options, nil
 }
 

@@ -53,6 +53,7 @@ func readServiceOptions(given *C.eb_event_service_options) service.Options {
 		Replaces: has(C.EB_EVENT_SUPERVISED) && !has(C.EB_EVENT_LOOP),
 		Loop:     has(C.EB_EVENT_LOOP), Callbacks: has(C.EB_EVENT_CALLBACKS), OnError: has(C.EB_EVENT_ON_ERROR),
 		WaitForOthers: has(C.EB_EVENT_WAIT_FOR_OTHERS), ForgetLate: has(C.EB_EVENT_FORGET_LATE), Flush: true,
+		Order: string(readOrder(given.order)),
 	}
 	if given.member != nil {
 		o.Member = new(optionalString(given.member, given.member_len))
@@ -118,18 +119,52 @@ func shim_go_event_service_next(handle, thread C.uint64_t, last, timeout, slice 
 			return 0, needError(s.maxRecord)
 		}
 		step := s.Next(service.Thread(thread), int64(last), readTimeout(timeout), readTimeout(slice))
-		putEntry(log, step.Entry)
-		switch {
-		case step.Delivery != nil:
+		if step.Delivery != nil {
 			putConsumerRecords(buf, []event.ConsumerRecord{consumerRecord(step.Delivery)})
-			return C.EB_EVENT_RECORD, nil
-		case !step.End:
-			return C.EB_EVENT_AGAIN, nil
-		case errors.Is(step.Err, broker.ErrClosed):
-			return C.EB_EVENT_END, nil
 		}
-		return C.EB_EVENT_END, step.Err
+		return stepResult(&step, log)
 	})
+}
+
+//export shim_go_event_service_next_batch
+func shim_go_event_service_next_batch(handle, thread C.uint64_t, last, size, wait, timeout, slice C.int64_t, batch *C.int64_t, log *C.eb_log) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) {
+		if err := cmp.Or(s.CheckBatches(int(size), duration(wait)), checkLimit("timeout", timeout), checkLimit("slice", slice)); err != nil {
+			return 0, err
+		}
+		step := s.NextBatch(service.Thread(thread), int64(last), int(size), duration(wait), readTimeout(timeout), readTimeout(slice))
+		if len(step.Batch) > 0 {
+			*batch = C.int64_t(step.Batch[0].Delivery)
+		}
+		return stepResult(&step, log)
+	})
+}
+
+//export shim_go_event_service_batch
+func shim_go_event_service_batch(handle C.uint64_t, batch C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(s *eventService) (int64, error) { return putDeliveries(buf, room, s.Batch(int64(batch))) })
+}
+
+// stepResult writes the entry of the step to log, and returns an enum eb_event_step.
+func stepResult(step *service.Step, log *C.eb_log) (int64, error) {
+	putEntry(log, step.Entry)
+	switch {
+	case step.Delivery != nil || len(step.Batch) > 0:
+		return C.EB_EVENT_RECORD, nil
+	case !step.End:
+		return C.EB_EVENT_AGAIN, nil
+	case errors.Is(step.Err, broker.ErrClosed):
+		return C.EB_EVENT_END, nil
+	}
+	return C.EB_EVENT_END, step.Err
+}
+
+func putDeliveries(buf unsafe.Pointer, room C.int64_t, deliveries []*service.Delivery) (int64, error) {
+	records := make([]event.ConsumerRecord, len(deliveries))
+	for i, d := range deliveries {
+		records[i] = consumerRecord(d)
+	}
+	return putAllRecords(buf, room, records)
 }
 
 // checkLimit validates milliseconds, of which -1 means without limit.

@@ -12,7 +12,6 @@ import (
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
@@ -187,13 +186,10 @@ func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, log *C.eb_log
 //export shim_go_event_waiter_late
 func shim_go_event_waiter_late(handle C.uint64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(w *serviceWait) (int64, error) {
-		var late []event.ConsumerRecord
-		if w.isOver() {
-			for _, d := range w.stopped.Late {
-				late = append(late, consumerRecord(d))
-			}
+		if !w.isOver() {
+			return 0, nil
 		}
-		return putAllRecords(buf, room, late)
+		return putDeliveries(buf, room, w.stopped.Late)
 	})
 }
 

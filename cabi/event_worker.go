@@ -185,7 +185,7 @@ func putAllRecords(buf unsafe.Pointer, room C.int64_t, records []event.ConsumerR
 func shim_go_event_join_with(handle C.uint64_t, topic, group, member string, rules C.eb_event_rules, partitions *C.uint64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		owned, err := b.JoinWith(topic, group, member, event.Rules{MaxAttempts: int(rules.max_attempts), Backoff: duration(rules.backoff_ms),
-			MaxBackoff: duration(rules.max_backoff_ms), Jitter: rules.jitter != 0, HandOver: duration(rules.hand_over_ms)})
+			MaxBackoff: duration(rules.max_backoff_ms), Jitter: rules.jitter != 0, HandOver: duration(rules.hand_over_ms), Order: readOrder(rules.order)})
 		if err == nil {
 			*partitions = partitionSet(owned)
 		}
@@ -194,6 +194,16 @@ func shim_go_event_join_with(handle C.uint64_t, topic, group, member string, rul
 }
 
 //export shim_go_event_create_group
-func shim_go_event_create_group(handle C.uint64_t, topic, group string) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) { return boolResult(b.CreateGroup(topic, group)) })
+func shim_go_event_create_group(handle C.uint64_t, topic, group string, order C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) { return boolResult(b.CreateGroup(topic, group, readOrder(order))) })
+}
+
+var orders = []event.Order{C.EB_EVENT_BY_PARTITION: event.ByPartition, C.EB_EVENT_BY_KEY: event.ByKey}
+
+// readOrder converts an unknown number to its digits, which the broker refuses.
+func readOrder(order C.int64_t) event.Order {
+	if order < 0 || int(order) >= len(orders) {
+		return event.Order(strconv.Itoa(int(order)))
+	}
+	return orders[order]
 }

@@ -27,11 +27,11 @@ int64_t eb_event_join(uint64_t broker, const char *topic, int64_t topic_len, con
     return shim_go_event_join(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), (int32_t *)partitions, cap);
 }
 
-int64_t eb_event_create_group(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
+int64_t eb_event_create_group(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t order) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
-    return shim_go_event_create_group(broker, SHIM_STRING(topic), SHIM_STRING(group));
+    return shim_go_event_create_group(broker, SHIM_STRING(topic), SHIM_STRING(group), order);
 }
 
 int64_t eb_event_leave(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, const char *member, int64_t member_len) {
@@ -85,6 +85,14 @@ int64_t eb_event_describe(uint64_t broker, const char *topic, int64_t topic_len,
     return shim_go_event_describe(broker, SHIM_STRING(topic), (void *)buf, cap);
 }
 
+int64_t eb_event_details(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_details(broker, SHIM_STRING(topic), (void *)buf, cap);
+}
+
 int64_t eb_event_publish(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
@@ -99,6 +107,15 @@ int64_t eb_event_send(uint64_t broker, const char *topic, int64_t topic_len, int
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "attributes", shim_check_string(attributes, attributes_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "offset", shim_check_pointer(offset, 8));
     return shim_go_event_send(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload), SHIM_STRING(attributes), timeout_ms, (int64_t *)offset);
+}
+
+int64_t eb_event_send_later(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t delay_ms, int64_t not_before_ms, int64_t timeout_ms, int64_t *offset) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "attributes", shim_check_string(attributes, attributes_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "offset", shim_check_pointer(offset, 8));
+    return shim_go_event_send_later(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload), SHIM_STRING(attributes), delay_ms, not_before_ms, timeout_ms, (int64_t *)offset);
 }
 
 int64_t eb_event_sender(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, uint64_t *sender) {
@@ -188,6 +205,14 @@ int64_t eb_event_topic_send(uint64_t topic, int64_t partition, const char *paylo
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "attributes", shim_check_string(attributes, attributes_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "offset", shim_check_pointer(offset, 8));
     return shim_go_event_topic_send(topic, partition, SHIM_STRING(payload), SHIM_STRING(attributes), timeout_ms, (int64_t *)offset);
+}
+
+int64_t eb_event_topic_send_later(uint64_t topic, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t delay_ms, int64_t not_before_ms, int64_t timeout_ms, int64_t *offset) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "payload", shim_check_string(payload, payload_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "attributes", shim_check_string(attributes, attributes_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "offset", shim_check_pointer(offset, 8));
+    return shim_go_event_topic_send_later(topic, partition, SHIM_STRING(payload), SHIM_STRING(attributes), delay_ms, not_before_ms, timeout_ms, (int64_t *)offset);
 }
 
 int64_t eb_event_consumer(uint64_t topic, const char *group, int64_t group_len, const char *member, int64_t member_len, uint64_t *handle) {
@@ -344,6 +369,21 @@ int64_t eb_event_service_next(uint64_t service, uint64_t thread, int64_t last, i
     SHIM_CHECK_ON(shim_go_event_service_check, service, "cap", shim_check_size(cap));
     SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
     return shim_go_event_service_next(service, SHIM_THREAD(thread), last, timeout_ms, slice_ms, (void *)buf, cap, log);
+}
+
+int64_t eb_event_service_next_batch(uint64_t service, uint64_t thread, int64_t last, int64_t size, int64_t wait_ms, int64_t timeout_ms, int64_t slice_ms, int64_t *batch, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "batch", shim_check_pointer(batch, 8));
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_service_next_batch(service, SHIM_THREAD(thread), last, size, wait_ms, timeout_ms, slice_ms, (int64_t *)batch, log);
+}
+
+int64_t eb_event_service_batch(uint64_t service, int64_t batch, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_service_check, service, "cap", shim_check_size(cap));
+    return shim_go_event_service_batch(service, batch, (void *)buf, cap);
 }
 
 int64_t eb_event_service_finish(uint64_t service, int64_t delivery, int64_t outcome, const char *reason, int64_t reason_len, eb_log *log) {

@@ -20,7 +20,8 @@ int64_t eb_event_join_with(uint64_t broker, const char *topic, int64_t topic_len
                                 SHIM_OPTION(rules, backoff_ms),
                                 SHIM_OPTION(rules, max_backoff_ms),
                                 SHIM_OPTION(rules, jitter),
-                                SHIM_OPTION(rules, hand_over_ms)};
+                                SHIM_OPTION(rules, hand_over_ms),
+                                SHIM_OPTION(rules, order)};
     return shim_go_event_join_with(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), all,
                                    partitions);
 }
@@ -41,7 +42,8 @@ int64_t eb_event_service(uint64_t broker, const char *topic, int64_t topic_len, 
                                           SHIM_OPTION(options, member_len),
                                           SHIM_OPTION(options, max_backoff_ms),
                                           SHIM_OPTION(options, jitter),
-                                          SHIM_OPTION(options, handler_timeout_ms)};
+                                          SHIM_OPTION(options, handler_timeout_ms),
+                                          SHIM_OPTION(options, order)};
     CHECK("member", all.member == NULL ? NULL : shim_check_string(all.member, all.member_len));
     return shim_go_event_service(broker, SHIM_STRING(topic), SHIM_STRING(group), all, service);
 }

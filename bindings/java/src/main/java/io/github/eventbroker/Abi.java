@@ -45,7 +45,10 @@ abstract class Abi {
     static final int EVENT_MAX_PAYLOAD = 1048576;
     static final int OFF = -1;
     static final int ON = 1;
+    static final int EVENT_BY_PARTITION = 0;
+    static final int EVENT_BY_KEY = 1;
     static final int EVENT_MIN_ATTRIBUTES = 24;
+    static final int EVENT_DELAYED = -2;
     static final int EVENT_ACK = 0;
     static final int EVENT_RETRY = 1;
     static final int EVENT_REJECT = 2;
@@ -173,10 +176,10 @@ abstract class Abi {
         return result;
     }
 
-    private static final MethodHandle eb_event_create_group = Library.function("eb_event_create_group", 5);
-    final long eventCreateGroup(String topic, String group) throws Throwable {
+    private static final MethodHandle eb_event_create_group = Library.function("eb_event_create_group", 6);
+    final long eventCreateGroup(String topic, String group, long order) throws Throwable {
         long result;
-        do result = (long) eb_event_create_group.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength());
+        do result = (long) eb_event_create_group.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), order);
         while (needsLargerOutput(result));
         return result;
     }
@@ -245,6 +248,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MethodHandle eb_event_details = Library.function("eb_event_details", 5);
+    final long eventDetails(String topic) throws Throwable {
+        long result;
+        do result = (long) eb_event_details.invokeExact(handle(), copy("topic", topic), copiedLength(), output(), outputSize());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MethodHandle eb_event_publish = Library.function("eb_event_publish", 6);
     final long eventPublish(String topic, long partition, String payload) throws Throwable {
         long result;
@@ -257,6 +268,14 @@ abstract class Abi {
     final long eventSend(String topic, long partition, String payload, byte[] attributes, long timeoutMs, long offset) throws Throwable {
         long result;
         do result = (long) eb_event_send.invokeExact(handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, offset);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_send_later = Library.function("eb_event_send_later", 12);
+    final long eventSendLater(String topic, long partition, String payload, byte[] attributes, long delayMs, long notBeforeMs, long timeoutMs, long offset) throws Throwable {
+        long result;
+        do result = (long) eb_event_send_later.invokeExact(handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset);
         while (needsLargerOutput(result));
         return result;
     }
@@ -353,6 +372,14 @@ abstract class Abi {
     final long eventTopicSend(long partition, String payload, byte[] attributes, long timeoutMs, long offset) throws Throwable {
         long result;
         do result = (long) eb_event_topic_send.invokeExact(handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, offset);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_topic_send_later = Library.function("eb_event_topic_send_later", 10);
+    final long eventTopicSendLater(long partition, String payload, byte[] attributes, long delayMs, long notBeforeMs, long timeoutMs, long offset) throws Throwable {
+        long result;
+        do result = (long) eb_event_topic_send_later.invokeExact(handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset);
         while (needsLargerOutput(result));
         return result;
     }
@@ -569,6 +596,22 @@ abstract class Abi {
     final long eventServiceNext(long thread, long last, long timeoutMs, long sliceMs, long log) throws Throwable {
         long result;
         do result = (long) eb_event_service_next.invokeExact(handle(), thread, last, timeoutMs, sliceMs, output(), outputSize(), log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_next_batch = Library.function("eb_event_service_next_batch", 9);
+    final long eventServiceNextBatch(long thread, long last, long size, long waitMs, long timeoutMs, long sliceMs, long batch, long log) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_next_batch.invokeExact(handle(), thread, last, size, waitMs, timeoutMs, sliceMs, batch, log);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_service_batch = Library.function("eb_event_service_batch", 4);
+    final long eventServiceBatch(long batch) throws Throwable {
+        long result;
+        do result = (long) eb_event_service_batch.invokeExact(handle(), batch, output(), outputSize());
         while (needsLargerOutput(result));
         return result;
     }
