@@ -77,6 +77,9 @@ func (r *reader) arguments(line int, of string, nodes []*yaml.Node, params []sur
 	args := make([]any, len(nodes))
 	for i, n := range nodes {
 		args[i] = r.argument(n, params[i].Type)
+		if params[i].IsFeature() {
+			r.need(params[i].Name)
+		}
 	}
 	return args
 }

@@ -115,9 +115,7 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 		c.ID += "-" + suffix
 		c.Needs = append(c.Needs, wrong.feature)
 	}
-	if op.Feature != "" {
-		c.Needs = append(c.Needs, op.Feature)
-	}
+	c.Needs = append(c.Needs, op.Features(wrong.args)...)
 	system, _ := surface.FindSystem(c.System)
 	for _, option := range system.Options {
 		if _, given := c.Options[option.Name]; given && option.IsFeature() {
@@ -153,7 +151,8 @@ func (c *Case) refuse(wrong []wrongCall, at int) bool {
 func (c *Case) possible(steps []Step) (calls []Call) {
 	system, _ := surface.FindSystem(c.System)
 	for _, step := range steps {
-		if op, _ := system.Find(step.Call.Op); op.Feature == "" || slices.Contains(c.Needs, op.Feature) {
+		op, _ := system.Find(step.Call.Op)
+		if !slices.ContainsFunc(op.Features(step.Call.Args), func(feature string) bool { return !slices.Contains(c.Needs, feature) }) {
 			calls = append(calls, step.Call)
 		}
 	}

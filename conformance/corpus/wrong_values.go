@@ -41,7 +41,7 @@ func wrongCalls(op surface.Operation, args []any) (groups [][]wrongCall) {
 			}
 		}
 	}
-	for i, p := range op.Params {
+	for i, p := range op.Given(args) {
 		values := wrongValues(p.Type, args[i])
 		if s, ok := p.Type.(surface.Scalar); ok && s.IsString() {
 			values = append(values, wrongValue{surface.NullStrings, nil})
@@ -89,6 +89,8 @@ func wrongValues(t surface.Type, good any) (values []wrongValue) {
 	case *surface.Choice:
 		return anywhere("none")
 	case surface.Optional:
+		return wrongValues(t.Of, good)
+	case surface.Extra:
 		return wrongValues(t.Of, good)
 	case surface.List:
 		for i := range list {

@@ -48,10 +48,10 @@ func newCall(system surface.System, op string, args []any) (Call, bool) {
 			args = args[:last]
 		}
 	}
-	if !known || len(operation.Params) != len(args) {
+	if !known || len(args) < surface.Required(operation.Params) || len(args) > len(operation.Params) {
 		return Call{}, false
 	}
-	for i, param := range operation.Params {
+	for i, param := range operation.Given(args) {
 		c.Args[param.Name] = args[i]
 	}
 	return c, true
@@ -69,8 +69,10 @@ func hearNew(system surface.System, hears func(*Call), args []any, options map[s
 // split returns the arguments by position, and the options.
 func (c Call) split() (args []any, options map[string]any) {
 	operation, _ := find(c.system, c.Op)
-	for _, param := range operation.Params {
-		args = append(args, c.Args[param.Name])
+	for i, param := range operation.Params {
+		if value, given := c.Args[param.Name]; given || i < surface.Required(operation.Params) {
+			args = append(args, value)
+		}
 	}
 	options = map[string]any{}
 	for _, param := range operation.Options {

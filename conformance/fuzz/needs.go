@@ -49,14 +49,15 @@ func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 
 // splitOptions separates the options from the arguments before them.
 func splitOptions(op surface.Operation, args []any) ([]any, map[string]any) {
-	if len(args) == len(op.Params) {
+	if len(args) <= len(op.Params) {
 		return args, nil
 	}
 	return args[:len(op.Params)], args[len(op.Params)].(map[string]any)
 }
 
 func needAll(needed map[string]bool, params []surface.Param, args []any) {
-	for i, p := range params {
+	for i, p := range params[:len(args)] {
+		needed[p.Name] = needed[p.Name] || p.IsFeature()
 		if isString(p.Type) && args[i] == nil {
 			needed[surface.NullStrings] = true
 		}

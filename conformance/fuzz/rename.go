@@ -55,7 +55,7 @@ func rewrite(c corpus.Case, name func(param, name string) string) corpus.Case {
 func rewriteCall(system surface.System, call corpus.Call, name func(param, name string) string) corpus.Call {
 	op, _ := system.Find(call.Op)
 	args := slices.Clone(call.Args)
-	for i, p := range op.Params {
+	for i, p := range op.Given(args) {
 		args[i] = rewriteValue(p, args[i], name)
 	}
 	if _, options := splitOptions(op, args); options != nil {

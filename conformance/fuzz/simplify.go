@@ -63,7 +63,7 @@ func with[E any](list []E, i int, e E) []E {
 func simplerCalls(system surface.System, call corpus.Call) (calls []corpus.Call) {
 	op, _ := system.Find(call.Op)
 	args, options := splitOptions(op, call.Args)
-	for i, p := range op.Params {
+	for i, p := range op.Given(args) {
 		for _, v := range simplerValues(p.Type, args[i]) {
 			calls = append(calls, corpus.Call{Op: call.Op, Args: with(call.Args, i, v)})
 		}

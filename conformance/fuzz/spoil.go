@@ -56,6 +56,8 @@ func (d drawer) wrong(name string, of surface.Type, value any, k known) any {
 		return d.wrongList(name, of.Of, value.([]any), k)
 	case surface.Map:
 		return d.wrongMap(name, of.Of, value.(map[string]any), k)
+	case surface.Extra:
+		return d.wrong(name, of.Of, value, k)
 	case surface.Optional:
 		if value == nil {
 			return nil

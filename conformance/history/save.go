@@ -132,7 +132,7 @@ func (h *History) readCall(v any) (corpus.Call, error) {
 		return corpus.Call{}, fmt.Errorf("call: %s has no operation %s", h.System, wire.Format(list[0]))
 	}
 	call := corpus.Call{Op: name, Args: list[1:]}
-	if len(call.Args) != len(operation.Params) {
+	if len(call.Args) < surface.Required(operation.Params) || len(call.Args) > len(operation.Params) {
 		return call, fmt.Errorf("call: %s takes %d arguments, %d are given", name, len(operation.Params), len(call.Args))
 	}
 	m, err := h.begin()

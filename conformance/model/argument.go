@@ -168,11 +168,15 @@ func arguments(system surface.System, op string, args []any) (map[string]any, []
 	if !known {
 		return nil, nil, fmt.Errorf("there is no operation %q", op)
 	}
-	values, err := named(operation.Params, args)
+	params := operation.Params
+	if len(args) == surface.Required(params) {
+		params = params[:len(args)]
+	}
+	values, err := named(params, args)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", op, err)
 	}
-	return values, operation.Params, nil
+	return values, params, nil
 }
 
 // named maps the names of parameters to arguments.

@@ -27,11 +27,14 @@ func (e *Event) Copy() Branching {
 func (t *EventTopic) copy() *EventTopic {
 	to := &EventTopic{Turn: t.Turn, Partitions: make([]*EventPartition, len(t.Partitions)), Groups: make(map[string]*EventGroup, len(t.Groups))}
 	for p, partition := range t.Partitions {
-		to.Partitions[p] = &EventPartition{slices.Clone(partition.Retained), partition.Next}
+		to.Partitions[p] = &EventPartition{slices.Clone(partition.Retained), partition.Next, slices.Clone(partition.Delayed), partition.Overdue}
 	}
 	for name, group := range t.Groups {
 		to.Groups[name] = &EventGroup{slices.Clone(group.Members), slices.Clone(group.Cursors), maps.Clone(group.First),
-			slices.Clone(group.DeadLetters), slices.Clone(group.Again), maps.Clone(group.MemberRules)}
+			slices.Clone(group.DeadLetters), slices.Clone(group.Again), maps.Clone(group.MemberRules), slices.Clone(group.Windows)}
+		for p, window := range group.Windows {
+			to.Groups[name].Windows[p] = slices.Clone(window)
+		}
 	}
 	return to
 }
@@ -44,12 +47,13 @@ func (e *Event) Same(other Branching) bool {
 }
 
 func samePartition(a, b *EventPartition) bool {
-	return a.Next == b.Next && slices.Equal(a.Retained, b.Retained)
+	return a.Next == b.Next && slices.Equal(a.Retained, b.Retained) && slices.Equal(a.Delayed, b.Delayed) && a.Overdue == b.Overdue
 }
 
 func sameEventGroup(a, b *EventGroup) bool {
 	return slices.Equal(a.Members, b.Members) && slices.Equal(a.Cursors, b.Cursors) && maps.Equal(a.First, b.First) &&
-		slices.Equal(a.DeadLetters, b.DeadLetters) && slices.Equal(a.Again, b.Again) && maps.Equal(a.MemberRules, b.MemberRules)
+		slices.Equal(a.DeadLetters, b.DeadLetters) && slices.Equal(a.Again, b.Again) && maps.Equal(a.MemberRules, b.MemberRules) &&
+		slices.EqualFunc(a.Windows, b.Windows, slices.Equal)
 }
 
 // Copy returns a copy of the broker.

@@ -19,6 +19,8 @@ func TestBranching(t *testing.T) {
 			{"poll", "t", "h", "a", int64(64)}, {"retry", "t", "h", "a", int64(0), int64(0)},
 			{"poll", "t", "h", "a", int64(64)}, {"ack", "t", "h", "a", int64(0), int64(0)},
 			{"join", "t", "g", "b"}, {"leave", "t", "g", "b"}, {"create", "u", int64(2)},
+			{"join_with", "u", "g", "a", map[string]any{"order": "key"}}, {"send", "u", "x", map[string]any{"time": int64(0), "not_before": int64(1)}},
+			{"next_at", "u", "g", "a", []any{}, int64(1), int64(1)}, {"next_at", "u", "g", "a", []any{[]any{int64(0), int64(1), "retry", int64(0)}}, int64(0), int64(1)},
 		},
 		"message": {
 			{"create_topic", "t"}, {"poll", "t", "g"}, {"publish", "t", "x"}, {"poll", "t", "g"}, {"nack", "t", "g", int64(0), int64(1)},

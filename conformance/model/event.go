@@ -32,12 +32,15 @@ type EventTopic struct {
 type EventPartition struct {
 	Retained []EventRecord
 	Next     int64
+	Delayed  []EventDelayed // in the order in which they will be published (EX-28)
+	Overdue  bool           // a delayed record was due, and has found no room
 }
 
 // An EventRecord is a retained record.
 type EventRecord struct {
 	Offset     int64
 	Payload    string
+	Key        string // "" is none (EX-15)
 	Attributes string // of a record published with send, as JSON, so that records can be compared (EX-15)
 
 	AttributesSize int64 // what the attributes count towards max_bytes (OP-03)
@@ -52,6 +55,29 @@ type EventGroup struct {
 	Again       []EventLetter  // dead letters that are offered again (EX-08)
 
 	MemberRules map[string]MemberRules // of the members that have rules (EX-19)
+
+	// Windows has a window for each partition if the group is ordered by key, and is otherwise nil.
+	// A cursor then has only Committed, which is the next offset that enters the window (EX-23).
+	Windows []EventWindow
+}
+
+// Order returns "partition" or "key" (EX-22).
+func (g *EventGroup) Order() string {
+	if g.ByKey() {
+		return "key"
+	}
+	return "partition"
+}
+
+// ByKey reports whether the group is ordered by key.
+func (g *EventGroup) ByKey() bool { return g.Windows != nil }
+
+// window returns an empty window if the group is ordered by partition.
+func (g *EventGroup) window(partition int) EventWindow {
+	if !g.ByKey() {
+		return nil
+	}
+	return g.Windows[partition]
 }
 
 // An EventLetter is a dead letter as next_at returned it the last time. If it is offered
@@ -103,7 +129,11 @@ func (e *Event) Call(op string, args []any) (any, error) {
 	case "send":
 		return e.send(c)
 	}
-	return eventOperations[op](e, c), nil
+	result := eventOperations[op](e, c)
+	if topic := e.Topics[c.topic]; topic != nil {
+		e.publishOverdue(topic)
+	}
+	return result, nil
 }
 
 var eventOperations = map[string]func(*Event, eventCall) any{
@@ -131,6 +161,7 @@ var eventOperations = map[string]func(*Event, eventCall) any{
 	"topics":       (*Event).topics,
 	"groups":       (*Event).groups,
 	"describe":     (*Event).describe,
+	"details":      (*Event).details,
 }
 
 // create returns false if the topic exists, which does not change it (EB-02).
@@ -183,6 +214,9 @@ func (e *Event) createGroup(c eventCall) any {
 		start := e.Rules.Start(partition)
 		group.Cursors = append(group.Cursors, EventCursor{Committed: start, InFlight: NoDelivery})
 	}
+	if c.order == "key" {
+		group.Windows = make([]EventWindow, len(topic.Partitions))
+	}
 	topic.Groups[c.group] = group
 	return true
 }
@@ -198,6 +232,9 @@ func (e *Event) leave(c eventCall) any {
 	group.Members = slices.DeleteFunc(group.Members, func(m string) bool { return m == c.member })
 	delete(group.First, c.member)
 	delete(group.MemberRules, c.member)
+	for _, window := range group.Windows {
+		window.release(c.member)
+	}
 	e.rebalance(topic, group)
 	return true
 }
@@ -216,6 +253,9 @@ func (e *Event) deleteGroup(c eventCall) any {
 // rebalance replaces the whole assignment after a change of membership (EB-10).
 func (e *Event) rebalance(topic *EventTopic, group *EventGroup) {
 	e.Rules.Sort(group.Members)
+	if group.ByKey() {
+		return // partitions have no owners (EX-22)
+	}
 	for p, owner := range e.Rules.Assign(group) {
 		group.Cursors[p] = e.Rules.HandOver(e.keepDelivery(group, group.Cursors[p], owner), owner, topic.Partitions[p])
 	}
@@ -227,10 +267,14 @@ func (e *Event) publish(c eventCall) any {
 	if !e.HasRoom(topic, c.partition) {
 		return Full
 	}
-	partition := topic.Partitions[c.partition]
-	record := EventRecord{Offset: partition.Next, Payload: c.payload, Attributes: c.attributes, AttributesSize: c.attributesSize}
-	partition.Retained = append(partition.Retained, record)
-	partition.Next++
+	return topic.Partitions[c.partition].append(c.record())
+}
+
+// append gives the record the next offset, and returns it.
+func (p *EventPartition) append(record EventRecord) int64 {
+	record.Offset = p.Next
+	p.Retained = append(p.Retained, record)
+	p.Next++
 	return record.Offset
 }
 
@@ -242,6 +286,9 @@ func (e *Event) poll(c eventCall) any {
 	records := []any{}
 	if group == nil {
 		return records
+	}
+	if slices.Contains(group.Members, c.member) {
+		e.publishDue(topic, later)
 	}
 	for _, p := range e.Rules.Reserve(topic, group, c.member, c.maxRecords) {
 		cursor := &group.Cursors[p]
@@ -283,6 +330,9 @@ func (e *Event) seek(c eventCall) any {
 		return false
 	}
 	*cursor = e.Rules.Sought(*cursor, c.offset)
+	if group := topic.Groups[c.group]; group.ByKey() { // only dead letters stay (EX-24)
+		group.Windows[c.partition] = slices.DeleteFunc(group.Windows[c.partition], func(entry EventEntry) bool { return !entry.Again })
+	}
 	e.RemoveAcknowledged(topic)
 	return true
 }

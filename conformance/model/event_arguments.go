@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -24,8 +25,14 @@ type eventCall struct {
 	outcome, reason               string
 	deliveries                    []int64
 	key, attributes               string // of send
-	attributesSize                int64
+	attributesSize, due           int64
 	rules                         MemberRules
+	order                         string
+}
+
+// record returns the record of a publish or send, without an offset.
+func (c eventCall) record() EventRecord {
+	return EventRecord{Payload: c.payload, Key: c.key, Attributes: c.attributes, AttributesSize: c.attributesSize}
 }
 
 // judgeNew validates the capacity (EB-01) and max_payload.
@@ -48,7 +55,7 @@ func (e *Event) judgeNew(args []any, options map[string]any) error {
 // judge validates each argument, then checks that the topic exists (EB-03), and last
 // validates the partition, whose range depends on the topic.
 func (e *Event) judge(op string, args []any) (eventCall, error) {
-	c := eventCall{op: op}
+	c := eventCall{op: op, order: "partition"}
 	values, params, err := arguments(eventSystem, op, args)
 	if err != nil {
 		return c, err
@@ -88,6 +95,13 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 		if group := topic.Groups[c.group]; group != nil && slices.Contains(group.Members, c.member) {
 			return &InvalidArgument{"member", strconv.Quote(c.member) + " is already in the group"}
 		}
+		return sameOrder("order", c.order, topic.Groups[c.group])
+	case "join":
+		if group := topic.Groups[c.group]; group != nil && !slices.Contains(group.Members, c.member) {
+			return sameOrder("group", c.order, group)
+		}
+	case "create_group":
+		return sameOrder("order", c.order, topic.Groups[c.group])
 	case "wait_idle":
 		if topic.Groups[c.group] == nil {
 			return &InvalidArgument{"group", strconv.Quote(c.group) + " does not exist"}
@@ -151,6 +165,11 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 		c.reason, err = text(name, value)
 	case "rules":
 		c.rules, err = e.judgeMemberRules(value)
+		if err == nil {
+			c.order, err = judgeOrder(cmp.Or[any](value.(map[string]any)["order"], ""))
+		}
+	case "order":
+		c.order, err = judgeOrder(value)
 	case "delivery":
 		c.delivery, err = integer(name, value, e.Rules.Delivery)
 	case "outcome":
@@ -188,6 +207,23 @@ func (e *Event) judgeWork(c *eventCall, name string, value any) (err error) {
 		}
 	}
 	return err
+}
+
+// judgeOrder returns "partition" for an empty order (EX-22).
+func judgeOrder(value any) (string, error) {
+	order, err := text("order", value)
+	if err == nil && !slices.Contains(surface.GroupOrder.Values, any(order)) {
+		err = &InvalidArgument{"order", strconv.Quote(order) + " is unknown"}
+	}
+	return cmp.Or(order, "partition"), err
+}
+
+// sameOrder refuses the argument if the group exists and has another order (EX-22).
+func sameOrder(argument, order string, group *EventGroup) error {
+	if group != nil && group.Order() != order {
+		return &InvalidArgument{argument, fmt.Sprintf("the group is ordered by %s, not by %s", group.Order(), order)}
+	}
+	return nil
 }
 
 var eventSystem, _ = surface.FindSystem("event")

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"math"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/wire"
@@ -11,58 +12,95 @@ const leastRest = 1000
 
 // nextAt settles deliveries, and then takes the next records (EX-01).
 func (e *Event) nextAt(c eventCall) any {
-	topic := e.Topics[c.topic]
-	group := topic.Groups[c.group]
-	settled, records := []any{}, []any{}
-	for _, settlement := range c.batch {
-		settled = append(settled, e.settle(topic, group, c, settlement))
-	}
-	e.RemoveAcknowledged(topic)
-	if c.maxRecords > 0 {
-		e.endHandOvers(group, c.member, c.now)
-	}
-	for _, p := range e.Rules.Take(topic, group, c.member, c.maxRecords, c.now) {
-		records = append(records, letterValue(c.topic, e.deliver(topic, group, p, c.now)))
-		group.First[c.member] = p + 1
-	}
+	settled := e.settleAll(c)
+	records, _ := e.take(c)
 	return map[string]any{"settled": settled, "records": records}
 }
 
-// later is the time at which the model calls next, in milliseconds. It is later than the times
-// that cases pass to next_at.
-const later = 1 << 42
-
-// next does the same as next_at. If it takes nothing, it tries again at the end of each rest
-// and hand-over within the timeout (EX-12, EX-20).
-func (e *Event) next(c eventCall) any {
-	c.now = later
-	taken := e.nextAt(c).(map[string]any)
-	c.batch = nil
-	for _, end := range e.wakings(c) {
-		if len(taken["records"].([]any)) == 0 {
-			c.now = end
-			taken["records"] = e.nextAt(c).(map[string]any)["records"]
-		}
+func (e *Event) settleAll(c eventCall) []any {
+	topic := e.Topics[c.topic]
+	settled := []any{}
+	for _, settlement := range c.batch {
+		settled = append(settled, e.settle(topic, topic.Groups[c.group], c, settlement))
 	}
-	return taken
+	e.RemoveAcknowledged(topic)
+	return settled
 }
 
-// wakings returns when the rests and hand-overs of the group end, if that is within the timeout.
-func (e *Event) wakings(c eventCall) (ends []int64) {
-	group := e.Topics[c.topic].Groups[c.group]
-	for _, cursor := range group.Cursors {
-		ends = append(ends, cursor.Rest)
-		if cursor.Previous != "" {
-			ends = append(ends, e.Rules.Deadline(group, cursor))
+// take also reports whether it has stopped because it has held back too much (EX-23).
+func (e *Event) take(c eventCall) (records []any, unfinished bool) {
+	topic := e.Topics[c.topic]
+	group := topic.Groups[c.group]
+	if c.maxRecords > 0 {
+		e.endHandOvers(group, c.member, c.now)
+		e.publishDue(topic, c.now)
+	}
+	var taken []EventLetter
+	if group.ByKey() {
+		taken, unfinished = e.takeByKey(topic, group, c)
+	} else {
+		for _, p := range e.Rules.Take(topic, group, c.member, c.maxRecords, c.now) {
+			taken = append(taken, e.deliver(topic, group, p, c.now))
+			group.First[c.member] = p + 1
 		}
 	}
-	ends = slices.DeleteFunc(ends, func(end int64) bool { return end <= c.now || end > c.now+c.timeout })
-	return slices.Sorted(slices.Values(ends))
+	records = []any{}
+	for _, letter := range taken {
+		records = append(records, letterValue(c.topic, letter))
+	}
+	return records, unfinished
+}
+
+// later is the current time of the model, in milliseconds. It is later than the times that
+// cases pass to next_at, unless they stand for the future.
+const later = 1 << 42
+
+// next does the same as next_at. If it takes nothing, it tries again when that may have
+// changed within the timeout (EX-12, EX-20, EX-23, EX-28).
+func (e *Event) next(c eventCall) any {
+	c.now = later
+	settled := e.settleAll(c)
+	for {
+		records, unfinished := e.take(c)
+		if len(records) == 0 && c.maxRecords > 0 {
+			if published := e.publishOverdue(e.Topics[c.topic]); unfinished || published && c.timeout > 0 {
+				continue
+			}
+			if c.now = e.waking(c); c.now <= later+c.timeout {
+				continue
+			}
+		}
+		return map[string]any{"settled": settled, "records": records}
+	}
+}
+
+// waking returns the next time at which a rest or a hand-over of the group ends, or a record of
+// the member's partitions is due.
+func (e *Event) waking(c eventCall) int64 {
+	topic := e.Topics[c.topic]
+	group := topic.Groups[c.group]
+	times := []int64{math.MaxInt64}
+	for p, cursor := range group.Cursors {
+		times = append(times, cursor.Rest)
+		if cursor.Previous != "" {
+			times = append(times, e.Rules.Deadline(group, cursor))
+		}
+		for _, entry := range group.window(p) {
+			times = append(times, entry.Rest)
+		}
+		if delayed := topic.Partitions[p].Delayed; len(delayed) > 0 && (group.ByKey() || cursor.Owner == c.member) {
+			times = append(times, delayed[0].Due)
+		}
+	}
+	return slices.Min(slices.DeleteFunc(times, func(time int64) bool { return time <= c.now }))
 }
 
 // settle returns 1, 0 if the delivery is not in flight (EX-04), -1 if there is no room
 // for another dead letter (EX-07), or 2 if the member's rules make a dead letter (EX-19).
 func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int64 {
+	if group.ByKey() {
+		return e.settleByKey(group, c, s)
+	}
 	cursor := &group.Cursors[s.partition]
 	if !e.Rules.MaySettle(*cursor, c.member, s.delivery) {
 		return 0
@@ -70,22 +108,9 @@ func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int
 	if s.outcome == "keep" {
 		return 1
 	}
-	again, result := cursor.InFlight == LetterInFlight, int64(1)
-	if rules, has := group.MemberRules[c.member]; has && (s.outcome == "fail" || s.outcome == "retry") {
-		s, result = e.afterFailure(rules, s, group.inFlight(topic, s.partition).Attempt)
-	}
-	if s.outcome == "reject" && !again && !e.Rules.HasRoom(e, group, s.partition) {
-		s.outcome, s.rest, result = "retry", max(s.rest, leastRest), -1
-	}
-	if s.outcome == "reject" {
-		letter := group.inFlight(topic, s.partition)
-		letter.Cause = EventCause{e.Rules.Reason(c.reason), c.member, c.now}
-		group.DeadLetters = append(group.DeadLetters, letter)
-	}
-	cursor.Rest = 0 // there is no rest, even if a later call has an earlier time
-	if s.rest > 0 {
-		cursor.Rest = c.now + s.rest
-	}
+	again := cursor.InFlight == LetterInFlight
+	s, result := e.resolve(group, c, s, group.inFlight(topic, s.partition), again)
+	cursor.Rest = endOfRest(c.now, s.rest)
 	switch {
 	case again:
 		group.settleAgain(s)
@@ -98,6 +123,31 @@ func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int
 		*cursor = e.Rules.Acked(*cursor)
 	}
 	return result
+}
+
+// resolve returns what the settlement of this record does under the member's rules and the limit
+// of dead letters, and its result. If that is a reject, it adds the dead letter.
+func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, again bool) (eventCall, int64) {
+	result := int64(1)
+	if rules, has := group.MemberRules[c.member]; has && (s.outcome == "fail" || s.outcome == "retry") {
+		s, result = e.afterFailure(rules, s, record.Attempt)
+	}
+	if s.outcome == "reject" && !again && !e.Rules.HasRoom(e, group, s.partition) {
+		s.outcome, s.rest, result = "retry", max(s.rest, leastRest), -1
+	}
+	if s.outcome == "reject" {
+		record.Cause = EventCause{e.Rules.Reason(c.reason), c.member, c.now}
+		group.DeadLetters = append(group.DeadLetters, record)
+	}
+	return s, result
+}
+
+// endOfRest returns 0 for a rest of 0, which is none even if a later call has an earlier time (EX-06).
+func endOfRest(now, rest int64) int64 {
+	if rest == 0 {
+		return 0
+	}
+	return now + rest
 }
 
 // settleAgain settles a dead letter that was offered again. It moves no committed offset
@@ -147,7 +197,8 @@ func (e *Event) checkIdle(c eventCall) error {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
 	for p, cursor := range group.Cursors {
-		if cursor.Committed < topic.Partitions[p].Next || group.firstAgain(p) >= 0 {
+		log := topic.Partitions[p]
+		if cursor.Committed < log.Next || group.firstAgain(p) >= 0 || len(group.window(p)) > 0 || len(log.Delayed) > 0 {
 			return &TimedOut{"the group has not settled every record"}
 		}
 	}

@@ -24,6 +24,7 @@ type EventRules struct {
 	MaxAttempts    Range                 // EX-19
 	Backoff        Range                 // EX-19, also for max_backoff
 	HandOverTime   Range                 // EX-19
+	Delay          Range                 // EX-27
 
 	Identifier func(name string) bool
 	Payload    func(payload string, limit int64) bool
@@ -121,6 +122,7 @@ func CorrectEventRules() EventRules {
 		BackoffAfter:   doubled,
 		Jittered:       shortened,
 		HandOverTime:   Range{0, 86_400_000},
+		Delay:          Range{0, 315_360_000_000},
 		GoesOn:         bothHaveRules,
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,
@@ -254,7 +256,8 @@ func hasNumber(cursor EventCursor, member string, delivery int64) bool {
 
 // keepsFewLetters also counts the dead letters that are offered again (EX-07).
 func keepsFewLetters(e *Event, group *EventGroup, partition int) bool {
-	return countLetters(group.DeadLetters, partition)+countLetters(group.Again, partition) < e.Capacity
+	again := countLetters(group.Again, partition) + group.window(partition).Count(EventEntry.isLetter)
+	return countLetters(group.DeadLetters, partition)+again < e.Capacity
 }
 
 // moveTo ends the delivery, unless it is of a dead letter (EX-09). It also ends the rest

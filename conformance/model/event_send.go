@@ -34,6 +34,9 @@ func (e *Event) judgeSend(c *eventCall, value any) error {
 	if err != nil {
 		return err
 	}
+	if c.due, err = e.judgeDue(options); err != nil {
+		return err
+	}
 	if c.key, err = e.judgeText("key", cmp.Or[any](options["key"], "")); err != nil {
 		return err
 	}
@@ -73,16 +76,25 @@ func (e *Event) judgeHeaders(headers []any) (size int, err error) {
 // inWords returns the length of a text rounded up to a multiple of 8.
 func inWords(text string) int { return (len(text) + 7) / 8 * 8 }
 
-// send publishes a record with attributes. If there is no room, it fails at once, because no
-// other call can make room meanwhile (EX-17).
+// send publishes or delays a record with attributes. If there is no room, it fails at once,
+// because no other call can make room meanwhile (EX-17, EX-27).
 func (e *Event) send(c eventCall) (any, error) {
 	topic := e.Topics[c.topic]
-	if c.partition == noPartition {
-		c.partition = e.choose(topic, c.key)
+	hasRoom := e.HasRoom
+	if c.due > 0 {
+		hasRoom = e.hasRoomBeside
 	}
-	offset := e.publish(c)
-	if offset == Full {
+	if c.partition == noPartition {
+		c.partition = e.choose(topic, c.key, hasRoom)
+	}
+	if !hasRoom(topic, c.partition) {
 		return nil, &NoRoom{fmt.Sprintf("partition %d of topic %s", c.partition, c.topic)}
+	}
+	offset := Delayed
+	if c.due > 0 {
+		topic.Partitions[c.partition].delay(c.record(), c.due)
+	} else {
+		offset = topic.Partitions[c.partition].append(c.record())
 	}
 	if c.wanted == nil && c.key == "" {
 		topic.Turn = (c.partition + 1) % len(topic.Partitions)
@@ -92,13 +104,13 @@ func (e *Event) send(c eventCall) (any, error) {
 
 // choose returns the partition for a key. Without a key, partitions take turns, and those that
 // are full are left out (EX-16).
-func (e *Event) choose(topic *EventTopic, key string) int {
+func (e *Event) choose(topic *EventTopic, key string, hasRoom func(*EventTopic, int) bool) int {
 	n := len(topic.Partitions)
 	if key != "" {
 		return e.Rules.Choose(key, n)
 	}
 	for i := range n {
-		if p := (topic.Turn + i) % n; e.HasRoom(topic, p) {
+		if p := (topic.Turn + i) % n; hasRoom(topic, p) {
 			return p
 		}
 	}

@@ -28,7 +28,11 @@ func (t *EventTopic) String() string {
 		group := t.Groups[name]
 		fmt.Fprintf(&b, "  group %s: members %s%s\n", name, group.Members, group.letters())
 		for p, cursor := range group.Cursors {
-			fmt.Fprintf(&b, "    partition %d: %s\n", p, cursor)
+			if group.ByKey() {
+				fmt.Fprintf(&b, "    partition %d: window %v, next to enter %d\n", p, group.Windows[p], cursor.Committed)
+			} else {
+				fmt.Fprintf(&b, "    partition %d: %s\n", p, cursor)
+			}
 		}
 	}
 	return b.String()
@@ -39,7 +43,27 @@ func (p *EventPartition) String() string {
 	for _, record := range p.Retained {
 		retained = append(retained, record.Offset)
 	}
-	return fmt.Sprintf("retains %d, next %d", retained, p.Next)
+	s := fmt.Sprintf("retains %d, next %d", retained, p.Next)
+	if len(p.Delayed) > 0 {
+		s += fmt.Sprintf(", delays %v", p.Delayed)
+	}
+	if p.Overdue {
+		s += ", the first waits for room"
+	}
+	return s
+}
+
+func (d EventDelayed) String() string { return fmt.Sprintf("(%.20q until %d)", d.Payload, d.Due) }
+
+func (e EventEntry) String() string {
+	s := fmt.Sprintf("(offset %d, key %.20q", e.Offset, e.Key)
+	if e.Again {
+		s += ", a dead letter"
+	}
+	if e.InFlight() {
+		s += fmt.Sprintf(", in flight to %s as delivery %d", e.Holder, e.Delivery)
+	}
+	return s + unlessZero(" since %d", e.Since) + unlessZero(", failed %d times", e.Attempts) + unlessZero(", rests until %d", e.Rest) + ")"
 }
 
 // letters returns what only join_with, next_at and settlements change. It is "" for other groups.

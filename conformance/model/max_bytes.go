@@ -19,10 +19,21 @@ func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
 	if e.Rules.IsFull(e, topic, partition) {
 		return false
 	}
-	return !e.IsFull() || len(topic.Partitions[partition].Retained) == 0 && letters(e) < e.MaxBytes
+	return !e.IsFull() || !topic.retains(partition) && letters(e) < e.MaxBytes
 }
 
-// recordsAndLetters returns the bytes of all retained records and dead letters.
+// retains reports whether the log or a window of the partition has a record (EX-24).
+func (t *EventTopic) retains(partition int) bool {
+	for _, group := range t.Groups {
+		if len(group.window(partition)) > 0 {
+			return true
+		}
+	}
+	return len(t.Partitions[partition].Retained) > 0
+}
+
+// recordsAndLetters returns the bytes of all dead letters, and of the records that are retained,
+// delayed (EX-27) or in a window (EX-24).
 func recordsAndLetters(e *Event) int64 {
 	stored := letters(e)
 	for _, topic := range e.Topics {
@@ -30,6 +41,12 @@ func recordsAndLetters(e *Event) int64 {
 			for _, record := range partition.Retained {
 				stored += record.size()
 			}
+			for _, record := range partition.Delayed {
+				stored += record.size()
+			}
+		}
+		for _, group := range topic.Groups {
+			stored += group.inWindows(false)
 		}
 	}
 	return stored
@@ -41,6 +58,17 @@ func letters(e *Event) (stored int64) {
 			for _, letter := range slices.Concat(group.DeadLetters, group.Again) {
 				stored += letter.size()
 			}
+			stored += group.inWindows(true)
+		}
+	}
+	return stored
+}
+
+// inWindows returns the bytes of the dead letters in the group's windows, or of the other records there.
+func (g *EventGroup) inWindows(again bool) (stored int64) {
+	for _, entry := range slices.Concat(g.Windows...) {
+		if entry.Again == again {
+			stored += entry.size()
 		}
 	}
 	return stored

@@ -94,7 +94,7 @@ func Write(c *corpus.Case, name string) (string, error) {
 }
 
 // unsupported are features that no program can use.
-var unsupported = append([]string{surface.JoinWith, surface.SettleWith, surface.Failures, surface.Binary, surface.KafkaLimits, surface.MaxBytes}, surface.UnmodelledFeatures...)
+var unsupported = append([]string{surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Delay, surface.NotBefore, surface.Details, surface.Binary, surface.KafkaLimits, surface.MaxBytes}, surface.UnmodelledFeatures...)
 
 // writable returns an error if the case cannot be a program.
 func writable(c *corpus.Case, self surface.Surface) error {
@@ -146,7 +146,7 @@ func (p *page) hasBroker() bool { return len(p.System.New)+len(p.System.Options)
 func (p *page) parse(c corpus.Call) call {
 	op, _ := p.System.Find(c.Op)
 	n := len(op.Params)
-	if len(c.Args) == n {
+	if len(c.Args) <= n {
 		return call{op, c.Args, nil}
 	}
 	options, _ := c.Args[n].(map[string]any)

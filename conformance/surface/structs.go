@@ -16,8 +16,10 @@ var (
 	SettlementOutcome = &Choice{"settlement outcome", []any{"ack", "retry", "reject", "release", "keep", "fail"}, true}
 	// MemberRules say how the deliveries of a member end.
 	MemberRules = &Options{"member rules", []Param{
-		{"max_attempts", Int32}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool}, {"hand_over", Time},
+		{"max_attempts", Int32}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool}, {"hand_over", Time}, {Order, GroupOrder},
 	}}
+	// GroupOrder is the order of a group. The empty string means partition.
+	GroupOrder = &Choice{"order", []any{"partition", "key", ""}, true}
 
 	ConsumerRecord = &Struct{"consumer record", []Param{
 		{"topic", Identifier}, {"partition", Int32}, {"offset", Int64}, {"payload", Text}, {"attempt", Int32}, {"delivery", Int64},
@@ -32,7 +34,7 @@ var (
 	// SendOptions always have a time. Otherwise it would be the current one, which no case
 	// can know.
 	SendOptions = &Options{"send options", []Param{
-		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time},
+		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
 	}}
 	// Sent is the result of send.
 	Sent = &Struct{"sent record", []Param{{"partition", Int32}, {"offset", Int64}}}
@@ -50,6 +52,12 @@ var (
 	GroupPartition = &Struct{"group partition", []Param{
 		{"owner", Optional{Identifier}}, {"committed", Int64}, {"lag", Int32}, {"attempts", Int32},
 		{"dead_letters", Int32}, {"in_flight", Bool}, {"since", Time},
+	}}
+
+	// TopicDetails is the result of details.
+	TopicDetails = &Struct{"topic details", []Param{{"delayed", Int32}, {"next_due", Time}, {"groups", List{GroupDetails}}}}
+	GroupDetails = &Struct{"group details", []Param{
+		{"name", Identifier}, {"order", String}, {"in_flight", Int32}, {"retrying", Int32}, {"held_back", Int32},
 	}}
 
 	Delivery = &Struct{"delivery", []Param{

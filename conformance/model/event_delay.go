@@ -1,0 +1,74 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Delayed is the offset that send returns for a delayed record (EX-27).
+const Delayed int64 = -2
+
+// An EventDelayed is a record that waits outside the log. It has no offset yet.
+type EventDelayed struct {
+	EventRecord
+	Due int64
+}
+
+// judgeDue returns when the record of a send is due, or 0 if it is not delayed (EX-27).
+func (e *Event) judgeDue(options map[string]any) (int64, error) {
+	delay, err := integer("delay", cmp.Or[any](options["delay"], int64(0)), e.Rules.Delay)
+	if err != nil {
+		return 0, err
+	}
+	notBefore, err := integer("not_before", cmp.Or[any](options["not_before"], int64(0)), e.Rules.Now)
+	switch {
+	case err != nil || delay == 0:
+		return notBefore, err
+	case notBefore != 0:
+		return 0, &InvalidArgument{"delay", "is given together with not_before"}
+	}
+	return later + delay, nil
+}
+
+// hasRoomBeside reports whether a partition takes a delayed record (EX-27).
+func (e *Event) hasRoomBeside(topic *EventTopic, partition int) bool {
+	return int64(len(topic.Partitions[partition].Delayed)) < e.Capacity && !e.IsFull()
+}
+
+// delay keeps the records sorted by the time at which they are due, and then by the order of sending (EX-28).
+func (p *EventPartition) delay(record EventRecord, due int64) {
+	p.Delayed = append(p.Delayed, EventDelayed{record, due})
+	slices.SortStableFunc(p.Delayed, func(a, b EventDelayed) int { return cmp.Compare(a.Due, b.Due) })
+}
+
+// publishDue publishes the records that are due, as far as one call does (EX-28).
+func (e *Event) publishDue(topic *EventTopic, now int64) {
+	for p, partition := range topic.Partitions {
+		var published work
+		for len(partition.Delayed) > 0 && partition.Delayed[0].Due <= now && !published.isEnough() {
+			if e.Rules.IsFull(e, topic, p) {
+				partition.Overdue = true
+				break
+			}
+			published.add(partition.Delayed[0].EventRecord)
+			partition.publishDelayed()
+		}
+	}
+}
+
+// publishOverdue follows each call. It publishes the first delayed record of the partitions in which
+// a due record has found no room, if they have room now (EX-28).
+func (e *Event) publishOverdue(topic *EventTopic) (published bool) {
+	for p, partition := range topic.Partitions {
+		if partition.Overdue && !e.Rules.IsFull(e, topic, p) {
+			partition.publishDelayed()
+			published = true
+		}
+	}
+	return published
+}
+
+func (p *EventPartition) publishDelayed() {
+	p.append(p.Delayed[0].EventRecord)
+	p.Delayed, p.Overdue = p.Delayed[1:], false
+}

@@ -1,0 +1,204 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Limits of a window, and of the work of one call in one partition (EX-23, EX-28).
+const (
+	mostFronts     = 1024
+	recordsPerCall = 256
+	bytesPerCall   = 262_144
+)
+
+// An EventWindow has the records of a partition that a group ordered by key has read and not
+// settled (EX-23). A record is ahead of those with a higher index.
+type EventWindow []EventEntry
+
+// An EventEntry is a record in a window.
+type EventEntry struct {
+	EventRecord
+	Again    bool   // it is a dead letter that is offered again
+	Attempts int64  // failed attempts
+	Rest     int64  // until when it is not taken, or 0
+	Holder   string // the member that has it in flight, or ""
+	Delivery int64  // the number of that delivery
+	Since    int64  // when it began
+}
+
+// work is what one call has held back or published in one partition.
+type work struct{ records, bytes int64 }
+
+func (w *work) add(r EventRecord) { w.records, w.bytes = w.records+1, w.bytes+r.size() }
+
+func (w *work) isEnough() bool { return w.records >= recordsPerCall || w.bytes >= bytesPerCall }
+
+// Fronts returns the indexes of the records that are not held back.
+func (w EventWindow) Fronts() (fronts []int) {
+	seen := map[string]bool{}
+	for i, entry := range w {
+		if entry.Key == "" || !seen[entry.Key] {
+			fronts = append(fronts, i)
+		}
+		seen[entry.Key] = true
+	}
+	return fronts
+}
+
+// Count returns the number of records for which is returns true.
+func (w EventWindow) Count(is func(EventEntry) bool) (n int64) {
+	for _, entry := range w {
+		if is(entry) {
+			n++
+		}
+	}
+	return n
+}
+
+// InFlight reports whether a member has the record.
+func (e EventEntry) InFlight() bool { return e.Holder != "" }
+
+func (e EventEntry) isLetter() bool { return e.Again }
+
+func (e EventEntry) hasFailed() bool { return e.Attempts > 0 }
+
+func (e EventEntry) letter(partition int) EventLetter {
+	return EventLetter{Partition: partition, EventRecord: e.EventRecord, Attempt: e.Attempts + 1, Delivery: e.Delivery}
+}
+
+func (e *EventEntry) endDelivery() { e.Holder, e.Delivery, e.Since = "", 0, 0 }
+
+// takeByKey goes round the partitions, and takes one record at each turn (EX-23). It also reports
+// whether it has dropped a partition because it has held back too much there.
+func (e *Event) takeByKey(topic *EventTopic, group *EventGroup, c eventCall) (taken []EventLetter, unfinished bool) {
+	var turns []int
+	for i := range group.Windows {
+		turns = append(turns, (group.First[c.member]+i)%len(group.Windows))
+	}
+	heldBack := make([]work, len(group.Windows))
+	for ; len(turns) > 0 && int64(len(taken)) < c.maxRecords; turns = turns[1:] {
+		p := turns[0]
+		i := group.Windows[p].readyFront(c.now)
+		if i < 0 {
+			i = e.enterFront(topic, group, p, &heldBack[p])
+		}
+		if i < 0 {
+			unfinished = unfinished || heldBack[p].isEnough()
+			continue
+		}
+		e.Deliveries++
+		entry := &group.Windows[p][i]
+		entry.Holder, entry.Delivery, entry.Since, entry.Rest = c.member, e.Deliveries, c.now, 0
+		taken, turns = append(taken, entry.letter(p)), append(turns, p)
+		group.First[c.member] = p + 1
+	}
+	e.RemoveAcknowledged(topic)
+	return taken, unfinished
+}
+
+// readyFront returns the index of the front that is taken next, or -1. Fronts with the same offset
+// have no key, so their indexes are in the order in which they entered.
+func (w EventWindow) readyFront(now int64) int {
+	ready := slices.DeleteFunc(w.Fronts(), func(i int) bool { return w[i].InFlight() || w[i].Rest > now })
+	if len(ready) == 0 {
+		return -1
+	}
+	rested := func(i int) int64 { return cmp.Or(w[i].Rest, now+1) } // fronts without a rest come last
+	return slices.MinFunc(ready, func(i, j int) int {
+		return cmp.Or(cmp.Compare(rested(i), rested(j)), cmp.Compare(w[i].Offset, w[j].Offset), cmp.Compare(i, j))
+	})
+}
+
+// enterFront lets records enter the window until one is a front. It returns its index, or -1.
+func (e *Event) enterFront(topic *EventTopic, group *EventGroup, p int, heldBack *work) int {
+	for !heldBack.isEnough() && group.Windows[p].frontsAndLetters() < mostFronts {
+		entry, found := e.nextToEnter(topic, group, p)
+		if !found {
+			break
+		}
+		window := group.Windows[p]
+		front := slices.IndexFunc(window, func(other EventEntry) bool { return entry.Key != "" && other.Key == entry.Key })
+		at := len(window)
+		if entry.Again && front >= 0 { // behind the front and earlier dead letters (EX-24)
+			for i, other := range window {
+				if i == front || other.Again && other.Key == entry.Key {
+					at = i + 1
+				}
+			}
+		}
+		group.Windows[p] = slices.Insert(window, at, entry)
+		if front < 0 {
+			return at
+		}
+		heldBack.add(entry.EventRecord)
+	}
+	return -1
+}
+
+// frontsAndLetters counts a dead letter as a front even while it is held back (EX-24).
+func (w EventWindow) frontsAndLetters() int64 {
+	return w.Count(EventEntry.isLetter) + int64(len(slices.DeleteFunc(w.Fronts(), func(i int) bool { return w[i].Again })))
+}
+
+// nextToEnter takes a dead letter that is offered again, or else the next record of the log if the
+// window has room for it (EX-23, EX-24).
+func (e *Event) nextToEnter(topic *EventTopic, group *EventGroup, p int) (EventEntry, bool) {
+	if i := group.firstAgain(p); i >= 0 {
+		entry := EventEntry{EventRecord: group.Again[i].EventRecord, Again: true}
+		group.Again = slices.Delete(group.Again, i, i+1)
+		return entry, true
+	}
+	window := group.Windows[p]
+	record, found := topic.Partitions[p].At(group.Cursors[p].Committed)
+	if !found || int64(len(window))-window.Count(EventEntry.isLetter) >= e.Capacity {
+		return EventEntry{}, false
+	}
+	group.Cursors[p].Committed++
+	return EventEntry{EventRecord: record}, true
+}
+
+// settleByKey is settle for a group ordered by key, in which attempts and rests belong to the record (EX-24).
+func (e *Event) settleByKey(group *EventGroup, c, s eventCall) int64 {
+	window := group.Windows[s.partition]
+	i := slices.IndexFunc(window, func(entry EventEntry) bool { return entry.Holder == c.member && entry.Delivery == s.delivery })
+	if i < 0 {
+		return 0
+	}
+	entry := &window[i]
+	s, result := e.resolve(group, c, s, entry.letter(s.partition), entry.Again)
+	switch s.outcome {
+	case "ack", "reject":
+		group.Windows[s.partition] = slices.Delete(window, i, i+1)
+	case "retry", "release":
+		entry.endDelivery()
+		entry.Rest = endOfRest(c.now, s.rest)
+		if s.outcome == "retry" {
+			entry.Attempts++
+		}
+	}
+	return result
+}
+
+// release ends the deliveries of a member that has left (EX-22).
+func (w EventWindow) release(member string) {
+	for i := range w {
+		if w[i].Holder == member {
+			w[i].endDelivery()
+		}
+	}
+}
+
+// describe returns what a cursor would show for the window. The log is read up to next (EX-25).
+func (w EventWindow) describe(next int64) EventCursor {
+	cursor := EventCursor{Committed: next, InFlight: NoDelivery}
+	for _, entry := range w {
+		if !entry.Again && entry.Offset < cursor.Committed {
+			cursor.Committed, cursor.Attempts = entry.Offset, entry.Attempts
+		}
+		if entry.InFlight() && (cursor.InFlight == NoDelivery || entry.Since < cursor.Since) {
+			cursor.InFlight, cursor.Since = entry.Offset, entry.Since
+		}
+	}
+	return cursor
+}
