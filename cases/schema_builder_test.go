@@ -164,7 +164,12 @@ var fieldOf = map[string]string{
 	"committed":        "The offset of the first record that the group has not acknowledged.",
 	"lag":              "The number of records that the group has not acknowledged.",
 	"dead_letters":     "The number of dead letters in the list.",
-	"in_flight":        "Whether a record is in flight.",
+	"in_flight":        "Whether a record is in flight. In details, the number of such records.",
+	"retrying":         "The number of records that are not settled and have a failed attempt.",
+	"held_back":        "The number of records that wait behind another one with their key.",
+	"delayed":          "The number of delayed records.",
+	"next_due":         "When the earliest delayed record is due, in milliseconds since 1970. 0 without delayed records.",
+	"order":            "The order of the group: partition or key.",
 	"since":            "When next_at began the delivery, in milliseconds. 0 if it is unknown.",
 }
 
@@ -179,6 +184,9 @@ var optionOf = map[string]string{
 	"headers":         "The headers, each a name and a value.",
 	"partition":       "The partition. Without it, the key decides.",
 	"timeout":         "How many milliseconds to wait for room, or in a loop for a record.",
+	"delay":           "After how many milliseconds the record is due. 0 for none.",
+	"not_before":      "When the record is due, in milliseconds since 1970. 0 for none.",
+	"order":           "The order of the group: partition or key. Another word if the call must fail.",
 	"block_timeout":   "How many milliseconds a publisher waits for subscriptions with the policy block. 0 for the default.",
 	"dispatcher":      "synchronous, lanes or pool. Another word if the call must fail.",
 	"workers":         "The number of workers of a pool or a service. 0 for the default.",
