@@ -17,8 +17,8 @@ func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "event", map[string]any{
 		"operations": operations, "call": call{}, "image": image{},
 		"describe": TopicDescription{}, "dead_letters": ConsumerRecord{}, "join": sized[int]{}, "poll": sized[Record]{},
-		"next": Taken{}, "ownership": ownership{}, "send": sent{}, "stop_send": Position{}, "join_with": added{},
-		"failures": Failure{},
+		"next": nextResult{}, "ownership": ownership{}, "send": sent{}, "stop_send": Position{}, "join_with": added{},
+		"failures": Failure{}, "details": TopicDetails{}, "progress": progress{},
 	})
 }
 

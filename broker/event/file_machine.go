@@ -28,6 +28,7 @@ func IsQuery(e *remote.Entry) bool {
 }
 
 func (m fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
+	m.rung = m.rung[:0]
 	value, effect, err := m.carryOut(&e, false)
 	result := remote.NewResult(e.Level, value, err)
 	if m.undo != nil && e.Undoable {
@@ -45,6 +46,7 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 		return nil, remote.Nothing, remote.ErrMalformed
 	}
 	stamp, unsaved, growth := m.stamp, m.unsaved, m.growth
+	hadSenders := len(m.senders) > 0
 	m.begin(e.Session, e.Time, e.Level)
 	if isQuery(c.Op) {
 		m.stamp = stamp // ownership returns it, and the next change must have a higher one
@@ -70,6 +72,9 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 		m.countAdded(c, value)
 	case !e.NoRoom && (m.unsaved > unsaved || m.growth > growth):
 		effect = remote.Buried
+	}
+	if !isReplay && effect != remote.Nothing {
+		m.noteBells(c, hadSenders)
 	}
 	m.changes.stamp(m.stamp)
 	return value, effect, err
@@ -149,6 +154,7 @@ func effectIf(happened bool, effect remote.Effect) remote.Effect {
 
 func (m fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 	unsaved := m.unsaved
+	m.rung = append(m.rung[:0], remote.RareChange)
 	if m.noRoom, m.skipsPayloads = e.NoRoom, false; lost {
 		m.SetPresence(e.Session, remote.Absent, e.Time)
 	}

@@ -37,20 +37,24 @@ func (s *mapShelf) Sizes() (complete, small int64) { return s.complete, s.small 
 
 // drawCall returns a call that mostly has an effect on this machine, so that long queues of dead letters arise.
 func drawCall(r *rand.Rand, m fileMachine, session remote.Session, step int) call {
-	c := call{Topic: "t", Group: oneOf(r, "g", "g", "g", "h"), Member: fmt.Sprint("m", session), Partition: r.IntN(3)}
+	c := call{Topic: "t", Group: oneOf(r, "g", "g", "h", "k", "k", "k", "l"), Member: fmt.Sprint("m", session), Partition: r.IntN(3)}
 	g, payload := m.group(&c), fmt.Sprint(step, strings.Repeat("x", r.IntN(120)))
 	switch n := r.IntN(100); {
 	case step == 0:
 		return call{Op: "create", Topic: "t", Count: 3}
 	case n < 8 || g == nil:
 		c.Op, c.Rules = "join_with", &Rules{MaxAttempts: r.IntN(4), HandOver: time.Duration(r.IntN(3)) * time.Second}
-	case n < 13:
+		if c.Group >= "k" {
+			c.Rules.Order = ByKey
+		}
+	case n < 10:
 		c = call{Op: "publish_many", Topic: "t"}
 		for range r.IntN(30) {
 			c.Messages = append(c.Messages, Message{r.IntN(3), payload})
 		}
-	case n < 18:
-		return call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload, Send: &SendOptions{Key: oneOf(r, "", "k")}}
+	case n < 18 || n > 70:
+		return call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload,
+			Send: &SendOptions{Key: oneOf(r, "", "a", "a", "a", "b", "c"), Delay: time.Duration(r.IntN(2)*r.IntN(60)) * time.Second}}
 	case n < 20:
 		c.Op = oneOf(r, "redeliver", "redeliver", "discard")
 		letters, _ := m.broker.DeadLetters("t", c.Group)
@@ -60,13 +64,16 @@ func drawCall(r *rand.Rand, m fileMachine, session remote.Session, step int) cal
 	case n < 22:
 		c.Op, c.Offset = "seek", max(g.committed[c.Partition]+r.Int64N(20)-10, 0)
 	case n < 35:
-		c.Op, c.Count, c.Room, c.Offset = oneOf(r, "poll", "ack", "retry", "describe", "failures", "leave"), 2, anyRoom, g.committed[c.Partition]
+		c.Op, c.Count, c.Room, c.Offset = oneOf(r, "poll", "ack", "retry", "describe", "details", "failures", "leave"), 2, anyRoom, g.committed[c.Partition]
 	case n == 35 && step%100 < 5:
 		c.Op = "delete_group"
 	default:
 		c.Op, c.Count, c.Room, c.Reason = "next", r.IntN(4), oneOf(r, 0, 0, 260, 10000), "why"
 		for _, i := range indices(g.inFlight) {
 			c.Settlements = append(c.Settlements, Settlement{i, max(g.work.places[i].delivery, 1), oneOf(r, Ack, Reject, Reject, Fail, Release), 0})
+		}
+		for _, s := range g.keyed.flightsWhere(func(*slot) bool { return r.IntN(3) > 0 }) {
+			c.Settlements = append(c.Settlements, Settlement{s.partition, s.Delivery, oneOf(r, Ack, Reject, Reject, Fail, Retry), 0})
 		}
 	}
 	return c
@@ -85,7 +92,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			return must(NewFileMachine(capacity, options, shelf, codec.Latest, state)).(fileMachine)
 		}
 		whole, machines := load(nil), []fileMachine{load(nil), load(nil), load(nil)}
-		for step := range 2000 {
+		for step := range 3000 {
 			now = now.Add(time.Duration(r.IntN(300)) * time.Millisecond)
 			caller := r.IntN(len(machines))
 			e := remote.Entry{Session: remote.Session(caller + 1), Time: now, Level: codec.Latest, NoRoom: r.IntN(15) == 0}
@@ -103,6 +110,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 					m.End(e, lost)
 				}
 			}
+			require.NoError(t, whole.broker.check(), "seed %d, step %d: %+v", seed, step, c)
 			if options.MaxBytes != 0 {
 				require.Equal(t, whole.broker.budget.stored, machines[0].broker.budget.stored, "seed %d, step %d: %+v", seed, step, c)
 			}

@@ -51,8 +51,14 @@ func (b *Broker) checkBudget() error {
 				bytes += log.At(log.Base() + k).size()
 			}
 		}
+		for i := 0; t.delays != nil && i < len(t.partitions); i++ {
+			for _, r := range t.delays.partitions[i].recent {
+				bytes += r.record.size()
+			}
+		}
 		for _, g := range t.groups {
-			letters += cmp.Or(g.work, &work{}).letterBytes()
+			inWindows, again := g.keyed.bytes()
+			bytes, letters = bytes+inWindows, letters+again+cmp.Or(g.work, &work{}).letterBytes()
 		}
 	}
 	if stored := (usage{int64(bytes + letters), int64(letters)}); stored != b.budget.stored {
@@ -96,7 +102,48 @@ func (t *topicState) checkLast() error {
 	return nil
 }
 
+// checkWindows checks that each front is in flight or in one queue, and counts the records anew.
+func (t *topicState) checkWindows(g *group) error {
+	k, flights := g.keyed, 0
+	for i := range k.windows {
+		w, records, bytes := &k.windows[i], 0, 0
+		for s := range w.slots {
+			places := 0
+			for _, q := range []queue[*slot]{w.ready, w.resting, k.suspects} {
+				if slices.Contains(q, s) {
+					places++
+				}
+			}
+			if s.holder != nil && s.holder.group == g && k.flights[s.Delivery] == s {
+				places, flights = places+1, flights+1
+			}
+			if isFront := s.Key == 0 || w.byKey[s.Key] == s; isFront != (places == 1) || places > 1 {
+				return fmt.Errorf("partition %d: offset %d is in %d places", i, s.Offset, places)
+			}
+			if !s.Letter {
+				records, bytes = records+1, bytes+s.Size
+			}
+			for n := range int64(s.backlog.len()) {
+				records, bytes = records+1, bytes+s.backlog.log.At(s.backlog.log.Base()+n).record.size()
+			}
+		}
+		if records != w.records || bytes != w.bytes || records > t.capacity {
+			return fmt.Errorf("partition %d: %d records of %d bytes, counted as %d of %d", i, records, bytes, w.records, w.bytes)
+		}
+	}
+	if flights != len(k.flights) {
+		return fmt.Errorf("%d records are in flight, but %d are listed", flights, len(k.flights))
+	}
+	return t.checkWork(g)
+}
+
 func (t *topicState) checkGroup(g *group) error {
+	if g.idle != nil && t.isIdle(g) {
+		return errors.New("calls wait until it is idle, but it is")
+	}
+	if g.keyed != nil {
+		return t.checkWindows(g)
+	}
 	members := append(slices.Clone(g.owners), slices.SortedFunc(slices.Values(g.spares), func(a, b *member) int { return compareName(a, b.name) })...)
 	for i, m := range g.spares {
 		if m.index != i || g.spares.Less(i, max(i-1, 0)/2) {
@@ -145,9 +192,6 @@ func (g *group) checkWatched() error {
 			watched |= m.owned
 		}
 	}
-	if g.idle != nil && g.isIdle() {
-		return errors.New("calls wait until it is idle, but it is")
-	}
 	if watched != g.watched {
 		return fmt.Errorf("partitions %b should be watched, but %b are", watched, g.watched)
 	}
@@ -178,6 +222,9 @@ func (t *topicState) checkWork(g *group) error {
 	}
 	for i := range w.places {
 		p := &w.places[i]
+		if g.keyed != nil {
+			listed[i] += g.keyed.windows[i].letters
+		}
 		if offered := w.offered&bit(i) != 0; offered != (len(p.offered) > 0) {
 			return fmt.Errorf("partition %d: offered is %v with %d dead letters", i, offered, len(p.offered))
 		}

@@ -159,7 +159,7 @@ func TestWaiter_DoesNotBeginToWaitTooLate(t *testing.T) {
 		require.NoError(t, err)
 		state.mu.Unlock()
 		end(s)
-		w := waiter{ctx: context.Background(), consumer: c, topic: state, member: m, maxRecords: 1}
+		w := waiter{ctx: context.Background(), consumer: c, topic: state, member: m, want: demand{limit: 1}}
 		_, changed, _ := w.look(nil)
 		assert.Nil(t, changed, name)
 	}

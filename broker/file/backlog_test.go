@@ -141,11 +141,11 @@ func TestAChangeRingsForOtherConnections(t *testing.T) {
 	worker := must(must(openTuned(t, path, Options{}, small(&fakeDisk{})).Topic("t")).Join("g", "m"))
 	taken := make(chan event.Taken)
 	go func() { taken <- must(worker.Next(t.Context(), nil, 1)) }()
-	bell := c.board.bell.Load()
-	eventually(t, "the worker listens", func() bool { return c.board.sleeper.Load() != 0 })
+	bell := c.board.bell.rings.Load()
+	eventually(t, "the worker listens", func() bool { return c.board.bell.sleeper.Load() != 0 })
 	must(publisher.Publish("t", 0, "x"))
 	assert.Len(t, (<-taken).Records, 1)
-	assert.Greater(t, c.board.bell.Load(), bell)
+	assert.Greater(t, c.board.bell.rings.Load(), bell)
 }
 
 func TestSpace_AgreesWithASetOfBytes(t *testing.T) {

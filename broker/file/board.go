@@ -27,19 +27,17 @@ type board struct {
 	anchors [2]atomic.Int64 // the ends in the two copies of the anchor
 	bases   [2]struct{ offset, size, sum, room, start atomic.Int64 }
 
-	synced  atomic.Int64  // position up to which the disk has the calls
-	reaped  atomic.Int64  // when a process last looked for dead ones, in nanoseconds since 1970
-	writer  atomic.Uint64 // the write lock: 0, or a process id in the upper half, a session, and perhaps contended
-	syncs   atomic.Uint32 // odd while a process syncs for all
-	failed  atomic.Uint32 // 1 after a failed sync
-	bell    atomic.Uint32 // counts the times that sleepers were woken
-	sleeper atomic.Uint32 // who sleeps until the next change: 0, a session, or several
+	synced atomic.Int64  // position up to which the disk has the calls
+	reaped atomic.Int64  // when a process last looked for dead ones, in nanoseconds since 1970
+	writer atomic.Uint64 // the write lock: 0, or a process id in the upper half, a session, and perhaps contended
+	syncs  atomic.Uint32 // odd while a process syncs for all
+	failed atomic.Uint32 // 1 after a failed sync
+
+	bell  bell     // for any change
+	bells [64]bell // for rare changes, and for groups
 }
 
-const (
-	contended = 1 << 31 // other processes may wait for the write lock
-	several   = math.MaxUint32
-)
+const contended = 1 << 31 // other processes may wait for the write lock
 
 // position returns the end of the calls, and the base to which it belongs. It needs no lock.
 func (b *board) position() (found base, end int64) {
@@ -83,29 +81,6 @@ func (b *board) writerWord() *atomic.Uint32 {
 		return &halves[0]
 	}
 	return &halves[1]
-}
-
-// listen makes the next change by another connection end a wait for the bell, which it returns.
-func (b *board) listen(session uint32) uint32 {
-	bell := b.bell.Load()
-	if !b.sleeper.CompareAndSwap(0, session) && b.sleeper.Load() != session {
-		b.sleeper.Store(several)
-	}
-	return bell
-}
-
-// ring wakes the other connections that listen.
-func (b *board) ring(session uint32, s system) {
-	if sleeper := b.sleeper.Load(); sleeper != 0 && sleeper != session {
-		b.wake(s)
-	}
-}
-
-// wake wakes all connections that listen.
-func (b *board) wake(s system) {
-	b.sleeper.Store(0)
-	b.bell.Add(1)
-	s.wake(&b.bell, math.MaxInt32)
 }
 
 // isTimeToReap also copes with a clock that was set back.

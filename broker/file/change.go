@@ -44,6 +44,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 		if result, effect = c.view.apply(e); effect == remote.Nothing {
 			return nil
 		}
+		c.rung = append(c.rung, c.view.machine.Rung()...)
 		return c.commit(e, effect)
 	})
 	if err == nil {

@@ -64,6 +64,7 @@ type client struct {
 	wrote    bool     // ever
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
+	rung     []remote.Bell // by the changes since the write lock was taken
 }
 
 // A signal wakes a goroutine, now or when it waits the next time.
@@ -296,7 +297,7 @@ func (c *client) Close(ctx context.Context) {
 		c.checked = time.Time{} // so that leave looks at the file
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
-		_ = guard(func() { c.board.wake(c.system) }) // ends the wait of listen
+		_ = guard(func() { c.board.wakeAll(c.system) }) // ends the wait of listen
 		c.users.Wait()
 		if wrote {
 			c.finish(ctx)

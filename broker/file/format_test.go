@@ -57,11 +57,11 @@ func TestFileFormat_Layout(t *testing.T) {
 func TestFileFormat_Board(t *testing.T) {
 	const rule = "any change but a field at the end needs a new boardVersion"
 	var b board
-	assert.Equal(t, []uintptr{0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 160, 168, 176, 184, 188, 192, 196}, []uintptr{
+	assert.Equal(t, []uintptr{0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 160, 168, 176, 184, 188, 192, 196, 200}, []uintptr{
 		unsafe.Offsetof(b.magic), unsafe.Offsetof(b.version), unsafe.Offsetof(b.token), unsafe.Offsetof(b.id), unsafe.Offsetof(b.inode),
 		unsafe.Offsetof(b.size), unsafe.Offsetof(b.end), unsafe.Offsetof(b.wanted), unsafe.Offsetof(b.anchors), unsafe.Offsetof(b.bases),
 		unsafe.Offsetof(b.synced), unsafe.Offsetof(b.reaped), unsafe.Offsetof(b.writer), unsafe.Offsetof(b.syncs),
-		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.bell), unsafe.Offsetof(b.sleeper)}, rule)
+		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.bell), unsafe.Offsetof(b.bell) + unsafe.Offsetof(b.bell.sleeper), unsafe.Offsetof(b.bells)}, rule)
 	assert.Equal(t, []int64{1, 0x6b636f6c2d6265, 1 << 31, 1<<32 - 1, 0, 1, 8, 1 << 31},
 		[]int64{boardVersion, boardMagic, contended, several, gateLock, backupLock, firstSession, firstToken}, rule)
 }

@@ -107,6 +107,6 @@ func (c *client) unlockWriter(before int64) {
 		c.system.wake(c.board.writerWord(), 1)
 	}
 	if wrote {
-		c.board.ring(c.session, c.system)
+		c.ring()
 	}
 }

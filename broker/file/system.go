@@ -27,8 +27,8 @@ type system interface {
 
 	// wait returns when the word may have changed from this value, or after the limit.
 	wait(word *atomic.Uint32, value uint32, limit time.Duration)
-	// wake ends the waits of count threads.
-	wake(word *atomic.Uint32, count int)
+	// wake ends the waits of count threads, and returns their number, or 0 if the waits poll.
+	wake(word *atomic.Uint32, count int) int
 }
 
 // The numbers of the locks. Those from firstSession up to firstToken are sessions.
@@ -157,4 +157,4 @@ func (*portableSystem) wait(word *atomic.Uint32, value uint32, limit time.Durati
 	}
 }
 
-func (*portableSystem) wake(*atomic.Uint32, int) {}
+func (*portableSystem) wake(*atomic.Uint32, int) int { return 0 }

@@ -91,8 +91,9 @@ func entersyscallblock()
 //go:linkname exitsyscall runtime.exitsyscall
 func exitsyscall()
 
-func (linuxSystem) wake(word *atomic.Uint32, count int) {
-	_, _, _ = unix.Syscall(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWake, uintptr(count))
+func (linuxSystem) wake(word *atomic.Uint32, count int) int {
+	woken, _, _ := unix.Syscall(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWake, uintptr(count))
+	return int(woken)
 }
 
 func (f dataFile) Sync() error {

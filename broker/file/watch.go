@@ -15,15 +15,26 @@ type watch struct {
 	view      *view // to which due belongs
 	due       func() int64
 	when      int64 // the last result of due, until that is 0
+	bell      remote.Bell
 	changed   signal
 }
 
 // watchers are the watches of a connection.
 type watchers struct {
 	all       map[*watch]bool
-	listening bool // a goroutine runs listen
-	news      bool // a watch has changed since listen has looked
-	vain      int  // how often in a row listen was woken at once, and without news
+	listening map[remote.Bell]bool // for which a goroutine runs listen
+	news      bool                 // a watch has changed since listen has looked
+	vain      int                  // how often in a row listen was woken at once, and without news
+}
+
+// has reports whether a watch waits for this bell.
+func (w *watchers) has(which remote.Bell) bool {
+	for watch := range w.all {
+		if watch.bell == which && watch.when != 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (w *watchers) wakeAll() {
@@ -40,6 +51,10 @@ func (c *client) checkWatches() {
 	for w := range c.watchers.all {
 		if w.view != c.view {
 			w.view, w.due = c.view, c.view.machine.Watch(codec.Latest, w.condition)
+			if which := c.view.machine.Bell(codec.Latest, w.condition); which != w.bell {
+				w.bell = which
+				w.changed.raise()
+			}
 		}
 		if when := w.due(); when != w.when && w.when != 0 {
 			w.when, c.watchers.news = when, true
@@ -58,7 +73,7 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 	}()
 	_ = c.attempt(func() error {
 		if c.watchers.all == nil {
-			c.watchers.all = map[*watch]bool{}
+			c.watchers.all, c.watchers.listening = map[*watch]bool{}, map[remote.Bell]bool{}
 		}
 		c.watchers.all[w] = true
 		return c.look()
@@ -92,9 +107,9 @@ func (c *client) timeLeft(w *watch) (time.Duration, error) {
 		return 0, c.failure
 	}
 	left := w.when - time.Now().UnixMilli()
-	if left > 0 && !c.watchers.listening {
-		c.watchers.listening = true
-		c.users.Go(c.listen)
+	if which := w.bell; left > 0 && !c.watchers.listening[which] {
+		c.watchers.listening[which] = true
+		c.users.Go(func() { c.listen(which) })
 	}
 	if w.when == remote.Never {
 		return time.Hour, nil
@@ -110,18 +125,23 @@ func (c *client) look() error {
 	return c.locked(func() error { return c.prepare(time.Now()) })
 }
 
-// listen follows the file while there are watches. If it is woken in vain again and again, it pauses, so that the
+// listen follows the file while watches wait for the bell. If it is woken in vain again and again, it pauses, so that the
 // traffic of others costs this process little. It takes mu.
-func (c *client) listen() {
-	for quick := false; ; {
-		var bell uint32
+func (c *client) listen(which remote.Bell) {
+	place, name := c.board.find(which, c.session)
+	var rings uint32
+	for quick, slept := false, false; ; slept = true {
 		_ = c.attempt(func() error {
-			if bell = c.board.listen(c.session); len(c.watchers.all) == 0 {
+			waits := c.watchers.has(which)
+			if !waits && slept && which > remote.RareChange && place.rings.Load() != rings { // woken in place of a connection that waits
+				c.board.ringOne(which, c.system)
+			}
+			if rings = place.listen(name); !waits {
 				return nil
 			}
 			return c.look()
 		})
-		goOn, vain := c.keepListening(quick)
+		goOn, vain := c.keepListening(which, quick)
 		if !goOn {
 			return
 		}
@@ -129,19 +149,20 @@ func (c *client) listen() {
 			time.Sleep(time.Millisecond)
 		}
 		began := time.Now()
-		guard(func() { c.system.wait(&c.board.bell, bell, checkInterval) })
+		guard(func() { c.system.wait(&place.rings, rings, checkInterval) })
 		quick = time.Since(began) < time.Millisecond/2
 	}
 }
 
 // keepListening takes mu.
-func (c *client) keepListening(quick bool) (goOn bool, vain int) {
+func (c *client) keepListening(which remote.Bell, quick bool) (goOn bool, vain int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	w := &c.watchers
 	if w.vain++; w.news || !quick {
 		w.vain, w.news = 0, false
 	}
-	w.listening = len(w.all) > 0 && c.closing.Err() == nil && c.failure == nil
-	return w.listening, w.vain
+	goOn = w.has(which) && c.closing.Err() == nil && c.failure == nil
+	w.listening[which] = goOn
+	return goOn, w.vain
 }

@@ -18,7 +18,11 @@ type FileMachine interface {
 	// End ends the entry's session. If lost is true, that counts like the end of a lease.
 	End(e Entry, lost bool) Effect
 	// Watch is [Machine.Watch].
-	Watch(level codec.Level, condition []byte) (due func() int64)
+	Watch(level codec.Level, condition []byte) (due func() int64) // Bell returns the bell that rings when the result of Watch may have changed.
+	Bell(level codec.Level, condition []byte) Bell
+	// Rung returns the bells beside [AnyChange] that the last Try or End rings. The next call reuses the slice.
+	Rung() []Bell
+
 	// Stored returns the size of the blocks in use.
 	Stored() int64
 	// Unsaved returns at most how many bytes Save adds to the blocks.
@@ -30,6 +34,16 @@ type FileMachine interface {
 	// state. The machine stays as it was.
 	Save(level codec.Level, to Saver) ([]byte, error)
 }
+
+// A Bell wakes the processes that wait for one kind of change. Each higher value stands for the records of a group,
+// and wakes only one process.
+type Bell uint32
+
+// The bells that wake all their processes.
+const (
+	AnyChange  Bell = iota
+	RareChange      // any change but the publishing, taking and settling of records; it also rings all other bells
+)
 
 // An Entry is a call with everything on which its result depends.
 type Entry struct {

@@ -1,0 +1,89 @@
+package file
+
+import (
+	"math"
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A bell is a place of the board at which connections sleep until a change; see [remote.Bell].
+type bell struct {
+	rings   atomic.Uint32 // counts the times that sleepers were woken
+	sleeper atomic.Uint32 // who sleeps there: 0, one session or group, or several
+}
+
+const several = math.MaxUint32
+
+// find returns the place of a bell, and the name under which the session sleeps there. Groups may share a place.
+func (b *board) find(which remote.Bell, session uint32) (place *bell, name uint32) {
+	switch which {
+	case remote.AnyChange:
+		return &b.bell, session
+	case remote.RareChange:
+		return &b.bells[0], session
+	}
+	return &b.bells[1+int(which)%(len(b.bells)-1)], uint32(which)
+}
+
+// listen makes the next ring end a wait for the value that it returns.
+func (b *bell) listen(name uint32) uint32 {
+	rings := b.rings.Load()
+	if !b.sleeper.CompareAndSwap(0, name) && b.sleeper.Load() != name {
+		b.sleeper.Store(several)
+	}
+	return rings
+}
+
+// wake wakes at most count sleepers, and returns their number if the system tells it.
+func (b *bell) wake(s system, count int) int {
+	b.sleeper.Store(0)
+	b.rings.Add(1)
+	return s.wake(&b.rings, count)
+}
+
+// ring wakes the other connections that listen.
+func (b *bell) ring(session uint32, s system) {
+	if sleeper := b.sleeper.Load(); sleeper != 0 && sleeper != session {
+		b.wake(s, math.MaxInt32)
+	}
+}
+
+// ringOne wakes the connection that has waited longest for a record of the group. If that connection is stopped,
+// the others find the record after checkInterval.
+func (b *board) ringOne(group remote.Bell, s system) {
+	switch place, name := b.find(group, 0); place.sleeper.Load() {
+	case several:
+		place.wake(s, math.MaxInt32)
+	case name:
+		if place.wake(s, 1) > 0 { // others may still sleep
+			place.listen(name)
+		}
+	}
+}
+
+// wakeAll wakes the sleepers of all bells.
+func (b *board) wakeAll(s system) {
+	b.bell.wake(s, math.MaxInt32)
+	b.ringOthers(s)
+}
+
+// ringOthers wakes all sleepers but those of [remote.AnyChange].
+func (b *board) ringOthers(s system) {
+	for i := range b.bells {
+		b.bells[i].ring(0, s)
+	}
+}
+
+// ring wakes the connections for which the changes since the last ring may matter.
+func (c *client) ring() {
+	c.board.bell.ring(c.session, c.system)
+	for _, which := range c.rung {
+		if which == remote.RareChange {
+			c.board.ringOthers(c.system)
+		} else if !c.watchers.has(which) { // otherwise this connection takes the record, and then rings again
+			c.board.ringOne(which, c.system)
+		}
+	}
+	c.rung = c.rung[:0]
+}
