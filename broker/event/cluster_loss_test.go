@@ -263,7 +263,7 @@ func (x *trial) next(m trialMember) {
 		}
 	}
 	due := x.straight.due(&c)
-	var taken Taken
+	var taken nextResult
 	if !x.call(m.session, c, &taken) {
 		return
 	}

@@ -141,7 +141,8 @@ func (t *topicState) findDelayRoom(d *delays, wanted int) (int, error) {
 func (t *topicState) wakeGroups(partition int) {
 	for _, g := range t.groups {
 		if owner := g.owner(partition); owner != nil { // mutation: no sequential case waits for another call
-			owner.wake() // mutation: as above
+			owner.wake()              // mutation: as above
+			g.watched &^= owner.owned // mutation: as above
 		}
 		g.wake(partition)   // mutation: as above
 		g.endIdleWait(true) // mutation: as above

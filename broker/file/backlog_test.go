@@ -15,6 +15,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // Each process has the state in its memory, and each checkpoint writes it.
@@ -146,6 +147,40 @@ func TestAChangeRingsForOtherConnections(t *testing.T) {
 	must(publisher.Publish("t", 0, "x"))
 	assert.Len(t, (<-taken).Records, 1)
 	assert.Greater(t, c.board.bell.rings.Load(), bell)
+}
+
+// The workers sleep at the bell of their group, which wakes one of them, and not at a bell that wakes all.
+func TestARecordByKeyRingsOnlyTheBellOfItsGroup(t *testing.T) {
+	path, handled := tempPath(t), make(chan string)
+	publisher, c := connect(t, path, Options{}, newTuning())
+	must(publisher.Create("t", 1))
+	for range 3 {
+		worker, other := connect(t, path, Options{}, newTuning())
+		service := must(worker.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
+			handled <- r.Payload
+			return nil
+		}, event.ServeOptions{Order: event.ByKey}))
+		defer service.Stop(t.Context())
+		eventually(t, "the worker waits for records and for changes of its group", func() bool {
+			other.mu.Lock()
+			defer other.mu.Unlock()
+			return len(other.watchers.all) == 2 && !other.watchers.has(remote.AnyChange)
+		})
+	}
+	var place *bell
+	eventually(t, "a worker listens", func() bool {
+		for i := 1; i < len(c.board.bells); i++ {
+			if c.board.bells[i].sleeper.Load() != 0 {
+				place = &c.board.bells[i]
+			}
+		}
+		return place != nil
+	})
+	rings, rare := place.rings.Load(), c.board.bells[0].rings.Load()
+	must(publisher.Publish("t", 0, "x"))
+	assert.Equal(t, "x", <-handled)
+	assert.Greater(t, place.rings.Load(), rings)
+	assert.Equal(t, rare, c.board.bells[0].rings.Load())
 }
 
 func TestSpace_AgreesWithASetOfBytes(t *testing.T) {
