@@ -2,6 +2,7 @@ package fuzz
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -45,6 +46,13 @@ func (d drawer) settlements(e *model.Event, p place) []any {
 			settle(i, 1+d.Int64N(e.Deliveries))
 		}
 	}
+	for i, window := range topic.Groups[p.group].Windows {
+		for _, entry := range window {
+			if entry.Holder == p.member && d.oneIn(2) || entry.InFlight() && d.oneIn(10) {
+				settle(i, entry.Delivery)
+			}
+		}
+	}
 	d.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
 	return list
 }
@@ -82,9 +90,13 @@ func (d drawer) memberRules() map[string]any {
 
 // now returns a time after all rests of the group, or sometimes an earlier one. During a hand-over,
 // it is often beside the deadline, and sometimes also without one, when the deadline must have no effect.
+// It is also often beside the time at which a record is due, or its rest in a window ends.
 func (d drawer) now(e *model.Event, p place) int64 {
 	now := d.Int64N(3)
 	if topic := e.Topics[p.topic]; topic != nil && topic.Groups[p.group] != nil {
+		if times := timesOf(topic, topic.Groups[p.group]); len(times) > 0 && d.oneIn(2) {
+			return pick(d, slices.Max(times), pick(d, times...), pick(d, times...)-1)
+		}
 		for _, cursor := range topic.Groups[p.group].Cursors {
 			if isHandedOver(cursor) && !d.oneIn(3) || isNumbered(cursor) && topic.Groups[p.group].HasRules(cursor.Owner) && d.oneIn(4) {
 				cursor.Previous = cursor.Holder()

@@ -23,6 +23,12 @@ const (
 
 	maxBytes                   = "(max_bytes)"
 	refused, refusedForLetters = "record refused", "beside dead letters"
+
+	windows                                      = "(window)"
+	heldBack, letterHeldBack, atCapacity, rested = "held back", "dead letter held back", "at capacity", "taken after a rest"
+
+	delays                 = "(delay)"
+	published, withoutRoom = "published", "due without room"
 )
 
 // situations lists what happens in the model of a system, and no kind of result shows.
@@ -31,6 +37,8 @@ var situations = map[string][]row{"event": {
 	{backoff, []string{atMaxBackoff, jitters}},
 	{reasons, []string{shown, cutOff, invalidUTF8}},
 	{maxBytes, []string{refused, refusedForLetters}},
+	{windows, []string{heldBack, letterHeldBack, atCapacity, rested, holderLeft, sought}},
+	{delays, []string{published, withoutRoom}},
 }}
 
 // watch returns a function that counts the situations of a call, after it has succeeded.
@@ -54,7 +62,8 @@ func (r *Reached) watch(m model.System, call corpus.Call) func() {
 	if groupOf(e, call) == nil {
 		return func() {}
 	}
-	c.before = groupOf(e.Copy().(*model.Event), call)
+	before := e.Copy().(*model.Event)
+	c.before = groupOf(before, call)
 	return func() {
 		if c.after = groupOf(e, call); c.after == nil {
 			return
@@ -62,6 +71,15 @@ func (r *Reached) watch(m model.System, call corpus.Call) func() {
 		for p := range c.after.Cursors {
 			c.countHandOver(c.before.Cursors[p], c.after.Cursors[p])
 			c.countBackoff(c.before.Cursors[p], c.after.Cursors[p])
+		}
+		for p := range c.after.Windows {
+			c.countWindow(c.before.Windows[p], c.after.Windows[p], e.Capacity)
+		}
+		topic := call.Args[0].(string)
+		for p, is := range e.Topics[topic].Partitions {
+			was := before.Topics[topic].Partitions[p]
+			c.count(delays, published, len(is.Delayed) < len(was.Delayed))
+			c.count(delays, withoutRoom, is.Overdue && !was.Overdue)
 		}
 		c.countReasons()
 	}
@@ -109,6 +127,24 @@ func (c change) countHandOver(was, is model.EventCursor) {
 		c.count(handOver, overdue, late > 0)
 	default:
 		c.count(handOver, settled, ended)
+	}
+}
+
+func (c change) countWindow(was, is model.EventWindow, capacity int64) {
+	rests := func(entry model.EventEntry) bool { return entry.Rest > 0 }
+	switch c.Op {
+	case "next_at":
+		fronts := is.Fronts()
+		for i, entry := range is {
+			c.count(windows, letterHeldBack, entry.Again && !slices.Contains(fronts, i))
+		}
+		c.count(windows, heldBack, len(fronts) < len(is))
+		c.count(windows, atCapacity, is.Count(func(entry model.EventEntry) bool { return !entry.Again }) == capacity)
+		c.count(windows, rested, is.Count(rests) < was.Count(rests))
+	case "leave":
+		c.count(windows, holderLeft, is.Count(model.EventEntry.InFlight) < was.Count(model.EventEntry.InFlight))
+	case "seek":
+		c.count(windows, sought, len(is) < len(was))
 	}
 }
 

@@ -47,6 +47,9 @@ func (d drawer) wrong(name string, of surface.Type, value any, k known) any {
 		if of == surface.Filter {
 			return d.drawFilter() // invalid together with a group
 		}
+		if options := value.(map[string]any); options["delay"] != nil && d.oneIn(2) {
+			return d.wrongDelay(options)
+		}
 		return d.wrongOption(of, value.(map[string]any), k)
 	case *surface.Tuple:
 		return d.wrongTuple(of, value.([]any), k)
@@ -138,7 +141,7 @@ var edges = map[string][2]int64{
 	"capacity_per_partition": {1, 1000}, "partition_count": {1, 64}, "max_records": {1, 64},
 	"max_payload": {0, 1 << 20}, "max_bytes": {0, math.MaxInt64 - 1}, "workers": {0, 1024}, "attempt": {1, math.MaxInt32}, "max_attempts": {0, math.MaxInt32},
 	"backoff": {0, 86_400_000}, "max_backoff": {0, 86_400_000}, "hand_over": {0, 86_400_000},
-	"rest": {0, 86_400_000}, "timeout": {0, 86_400_000}, "time": {0, 253_402_300_799_999}, "now": {0, 253_402_300_799_999}, "delivery": {1, math.MaxInt64 - 1}, "deliveries": {1, math.MaxInt64 - 1},
+	"rest": {0, 86_400_000}, "timeout": {0, 86_400_000}, "time": {0, 253_402_300_799_999}, "not_before": {0, 253_402_300_799_999}, "now": {0, 253_402_300_799_999}, "delivery": {1, math.MaxInt64 - 1}, "deliveries": {1, math.MaxInt64 - 1},
 }
 
 // wrongInteger returns an integer that is probably wrong: next to n, just outside the valid
@@ -173,8 +176,19 @@ func (d drawer) wrongStruct(of *surface.Struct, object map[string]any, k known) 
 }
 
 func (d drawer) wrongOption(of *surface.Options, options map[string]any, k known) any {
-	given := slices.DeleteFunc(slices.Clone(of.Fields), func(f surface.Param) bool { return options[f.Name] == nil || !canBeWrong(f) })
+	given := slices.DeleteFunc(slices.Clone(of.Fields), func(f surface.Param) bool {
+		return options[f.Name] == nil || !canBeWrong(f) || f.Name == "delay"
+	})
 	return d.wrongStruct(&surface.Struct{Fields: given}, options, k)
+}
+
+// wrongDelay makes the delay certainly invalid, because the results of a valid one depend on the clock.
+func (d drawer) wrongDelay(options map[string]any) any {
+	options["delay"] = pick[any](d, int64(-1), int64(315_360_000_001), int64(math.MinInt64), int64(math.MaxInt64), wide(0, 64))
+	if d.oneIn(3) {
+		options["delay"], options["not_before"] = int64(1), int64(1)
+	}
+	return options
 }
 
 func (d drawer) wrongTuple(of *surface.Tuple, tuple []any, k known) any {

@@ -111,12 +111,12 @@ func (d *drawer) draw(g generator) corpus.Call {
 	makes := makesTopic(op.Name)
 	values := g.arguments(op, d.topic(makes, g.hasTopic))
 	call := corpus.Call{Op: op.Name}
-	for _, p := range op.Params {
-		value, ok := values[p.Name]
-		if !ok {
+	for i, p := range op.Params {
+		if value, ok := values[p.Name]; ok {
+			call.Args = append(call.Args, value)
+		} else if i < surface.Required(op.Params) {
 			panic(fmt.Sprintf("history: %s has the parameter %s, and nothing draws it", op.Name, p.Name))
 		}
-		call.Args = append(call.Args, value)
 	}
 	return call
 }

@@ -2,6 +2,7 @@ package history
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/model"
 	"github.com/eventbroker/eventbroker/conformance/surface"
@@ -23,6 +24,9 @@ var eventMixes = [][]weight{
 	{{"publish", 4}, {"next_at", 12}, {"join_with", 4}, {"join", 1}, {"leave", 2}, {"redeliver", 1}},                          // members with rules
 	{{"publish", 3}, {"next_at", 10}, {"join_with", 5}, {"leave", 3}, {"ack", 1}, {"retry", 1}, {"describe", 1}},              // hand-overs
 	{{"publish", 4}, {"next_at", 6}, {"settle_with", 6}, {"failures", 2}, {"redeliver", 1}, {"join_with", 2}, {"leave", 1}},   // reasons
+	{{"send", 8}, {"next_at", 12}, {"details", 1}, {"join_with", 1}, {"leave", 1}},                                            // keys and delays
+	{{"send", 6}, {"next_at", 12}, {"details", 1}, {"describe", 1}, {"redeliver", 3}, {"seek", 1}, {"create_group", 1}},       // windows
+	{{"send", 8}, {"next_at", 6}, {"poll", 3}, {"ack", 3}, {"details", 2}},                                                    // delayed records that wait for room
 }
 
 type eventGenerator struct {
@@ -32,6 +36,8 @@ type eventGenerator struct {
 	groups     []string
 	members    []string
 	ruled      bool // all members have rules, so that partitions are handed over
+	byKey      bool // all groups are ordered by key
+	delays     bool // some records are delayed
 }
 
 func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
@@ -41,8 +47,10 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		partitions: pick[int64](d, 1, 1, 2, 3, 4, 12),
 		groups:     pick(d, []string{"g"}, []string{"g", "h"}),
 		members:    []string{"a", "b", "c"}[:1+d.IntN(3)],
-		ruled:      d.draws("join_with") && !d.draws("join"),
+		byKey:      d.draws("details") && !d.draws("poll"),
+		delays:     d.draws("details"),
 	}
+	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey
 	if g.ruled {
 		g.partitions, g.groups, g.members = max(2, g.partitions), []string{"g"}, []string{"a", "b", "c"}
 	}
@@ -52,15 +60,11 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 func (g *eventGenerator) begin(do func(op string, args ...any)) {
 	do("create", "t", g.partitions)
 	for _, group := range g.groups {
-		if g.ruled {
-			do("join_with", "t", group, g.members[0], g.rules())
-		} else {
-			do("join", "t", group, g.members[0])
-		}
+		g.beginGroup(do, "t", group)
 	}
 	if g.limited {
 		do("create", young(1), g.partitions)
-		do("join", young(1), g.groups[0], g.members[0])
+		g.beginGroup(do, young(1), g.groups[0])
 	}
 	for p := range g.partitions {
 		if g.ruled || g.chance(50) {
@@ -71,6 +75,20 @@ func (g *eventGenerator) begin(do func(op string, args ...any)) {
 		do("next_at", "t", g.groups[0], g.members[0], []any{}, int64(64), int64(0))
 	} else if g.chance(50) {
 		do("poll", "t", g.groups[0], g.members[0], int64(64))
+	}
+}
+
+// beginGroup makes a group with the first member. In a group ordered by key, all members take records at once.
+func (g *eventGenerator) beginGroup(do func(op string, args ...any), topic, group string) {
+	switch {
+	case g.byKey:
+		for _, member := range g.members {
+			do("join_with", topic, group, member, g.rules())
+		}
+	case g.ruled && topic == "t":
+		do("join_with", topic, group, g.members[0], g.rules())
+	default:
+		do("join", topic, group, g.members[0])
 	}
 }
 
@@ -95,7 +113,7 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 	if cursors != nil && op.Takes("settlements") && g.chance(95) { // otherwise the call fails
 		member = cmp.Or(pick(g.drawer, cursors[partition].Owner, cursors[partition].Holder()), member)
 	}
-	return map[string]any{
+	values := map[string]any{
 		"topic": topic, "group": group, "member": member, "partition": partition, "offset": offset,
 		"partition_count": g.partitions,
 		"max_records":     pick[int64](g.drawer, 1, 2, 64, 64),
@@ -103,21 +121,29 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		"options":         g.sendOptions(partition),
 		"messages":        g.messages(),
 		"positions":       g.positions(cursors, member, []any{partition, offset}),
-		"settlements":     g.settlements(cursors, member, g.hasRules(topic, group, member)),
+		"settlements":     g.settlements(g.deliveries(topic, group, member), g.hasRules(topic, group, member)),
 		"settlement":      []any{partition, delivery, pick(g.drawer, "reject", "reject", "retry"), int64(0)},
 		"reason":          g.payload(),
 		"now":             g.Int64N(4),
 		"deliveries":      g.recent(),
 		"rules":           g.rules(),
 	}
+	if g.byKey {
+		values[surface.Order] = "key"
+	}
+	return values
 }
 
 // rules returns rules whose times are as short as those of the calls.
 func (g *eventGenerator) rules() map[string]any {
-	return map[string]any{
+	rules := map[string]any{
 		"max_attempts": g.Int64N(4), "backoff": pick[int64](g.drawer, 0, 1, 2, 2), "max_backoff": pick[int64](g.drawer, 0, 2),
 		"jitter": g.chance(70), "hand_over": pick[int64](g.drawer, 0, 1, 1, 2),
 	}
+	if g.byKey {
+		rules[surface.Order] = "key"
+	}
+	return rules
 }
 
 // cursors returns nil if the topic or the group does not exist yet.
@@ -138,9 +164,12 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	if g.chance(30) {
 		options["headers"] = []any{[]any{"h", g.payload()}}
 	}
+	if g.delays && g.chance(40) {
+		options[surface.NotBefore] = 1 + g.Int64N(3) // among the times of next_at, and long ago for poll
+	}
 	if g.chance(30) {
 		options["partition"] = partition
-	} else if g.chance(50) {
+	} else if g.byKey || g.chance(50) {
 		options["key"] = pick(g.drawer, "a", "b", "c")
 	}
 	return options
@@ -171,21 +200,34 @@ func (g *eventGenerator) positions(cursors []model.EventCursor, member string, f
 	return list
 }
 
-// settlements returns settlements for up to two partitions that have a delivery of next_at in
-// flight to the member. The broker may have numbered it differently from the model, so there is a
-// settlement for each recent number.
-func (g *eventGenerator) settlements(cursors []model.EventCursor, member string, hasRules bool) []any {
+// deliveries returns the partitions in which the member has a delivery of next_at.
+func (g *eventGenerator) deliveries(topic, group, member string) (partitions []int) {
+	for p, cursor := range g.cursors(topic, group) {
+		has := cursor.Delivery > 0 && cursor.Holder() == member
+		if group := g.Topics[topic].Groups[group]; group.ByKey() {
+			has = slices.ContainsFunc(group.Windows[p], func(entry model.EventEntry) bool { return entry.Holder == member })
+		}
+		if has {
+			partitions = append(partitions, p)
+		}
+	}
+	return partitions
+}
+
+// settlements returns settlements for up to two of the partitions. The broker may have numbered
+// the deliveries differently from the model, so there is a settlement for each recent number.
+func (g *eventGenerator) settlements(partitions []int, hasRules bool) []any {
 	list := []any{}
-	for _, p := range g.Perm(len(cursors)) {
-		if cursors[p].Delivery == 0 || cursors[p].Holder() != member || len(list) > 8 {
-			continue
+	for _, i := range g.Perm(len(partitions)) {
+		if len(list) > 8 {
+			break
 		}
 		outcome, rest := pick(g.drawer, "ack", "ack", "retry", "reject", "reject", "release"), pick[int64](g.drawer, 0, 0, 1)
 		if hasRules && g.chance(60) {
 			outcome, rest = "fail", 0
 		}
 		for _, number := range g.recent() {
-			list = append(list, []any{int64(p), number, outcome, rest})
+			list = append(list, []any{int64(partitions[i]), number, outcome, rest})
 		}
 	}
 	return list

@@ -10,6 +10,7 @@ package history
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
@@ -77,7 +78,8 @@ func (s Script) For(features []string) Script {
 	for i, calls := range lists {
 		var possible []corpus.Call
 		for _, call := range calls {
-			switch op, _ := system.Find(call.Op); {
+			op, _ := system.Find(call.Op)
+			switch call = withoutOptions(op, call, features); {
 			case settlesWithFail(call) && !slices.Contains(features, surface.JoinWith): // dropped
 			case op.Feature == "" || slices.Contains(features, op.Feature):
 				possible = append(possible, call)
@@ -91,6 +93,28 @@ func (s Script) For(features []string) Script {
 	}
 	s.Before, s.Threads = lists[0], lists[1:]
 	return s
+}
+
+// withoutOptions removes the options and the last argument of a call if they need other features.
+func withoutOptions(op surface.Operation, call corpus.Call, features []string) corpus.Call {
+	lacks := func(p surface.Param) bool { return p.IsFeature() && !slices.Contains(features, p.Name) }
+	var args []any
+	for i, p := range op.Given(call.Args) {
+		arg := call.Args[i]
+		if options, is := p.Type.(*surface.Options); is {
+			given := maps.Clone(arg.(map[string]any))
+			for _, option := range options.Fields {
+				if lacks(option) {
+					delete(given, option.Name)
+				}
+			}
+			arg = given
+		}
+		if !lacks(p) {
+			args = append(args, arg)
+		}
+	}
+	return corpus.Call{Op: call.Op, Args: args}
 }
 
 func settlesWithFail(call corpus.Call) bool {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/model"
@@ -15,6 +16,7 @@ type place struct {
 	topic  string
 	reader string // a group, subscription or member; "" for the log of the topic
 	part   int    // a partition, whole or deadLetters
+	detail string // a key in the partition's window, or its delayed records; otherwise ""
 }
 
 const (
@@ -23,7 +25,7 @@ const (
 )
 
 func comparePlaces(a, b place) int {
-	return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.reader, b.reader), cmp.Compare(a.part, b.part))
+	return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.reader, b.reader), cmp.Compare(a.part, b.part), cmp.Compare(a.detail, b.detail))
 }
 
 func (p place) String() string {
@@ -31,7 +33,7 @@ func (p place) String() string {
 	if p.part == deadLetters {
 		return name + " dead"
 	}
-	return name + when(p.part != whole, "/%d", p.part)
+	return name + when(p.part != whole, "/%d", p.part) + when(p.detail != "", " %s", p.detail)
 }
 
 // event sets a lane for each partition of each group, coloured by its owner.
@@ -42,10 +44,18 @@ func (r *recorder) event(m *model.Event) {
 	for name, topic := range m.Topics {
 		for p, partition := range topic.Partitions {
 			retained := int64(len(partition.Retained))
-			r.log(place{name, "", p}, partition.Next-retained, partition.Next, retained == m.Capacity || retained > 0 && m.IsFull())
+			r.log(place{name, "", p, ""}, partition.Next-retained, partition.Next, retained == m.Capacity || retained > 0 && m.IsFull())
+			if len(partition.Delayed) > 0 {
+				due := func(d model.EventDelayed) string { return fmt.Sprint(d.Due) }
+				r.set(place{name, "", p, "delayed"}, Cell{Text: "due at " + list(partition.Delayed, due) + when(partition.Overdue, ", no room")})
+			}
 		}
 		for group, g := range topic.Groups {
 			for p, c := range g.Cursors {
+				if g.ByKey() {
+					r.window(name, group, p, g.Windows[p], c.Committed)
+					continue
+				}
 				text := position(c.Committed, c.Attempts)
 				if c.InFlight == model.LetterInFlight {
 					text = "▶ dead letter"
@@ -54,24 +64,53 @@ func (r *recorder) event(m *model.Event) {
 				}
 				text += when(c.Previous != "", " with %s", c.Previous)
 				text = when(c.Owner != "", "%s: ", c.Owner) + text + when(c.Rest > 0 && c.InFlight == model.NoDelivery, ", rests until %d", c.Rest)
-				r.set(place{name, group, p}, Cell{c.Owner, text, c.InFlight != model.NoDelivery})
+				r.set(place{name, group, p, ""}, Cell{c.Owner, text, c.InFlight != model.NoDelivery})
 			}
 			r.letters(name, group, list(g.DeadLetters, offset), list(g.Again, offset))
 		}
 	}
 }
 
+// window sets the lane of a partition of a group ordered by key, and a lane for each key in its window.
+// A key is coloured by the member that has its record in flight.
+func (r *recorder) window(topic, group string, p int, window model.EventWindow, next int64) {
+	r.set(place{topic, group, p, ""}, Cell{Text: fmt.Sprint("reads #", next)})
+	byKey := map[string][]model.EventEntry{}
+	for _, entry := range window {
+		key := "no key"
+		if entry.Key != "" {
+			key = "key " + Clip(wire.Format(entry.Key))
+		}
+		byKey[key] = append(byKey[key], entry)
+	}
+	for key, entries := range byKey {
+		cell := Cell{Text: list(entries, entryText)}
+		if i := slices.IndexFunc(entries, model.EventEntry.InFlight); i >= 0 {
+			cell.Owner, cell.InFlight = entries[i].Holder, true
+		}
+		r.set(place{topic, group, p, key}, cell)
+	}
+}
+
+func entryText(e model.EventEntry) string {
+	text := fmt.Sprint("#", e.Offset) + when(e.Attempts > 0, " failed %d×", e.Attempts) + when(e.Rest > 0, " rests until %d", e.Rest)
+	if e.InFlight() {
+		text = e.Holder + ": " + delivery(e.Offset, e.Attempts+1)
+	}
+	return text + when(e.Again, " again")
+}
+
 // message sets a lane for each group.
 func (r *recorder) message(m *model.Message) {
 	offset := func(l model.MessageDeadLetter) string { return fmt.Sprint("#", l.Offset) }
 	for name, topic := range m.Topics {
-		r.log(place{name, "", whole}, 0, int64(len(topic.Log)), false)
+		r.log(place{name, "", whole, ""}, 0, int64(len(topic.Log)), false)
 		for group, g := range topic.Groups {
 			text := position(g.Offset, g.Attempts)
 			if g.InFlight {
 				text = delivery(g.Offset, g.Attempts)
 			}
-			r.set(place{name, group, whole}, Cell{group, text, g.InFlight})
+			r.set(place{name, group, whole, ""}, Cell{group, text, g.InFlight})
 			r.letters(name, group, list(g.DeadLetters, offset), "")
 		}
 	}
@@ -83,7 +122,7 @@ func (r *recorder) pubsub(m *model.PubSub, handled map[place]int) {
 	offset := func(l *model.PubSubLetter) string { return fmt.Sprint("#", l.Offset) }
 	received := func(call any) string { return delivery(call.([]any)[0].(int64), call.([]any)[2].(int64)) }
 	for _, topic := range m.Topics {
-		r.log(place{topic.Name, "", whole}, m.Rules.Earliest(topic), topic.End(), false)
+		r.log(place{topic.Name, "", whole, ""}, m.Rules.Earliest(topic), topic.End(), false)
 		cells := map[string]Cell{}    // by subscription
 		failed := map[string]string{} // by subscription
 		groups := map[*model.PubSubCursor]string{}
@@ -100,12 +139,12 @@ func (r *recorder) pubsub(m *model.PubSub, handled map[place]int) {
 			r.letters(topic.Name, s.Name, list(c.Parked, offset), list(c.Again, offset))
 		}
 		for name, calls := range topic.Calls {
-			if calls = calls[handled[place{topic.Name, name, whole}]:]; len(calls) > 0 {
+			if calls = calls[handled[place{topic.Name, name, whole, ""}]:]; len(calls) > 0 {
 				cells[name] = Cell{name, list(calls, received) + failed[name], true}
 			}
 		}
 		for name, cell := range cells {
-			r.set(place{topic.Name, name, whole}, cell)
+			r.set(place{topic.Name, name, whole, ""}, cell)
 		}
 	}
 }
@@ -116,7 +155,7 @@ func countHandled(m model.System) map[place]int {
 	if pubsub, is := m.(*model.PubSub); is {
 		for _, topic := range pubsub.Topics {
 			for name, calls := range topic.Calls {
-				counts[place{topic.Name, name, whole}] = len(calls)
+				counts[place{topic.Name, name, whole, ""}] = len(calls)
 			}
 		}
 	}
@@ -128,10 +167,10 @@ func (r *recorder) assignment(members map[string]any) {
 	for id, value := range members {
 		member, topics := wire.Format(id), value.(map[string]any)
 		if len(topics) == 0 {
-			r.set(place{"", member, whole}, Cell{Text: "no partitions"})
+			r.set(place{"", member, whole, ""}, Cell{Text: "no partitions"})
 		}
 		for topic, partitions := range topics {
-			r.set(place{wire.Format(topic), member, whole}, Cell{Owner: member, Text: "partitions [" + list(partitions.([]any), wire.Format) + "]"})
+			r.set(place{wire.Format(topic), member, whole, ""}, Cell{Owner: member, Text: "partitions [" + list(partitions.([]any), wire.Format) + "]"})
 		}
 	}
 }
@@ -150,7 +189,7 @@ func (r *recorder) log(lane place, first, next int64, full bool) {
 // letters sets the lane of dead letters, if there are any.
 func (r *recorder) letters(topic, reader, dead, again string) {
 	if text := when(dead != "", "; dead %s", dead) + when(again != "", "; again %s", again); text != "" {
-		r.set(place{topic, reader, deadLetters}, Cell{Text: strings.TrimPrefix(text, "; ")})
+		r.set(place{topic, reader, deadLetters, ""}, Cell{Text: strings.TrimPrefix(text, "; ")})
 	}
 }
 

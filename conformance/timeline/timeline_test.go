@@ -59,6 +59,25 @@ c · t [1] partitions [5, 6]`,
 	}
 }
 
+func TestOfCase_LanesOfKeysAndDelayedRecords(t *testing.T) {
+	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
+	send := func(key string, notBefore int64) corpus.Step {
+		return step("send", "t", "x", map[string]any{"time": int64(0), "key": key, "not_before": notBefore})
+	}
+	c := corpus.Case{System: "event", New: []any{int64(9)}, Steps: []corpus.Step{
+		step("create", "t", int64(1)), step("join_with", "t", "g", "m", map[string]any{"order": "key"}),
+		send("a", 0), send("a", 0), send("", 5),
+		step("next_at", "t", "g", "m", []any{}, int64(9), int64(4)),
+		step("next_at", "t", "g", "m", []any{[]any{int64(0), int64(1), "retry", int64(2)}}, int64(9), int64(5)),
+	}}
+	assert.Equal(t, `
+log · t/0 [3] holds #0 [4] holds #0–1 [6] empty
+log · t/0 delayed [5] due at 5
+g · t/0 [2] reads #0 [6] reads #2 [7] reads #3
+g · t/0 key a [6] m: ▶#0, #1 [7] #0 failed 1× rests until 7, #1
+g · t/0 no key [7] m: ▶#2`, lanes(timeline.OfCase(&c, timeline.All)))
+}
+
 func TestOfCase_EndlessHandler(t *testing.T) {
 	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
 	rules := []any{map[string]any{"do": []any{[]any{"publish", "t", "x"}}}}
