@@ -48,6 +48,12 @@ async def by_loop(broker: EventBroker, work: Callable[[], object]) -> None:
             work()
 
 
+async def by_batches(broker: EventBroker, work: Callable[[], object]) -> None:
+    async with broker.consume("t", "g", timeout=0) as records:
+        async for _ in records.batches(1):
+            work()
+
+
 async def by_anext(broker: EventBroker, work: Callable[[], object]) -> None:
     consumer, records = broker.topic("t").join("g", "m"), list[Any]()
     while records := (await consumer.anext(records, timeout=0)).records:
@@ -72,7 +78,9 @@ async def by_atopics(broker: EventBroker, work: Callable[[], object]) -> None:
         work()
 
 
-@pytest.mark.parametrize("repeat", [by_aserve, by_loop, by_anext, by_asend, by_apoll, by_atopics])
+@pytest.mark.parametrize(
+    "repeat", [by_aserve, by_loop, by_batches, by_anext, by_asend, by_apoll, by_atopics]
+)
 def test_other_tasks_get_their_turns(repeat: Any) -> None:
     """A busy machine only makes the rows shorter, because each step takes at least 1 ms."""
     steps = []

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from eventbroker import (
+    DELAYED,
     ClosedError,
     DamagedError,
     DiskFullError,
@@ -88,6 +89,7 @@ def test_version_and_limits() -> None:
     assert value("EB_EVENT_MAX_RECORDS") == _buffer.MAX_RECORDS
     assert value("EB_EVENT_DEFAULT_PAYLOAD") == _broker.DEFAULT_PAYLOAD
     assert value("EB_EVENT_MAX_PAYLOAD") == _broker.MAX_PAYLOAD
+    assert value("EB_EVENT_DELAYED") == DELAYED
     assert value("EB_EVENT_MIN_ATTRIBUTES") == _topic.MIN_ATTRIBUTES
     assert value("EB_PUBSUB_DEFAULT_PAYLOAD") == _broker.DEFAULT_PAYLOAD
     assert value("EB_PUBSUB_MAX_PAYLOAD") == _broker.MAX_PAYLOAD
@@ -99,13 +101,14 @@ def test_version_and_limits() -> None:
 def test_choices() -> None:
     for choices in (_pubsub._DISPATCHERS, _pubsub._POLICIES):
         assert [value(f"EB_PUBSUB_{name.upper()}") for name in choices] == [*range(len(choices))]
+    assert [value(f"EB_EVENT_BY_{name.upper()}") for name in _member.ORDERS] == [0, 1]
     outcomes = (_handlers.CONFIRMED, _handlers.FAILED, _handlers.FILTERED)
     names = ("CONFIRMED", "FAILED", "FILTERED")
     assert tuple(value(f"EB_PUBSUB_{name}") for name in names) == outcomes
 
 
 def test_the_numbers_of_services() -> None:
-    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD", "DELIVERY"]
+    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD", "DELIVERY", "ORDERS"]
     others += [*dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)]
     for module in (_member, _base_service):
         for name in filter(str.isupper, vars(module)):

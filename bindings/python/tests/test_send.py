@@ -15,7 +15,16 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually
 
-from eventbroker import ClosedError, ConsumerRecord, EventBroker, FullError, Position, _abi, _wait
+from eventbroker import (
+    DELAYED,
+    ClosedError,
+    ConsumerRecord,
+    EventBroker,
+    FullError,
+    Position,
+    _abi,
+    _wait,
+)
 
 if TYPE_CHECKING:
     import subprocess
@@ -99,6 +108,8 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str]] = [
     ({"time": "1"}, TypeError, "time: must be float, not str"),
     ({"time": -1}, ValueError, "time: -1 is outside 0 through"),
     ({"time": 2**60}, ValueError, "time: 1152921504606846976 is outside"),
+    ({"delay": "1"}, TypeError, "delay: must be float, not str"),
+    ({"not_before": True}, TypeError, "not_before: must be float, not bool"),
     ({"partition": -1}, ValueError, "partition: -1 is negative"),
     ({"partition": 2}, ValueError, "partition: 2 is outside 0 through 1"),
     ({"partition": True}, TypeError, "partition: must be int, not bool"),
@@ -121,6 +132,13 @@ def test_a_call_with_a_wrong_argument_publishes_nothing(
             call()
         assert str(raised.value).startswith(f"invalid argument: {said}")
     assert [partition.next for partition in broker.describe("t").partitions] == [0, 0]
+
+
+def test_a_due_time_is_rounded_up(broker: EventBroker) -> None:
+    assert broker.details("t").next_due is None
+    broker.send("t", "x", not_before=4_000_000_000.0002)
+    assert broker.details("t").next_due == 4_000_000_000.001
+    assert broker.send("t", "x", delay=1e-9).offset == DELAYED
 
 
 # Waiting for room

@@ -15,7 +15,7 @@ import payload
 from forms import ASYNC, AsyncFunction, result_of
 from threads import attempt
 
-from eventbroker import EventBroker, HeldRecord, Records, _worker
+from eventbroker import Batch, EventBroker, HeldRecord, Records, _worker
 
 Step = list[Any]
 Rule = dict[str, Any]
@@ -65,9 +65,11 @@ class Case:
 class Steps:
     """Makes the steps of a case, or those of a handler or callback. Each operation is a method."""
 
-    def __init__(self, case: Case, record: HeldRecord | None = None, given: Any = None) -> None:
-        """The record and the other argument are those of the handler or callback."""
-        self._case, self._record, self._given = case, record, given
+    def __init__(
+        self, case: Case, record: HeldRecord | None = None, given: Any = None, batch: Any = None
+    ) -> None:
+        """The record, the other argument and the batch are those of the handler or callback."""
+        self._case, self._record, self._given, self._batch = case, record, given, batch
         self._is_cancelled = False
 
     async def __call__(self, operation: str, *arguments: Any) -> Any:
@@ -88,16 +90,20 @@ class Steps:
     async def consume(
         self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()
     ) -> Any:
-        body = self._make_handler(name, rules)
-        loop = self._case.broker.consume(topic, group, **to_options(given))
+        body, options = self._make_handler(name, rules), to_options(given)
+        size, wait = options.pop("batches", (None, None))
+        loop = self._case.broker.consume(topic, group, **options)
         try:
             async with forms.adapt(loop) as records:
                 self._case.loops[name] = records
                 if self._case.ending:
                     records.stop()
-                async for record in forms.adapt(records):
-                    if await body(record) == "break":
-                        break
+                items = records if size is None else records.batches(size, to_seconds(wait))
+                async for item in forms.adapt(items):
+                    batch = item if isinstance(item, Batch) else None
+                    for record in batch or [item]:
+                        if await body(record, batch) == "break":
+                            return None
         except RuleError as error:
             return str(error)
         return None
@@ -191,6 +197,13 @@ class Steps:
         arguments += [] if reason is None else [reason]
         return await forms.invoke(self._record, outcome, *arguments)
 
+    async def batch(self) -> list[Any]:
+        return [payload.decode(record.payload) for record in self._batch]
+
+    async def settle_batch(self, outcome: str, reason: str | None = None) -> None:
+        arguments = [] if outcome == "ack" or reason is None else [reason]
+        await forms.invoke(self._batch, outcome, *arguments)
+
     async def revoked(self) -> Any:
         return self._record and (await self._record.arevoked() if ASYNC else self._record.revoked)
 
@@ -225,7 +238,7 @@ class Steps:
         """Return a handler that follows the first rule that matches the record."""
         case, left = self._case, [rule.get("times", float("inf")) for rule in rules]
 
-        async def handle(record: HeldRecord) -> Any:
+        async def handle(record: HeldRecord, batch: Batch | None = None) -> Any:
             value, chosen = payload.decode(record.payload), {}
             with case.lock:
                 case.calls[name].append([record.partition, record.offset, value, record.attempt])
@@ -234,7 +247,9 @@ class Steps:
                         left[i] -= 1
                         chosen = rule
                         break
-            return await Steps(case, record)._follow(chosen, f"{value}#{record.attempt}")
+            return await Steps(case, record, batch=batch)._follow(
+                chosen, f"{value}#{record.attempt}"
+            )
 
         return handle
 

@@ -46,7 +46,10 @@ if TYPE_CHECKING:
 
 # ruff: noqa: F405
 __all__ = [
+    "DELAYED",
     "AsyncService",
+    "Batch",
+    "Batches",
     "BrokerRecord",
     "ClosedError",
     "Consumer",
@@ -60,6 +63,7 @@ __all__ = [
     "ForkedError",
     "FullError",
     "GroupDescription",
+    "GroupDetails",
     "GroupPartition",
     "HeldRecord",
     "InUseError",
@@ -80,12 +84,16 @@ __all__ = [
     "TimedOutError",
     "Topic",
     "TopicDescription",
+    "TopicDetails",
     "UnknownOutcomeError",
     "UnreachableError",
     "accelerated",
     "assign",
 ]
 __version__ = "0.2.0"
+
+DELAYED = -2
+"""The offset that EventBroker.send returns for a delayed record."""
 
 
 def _name_classes(names: dict[str, object]) -> None:

@@ -2,6 +2,7 @@
 
 from . import _exit  # noqa: F401 - importing _exit registers it
 from ._async_service import AsyncService
+from ._batches import Batch
 from ._consumer_record import ConsumerRecord, Failure, Rebalance, Settlement, Taken
 from ._deprecated import Letter
 from ._description import (
@@ -10,6 +11,7 @@ from ._description import (
     PartitionDescription,
     TopicDescription,
 )
+from ._details import GroupDetails, TopicDetails
 from ._event_broker import EventBroker
 from ._handlers import Message
 from ._held_record import HeldRecord
@@ -17,13 +19,15 @@ from ._message_broker import Delivery, MessageBroker
 from ._payload import Payload  # typing.get_type_hints looks for it in the package
 from ._pubsub import PubSub, Status
 from ._record import BrokerRecord, DeadLetter
-from ._records import Records
+from ._records import Batches, Records
 from ._send import Position
 from ._service import Service
 from ._topic import Consumer, Topic
 
 __all__ = [
     "AsyncService",
+    "Batch",
+    "Batches",
     "BrokerRecord",
     "Consumer",
     "ConsumerRecord",
@@ -32,6 +36,7 @@ __all__ = [
     "EventBroker",
     "Failure",
     "GroupDescription",
+    "GroupDetails",
     "GroupPartition",
     "HeldRecord",
     "Letter",
@@ -49,4 +54,5 @@ __all__ = [
     "Taken",
     "Topic",
     "TopicDescription",
+    "TopicDetails",
 ]

@@ -32,12 +32,13 @@ from ._buffer import (
     read_records,
 )
 from ._description import read_description, read_names
+from ._details import read_details
 from ._errand import arun, call, needs_helper, run
 from ._ffi import CONNECTED, TIMED_OUT, Options, Rules, check
 from ._file import encode_file_options, encode_file_path
 from ._lazy import find_running_loop
 from ._log import report_unhandled
-from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_rules, to_flags
+from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_order, encode_rules, to_flags
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
@@ -57,7 +58,9 @@ if TYPE_CHECKING:
     from ._broker import ConnectOptions
     from ._consumer_record import ConsumerRecord, Failure, Settlement
     from ._description import TopicDescription
+    from ._details import TopicDetails
     from ._file import FileOptions, FilePath
+    from ._member import Order
     from ._send import Headers
     from ._topic import Child
 
@@ -439,21 +442,30 @@ class EventBroker(Broker[Payload]):
         t = encode("topic", name)
         return Topic._of(self, t.decode(), _abi.event_topic, handle, t, len(t))
 
-    def create_group(self, topic: str, group: str) -> bool:
+    def create_group(self, topic: str, group: str, order: Order = "partition") -> bool:
         """Create a consumer group without members, so that the topic keeps its records for it.
 
         Call it before you send. A group that starts later misses the records that all other groups
         have acknowledged.
 
+        Args:
+            topic: the name of the topic.
+            group: the name of the group.
+            order: which records the group handles one after the other: those of a "partition", or
+                only those with the same "key". By key, a record that is slow or fails holds back
+                only its key, and any member takes any record; poll then returns nothing. The call
+                that creates a group fixes its order, and each new member must name the same.
+
         Returns:
             True, or False if the group exists; then nothing changes.
 
         Raises:
-            ValueError: the topic does not exist, or a name is malformed.
+            ValueError: the topic does not exist, a name is malformed, or the group has another
+                order.
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        return call(_abi.event_create_group, *self._encode(topic, group)) == 1
+        return call(_abi.event_create_group, *self._encode(topic, group), encode_order(order)) == 1
 
     def join(self, topic: str, group: str, member: str) -> list[int]:
         """Add a member to a consumer group and return the partitions that it now owns.
@@ -487,6 +499,7 @@ class EventBroker(Broker[Payload]):
         max_backoff: float = 0,
         jitter: bool = False,
         hand_over: float = 0,
+        order: Order = "partition",
     ) -> list[int]:
         """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
 
@@ -503,15 +516,17 @@ class EventBroker(Broker[Payload]):
             jitter: see consume.
             hand_over: for how many seconds after its beginning a delivery may hold up a new owner,
                 up to 86,400. 0 means 300.
+            order: see create_group. By key, partitions have no owners, so the result is empty.
 
         Raises:
-            ValueError: the topic does not exist, a name is malformed, a rule is out of range, or
-                the member is already in the group.
+            ValueError: the topic does not exist, a name is malformed, a rule is out of range, the
+                group has another order, or the member is already in the group.
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
         names, owned = self._encode(topic, group, member), c_uint64()
-        rules = Rules(sizeof(Rules), **encode_rules(max_attempts, backoff, max_backoff, jitter))
+        shared = encode_rules(max_attempts, backoff, max_backoff, jitter, order)
+        rules = Rules(sizeof(Rules), **shared)
         rules.hand_over_ms = to_milliseconds("hand_over", hand_over)
         call(_abi.event_join_with, *names, byref(rules), byref(owned))
         return to_partitions(owned.value)
@@ -594,6 +609,8 @@ class EventBroker(Broker[Payload]):
         time: float | None = None,
         partition: int | None = None,
         timeout: float | None = 0,
+        delay: float | None = None,
+        not_before: float | None = None,
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
 
@@ -621,7 +638,11 @@ class EventBroker(Broker[Payload]):
             time: the time of the record, in seconds since 1970. The default is time.time().
             partition: the partition, if the key should not decide.
             timeout: how many seconds to wait for room if the partition is full, up to 86,400.
-                None means without limit.
+                None means without limit. A delayed record never waits for room.
+            delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
+                holds back no other record, and has no offset: the position has the offset DELAYED.
+                None or 0 means no delay.
+            not_before: the same with a time, in seconds since 1970. Pass at most one of the two.
 
         Raises:
             FullError: there is no room. The message says which group is behind.
@@ -630,7 +651,8 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        return self._sending(topic, payload, key, headers, time, partition).send(timeout)
+        record = (topic, payload, key, headers, time, partition, delay, not_before)
+        return self._sending(*record).send(timeout)
 
     async def asend(
         self,
@@ -642,6 +664,8 @@ class EventBroker(Broker[Payload]):
         time: float | None = None,
         partition: int | None = None,
         timeout: float | None = 0,
+        delay: float | None = None,
+        not_before: float | None = None,
     ) -> Position:
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
@@ -651,9 +675,12 @@ class EventBroker(Broker[Payload]):
         turn = here.turn
         if monotonic() > turn.end or turn.callers:
             await turn.before_call()
-        if position := self._try_send(topic, payload, key, headers, partition, timeout, time):
+        if (time is None and delay is None and not_before is None) and (
+            position := self._try_send(topic, payload, key, headers, partition, timeout)
+        ):
             return position
-        return await self._sending(topic, payload, key, headers, time, partition).asend(timeout)
+        record = (topic, payload, key, headers, time, partition, delay, not_before)
+        return await self._sending(*record).asend(timeout)
 
     def _try_send(self, *_: object) -> Position | None:
         """Publish a usual record if there is room, or return None. Only the accelerator does it."""
@@ -967,6 +994,7 @@ class EventBroker(Broker[Payload]):
         max_backoff: float = 0,
         jitter: bool = False,
         handler_timeout: float | None = None,
+        order: Order = "partition",
     ) -> Records[Payload]:
         """Return a loop over the records of a topic, which waits for new ones.
 
@@ -996,6 +1024,8 @@ class EventBroker(Broker[Payload]):
         Several threads or tasks can loop over the same records. If one of them does not finish
         a record, that was a failed attempt, unless its task is being cancelled.
 
+        To handle several records at once, loop over records.batches(size).
+
         Args:
             topic: name of the topic.
             group: name of the consumer group. If it does not exist, it starts at the earliest
@@ -1012,14 +1042,15 @@ class EventBroker(Broker[Payload]):
             handler_timeout: how many seconds the body may take for a record, from 0.001 through
                 86,400. After that, the attempt has failed and the record is revoked, but the body
                 is neither interrupted nor cancelled. None or 0 means no limit.
+            order: "partition" or "key"; see create_group.
 
         Raises:
-            ValueError: the topic does not exist, a name is malformed, or an option is out of
-                range.
+            ValueError: the topic does not exist, a name is malformed, an option is out of range, or
+                the group has another order.
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        rules = (max_attempts, backoff, max_backoff, jitter)
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(self, topic, group, member, rules, handler_timeout)
         return Records(joining, check_timeout(timeout))
 
@@ -1039,6 +1070,7 @@ class EventBroker(Broker[Payload]):
         max_backoff: float = 0,
         jitter: bool = False,
         handler_timeout: float | None = None,
+        order: Order = "partition",
     ) -> Service[Payload]:
         """Call a handler with each record of a topic, on background threads.
 
@@ -1049,8 +1081,8 @@ class EventBroker(Broker[Payload]):
         context variables that the caller of serve had.
 
         The workers share the partitions of the member. A partition delivers one record at a
-        time, so create more partitions than workers. When a partition moves to another service or
-        loop, the running handler finishes, and the new owner waits for it.
+        time, so create more partitions than workers, or pass order="key". When a partition moves to
+        another service or loop, the running handler finishes, and the new owner waits for it.
 
         Args:
             topic: name of the topic.
@@ -1063,7 +1095,7 @@ class EventBroker(Broker[Payload]):
             max_attempts: see consume.
             backoff: see consume.
             on_assigned: function that is called with a list of partitions when the member has
-                got them, on a thread of the service.
+                got them, on a thread of the service. Not with order="key".
             on_revoked: the same when it has lost them, also at the end of the service.
             on_error: function that gets the record and the BaseException of a failed handler, in
                 place of the log. It may settle the record, which otherwise counts a failed attempt.
@@ -1073,10 +1105,11 @@ class EventBroker(Broker[Payload]):
                 that, the attempt has failed, and another worker takes its place. An async handler
                 is cancelled; any other runs on, and can ask record.revoked. The service fails if
                 workers + 64 such handlers are still running. None or 0 means no limit.
+            order: "partition" or "key"; see create_group.
 
         Raises:
-            ValueError: the topic does not exist, a name is malformed, or an option is out of
-                range.
+            ValueError: the topic does not exist, a name is malformed, an option is out of range, or
+                the group has another order.
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
             RuntimeError: the threads cannot be started.
@@ -1085,7 +1118,7 @@ class EventBroker(Broker[Payload]):
         if find_running_loop() and not _coroutines.inside.get() and any(map(is_async, functions)):
             warnings.warn(_FOREIGN_LOOP, RuntimeWarning, stacklevel=2)
         flags = to_flags(on_assigned, on_revoked, on_error) | WAIT_FOR_OTHERS | FORGET_LATE
-        rules = (max_attempts, backoff, max_backoff, jitter)
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
         return Service(joining, handler, workers, on_assigned, on_revoked, on_error)
 
@@ -1105,6 +1138,7 @@ class EventBroker(Broker[Payload]):
         max_backoff: float = 0,
         jitter: bool = False,
         handler_timeout: float | None = None,
+        order: Order = "partition",
     ) -> AsyncService[Payload]:
         """Call an async handler with each record of a topic, in tasks of the running event loop.
 
@@ -1120,7 +1154,7 @@ class EventBroker(Broker[Payload]):
         when handler_timeout or the timeout of stop takes its record away.
         """
         flags = to_flags(on_assigned, on_revoked, on_error)
-        rules = (max_attempts, backoff, max_backoff, jitter)
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
         return AsyncService(joining, handler, workers, on_assigned, on_revoked, on_error)
 
@@ -1143,6 +1177,24 @@ class EventBroker(Broker[Payload]):
         """Return the state of a topic and its groups at one instant. Raises like groups()."""
         frame = call_with_buffer(_abi.event_describe, self._encode(topic), read_bytes)
         return read_description(frame)
+
+    def details(self, topic: str) -> TopicDetails:
+        """Return what describe does not show, at one instant. Raises like groups().
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.create_group("orders", "billing", order="key")
+        ...     broker.send("orders", "remind", not_before=4_000_000_000)
+        ...     details = broker.details("orders")
+        True
+        True
+        Position(partition=0, offset=-2)
+        >>> details.delayed, details.next_due
+        (1, 4000000000.0)
+        >>> details.groups
+        [GroupDetails(name='billing', order='key', in_flight=0, retrying=0, held_back=0)]
+        """
+        return read_details(call_with_buffer(_abi.event_details, self._encode(topic), read_bytes))
 
     def backup(self, path: FilePath) -> None:
         """Write the state of a broker in a file to another file, which open can open.
@@ -1196,6 +1248,7 @@ class EventBroker(Broker[Payload]):
     atopics = awaitable(topics)
     agroups = awaitable(groups)
     adescribe = awaitable(describe)
+    adetails = awaitable(details)
     abackup = awaitable(backup)
 
     def _encode(self, *names: str) -> tuple[Any, ...]:

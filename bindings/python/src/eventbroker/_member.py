@@ -7,11 +7,11 @@ import time
 from contextlib import suppress
 from ctypes import byref, c_char, c_int64, sizeof
 from functools import partial
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, Any, Literal, NoReturn, TypeAlias
 
 from . import _abi, _log
 from ._accelerate import accelerate
-from ._argument import check_bool, check_int, encode, to_milliseconds
+from ._argument import check_bool, check_int, encode, to_index, to_milliseconds
 from ._batch import OUTCOMES
 from ._buffer import CONSUMER_RECORD, Buffer, read_consumer_records
 from ._errand import Errand, arun, needs_helper, run
@@ -28,9 +28,12 @@ if TYPE_CHECKING:
     from ._event_broker import EventBroker
     from ._held_record import Fields
 
-RECORD, OVERDUE = 1, 5
+END, RECORD, OVERDUE = 0, 1, 5
 LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
 SUPERVISED = 64
+
+Order: TypeAlias = Literal["partition", "key"]
+ORDERS: tuple[Order, ...] = ("partition", "key")
 
 _NO_RECORD = bytes(CONSUMER_RECORD.size)
 
@@ -47,7 +50,7 @@ class Member(Owner):
         topic: str,
         group: str,
         name: str | None,
-        rules: tuple[int, float, float, bool],
+        rules: tuple[int, float, float, bool, Order],
         handler_timeout: float | None,
         workers: int = 1,
         flags: int = LOOP,
@@ -204,7 +207,7 @@ def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
 
 
 def encode_rules(
-    max_attempts: int, backoff: float, max_backoff: float, jitter: bool
+    max_attempts: int, backoff: float, max_backoff: float, jitter: bool, order: Order
 ) -> dict[str, int]:
     """Return the fields that Rules and ServiceOptions share."""
     return {
@@ -212,7 +215,13 @@ def encode_rules(
         "backoff_ms": to_milliseconds("backoff", backoff),
         "max_backoff_ms": to_milliseconds("max_backoff", max_backoff),
         "jitter": check_bool("jitter", jitter),
+        "order": encode_order(order),
     }
+
+
+def encode_order(order: Order) -> int:
+    """Return the number of an order in enum eb_event_order. An empty order is the default."""
+    return to_index("order", order, ORDERS) if encode("order", order) else 0
 
 
 def supervise(handle: int) -> int:

@@ -1,4 +1,4 @@
-"""Records: the loops over EventBroker.consume."""
+"""Records and Batches: the loops over EventBroker.consume."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
 from . import _abi
+from ._batches import BatchTaker
 from ._errand import Errand, arun
 from ._greenlets import find_greenlet_package
 from ._handlers import describe
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
+    from ._batches import Batch
     from ._member import Member
 
     Task: TypeAlias = asyncio.Task[Any]
@@ -54,6 +56,37 @@ class Records(Generic[Payload]):
         task and from a signal handler.
         """
         _abi.event_service_stop(self._member._handle)
+
+    def batches(self, size: int, wait: float = 0) -> Batches[Payload]:
+        """Return the records in batches, for `for` and `async for`.
+
+        >>> from eventbroker import EventBroker
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b"), (0, "c")])
+        ...     with broker.consume("orders", "billing", order="key", timeout=0) as records:
+        ...         for batch in records.batches(2):
+        ...             print([record.payload for record in batch])
+        True
+        [0, 1, 2]
+        ['a', 'b']
+        ['c']
+
+        A batch has at most one record of each partition, or with order="key" of each key. The end
+        of the body, `break`, an exception and handler_timeout do to its unsettled records what they
+        do to a single record. But if a batch of several records fails, none becomes a dead letter:
+        each comes again in a batch of its own.
+
+        Args:
+            size: the maximum number of records, from 1 through 64.
+            wait: how many seconds a batch may wait for more records after its first, up to 86,400.
+                The timeout of consume also ends this wait.
+
+        Raises:
+            ValueError: an argument is out of range. For size, the loop raises it.
+            TypeError: an argument has the wrong type.
+        """
+        return Batches(self, BatchTaker(self._member, size, wait))
 
     def _set_home(self) -> None:
         if self._home is not None:
@@ -101,12 +134,15 @@ class Records(Generic[Payload]):
             await arun(leave)
 
     def __iter__(self) -> Iterator[HeldRecord[Payload]]:
-        if self._is_async:
-            raise RuntimeError("use `async for` here: `for` would block the event loop")
-        return _Loop(self._timeout, *self._make_hand())
+        self._check_blocking()
+        return _RecordLoop(self._timeout, *self._make_hand())
 
     def __aiter__(self) -> AsyncIterator[HeldRecord[Payload]]:
-        return _Loop(self._timeout, *self._make_hand())
+        return _RecordLoop(self._timeout, *self._make_hand())
+
+    def _check_blocking(self) -> None:
+        if self._is_async:
+            raise RuntimeError("use `async for` here: `for` would block the event loop")
 
     def _make_hand(self) -> tuple[_Hand, bool]:
         """Return a hand for a new loop, and whether the end of the `with` settles its record."""
@@ -133,8 +169,26 @@ class Records(Generic[Payload]):
         return f"<Records of {self._member._name} for {self._member._group}>"
 
 
+class Batches(Generic[Payload]):
+    """The records of a loop in batches, returned by Records.batches. Each item is a Batch."""
+
+    def __init__(self, records: Records[Payload], taker: BatchTaker) -> None:
+        """Take nothing yet."""
+        self._records, self._taker = records, taker
+
+    def __iter__(self) -> Iterator[Batch[Payload]]:
+        self._records._check_blocking()
+        return self._make_loop()
+
+    def __aiter__(self) -> AsyncIterator[Batch[Payload]]:
+        return self._make_loop()
+
+    def _make_loop(self) -> _BatchLoop:
+        return _BatchLoop(self._records._timeout, *self._records._make_hand(), self._taker)
+
+
 class _Hand:
-    """Has the record of one loop.
+    """Has the record or the batch of one loop.
 
     A loop is abandoned when its iterator is dropped. But a kept traceback can keep an iterator,
     so a hand is also settled at the end of the `with`, of the thread and of the task.
@@ -145,7 +199,7 @@ class _Hand:
     def __init__(self, member: Member) -> None:
         self.member = member
         self.thread = _find_holder(member)
-        self.held = 0  # the delivery of the record
+        self.held = 0  # the delivery of the record, or the number of the batch
         self.done = 0  # the same if the body has finished
         self.dropped = False  # whether the loop is abandoned
 
@@ -157,18 +211,38 @@ class _Hand:
 
 
 class _Loop:
-    """The iterator of one loop."""
+    """The iterator of one loop. Dropping it abandons the loop."""
 
-    __slots__ = ("_hand", "_is_home", "_step", "_timeout")
+    __slots__ = ("_hand", "_is_home", "_timeout")
 
     def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
         self._timeout = timeout
         self._hand = hand
         self._is_home = is_home
-        self._step = None if hand.member._connected else hand.member.step
 
     def __iter__(self) -> Self:
         return self
+
+    def __aiter__(self) -> Self:
+        return self
+
+    def __del__(self) -> None:
+        if self._is_home:
+            self._hand.dropped = True
+        elif (task := _find_task()) is None:
+            self._hand.settle(failed=True)
+        elif sys.version_info >= (3, 11):
+            self._hand.settle(failed=not task.cancelling())
+        else:  # only the end of the task shows whether it was cancelled
+            task.get_loop().call_soon(_settle_all, (self._hand,), task)
+
+
+class _RecordLoop(_Loop):
+    __slots__ = ("_step",)
+
+    def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
+        super().__init__(timeout, hand, is_home)
+        self._step = None if hand.member._connected else hand.member.step
 
     def __next__(self) -> HeldRecord[Any]:
         hand = self._hand
@@ -177,9 +251,6 @@ class _Loop:
             raise StopIteration
         hand.held = record._record[DELIVERY]
         return record
-
-    def __aiter__(self) -> Self:
-        return self
 
     async def __anext__(self) -> HeldRecord[Any]:
         hand = self._hand
@@ -203,15 +274,35 @@ class _Loop:
         hand.held = record._record[DELIVERY]
         return record
 
-    def __del__(self) -> None:
-        if self._is_home:
-            self._hand.dropped = True
-        elif (task := _find_task()) is None:
-            self._hand.settle(failed=True)
-        elif sys.version_info >= (3, 11):
-            self._hand.settle(failed=not task.cancelling())
-        else:  # only the end of the task shows whether it was cancelled
-            task.get_loop().call_soon(_settle_all, (self._hand,), task)
+
+class _BatchLoop(_Loop):
+    __slots__ = ("_taker",)
+
+    def __init__(
+        self, timeout: float | None, hand: _Hand, is_home: bool, taker: BatchTaker
+    ) -> None:
+        super().__init__(timeout, hand, is_home)
+        self._taker = taker
+
+    def __next__(self) -> Batch[Any]:
+        hand = self._hand
+        hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
+        if (batch := self._taker.take(hand.thread, hand.done, self._timeout)) is None:
+            raise StopIteration
+        hand.held = batch._number
+        return batch
+
+    async def __anext__(self) -> Batch[Any]:
+        hand, turn = self._hand, here.turn
+        hand.done = hand.held
+        thread = hand.thread or find_thread(hand.member)
+        if not hand.member._connected and monotonic() > turn.end and turn.is_over():
+            hand.member.succeed(hand.done)  # now, because other tasks may exceed its time limit
+            await turn.await_next()
+        if (batch := await self._taker.atake(thread, hand.done, self._timeout)) is None:
+            raise StopAsyncIteration
+        hand.held = batch._number
+        return batch
 
 
 class _Hands(WeakSet[_Hand]):

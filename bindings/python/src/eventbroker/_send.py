@@ -37,6 +37,7 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 
 _ANY_PARTITION = -1
 _NOW = INT64_MIN
+_MAX_DELAY = 3650 * 86_400  # seconds
 _HEADER = 16  # bytes that a header counts besides its name and value
 
 
@@ -45,6 +46,7 @@ class Position(NamedTuple):
 
     partition: int
     offset: int
+    """The offset in the partition, or DELAYED."""
 
 
 class Sending:
@@ -60,6 +62,8 @@ class Sending:
         headers: Headers[Payload],
         at: float | None,
         partition: int | None,
+        delay: float | None,
+        not_before: float | None,
     ) -> None:
         """Publish nothing yet."""
         t = encode("topic", topic)
@@ -69,6 +73,10 @@ class Sending:
         data = encode("payload", payload, binary)
         attributes = _encode_attributes(binary, key, headers, at)
         self._record = (broker, t, len(t), number, data, len(data), attributes, len(attributes))
+        self._due = (
+            _round_up("delay", delay, _MAX_DELAY),
+            _round_up("not_before", not_before, MAX_TIME),
+        )
         self._sender = c_uint64()
         self._offset = c_int64()
         # Not a method, because a signal handler can raise at the start of a Python function.
@@ -79,7 +87,7 @@ class Sending:
         """Publish the record, and wait for room if there is none."""
         check_timeout(timeout)
         partition = self._try()
-        if partition == FULL and timeout != 0:
+        if self._must_wait(partition, timeout):
             try:
                 self._enqueue()
                 call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
@@ -91,7 +99,7 @@ class Sending:
         """Do the same as send for asyncio."""
         end = find_end(timeout)
         partition = self._try()
-        if partition == FULL and timeout != 0:
+        if self._must_wait(partition, timeout):
             poller = Poller.of_running_loop()
             try:
                 self._enqueue()
@@ -101,7 +109,11 @@ class Sending:
         return self._position(partition)
 
     def _try(self) -> int:
-        return int(_abi.event_send(*self._record, 0, byref(self._offset)))
+        return int(_abi.event_send_later(*self._record, *self._due, 0, byref(self._offset)))
+
+    def _must_wait(self, partition: int, timeout: float | None) -> bool:
+        """Return whether the result of _try leads to a wait. A delayed record never waits."""
+        return partition == FULL and timeout != 0 and not any(self._due)
 
     def _enqueue(self) -> None:
         check(_abi.event_sender(*self._record, byref(self._sender)))
@@ -145,7 +157,7 @@ class ConnectedSending(Sending):
     def _begin(self, timeout: float | None) -> Position | None:
         """Publish the record, or put it into the queue and return None."""
         partition = self._try()
-        if partition != FULL or timeout == 0:
+        if not self._must_wait(partition, timeout):
             return self._position(partition)
         self._enqueue()
         return None
@@ -155,6 +167,14 @@ class ConnectedSending(Sending):
 
     def _cancel(self) -> None:
         Errand(self._stop).start().wait_briefly()
+
+
+def _round_up(name: str, seconds: float | None, high: float) -> int:
+    """Return milliseconds, rounded up, so that no record comes early. None is 0."""
+    if seconds is None:
+        return 0
+    milliseconds = to_milliseconds(name, seconds, 0, high)
+    return milliseconds + (milliseconds / 1000 < seconds)
 
 
 def _encode_attributes(
