@@ -25,6 +25,7 @@ from eventbroker import (
     _abi,
     _wait,
 )
+from eventbroker._turn import here
 
 if TYPE_CHECKING:
     import subprocess
@@ -162,6 +163,13 @@ def waits_for_room(thread: threading.Thread) -> bool:
     return frame is not None and frame.f_locals.get("wait", 0) > 0
 
 
+async def let_tasks_wait() -> None:
+    """Return when new tasks wait for room. If their turn is over, they first let others run."""
+    await asyncio.sleep(0)
+    while here.turn.callers:  # noqa: ASYNC110 - no event tells of it
+        await asyncio.sleep(0)
+
+
 def test_without_room_the_error_names_the_group(full: EventBroker) -> None:
     for timeout in (0, 0.01):
         with pytest.raises(FullError, match='group "g"'):
@@ -205,7 +213,7 @@ def test_what_ends_the_wait_of_a_task(
 ) -> None:
     async def main() -> None:
         sending = asyncio.create_task(full.asend("t", "x", timeout=None))
-        await asyncio.sleep(0)  # the task begins to wait
+        await let_tasks_wait()
         assert not sending.done()
         end(full)
         await asyncio.wait([sending], timeout=HANG)
@@ -220,7 +228,7 @@ def test_what_ends_the_wait_of_a_task(
 def test_a_cancelled_task_leaves_nothing_behind(full: EventBroker) -> None:
     async def main() -> None:
         sending = asyncio.create_task(full.asend("t", "x", timeout=None))
-        await asyncio.sleep(0)  # the task begins to wait
+        await let_tasks_wait()
         sending.cancel()
         assert full.ack("t", "g", "m", 0, 0)  # before the task resumes
         await asyncio.wait([sending])
@@ -233,7 +241,7 @@ def test_a_cancelled_task_leaves_nothing_behind(full: EventBroker) -> None:
 def test_tasks_get_room_in_their_order(full: EventBroker) -> None:
     async def main() -> None:
         sending = [asyncio.create_task(full.asend("t", name, timeout=None)) for name in "abcdef"]
-        await asyncio.sleep(0)  # the tasks begin to wait
+        await let_tasks_wait()
         for offset, name in enumerate("abcdef"):
             assert full.ack("t", "g", "m", 0, offset)
             assert full.poll("t", "g", "m", 1)[0].payload == name
