@@ -166,7 +166,7 @@ def waits_for_room(thread: threading.Thread) -> bool:
 async def let_tasks_wait() -> None:
     """Return when new tasks wait for room. If their turn is over, they first let others run."""
     await asyncio.sleep(0)
-    while here.turn.callers:  # noqa: ASYNC110 - no event tells of it
+    while here.turn.callers:
         await asyncio.sleep(0)
 
 
