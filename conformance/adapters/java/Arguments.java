@@ -3,6 +3,7 @@ package adapter;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.github.eventbroker.Bytes;
+import io.github.eventbroker.EventBroker.Order;
 import java.lang.reflect.Executable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -65,6 +66,7 @@ final class Arguments {
             case Type _ when READERS.containsKey(type) -> READERS.get(type).apply(json);
             case ParameterizedType p when p.getRawType() == List.class -> list(p.getActualTypeArguments()[0], json);
             case ParameterizedType p -> map(p.getActualTypeArguments()[1], json.getAsJsonObject());
+            case Type _ when type == Order.class && string(json).isEmpty() -> Order.PARTITION;
             case Class<?> c when c.isEnum() -> constant(c, string(json));
             case Class<?> c when c.isRecord() -> Reflection.construct(c, components(c, json));
             default -> options((Class<?>) type, json.getAsJsonObject());

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.eventbroker.Attributes;
 import io.github.eventbroker.Bytes;
 import io.github.eventbroker.ConsumerRecord;
+import io.github.eventbroker.EventBroker;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Converts results of the binding to values that Gson writes in the form of the protocol. */
@@ -24,6 +26,7 @@ final class Results {
             case byte[] bytes -> Map.of("hex", HexFormat.of().formatHex(bytes));
             case ByteBuffer buffer ->
                 convert(ByteBuffer.allocate(buffer.remaining()).put(buffer).array());
+            case EventBroker.Order order -> order.name().toLowerCase(Locale.ROOT);
             case Instant time -> time.toEpochMilli();
             case Collection<?> elements ->
                 elements.stream().map(Results::convert).toList();
@@ -47,6 +50,7 @@ final class Results {
         // Java has null for what is absent. The protocol has an empty key, the time 0, or no attributes.
         fields.replace("key", null, "");
         fields.replace("since", null, 0);
+        fields.replace("next_due", null, 0);
         fields.replace("time", null, 0);
         if (record instanceof ConsumerRecord taken && taken.attributes().time() == null) {
             fields.remove("attributes");

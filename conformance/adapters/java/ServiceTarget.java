@@ -3,6 +3,7 @@ package adapter;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.github.eventbroker.Batch;
 import io.github.eventbroker.ConsumeOptions;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.HeldRecord;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The operations of the system event for services and loops. Rules say what their handlers and listeners do. */
@@ -34,7 +36,7 @@ abstract class ServiceTarget extends Target {
 
     private record Gate(AtomicInteger arrivals, CompletableFuture<Void> opened) {}
 
-    /** The arguments of the handler or listener that follows a rule. */
+    /** The arguments of the handler or listener that follows a rule. In a loop over batches, argument is the batch. */
     private record Scope(HeldRecord record, Object argument) {}
 
     private static final ThreadLocal<Scope> SCOPE = new ThreadLocal<>();
@@ -76,32 +78,54 @@ abstract class ServiceTarget extends Target {
         }
         var body = new Rules(rules);
         services.put(name, broker.serve(topic, group, options, record -> {
-            if (Rules.ends(handle(name, body, record), "throw_if_cancelled") && Thread.interrupted()) {
+            if (Rules.ends(handle(name, body, record, null), "throw_if_cancelled") && Thread.interrupted()) {
                 throw new InterruptedException();
             }
         }));
     }
 
-    public String consume(String name, String topic, String group, List<JsonObject> rules) {
-        return consume(name, topic, group, rules, new ConsumeOptions());
+    public String consume(String name, String topic, String group, List<JsonObject> rules) throws Exception {
+        return consume(name, topic, group, rules, new JsonObject());
     }
 
-    public String consume(String name, String topic, String group, List<JsonObject> rules, ConsumeOptions options) {
+    public String consume(String name, String topic, String group, List<JsonObject> rules, JsonObject fields)
+            throws Exception {
+        var options = new ConsumeOptions();
+        for (String field : fields.keySet()) {
+            if (!field.equals("batches")) {
+                Reflection.call(options, field, List.of(fields.get(field)));
+            }
+        }
         var body = new Rules(rules);
         try (var records = broker.consume(topic, group, options)) {
             loops.put(name, records);
-            if (rules.stream().anyMatch(rule -> Rules.ends(rule, "throw"))) { // only forEach sees an exception
-                records.forEach(record -> handle(name, body, record));
-                return null;
-            }
-            for (HeldRecord record : records) {
-                if (Rules.ends(handle(name, body, record), "break")) {
-                    break;
-                }
+            if (fields.get("batches") instanceof JsonArray batches) {
+                loop(
+                        records.batches(
+                                batches.get(0).getAsInt(),
+                                Duration.ofMillis(batches.get(1).getAsLong())),
+                        rules,
+                        batch -> batch.stream()
+                                .anyMatch(record -> Rules.ends(handle(name, body, record, batch), "break")));
+            } else {
+                loop(records, rules, record -> Rules.ends(handle(name, body, record, null), "break"));
             }
             return null;
         } catch (Failure e) {
             return e.getMessage();
+        }
+    }
+
+    /** Runs a loop whose body returns true for break. */
+    private static <T> void loop(Iterable<T> turns, List<JsonObject> rules, Predicate<T> body) {
+        if (rules.stream().anyMatch(rule -> Rules.ends(rule, "throw"))) { // only forEach sees an exception
+            turns.forEach(body::test);
+            return;
+        }
+        for (T turn : turns) {
+            if (body.test(turn)) {
+                break;
+            }
         }
     }
 
@@ -243,6 +267,25 @@ abstract class ServiceTarget extends Target {
         };
     }
 
+    public List<String> batch() {
+        return ((Batch) argument()).stream().map(HeldRecord::payload).toList();
+    }
+
+    public void settleBatch(String outcome) {
+        settleBatch(outcome, null);
+    }
+
+    public void settleBatch(String outcome, String reason) {
+        Batch batch = (Batch) argument();
+        if (outcome.equals("ack")) {
+            batch.ack();
+        } else if (reason == null) {
+            batch.retry();
+        } else {
+            batch.retryBecause(reason);
+        }
+    }
+
     public boolean revoked() {
         return SCOPE.get().record.revoked();
     }
@@ -267,10 +310,10 @@ abstract class ServiceTarget extends Target {
     }
 
     /** Follows the rule for a record, and returns this rule. */
-    private JsonObject handle(String name, Rules rules, HeldRecord record) {
+    private JsonObject handle(String name, Rules rules, HeldRecord record, Batch batch) {
         list(handled, name).add(record);
         JsonObject rule = rules.choose(record.payload());
-        follow(rule, new Scope(record, null), record.payload() + "#" + record.attempt());
+        follow(rule, new Scope(record, batch), record.payload() + "#" + record.attempt());
         return rule;
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 /** Checks the arguments that the library never sees as they are. Errors have the library's form and names. */
 final class Check {
     private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Duration LONGEST_DELAY = Duration.ofDays(3650);
     private static final Instant YEAR_10000 = Instant.ofEpochSecond(253_402_300_800L);
 
     private Check() {}
@@ -55,8 +56,17 @@ final class Check {
 
     /** Returns the duration in milliseconds, rounded up. */
     static long millis(String argument, Duration duration) {
-        if (notNull(argument, duration).isNegative() || duration.compareTo(LONGEST) > 0) {
-            throw invalid(argument, duration + " is outside 0 through 24 hours");
+        return millis(argument, duration, LONGEST, "24 hours");
+    }
+
+    /** Returns the delay of a record in milliseconds, rounded up. */
+    static long delayMillis(Duration delay) {
+        return millis("delay", delay, LONGEST_DELAY, "3650 days");
+    }
+
+    private static long millis(String argument, Duration duration, Duration longest, String inWords) {
+        if (notNull(argument, duration).isNegative() || duration.compareTo(longest) > 0) {
+            throw invalid(argument, duration + " is outside 0 through " + inWords);
         }
         return Math.ceilDiv(duration.toNanos(), 1_000_000);
     }

@@ -16,6 +16,12 @@ public final class ConsumeOptions {
         return this;
     }
 
+    /** Sets the order, like {@link ServeOptions#order}. */
+    public ConsumeOptions order(EventBroker.Order order) {
+        service.order(order);
+        return this;
+    }
+
     /** Sets the number of attempts, like {@link ServeOptions#maxAttempts(int)}. */
     public ConsumeOptions maxAttempts(int maxAttempts) {
         service.maxAttempts(maxAttempts);

@@ -63,7 +63,18 @@ public final class EventBroker implements AutoCloseable {
         }
     }
 
-    /** The position of a record in its topic. */
+    /** Which records of a group are handled one after the other. The call that creates the group fixes its order. */
+    public enum Order { // the ordinals are eb_event_order
+        /** One record of each partition at a time. The members divide the partitions among them. */
+        PARTITION,
+        /**
+         * One record of each key at a time. Any worker takes any record, and a record that fails holds back only its
+         * key. Records without a key have no order. {@link EventBroker#poll} returns nothing for such a group.
+         */
+        KEY
+    }
+
+    /** The position of a record in its topic. The offset of a delayed record is {@link EventBroker#DELAYED}. */
     public record Position(int partition, long offset) {
         /** Reads the result of a function like eb_event_send. */
         static Position read(long partition, Call c) {
@@ -101,6 +112,9 @@ public final class EventBroker implements AutoCloseable {
             });
         }
     }
+
+    /** The offset that {@link #send} returns for a delayed record, which gets its real offset when it is due. */
+    public static final long DELAYED = Abi.EVENT_DELAYED;
 
     private static final int MAX_DELIVERIES = 65_536; // in a call of redeliver or discard
 
@@ -222,10 +236,20 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * Adds a group without members. The topic keeps its records for the group from now on, so call it before you send.
-     * Returns false, and changes nothing, if the group exists.
+     * Returns false, and changes nothing, if the group exists. The order is {@link Order#PARTITION}.
      */
     public boolean createGroup(String topic, String group) {
-        return handle.call(c -> c.eventCreateGroup(topic, group) == 1);
+        return createGroup(topic, group, Order.PARTITION);
+    }
+
+    /**
+     * Adds a group with this order. Its services and loops must have the same order.
+     *
+     * @throws IllegalArgumentException also if the group exists with another order
+     */
+    public boolean createGroup(String topic, String group, Order order) {
+        return handle.call(c ->
+                c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1);
     }
 
     /**
@@ -362,19 +386,22 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Publishes a record with a key, headers or a time.
+     * Publishes a record with a key, headers, a time or a delay.
      *
      * @throws FullException if there is no room
      */
     public Position send(String topic, String payload, SendOptions options) {
         return handle.call(c -> {
             byte[] attributes = Check.notNull("options", options).attributes();
-            return Position.read(c.eventSend(topic, options.partition, payload, attributes, 0, c.output()), c);
+            long partition = c.eventSendLater(
+                    topic, options.partition, payload, attributes, options.delay, options.notBefore, 0, c.output());
+            return Position.read(partition, c);
         });
     }
 
     /**
-     * Publishes a record, and waits for room if there is none. Calls get room in the order in which they came.
+     * Publishes a record, and waits for room if there is none. Calls get room in the order in which they came. A
+     * delayed record does not wait for room.
      *
      * @throws FullException if there is no room after the timeout
      * @throws InterruptedException if the thread is interrupted; then the record is not published
@@ -387,7 +414,7 @@ public final class EventBroker implements AutoCloseable {
         try {
             return send(topic, payload, options);
         } catch (FullException e) {
-            if (deadline.isOver()) {
+            if (deadline.isOver() || options.delay != 0 || options.notBefore != 0) { // a sender cannot delay
                 throw e;
             }
         }
@@ -562,6 +589,14 @@ public final class EventBroker implements AutoCloseable {
         return handle.call(c -> {
             c.eventDescribe(topic);
             return TopicDescription.read(c.read());
+        });
+    }
+
+    /** Returns the number of delayed records, and the order and the unfinished records of each group. */
+    public TopicDetails details(String topic) {
+        return handle.call(c -> {
+            c.eventDetails(topic);
+            return TopicDetails.read(c.read());
         });
     }
 

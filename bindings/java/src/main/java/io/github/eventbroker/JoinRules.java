@@ -9,6 +9,7 @@ public final class JoinRules {
     private long maxBackoff;
     private boolean jitter;
     private long handOver;
+    private EventBroker.Order order = EventBroker.Order.PARTITION;
 
     /** Creates rules without a limit of attempts, and without a back-off. */
     public JoinRules() {}
@@ -46,8 +47,14 @@ public final class JoinRules {
         return this;
     }
 
+    /** Sets the order, like {@link ServeOptions#order}. A member of a group ordered by key gets no partitions. */
+    public JoinRules order(EventBroker.Order order) {
+        this.order = Check.notNull("order", order);
+        return this;
+    }
+
     /** Writes eb_event_rules. */
     long write(Call c) throws Throwable {
-        return c.options(maxAttempts, backoff, maxBackoff, jitter ? 1 : 0, handOver);
+        return c.options(maxAttempts, backoff, maxBackoff, jitter ? 1 : 0, handOver, order.ordinal());
     }
 }

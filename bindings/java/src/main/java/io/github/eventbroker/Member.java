@@ -39,6 +39,11 @@ final class Member {
         }
     }
 
+    /** Ends the turn of a loop, and settles the rest of its record or batch. The reason may be null. */
+    void finish(long delivery, long outcome, String reason) {
+        call(c -> c.eventServiceFinish(delivery, outcome, reason, c.log(null)));
+    }
+
     /** Leaves the group at once. */
     void close() {
         call(Call::eventServiceStop);
@@ -76,7 +81,7 @@ final class Member {
         }
 
         /** Finishes the last record, takes the next record for the thread, and returns an eb_event_step. */
-        final long advance(Thread holder, long timeout, long slice) {
+        long advance(Thread holder, long timeout, long slice) {
             return member.call(c -> {
                 c.reserve(1, member.recordSize);
                 long step = c.eventServiceNext(holder.threadId(), delivery, timeout, slice, c.log(null));
@@ -85,6 +90,37 @@ final class Member {
                     record = new HeldRecord(
                             member, ConsumerRecord.read(member.topic, 1, c).get(0));
                 }
+                return step;
+            });
+        }
+    }
+
+    /** The position of a loop over batches. The delivery of its first record stands for a batch. */
+    static final class BatchCursor extends Cursor {
+        private final int size;
+        private final long wait;
+        Batch batch;
+
+        BatchCursor(Member member, int size, long wait) {
+            super(member);
+            this.size = size;
+            this.wait = wait;
+        }
+
+        @Override
+        long advance(Thread holder, long timeout, long slice) {
+            return member.call(c -> {
+                long step = c.eventServiceNextBatch(
+                        holder.threadId(), delivery, size, wait, timeout, slice, c.output(), c.log(null));
+                if (step != Abi.EVENT_RECORD) {
+                    return step;
+                }
+                delivery = c.read().int64();
+                long count = c.eventServiceBatch(delivery);
+                if (count == 0) { // the loop was closed between the two calls
+                    return (long) Abi.EVENT_AGAIN;
+                }
+                batch = new Batch(member, ConsumerRecord.read(member.topic, count, c));
                 return step;
             });
         }

@@ -1,10 +1,12 @@
 package io.github.eventbroker;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * The records of a topic for a new member of a group, from {@link EventBroker#consume}. You can loop over them once:
@@ -57,46 +59,46 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
      */
     @Override
     public Iterator<HeldRecord> iterator() {
-        if (used.getAndSet(true)) {
-            throw new IllegalStateException("these records already have a loop; call consume for each loop");
-        }
-        return new Loop();
+        return singly().iterator();
     }
 
     /**
      * Returns a spliterator that never splits, because splitting would acknowledge records before they are handled.
-     * Operations that collect records, for example {@code sorted}, still do that.
+     * Operations that collect records, for example {@code sorted}, still do that; use {@link #batches} instead.
      */
     @Override
     public Spliterator<HeldRecord> spliterator() {
-        Spliterator<HeldRecord> loop = Iterable.super.spliterator();
-        return new Spliterators.AbstractSpliterator<>(Long.MAX_VALUE, Spliterator.NONNULL) {
-            @Override
-            public boolean tryAdvance(java.util.function.Consumer<? super HeldRecord> action) {
-                return loop.tryAdvance(action);
-            }
-
-            @Override
-            public Spliterator<HeldRecord> trySplit() {
-                return null;
-            }
-        };
+        return singly().spliterator();
     }
 
     /** Runs the loop and closes it. If the action throws, the attempt has failed, and the exception ends the loop. */
     @Override
     public void forEach(java.util.function.Consumer<? super HeldRecord> action) {
-        Check.notNull("action", action);
-        for (HeldRecord record : this) {
-            try {
-                action.accept(record);
-            } catch (Throwable e) {
-                member.call(c ->
-                        c.eventServiceFinish(record.record.delivery(), Abi.EVENT_FAIL, Log.describe(e), c.log(null)));
-                close();
-                throw e;
-            }
-        }
+        singly().forEach(action);
+    }
+
+    /**
+     * Returns the same loop with 1 through {@code size} records in each turn, at most 64. A batch has the records that
+     * can be taken at once: at most one of each partition, or of each key if that is the group's order.
+     *
+     * {@snippet :
+     * try (var orders = broker.consume("orders", "billing")) {
+     *     orders.batches(50).forEach(batch -> store(batch));
+     * }
+     * }
+     *
+     * The batch is acknowledged when the action returns. An exception does the same as {@link Batch#retry}, and ends
+     * the loop. A {@code for} loop sees no exception, so {@link #close} gives its batch back and counts no attempt.
+     */
+    public Iterable<Batch> batches(int size) {
+        return batches(size, Duration.ZERO);
+    }
+
+    /** Does the same as {@link #batches(int)}, but the first record of a batch waits this long for the batch to fill. */
+    public Iterable<Batch> batches(int size, Duration wait) {
+        var cursor = new Member.BatchCursor(
+                member, Check.range("size", size, 1, Abi.EVENT_MAX_RECORDS), Check.millis("wait", wait));
+        return new Turns<>(cursor, () -> cursor.batch);
     }
 
     /** Ends the loop when its body has finished, and the record is acknowledged. Any thread may call it. */
@@ -104,37 +106,88 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
         member.call(Call::eventServiceStop);
     }
 
-    /** Leaves the group at once. A record that the loop holds is given back, without counting an attempt. */
+    /** Leaves the group at once. A record or batch that the loop holds is given back, without counting an attempt. */
     @Override
     public void close() {
         member.close();
     }
 
-    private final class Loop implements Iterator<HeldRecord> {
-        private final Member.Cursor cursor = new Member.Cursor(member);
-        private boolean ahead; // whether hasNext has taken a record that next has not returned yet
+    private Turns<HeldRecord> singly() {
+        var cursor = new Member.Cursor(member);
+        return new Turns<>(cursor, () -> cursor.record);
+    }
+
+    /** The records or the batches of a cursor. current returns what the cursor has taken last. */
+    private final class Turns<T> implements Iterable<T> {
+        private final Member.Cursor cursor;
+        private final Supplier<T> current;
+
+        Turns(Member.Cursor cursor, Supplier<T> current) {
+            this.cursor = cursor;
+            this.current = current;
+        }
 
         @Override
-        public boolean hasNext() {
-            try {
-                return ahead = ahead || take();
-            } finally {
-                if (!ahead) {
+        public Iterator<T> iterator() {
+            if (used.getAndSet(true)) {
+                throw new IllegalStateException("these records already have a loop; call consume for each loop");
+            }
+            return new Iterator<>() {
+                private boolean ahead; // whether hasNext has taken something that next has not returned yet
+
+                @Override
+                public boolean hasNext() {
+                    try {
+                        return ahead = ahead || take();
+                    } finally {
+                        if (!ahead) {
+                            close();
+                        }
+                    }
+                }
+
+                @Override
+                public T next() {
+                    if (!hasNext()) {
+                        throw new NoSuchElementException("the loop has ended");
+                    }
+                    ahead = false;
+                    return current.get();
+                }
+            };
+        }
+
+        @Override
+        public Spliterator<T> spliterator() {
+            Spliterator<T> loop = Iterable.super.spliterator();
+            return new Spliterators.AbstractSpliterator<>(Long.MAX_VALUE, Spliterator.NONNULL) {
+                @Override
+                public boolean tryAdvance(java.util.function.Consumer<? super T> action) {
+                    return loop.tryAdvance(action);
+                }
+
+                @Override
+                public Spliterator<T> trySplit() {
+                    return null;
+                }
+            };
+        }
+
+        @Override
+        public void forEach(java.util.function.Consumer<? super T> action) {
+            Check.notNull("action", action);
+            for (T turn : this) {
+                try {
+                    action.accept(turn);
+                } catch (Throwable e) {
+                    member.finish(cursor.delivery, Abi.EVENT_FAIL, Log.describe(e));
                     close();
+                    throw e;
                 }
             }
         }
 
-        @Override
-        public HeldRecord next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("the loop has ended");
-            }
-            ahead = false;
-            return cursor.record;
-        }
-
-        /** Finishes the last record, and waits for the next record. Returns false at the end of the loop. */
+        /** Finishes the last turn, and waits for the next turn. Returns false at the end of the loop. */
         private boolean take() {
             Deadline deadline = Deadline.after(timeout);
             Thread thread = Thread.currentThread();

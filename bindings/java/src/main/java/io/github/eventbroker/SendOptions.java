@@ -1,5 +1,6 @@
 package io.github.eventbroker;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,8 @@ import java.util.List;
 /** Options of {@link EventBroker#send}, for example {@code new SendOptions().key("customer-7")}. */
 public final class SendOptions {
     int partition = -1;
+    long delay;
+    long notBefore;
     private long time = Long.MIN_VALUE; // EB_EVENT_NOW
     private String key = "";
     private final List<Attributes.Header> headers = new ArrayList<>();
@@ -38,6 +41,25 @@ public final class SendOptions {
     /** Sets the time of the record, from 1970 through 9999, truncated to milliseconds. The default is the current time. */
     public SendOptions time(Instant time) {
         this.time = Check.millis("time", time);
+        return this;
+    }
+
+    /**
+     * Delays the record by at most 3,650 days. Until it is due, it holds back no other record, not even of its key.
+     * {@code send} returns the offset {@link EventBroker#DELAYED}, or throws {@link FullException} if the partition has
+     * {@code capacityPerPartition} delayed records. The default, zero, means no delay.
+     */
+    public SendOptions delay(Duration delay) {
+        this.delay = Check.delayMillis(delay);
+        return this;
+    }
+
+    /**
+     * Delays the record until this time, rounded up to milliseconds. It is an alternative to {@link #delay}, and both
+     * together are an invalid argument. The default, {@link Instant#EPOCH}, means no delay.
+     */
+    public SendOptions notBefore(Instant notBefore) {
+        this.notBefore = Check.millis("not_before", notBefore) + (notBefore.getNano() % 1_000_000 == 0 ? 0 : 1);
         return this;
     }
 

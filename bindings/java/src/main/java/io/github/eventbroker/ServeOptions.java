@@ -11,6 +11,7 @@ public final class ServeOptions {
     private long maxBackoff;
     private boolean jitter;
     long handlerTimeout;
+    private EventBroker.Order order = EventBroker.Order.PARTITION;
     private String member;
     BiConsumer<HeldRecord, Throwable> onError;
     Service.PartitionListener onAssigned;
@@ -19,9 +20,21 @@ public final class ServeOptions {
     /** Creates the default options. */
     public ServeOptions() {}
 
-    /** Sets the number of threads, from 1, the default, through 1,024. A partition keeps at most one thread busy. */
+    /**
+     * Sets the number of threads, from 1, the default, through 1,024. A partition keeps at most one thread busy, unless
+     * the {@link #order} is by key.
+     */
     public ServeOptions workers(int workers) {
         this.workers = Check.range("workers", workers, 1, 1024);
+        return this;
+    }
+
+    /**
+     * Sets the order, which an existing group must have too. The default is {@code PARTITION}. With {@code KEY},
+     * partitions have no owners, so {@link #onAssigned} and {@link #onRevoked} are invalid arguments.
+     */
+    public ServeOptions order(EventBroker.Order order) {
+        this.order = Check.notNull("order", order);
         return this;
     }
 
@@ -106,6 +119,7 @@ public final class ServeOptions {
                 c.copiedLength(),
                 maxBackoff,
                 jitter ? 1 : 0,
-                handlerTimeout);
+                handlerTimeout,
+                order.ordinal());
     }
 }

@@ -34,7 +34,9 @@ public final class Topic implements AutoCloseable {
     public Position send(String payload, SendOptions options) {
         return handle.call(c -> {
             byte[] attributes = Check.notNull("options", options).attributes();
-            return Position.read(c.eventTopicSend(options.partition, payload, attributes, 0, c.output()), c);
+            long partition = c.eventTopicSendLater(
+                    options.partition, payload, attributes, options.delay, options.notBefore, 0, c.output());
+            return Position.read(partition, c);
         });
     }
 

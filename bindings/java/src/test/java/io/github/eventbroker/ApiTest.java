@@ -131,6 +131,7 @@ class ApiTest {
                 Duration.ZERO,
                 Instant.EPOCH,
                 Path.of("t"),
+                EventBroker.Order.KEY,
                 new Consumer.Settlement(0, 1, Consumer.Outcome.ACK, Duration.ZERO),
                 new long[0],
                 new byte[0],
@@ -164,6 +165,12 @@ class ApiTest {
             assertTrue(payloads.equals(
                     records.stream().map(ConsumerRecord::payload).toList()));
             assertArrayEquals(data, Bytes.of(records.getFirst().payload()));
+            binary.leave("t", "g", "m");
+            try (var loop = binary.consume("t", "g")) {
+                Batch batch = loop.batches(3).iterator().next();
+                assertTrue(
+                        payloads.equals(batch.stream().map(HeldRecord::payload).toList()));
+            }
         }
     }
 
@@ -260,6 +267,16 @@ class ApiTest {
             assertNull(attributes.header("other"));
             assertNull(attributes.key());
         }
+    }
+
+    @Test
+    void aDelayIsRoundedUp() {
+        assertNull(broker.details("t").nextDue());
+        Instant time = Instant.parse("9000-01-01T00:00:00Z");
+        broker.send("t", "a", new SendOptions().notBefore(time.plusNanos(1)));
+        assertEquals(time.plusMillis(1), broker.details("t").nextDue());
+        var shortest = new SendOptions().delay(Duration.ofNanos(1));
+        assertEquals(EventBroker.DELAYED, broker.send("t", "b", shortest).offset());
     }
 
     @Test

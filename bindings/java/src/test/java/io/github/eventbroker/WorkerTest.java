@@ -139,6 +139,18 @@ class WorkerTest {
         assertRemaining();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptGivesBackABatchThatWaitsToFill(boolean virtual) throws Exception {
+        Records records = broker.consume("t", "g");
+        var loop = records.batches(2, Duration.ofHours(1)).iterator();
+        assertThrows(IllegalStateException.class, records::iterator);
+        var task = start(virtual, () -> !loop.hasNext() && Thread.interrupted());
+        eventually(() -> broker.details("t").groups().getFirst().inFlight() == 1);
+        assertTrue(task.parked().interrupt().result());
+        assertRemaining("a1", "b1");
+    }
+
     @Test
     void closeEndsAWaitingLoop() throws Exception {
         broker.create("empty", 1);
