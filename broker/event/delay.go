@@ -48,7 +48,7 @@ func (a dueTime) compare(b dueTime) int {
 	return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Number, b.Number))
 }
 
-func (r *delayedRecord) before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 }
+func (r *delayedRecord) Before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 }
 
 // first returns the time of the first record, which is never if the queue is empty, and the run that has it, or nil.
 func (q *delayQueue) first() (first dueTime, in *run) {

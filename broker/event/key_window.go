@@ -63,8 +63,8 @@ type slotState struct {
 	Stored          *storedItem // where a file has the record, or nil
 }
 
-// before gives the order of EX-23, both for slots that rest and for those that do not.
-func (s *slot) before(other *slot) bool {
+// Before gives the order of EX-23, both for slots that rest and for those that do not.
+func (s *slot) Before(other *slot) bool {
 	return cmp.Or(cmp.Compare(s.Rests, other.Rests), cmp.Compare(s.Offset, other.Offset), cmp.Compare(s.Number, other.Number),
 		cmp.Compare(s.partition, other.partition)) < 0
 }

@@ -3,11 +3,11 @@ package event
 import "container/heap"
 
 // A queue is a priority queue. Its first element is at index 0. The exported methods are for package heap.
-type queue[T interface{ before(T) bool }] []T
+type queue[T interface{ Before(T) bool }] []T
 
 func (q queue[T]) Len() int { return len(q) }
 
-func (q queue[T]) Less(i, j int) bool { return q[i].before(q[j]) }
+func (q queue[T]) Less(i, j int) bool { return q[i].Before(q[j]) }
 
 func (q queue[T]) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
 
