@@ -58,3 +58,14 @@ cases:
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
       - {call: [settle_with, t, g, m, [0, 1, reject, 0], why, 5], returns: 1}
       - {call: [failures, t, g], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, reason: why, member: m, time: 5}]}
+
+  - id: keys-wrong-arguments
+    spec: [EB-04]
+    why: details and the calls with an order, a delay or not_before accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [create_group, t, g, key], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [details, t], returns: {delayed: 1, next_due: 100, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}

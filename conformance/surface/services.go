@@ -8,6 +8,7 @@ const (
 	Services     = "services"      // services and loops exist, and the adapter has the steps that test them
 	CloseWarning = "close_warning" // closing a broker logs the records that are lost; only in memory
 	Cancellation = "cancellation"  // a service can cancel its handlers
+	Batches      = "batches"       // a loop can take its records in batches
 	File         = "file"          // the event broker is in a file, and the steps reopen and backup exist
 )
 
@@ -15,7 +16,7 @@ const (
 const FirstFile = "first"
 
 // UnmodelledFeatures lists these features.
-var UnmodelledFeatures = []string{Services, CloseWarning, Cancellation, File}
+var UnmodelledFeatures = []string{Services, CloseWarning, Cancellation, Batches, File}
 
 // Closed is the kind of error after the operation close. The reference model never returns it.
 const Closed = "closed"
@@ -76,15 +77,17 @@ func serviceOperations() []Operation {
 		limit   = Param{"limit", Optional{Time}}
 		count   = Param{"count", Int32}
 		begin   = []Param{label, topic, group, {"rules", List{ServiceRule}}}
-		retries = []Param{member, {"max_attempts", Int32}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool}, {"handler_timeout", Time}}
+		retries = []Param{member, {"max_attempts", Int32}, {"backoff", Time}, {"max_backoff", Time}, {"jitter", Bool}, {"handler_timeout", Time}, {Order, GroupOrder}}
 		outcome = Param{"outcome", &Choice{"held outcome", []any{"ack", "retry", "reject", "release"}, false}}
 		from    = Param{"from", &Choice{"source of dead letters", []any{"failures", "dead_letters"}, false}}
 		thrown  = Optional{Thrown}
+		reason  = Param{"reason", Extra{Optional{String}}}
+		batches = Param{Batches, &Tuple{"batch options", []Param{{"size", Int32}, {"wait", Time}}}}
 	)
 	operations := withFeature(Services, []Operation{
 		{Name: "serve", Params: begin, Returns: Null, Options: slices.Concat([]Param{{"workers", Int32}}, retries,
 			[]Param{{"on_assigned", Callback}, {"on_revoked", Callback}, {"on_error", Callback}})},
-		{Name: "consume", Params: begin, Returns: thrown, Options: slices.Concat(retries, []Param{{"timeout", Time}})},
+		{Name: "consume", Params: begin, Returns: thrown, Options: slices.Concat(retries, []Param{{"timeout", Time}, batches})},
 		{Name: "stop_loop", Params: []Param{label}, Returns: Null},
 		{Name: "stop", Params: []Param{label, limit}, Returns: List{Position}},
 		{Name: "drain", Params: []Param{label, limit}, Returns: Drained},
@@ -93,7 +96,7 @@ func serviceOperations() []Operation {
 		{Name: "running", Params: []Param{label}, Returns: Bool},
 		{Name: "close_service", Params: []Param{label}, Returns: Null},
 		{Name: "close", Returns: Null},
-		{Name: "settle", Params: []Param{outcome, {"rest", Time}, {"reason", Extra{Optional{String}}}}, Returns: Bool},
+		{Name: "settle", Params: []Param{outcome, {"rest", Time}, reason}, Returns: Bool},
 		{Name: "revoked", Returns: Bool},
 		{Name: "redeliver_all", Params: []Param{topic, group, from}, Returns: Int32},
 		{Name: "discard_all", Params: []Param{topic, group, from}, Returns: Int32},
@@ -112,7 +115,11 @@ func serviceOperations() []Operation {
 		{Name: "notes", Params: []Param{list, count}, Returns: List{Note}},
 		{Name: "log", Params: []Param{count}, Returns: List{Entry}},
 	})
-	return append(operations, Operation{Name: "cancelled", Returns: Bool, Feature: Cancellation})
+	return append(operations,
+		Operation{Name: "cancelled", Returns: Bool, Feature: Cancellation},
+		Operation{Name: "batch", Returns: List{Text}, Feature: Batches},
+		Operation{Name: "settle_batch", Params: []Param{{"outcome", &Choice{"batch outcome", []any{"ack", "retry"}, false}}, reason}, Returns: Null, Feature: Batches},
+	)
 }
 
 func fileOperations() []Operation {

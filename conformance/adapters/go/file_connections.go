@@ -86,7 +86,7 @@ func (p *processes) answer(request object) (object, error) {
 	open := func(path string, options openOptions) (system, error) {
 		return p.openSystem(path, options, waitsInRule(request["threads"], false))
 	}
-	return offer{"file", []string{surface.Services, surface.Cancellation, surface.File}, object{"event": open}}.answer(request)
+	return offer{"file", []string{surface.Services, surface.Cancellation, surface.Batches, surface.File}, object{"event": open}}.answer(request)
 }
 
 // waitsInRule reports whether a handler or the body of a loop waits for the group of a service. The services

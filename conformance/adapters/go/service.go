@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"strings"
 	"time"
 
@@ -32,7 +33,17 @@ type serveOptions struct {
 	Member                              string
 	Backoff, MaxBackoff, HandlerTimeout time.Duration
 	Jitter                              bool
+	Order                               event.Order
 	OnAssigned, OnRevoked, OnError      *rule
+}
+
+type consumeOptions struct {
+	Member                                       string
+	MaxAttempts                                  int
+	Backoff, MaxBackoff, HandlerTimeout, Timeout time.Duration
+	Jitter                                       bool
+	Order                                        event.Order
+	Batches                                      *event.BatchOptions
 }
 
 // serviceOperations returns the operations that call services, loops and held records.
@@ -75,6 +86,23 @@ func (s *stage) serviceOperations(in scope) map[string]any {
 		"cancelled": func() (bool, error) { return in.ctx.Err() != nil, nil },
 		"settle": func(outcome event.Outcome, rest time.Duration, reason ...*string) (bool, error) {
 			return settle(in.record, outcome, rest, append(reason, nil)[0]), nil
+		},
+		"batch": func() (payloads []string, _ error) {
+			for _, r := range in.batch {
+				payloads = append(payloads, r.Payload)
+			}
+			return payloads, nil
+		},
+		"settle_batch": func(outcome event.Outcome, reason ...*string) error {
+			switch because := append(reason, nil)[0]; {
+			case outcome == event.Ack:
+				in.batch.Ack()
+			case because == nil:
+				in.batch.Retry()
+			default:
+				in.batch.RetryBecause(*because)
+			}
+			return nil
 		},
 		"redeliver_all": s.withAll((*event.Broker).Redeliver),
 		"discard_all":   s.withAll((*event.Broker).Discard),
@@ -146,7 +174,7 @@ func positions(records []*event.HeldRecord) (list [][]any) {
 func (s *stage) serve(name, topic, group string, rules []rule, options ...serveOptions) error {
 	o := append(options, serveOptions{})[0]
 	native := event.ServeOptions{
-		Workers: o.Workers, Member: o.Member, MaxAttempts: o.MaxAttempts,
+		Workers: o.Workers, Member: o.Member, MaxAttempts: o.MaxAttempts, Order: o.Order,
 		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout,
 	}
 	if o.OnAssigned != nil {
@@ -165,7 +193,7 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 	service, err := s.broker().Serve(topic, group, func(ctx context.Context, r *event.HeldRecord) error {
 		s.handlers.Add(1)
 		defer s.handlers.Add(-1)
-		switch body(ctx, r) {
+		switch body(scope{ctx: ctx, record: r}) {
 		case "throw":
 			return thrownBy(r.Payload, r.Attempt)
 		case surface.ThrowIfCancelled:
@@ -181,7 +209,7 @@ func (s *stage) serve(name, topic, group string, rules []rule, options ...serveO
 	return err
 }
 
-func (s *stage) consume(name, topic, group string, rules []rule, options ...event.ConsumeOptions) (text *thrown, _ error) {
+func (s *stage) consume(name, topic, group string, rules []rule, options ...consumeOptions) (text *thrown, _ error) {
 	ctx, stop := context.WithCancel(s.over)
 	defer stop()
 	s.mu.Lock()
@@ -193,24 +221,44 @@ func (s *stage) consume(name, topic, group string, rules []rule, options ...even
 		}
 	}()
 	body := s.body(name, rules)
-	for r, err := range s.broker().Consume(ctx, topic, group, append(options, event.ConsumeOptions{})[0]) {
+	for batch, err := range s.loop(ctx, topic, group, append(options, consumeOptions{})[0]) {
 		if err != nil {
 			return nil, err
 		}
-		switch body(context.Background(), r) {
-		case "throw":
-			panic(thrownBy(r.Payload, r.Attempt))
-		case "break":
-			return nil, nil
+		for _, r := range batch {
+			switch body(scope{ctx: context.Background(), record: r, batch: batch}) {
+			case "throw":
+				panic(thrownBy(r.Payload, r.Attempt))
+			case "break":
+				return nil, nil
+			}
 		}
 	}
 	return nil, nil
 }
 
+// loop returns the loop that the options ask for. A loop over records gives each one as a batch.
+func (s *stage) loop(ctx context.Context, topic, group string, o consumeOptions) iter.Seq2[event.Batch, error] {
+	native := event.ConsumeOptions{
+		Member: o.Member, MaxAttempts: o.MaxAttempts, Order: o.Order, Timeout: o.Timeout,
+		Backoff: o.Backoff, MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout,
+	}
+	if o.Batches != nil {
+		return s.broker().ConsumeBatches(ctx, topic, group, native, *o.Batches)
+	}
+	return func(yield func(event.Batch, error) bool) {
+		for r, err := range s.broker().Consume(ctx, topic, group, native) {
+			if !yield(event.Batch{r}, err) {
+				return
+			}
+		}
+	}
+}
+
 func thrownBy(payload string, attempt int) thrown { return thrown(fmt.Sprint(payload, "#", attempt)) }
 
 // body returns a function that makes the steps of the first rule that matches, and returns its ret.
-func (s *stage) body(name string, rules []rule) func(context.Context, *event.HeldRecord) any {
+func (s *stage) body(name string, rules []rule) func(scope) any {
 	used := make([]int, len(rules))
 	choose := func(record *event.HeldRecord) rule {
 		s.mu.Lock()
@@ -224,13 +272,11 @@ func (s *stage) body(name string, rules []rule) func(context.Context, *event.Hel
 		}
 		return rule{}
 	}
-	return func(ctx context.Context, record *event.HeldRecord) any {
-		return s.follow(choose(record), scope{ctx: ctx, record: record})
-	}
+	return func(in scope) any { return s.follow(choose(in.record), in) }
 }
 
 func (s *stage) callBack(name string, r rule, record *event.HeldRecord, argument any) {
-	if s.follow(r, scope{context.Background(), record, argument}) == "throw" {
+	if s.follow(r, scope{ctx: context.Background(), record: record, argument: argument}) == "throw" {
 		panic(thrown(name))
 	}
 }

@@ -40,6 +40,7 @@ type gate struct {
 type scope struct {
 	ctx      context.Context
 	record   *event.HeldRecord
+	batch    event.Batch // of the record, in a loop over batches
 	argument any
 }
 
