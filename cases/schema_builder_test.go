@@ -196,6 +196,7 @@ var optionOf = map[string]string{
 	"jitter":          "Whether each back-off is shortened by up to a half.",
 	"hand_over":       "For how many milliseconds after its beginning a delivery may hold up a new owner. 0 for the default.",
 	"handler_timeout": "After how many milliseconds a running handler has failed. Without it, there is no limit.",
+	"batches":         "[size, wait]: the loop takes up to size records at once, and waits this many milliseconds for them.",
 	"retain":          "The number of messages that the topic retains. 0 for all.",
 	"group":           "The group of the subscription.",
 	"policy":          "What happens if the subscription is too slow: drop, disconnect or block. Another word if the call must fail.",

@@ -142,7 +142,11 @@ func (c *connections) call(name string, in []reflect.Value) []reflect.Value {
 	if !ok {
 		methods, _ = c.methods.LoadOrStore(b, fileMethods(b))
 	}
-	return reflect.ValueOf(methods.(map[string]any)[name]).Call(in)
+	method := reflect.ValueOf(methods.(map[string]any)[name])
+	if method.Type().IsVariadic() {
+		return method.CallSlice(in)
+	}
+	return method.Call(in)
 }
 
 // visitor returns a new connection for one call, or nil.
