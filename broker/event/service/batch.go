@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"time"
@@ -20,7 +21,10 @@ const (
 type batches struct {
 	used      bool
 	held      map[int64][]*Delivery // by their numbers
-	gathering []*gathering          // that a call has left at the end of its slice
+	gathering []*gathering          // that calls have left at the end of their slices; the most urgent one is first
+
+	complete     context.Context // see whenComplete; may be nil
+	noteComplete context.CancelFunc
 }
 
 // A gathering is a batch that waits for more records. They are in flight, but no worker holds them yet.
@@ -28,6 +32,7 @@ type gathering struct {
 	records []Record
 	until   time.Time
 	waited  bool
+	timer   *time.Timer // for until, while no call has the batch
 }
 
 // CheckBatches validates the arguments of [Service.NextBatch].
@@ -67,8 +72,9 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	s.calls++
 	s.batches.used = true
 	finished, g := s.dropBatch(last), (*gathering)(nil)
-	if n := len(s.batches.gathering); n > 0 {
-		g, s.batches.gathering = s.batches.gathering[n-1], s.batches.gathering[:n-1]
+	if len(s.batches.gathering) > 0 {
+		g, s.batches.gathering = s.batches.gathering[0], s.batches.gathering[1:]
+		g.timer.Stop()
 	}
 	s.mu.Unlock()
 
@@ -90,7 +96,7 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 		_, _, _ = s.member.NextBatch(s.taking, done, 0, true, 0)
 	}
 	if !s.gather(g, size, slice, began) {
-		s.locked(func() { s.batches.gathering = append(s.batches.gathering, g) })
+		s.locked(func() { s.keepGathering(g) })
 		return s.endNext(Step{})
 	}
 	return s.holdBatch(thread, g, size)
@@ -132,14 +138,33 @@ func (s *Service) gather(g *gathering, size int, slice time.Duration, began time
 	return true
 }
 
-// gatheringLeft returns the time after which a batch that waits for more records is complete.
-func (s *Service) gatheringLeft() (left time.Duration, gathers bool) {
+// keepGathering leaves the batch to the next call. The caller holds the lock.
+func (s *Service) keepGathering(g *gathering) {
+	b := &s.batches
+	b.gathering = append(b.gathering, g)
+	slices.SortFunc(b.gathering, func(x, y *gathering) int { return x.until.Compare(y.until) })
+	g.timer = time.AfterFunc(time.Until(g.until), func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if b.complete != nil {
+			b.noteComplete()
+			b.complete = nil
+		}
+	})
+}
+
+// whenComplete returns a context that ends when the wait of a batch that no call has is over.
+func (s *Service) whenComplete() context.Context {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if n := len(s.batches.gathering); n > 0 {
-		return time.Until(s.batches.gathering[n-1].until), true
+	b := &s.batches
+	if len(b.gathering) > 0 && time.Until(b.gathering[0].until) <= 0 {
+		return expired()
 	}
-	return 0, false
+	if b.complete == nil {
+		b.complete, b.noteComplete = context.WithCancel(context.Background())
+	}
+	return b.complete
 }
 
 // holdBatch ends a call of NextBatch that has records. It gives back those beyond the size, or all after a stop.

@@ -140,8 +140,8 @@ func (s *Service) Ready(ctx context.Context) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(s.taking, cancel)()
-		if left, gathers := s.gatheringLeft(); gathers {
-			defer time.AfterFunc(left, cancel).Stop()
+		if s.options.Loop {
+			defer context.AfterFunc(s.whenComplete(), cancel)()
 		}
 		_ = s.member.Wait(ctx) // Next reports the error
 	}
