@@ -127,6 +127,27 @@ groups:
       - {what: "ten million records, size after draining and closing", ours: file backlog 10000000 -> worker-file, unit: MB, once: true}
       - {what: "ten million records, longest call while publishing", ours: file backlog 10000000 -> publisher-longest, unit: ms, once: true}
       - {what: "ten million records, longest call while draining", ours: file backlog 10000000 -> worker-longest, unit: ms, once: true}
+  - name: keys # file/keys.go and file/waiting.go have the experiments
+    title: Order by key, and delayed records
+    rows:
+      - {what: "100 workers, handlers of 100 ms, Go, in memory", ours: file slow memory -> time, peer: file slow memory -> ideal, against: the ideal, rate: records, at_least: 0.9, once: true}
+      - {what: "100 workers, handlers of 100 ms, Go, in a file", ours: file slow file -> time, peer: file slow file -> ideal, against: the ideal, rate: records, at_least: 0.9, once: true}
+      - {what: "100 workers, handlers of 100 ms, Python's aserve, in memory", ours: file slow python/memory -> time, peer: file slow python/memory -> ideal, against: the ideal, rate: records, at_least: 0.9, once: true}
+      - {what: "100 workers, handlers of 100 ms, Python's aserve, in a file", ours: file slow python/file -> time, peer: file slow python/file -> ideal, against: the ideal, rate: records, at_least: 0.9, once: true}
+      - {what: "3 workers, 1.2 % of the records fail, capacity 1,000", ours: file failing 12 1000 -> time, peer: file failing 0 1000 -> time, against: no record fails, rate: records, at_least: 0.6, reason: "The records behind the failing ones fill the capacity, which limits the rate to about 55,000 a second.", once: true}
+      - {what: "3 workers, 1.2 % of the records fail, capacity 10,000", ours: file failing 12 10000 -> time, peer: file failing 0 10000 -> time, against: no record fails, rate: records, at_least: 0.6, once: true}
+      - {what: "behind a hot key, in memory, CPU for a record", ours: file hot memory 500000 -> with, peer: file hot memory 500000 -> without, against: without the key, at_most: 3, once: true}
+      - {what: "behind a hot key, in memory, extra memory", ours: file hot memory 500000 -> more, unit: MB, once: true}
+      - {what: "behind a hot key, in memory, longest call", ours: file hot memory 500000 -> longest, unit: ms, once: true}
+      - {what: "behind a hot key, in a file, CPU for a record", ours: file hot file 500000 -> with, peer: file hot file 500000 -> without, against: without the key, at_most: 3, once: true}
+      - {what: "behind a hot key, in a file, extra memory", ours: file hot file 500000 -> more, unit: MB, at_most: 60, once: true}
+      - {what: "behind a hot key, in a file, longest call", ours: file hot file 500000 -> longest, unit: ms, once: true}
+      - {what: "beside delayed records, in memory, CPU for a record", ours: file delayed memory 1000000 -> with, peer: file delayed memory 1000000 -> without, against: without them, at_most: 3, once: true}
+      - {what: "beside delayed records, in memory, extra memory", ours: file delayed memory 1000000 -> more, unit: MB, once: true}
+      - {what: "beside delayed records, in memory, longest call", ours: file delayed memory 1000000 -> longest, unit: ms, once: true}
+      - {what: "beside delayed records, in a file, CPU for a record", ours: file delayed file 1000000 -> with, peer: file delayed file 1000000 -> without, against: without them, at_most: 3, once: true}
+      - {what: "beside delayed records, in a file, extra memory", ours: file delayed file 1000000 -> more, unit: MB, at_most: 60, once: true}
+      - {what: "beside delayed records, in a file, longest call", ours: file delayed file 1000000 -> longest, unit: ms, once: true}
   - name: corpus # surfaces with handles run fewer cases
     title: Running the cases
     rows:

@@ -28,7 +28,7 @@ const (
 )
 
 // separate are the groups with a table of their own, which --only and --write together replace.
-var separate = []string{"java", "cluster", "file"}
+var separate = []string{"java", "cluster", "file", "keys"}
 
 type options struct {
 	rounds int
@@ -96,6 +96,9 @@ func (o options) run() error {
 	s := stage{seconds: 0.1}
 	if o.smoke {
 		s, o.rounds = stage{seconds: 0.001, cases: []string{"retry-*"}}, 1
+	}
+	if t.isOnce() {
+		o.rounds = 1
 	}
 	r, err := measureAll(ctx, s, t, o.rounds, os.Stderr)
 	if err != nil {

@@ -42,7 +42,7 @@ type curveResult struct {
 }
 
 // begin returns results without measurements.
-func begin(t targets) results {
+func begin(t targets, rounds int) results {
 	var r results
 	for _, g := range t.Groups {
 		result := groupResult{Name: g.Name, Title: g.Title}
@@ -51,7 +51,7 @@ func begin(t targets) results {
 			if unit == "" {
 				unit = "ns"
 			}
-			if row.Once {
+			if row.Once && rounds > 1 {
 				row.What += " (one round)"
 			}
 			result.Rows = append(result.Rows, rowResult{
@@ -68,7 +68,7 @@ func begin(t targets) results {
 
 // measureAll runs the rounds and prints its progress.
 func measureAll(ctx context.Context, s stage, t targets, rounds int, progress io.Writer) (results, error) {
-	r := begin(t)
+	r := begin(t, rounds)
 	for r.Rounds < rounds {
 		fmt.Fprintf(progress, "round %d of %d\n", r.Rounds+1, rounds)
 		if err := r.addRound(ctx, s, t); err != nil {

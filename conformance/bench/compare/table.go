@@ -87,6 +87,9 @@ func (r results) notes() []string {
 
 // about says when and where the benchmarks ran.
 func (r results) about() string {
+	if r.Rounds == 1 {
+		return fmt.Sprintf("One round on %s. Machine: %s.", r.Date, r.Machine)
+	}
 	return fmt.Sprintf("Medians of %d rounds on %s, with the smallest and the largest ratio. Machine: %s.", r.Rounds, r.Date, r.Machine)
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"gopkg.in/yaml.v3"
@@ -83,6 +84,13 @@ func (r row) check() error {
 		return errors.New("has two targets")
 	}
 	return nil
+}
+
+// isOnce reports whether the rounds after the first would measure nothing.
+func (t targets) isOnce() bool {
+	return t.Growth == nil && !slices.ContainsFunc(t.Groups, func(g group) bool {
+		return slices.ContainsFunc(g.Rows, func(r row) bool { return !r.Once })
+	})
 }
 
 // only keeps the group with this name, or the curves.

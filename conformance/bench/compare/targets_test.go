@@ -17,11 +17,13 @@ func TestTargetsCanBeRead(t *testing.T) {
 		require.NoError(t, err)
 		assert.Len(t, one.Groups, 1)
 		assert.Empty(t, one.Growth)
+		assert.Equal(t, g.Name == "keys", one.isOnce(), g.Name)
 	}
 	curves, err := all.only(growthName)
 	require.NoError(t, err)
 	assert.Empty(t, curves.Groups)
 	assert.NotEmpty(t, curves.Growth)
+	assert.False(t, curves.isOnce())
 	_, err = all.only("rust")
 	assert.ErrorContains(t, err, `--only: there is no group "rust"; there are growth, go, `)
 }

@@ -1,12 +1,17 @@
-// Command file runs one experiment with the event broker in a file, or with a queue on SQLite, and prints
-// its figures as JSON. Command compare starts it in the root of the checkout.
+// Command file runs one experiment with the event broker in a file, or with a queue on SQLite, or with a
+// group ordered by key, and prints its figures as JSON. Command compare starts it in the root of the checkout.
 //
 //	file [-scale X] work QUEUE PROCESSES    cpu, time and longest: nanoseconds of W
 //	file [-scale X] syncs QUEUE PROCESSES   syncs for a W
 //	file [-scale X] wake QUEUE              wake in nanoseconds, and idle CPU in percent
 //	file [-scale X] backlog RECORDS         memory and file size in MB, and the longest calls in ms
 //	file [-scale X] replica RECORDS         memory in MB
+//	file [-scale X] slow HOME               time and ideal: nanoseconds for a record, see keys.go
+//	file [-scale X] failing N CAPACITY      time for a record if N of 1,000 records fail
+//	file [-scale X] hot HOME RECORDS        CPU for a record, memory and the longest call, see waiting.go
+//	file [-scale X] delayed HOME RECORDS    the same
 //
+// A HOME is memory or file, for slow also with python/ before it.
 // A QUEUE is a name from queues.go, or python/ and a name from side.py. With the suffix +sync, a call that
 // has returned survives a loss of power; without it, the death of a process. The scale multiplies the
 // durations and the numbers of records.
@@ -58,6 +63,9 @@ func experiment(path string, args []string) (figures, error) {
 	if len(args) == 2 && args[0] == "wake" {
 		return wake(path, args[1])
 	}
+	if len(args) == 2 && args[0] == "slow" {
+		return slow(path, args[1])
+	}
 	if len(args) > 1 {
 		n, _ := strconv.Atoi(args[len(args)-1])
 		switch {
@@ -70,6 +78,12 @@ func experiment(path string, args []string) (figures, error) {
 			return backlog(path, scaled(n))
 		case len(args) == 2 && args[0] == "replica":
 			return replica(scaled(n))
+		case len(args) == 3 && (args[0] == "hot" || args[0] == "delayed"):
+			return waiting(path, args[1], args[0], scaled(n))
+		case len(args) == 3 && args[0] == "failing":
+			if perMille, err := strconv.Atoi(args[1]); err == nil {
+				return failing(n, perMille)
+			}
 		}
 	}
 	return nil, fmt.Errorf("there is no experiment %q", args)

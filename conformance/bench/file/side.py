@@ -1,6 +1,6 @@
 """A process of an experiment with a queue in Python. The Go program in this folder starts it.
 
-    python3 side.py ROLE QUEUE PATH WARM-UP
+    python3 side.py ROLE QUEUE PATH NUMBER
 
 Each process imports only the library that it measures, and ends when its input ends.
 """
@@ -154,9 +154,29 @@ def wait(queue: str, path: str) -> None:
         asyncio.run(claim())
 
 
+async def slow(home: str, path: str, records: int) -> None:
+    """Do with aserve what serveSlowly does in keys.go, and print its nanoseconds."""
+    from eventbroker import EventBroker
+
+    async def handle(_: object) -> None:
+        await asyncio.sleep(0.1)
+
+    async with await EventBroker.aopen(path) if home == "file" else EventBroker(1000) as broker:
+        await broker.acreate("orders", 6)
+        await broker.acreate_group("orders", "billing", order="key")
+        for i in range(records):
+            await broker.asend("orders", PAYLOAD, key=str(i))
+        began = time.monotonic_ns()
+        async with broker.aserve("orders", "billing", handle, workers=100, order="key") as service:
+            await service.wait_idle()
+            print(time.monotonic_ns() - began, flush=True)
+
+
 if __name__ == "__main__":
-    role, queue, path, warm_up = sys.argv[1:]
+    role, queue, path, number = sys.argv[1:]
     if role == "work":
-        work(queue, path, int(warm_up))
+        work(queue, path, int(number))
+    elif role == "slow":
+        asyncio.run(slow(queue, path, int(number)))
     else:
         {"publish": publish, "wait": wait}[role](queue, path)
