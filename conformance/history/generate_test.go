@@ -91,15 +91,16 @@ func TestScript_ForASurfaceWithoutBatches(t *testing.T) {
 	assert.Positive(t, batches)
 }
 
-func TestScript_ForASurfaceWithoutRulesAndMaxBytes(t *testing.T) {
+func TestScript_ForASurfaceWithoutRulesAndOptions(t *testing.T) {
 	var with, without string
-	for seed := range uint64(30) {
+	for seed := range uint64(60) {
 		s, err := history.Generate("event", seed, 4, 25)
 		require.NoError(t, err)
-		with += fmt.Sprint(s.For([]string{surface.Next, surface.JoinWith, surface.MaxBytes}))
-		without += fmt.Sprint(s.For([]string{surface.Next}))
+		with += fmt.Sprint(s.For([]string{surface.Next, surface.JoinWith, surface.MaxBytes, "send", surface.Order, surface.NotBefore}))
+		without += fmt.Sprint(s.For([]string{surface.Next, "send", "create_group"}))
+		assert.NotContains(t, fmt.Sprint(s.For([]string{surface.JoinWith})), surface.Order)
 	}
-	for _, word := range []string{"join_with", "fail", "max_bytes"} {
+	for _, word := range []string{"join_with", "fail", "max_bytes", "order", "not_before"} {
 		assert.Contains(t, with, word)
 		assert.NotContains(t, without, word)
 	}
