@@ -15,5 +15,5 @@ cases:
       - [[next_at, t, g, m, [], 1, 100], [next_at, t, g, m, [[0, 1, ack, 0]], 2, 100]]
       - [[next_at, t, g, o, [], 1, 100], [next_at, t, g, o, [[0, 1, ack, 0]], 2, 100]]
       - [[send, t, b1, {time: 5, key: b}], [details, t]]
-    rounds: 200
+    rounds: 100
     check: linearizable

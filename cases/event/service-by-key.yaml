@@ -120,13 +120,16 @@ cases:
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [serve, s, t, g, [{ret: throw}], {max_attempts: 1, order: key}], returns: null}
       - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
-      - {call: [until, [wait_idle, t, g], null], returns: null}
+      - {call: [serve, s, t, g, [{match: b1, do: [[gate, x]], ret: throw}, {ret: throw}], {max_attempts: 1, order: key}], returns: null}
+      - {call: [service_idle, s, null], returns: "a1#1"}
       - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 1}}
-      - {call: [drain, s, null], returns: {late: [], idle: false}}
-      - {call: [running, s], returns: false}
-      - {call: [wait_idle, t, g], raises: timed_out}
+      - {call: [start, [note, end, [drain, s, null]]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 2}}
+      - {call: [open, x], returns: null}
+      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
 
   - id: service-by-key-drains-past-a-record-without-room
     spec: [SV-06]
@@ -142,11 +145,13 @@ cases:
       - {call: [leave, t, g, m], returns: true}
       - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 2}}
       - {call: [send, t, d1, {time: 5, key: d}], returns: {partition: 0, offset: 3}}
-      - {call: [serve, s, t, g, [{match: c1, ret: throw}, {match: d1, do: [[gate, x]]}, {match: e1, do: [[note, own, [settle, ack, 0]]]}], {max_attempts: 1, order: key}], returns: null}
-      - {call: [reached, x, 1], returns: null}
-      - {call: [send, t, e1, {time: 5, key: e}], returns: {partition: 0, offset: 4}}
+      - {call: [serve, s, t, g, [{match: c1, do: [[gate, x]], ret: throw}, {match: d1, do: [[gate, z]]}, {do: [[note, own, [settle, ack, 0]], [stop, s, null]]}], {max_attempts: 1, order: key}], returns: null}
       - {call: [start, [note, end, [drain, s, null]]], returns: null}
+      - {call: [reached, x, 1], returns: null}
       - {call: [open, x], returns: null}
+      - {call: [reached, z, 1], returns: null}
+      - {call: [send, t, e1, {time: 5, key: e}], returns: {partition: 0, offset: 4}}
+      - {call: [open, z], returns: null}
       - {call: [notes, end, 1], returns: [[drain, {late: [], idle: false}]]}
       - {call: [notes, own, 0], returns: [[settle, true]]}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
