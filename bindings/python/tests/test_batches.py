@@ -100,16 +100,25 @@ def test_ctrl_c_ends_the_wait_for_a_full_batch(broker: EventBroker) -> None:
 
 @pytest.mark.parametrize("wait", [0, HANG], ids=["in the body", "while the batch fills"])
 def test_a_cancelled_task_leaves_its_records_to_the_next_loop(
-    broker: EventBroker, wait: float
+    broker: EventBroker, wait: float, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    paused = asyncio.Event()
+
+    async def pause(*_: object) -> None:
+        paused.set()
+        await asyncio.sleep(HANG)
+
     async def hold(records: Records) -> None:
         async for _ in records.batches(3, wait):
-            await asyncio.sleep(HANG)
+            await pause()
 
     async def main() -> None:
         async with broker.consume("t", "g", order="key") as records:
+            monkeypatch.setattr(records._member, "await_record", pause)
             task = asyncio.create_task(hold(records))
-            await asyncio.to_thread(eventually, lambda: count_in_flight(broker) == 2)
+            await paused.wait()
+            monkeypatch.undo()
+            assert count_in_flight(broker) == 2
             task.cancel()
             with suppress(asyncio.CancelledError):
                 await task
