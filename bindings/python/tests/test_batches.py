@@ -127,3 +127,25 @@ def test_a_cancelled_task_leaves_its_records_to_the_next_loop(
             assert sorted(show(batch)) == [("a", 1), ("b", 1), ("c", 1)]
 
     asyncio.run(main())
+
+
+def test_tasks_share_the_wait_for_a_full_batch(broker: EventBroker) -> None:
+    """A task that already waits for a record must not hide the end of another task's wait."""
+    handled = asyncio.Queue[str]()
+
+    async def work(records: Records) -> None:
+        async for batch in records.batches(9, wait=0.002):
+            for record in batch:
+                handled.put_nowait(record.payload)
+
+    async def main() -> None:
+        async with broker.consume("t", "g", order="key") as records:
+            tasks = [asyncio.create_task(work(records)) for _ in range(4)]
+            assert {await asyncio.wait_for(handled.get(), HANG) for _ in "ab"} == {"a", "b"}
+            for payload in map(str, range(100)):
+                await broker.asend("t", payload, timeout=HANG)
+                assert await asyncio.wait_for(handled.get(), HANG) == payload
+            records.stop()
+            await asyncio.gather(*tasks)
+
+    asyncio.run(main())
