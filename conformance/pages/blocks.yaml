@@ -293,6 +293,15 @@ broker/docs/troubleshooting.md:
           broker.publish("orders", 0, "")
           broker.send("orders", "", partition=0)
       END
+  - starts: 'eventbroker.FullError: full: partition 0 of topic "mails"'
+    fails: |
+      py - <<'END'
+      from eventbroker import EventBroker
+      with EventBroker(1000) as broker:
+          broker.create("mails", 1)
+          for _ in range(1001):
+              broker.send("mails", "", delay=3600)
+      END
   - starts: 'ValueError: invalid argument: max_records: 65 is outside 1 through 64'
     fails: |
       py - <<'END'
@@ -313,6 +322,15 @@ broker/docs/troubleshooting.md:
       }
       END
       ./app
+  - starts: 'ValueError: invalid argument: order'
+    fails: |
+      py - <<'END'
+      from eventbroker import EventBroker
+      with EventBroker(1) as broker:
+          broker.create("orders", 1)
+          broker.create_group("orders", "billing", order="key")
+          broker.serve("orders", "billing", print)
+      END
   - starts: 'RuntimeWarning: the handler bill returned None'
     fails: |
       py - <<'END'
