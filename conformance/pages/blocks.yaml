@@ -293,7 +293,7 @@ broker/docs/troubleshooting.md:
           broker.publish("orders", 0, "")
           broker.send("orders", "", partition=0)
       END
-  - starts: 'eventbroker.FullError: full: partition 0 of topic "mails"'
+  - starts: 'eventbroker.FullError: full: every partition of topic "mails"'
     fails: |
       py - <<'END'
       from eventbroker import EventBroker
