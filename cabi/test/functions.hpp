@@ -78,6 +78,7 @@ struct Function {
                                   : has_length(i)                                           ? "x"
                                                                                             : (const void *)buffer;
             a[i] = parameter == "cap"              ? sizeof buffer / 4
+                   : parameter == "not_before_ms"  ? 0
                    : parameter == "last"           ? 0
                    : parameter == "size"           ? sizeof(eb_event_failure)
                    : parameter == "messages_len"   ? sizeof batch

@@ -51,11 +51,38 @@ static void test_defaults_and_entries(void) {
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
+static void test_a_batch_outlasts_slices_and_small_buffers(void) {
+    const uint64_t broker = broker_with_topic(4, 2);
+    const eb_event_service_options options = {.size = sizeof options, .flags = EB_EVENT_LOOP};
+    const int64_t day = 86400000, needed = 2 * sizeof record.header + 3;
+    uint64_t loop = 0;
+    int64_t batch = 0;
+    CHECK(eb_event_service(broker, S("t"), S("g"), &options, &loop) > 0);
+    CHECK_EQ(eb_event_service_join(loop, NULL), EB_OK);
+    CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("a")), 0);
+    CHECK_EQ(eb_event_service_next_batch(loop, 0, 0, 2, day, -1, 0, &batch, NULL), EB_EVENT_AGAIN);
+    CHECK_EQ(eb_event_publish(broker, S("t"), 1, S("bc")), 0);
+    CHECK_EQ(eb_event_service_next_batch(loop, 0, 0, 2, day, -1, -1, &batch, NULL), EB_EVENT_RECORD);
+    CHECK_REFUSES(eb_event_service_next_batch(loop, 0, batch, 0, 0, -1, 0, &batch, NULL), "size");
+    CHECK_REFUSES(eb_event_service_next_batch(loop, 0, batch, 2, INT64_MAX, -1, 0, &batch, NULL), "wait");
+    CHECK_EQ(eb_event_service_batch(loop, batch, &record, needed - 1), EB_BUFFER_TOO_SMALL);
+    CHECK_EQ(eb_needed(), needed);
+    CHECK_EQ(eb_event_service_batch(loop, batch, &record, needed), 2);
+    CHECK(record.header.delivery == batch && memcmp(record.text + sizeof record.header, "abc", 3) == 0);
+    CHECK_EQ(eb_event_service_finish(loop, batch, EB_EVENT_ACK, NULL, 0, NULL), EB_OK);
+    CHECK_EQ(eb_event_service_batch(loop, batch, &record, needed), 0);
+    CHECK_EQ(eb_event_wait_idle(broker, S("t"), S("g"), 0), EB_OK);
+    CHECK_EQ(eb_event_service_close(loop), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
 static void test_wrong_calls_change_nothing(void) {
     const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
     const eb_event_service_options options = {.size = sizeof options, .flags = 128};
     uint64_t out = 0;
     CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "flags");
+    CHECK_REFUSES(eb_event_create_group(broker, S("t"), S("h"), 2), "order");
+    CHECK_REFUSES(eb_event_service_next_batch(service, 0, 1, 1, 0, -1, 0, &record.header.delivery, NULL), "service");
     CHECK_REFUSES(next(service, 1, -2), "slice");
     CHECK_EQ(eb_event_service_next(service, 0, 1, -1, 0, &record, sizeof record - 1, NULL), EB_BUFFER_TOO_SMALL);
     CHECK_REFUSES(eb_event_service_settle(service, 1, 6, 0, NULL, 0, NULL), "outcome");
@@ -200,6 +227,7 @@ int main(int count, char **arguments) {
     test_wrong_calls_change_nothing();
     test_an_abandoned_stop_waits_for_the_handler();
     test_closing_the_service_ends_its_waits();
+    test_a_batch_outlasts_slices_and_small_buffers();
     test_jitter();
     test_a_supervisor_gets_the_overdue_delivery();
     test_a_time_limit_without_a_supervisor();
