@@ -6,6 +6,7 @@
 
 #include <future>
 #include <optional>
+#include <sstream>
 
 namespace {
 
@@ -78,6 +79,36 @@ TEST(Records, GiveReasons) {
     EXPECT_EQ(broker.redeliver("t", "g", {}) + broker.discard("t", "g", {}), 0);
     EXPECT_EQ(broker.redeliver("t", "g", {1, 3}), 1);
     EXPECT_EQ(broker.discard("t", "g", {2, 3}), 1);
+}
+
+TEST(Records, BatchesOutliveTheirRecords) {
+    eventbroker::BrokerOptions limits;
+    limits.max_payload = 20000; // more than the first buffer holds
+    EventBroker broker(10, limits);
+    broker.create("t", 2);
+    const std::string large(20000, 'x');
+    EXPECT_EQ(broker.publish("t", 0, large) + broker.publish("t", 1, "small"), 0);
+    std::vector<std::size_t> sizes;
+    for (const eventbroker::Batch &batch : broker.consume("t", "g", at_once).batches(64)) {
+        sizes.push_back(batch.size());
+        EXPECT_EQ(batch[0].payload, large);
+    }
+    EXPECT_EQ(sizes, std::vector<std::size_t>{2});
+    EXPECT_TRUE(broker.describe("t").groups.at(0).members.empty());
+}
+
+TEST(Records, DelayedOnesNeedNoSender) {
+    EventBroker broker = with_two_records();
+    broker.create_group("t", "g", eventbroker::Order::key);
+    eventbroker::SendOptions after, until;
+    after.delay = 1h;
+    until.not_before = std::chrono::system_clock::time_point(5s);
+    EXPECT_TRUE(refuses("delay", [&] { (void)broker.start_send("t", "x", after); }));
+    EXPECT_TRUE(refuses("not_before", [&] { (void)broker.start_send("t", "x", until); }));
+    EXPECT_EQ(broker.send("t", "x", until).offset, eventbroker::delayed_offset);
+    std::ostringstream out;
+    out << broker.details("t");
+    EXPECT_EQ(out.str(), R"(TopicDetails(1, 5000, [GroupDetails("g", key, 0, 0, 0)]))");
 }
 
 TEST(Records, EndIfTheBrokerIsClosed) {

@@ -16,12 +16,14 @@
 #include <eventbroker/batch.hpp>
 #include <eventbroker/consumer_record.hpp>
 #include <eventbroker/description.hpp>
+#include <eventbroker/details.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/failure.hpp>
 #include <eventbroker/frame.hpp>
 #include <eventbroker/handle.hpp>
 #include <eventbroker/log.hpp>
 #include <eventbroker/options.hpp>
+#include <eventbroker/order.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
 #include <eventbroker/send_options.hpp>
@@ -136,10 +138,11 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Adds a group without members and returns true. The topic keeps its records for the group from now on, so call
-    /// it before you send. If the group exists, it returns false and changes nothing.
-    bool create_group(Text topic, Text group) {
-        return detail::check(eb_event_create_group(handle(), topic.data(), topic.size(), group.data(), group.size())) ==
-               1;
+    /// it before you send. If the group exists, it returns false and changes nothing; if its order differs, it
+    /// throws std::invalid_argument.
+    bool create_group(Text topic, Text group, Order order = Order::partition) {
+        return detail::check(eb_event_create_group(handle(), topic.data(), topic.size(), group.data(), group.size(),
+                                                   static_cast<std::int64_t>(order))) == 1;
     }
 
     /// Adds the member to the group and returns the partitions that the member now owns, in ascending order; the
@@ -163,9 +166,13 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     std::vector<std::int32_t> join_with(Text topic, Text group, Text member, const JoinOptions &options = {}) {
         std::vector<std::int32_t> partitions;
         partitions.reserve(EB_EVENT_MAX_PARTITIONS); // otherwise std::bad_alloc could hide that the member has joined
-        const eb_event_rules rules{
-            sizeof rules,   options.max_attempts,     options.backoff.count(), options.max_backoff.count(),
-            options.jitter, options.hand_over.count()};
+        const eb_event_rules rules{sizeof rules,
+                                   options.max_attempts,
+                                   options.backoff.count(),
+                                   options.max_backoff.count(),
+                                   options.jitter,
+                                   options.hand_over.count(),
+                                   static_cast<std::int64_t>(options.order)};
         std::uint64_t set = 0;
         detail::check(eb_event_join_with(handle(), topic.data(), topic.size(), group.data(), group.size(),
                                          member.data(), member.size(), &rules, &set));
@@ -227,6 +234,15 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
             detail::read_description);
     }
 
+    /// Returns what describe() does not show: delayed records, and the order and the waiting records of each group.
+    [[nodiscard]] TopicDetails details(Text topic) {
+        return detail::with_buffer<std::int64_t>(
+            [&](std::int64_t *frame, std::int64_t size) {
+                return eb_event_details(handle(), topic.data(), topic.size(), frame, size);
+            },
+            detail::read_details);
+    }
+
     /// Appends the payload to the partition and returns its offset, counted from 0 in each partition. The payload has
     /// at most BrokerOptions::max_payload bytes, and is valid UTF-8 unless BrokerOptions::binary is set. If the
     /// partition is full, publish() returns -1 and appends nothing; there is room again when every group has
@@ -254,14 +270,18 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// payload.
     BrokerPosition send(Text topic, Text payload, const SendOptions &options = {}) {
         return detail::send(options, [&](std::int64_t partition, auto... rest) {
-            return eb_event_send(handle(), topic.data(), topic.size(), partition, payload.data(), payload.size(),
-                                 rest...);
+            return eb_event_send_later(handle(), topic.data(), topic.size(), partition, payload.data(), payload.size(),
+                                       rest...);
         });
     }
 
     /// Does the same as send(), but returns at once. Use the Sender to wait for room or to cancel. SendOptions::timeout
     /// has no effect.
     [[nodiscard]] Sender start_send(Text topic, Text payload, const SendOptions &options = {}) {
+        if (options.delay.count() != 0 || options.not_before) {
+            detail::refuse(options.not_before ? "not_before" : "delay",
+                           "a delayed record never waits for room, so use send instead of start_send");
+        }
         std::uint64_t sender = 0;
         detail::call_with(options, [&](std::int64_t partition, auto... attributes) {
             return eb_event_sender(handle(), topic.data(), topic.size(), partition, payload.data(), payload.size(),
@@ -401,7 +421,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     ///
     /// If the handler returns, the record is acknowledged. If it throws or ends its thread, the attempt has failed: the
     /// record is delivered again after the back-off, and becomes a dead letter after the last attempt. Other partitions
-    /// go on meanwhile. Each partition delivers one record at a time, so create more partitions than workers.
+    /// go on meanwhile. Each partition delivers one record at a time, so create more partitions than workers, or
+    /// use Order::key.
     ///
     /// Throws std::system_error if the system has no thread left.
     [[nodiscard]] Service serve(Text topic, Text group, RecordHandler handler, ServeOptions options = {}) {

@@ -21,6 +21,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <exception>
 #include <memory>
 #include <ostream>
 #include <string>
@@ -101,6 +102,31 @@ inline std::ostream &operator<<(std::ostream &out, const HeldRecord &record) {
 
 namespace detail {
 
+/// Repeats next(left) while it returns EB_EVENT_AGAIN, with what is left of the timeout in milliseconds; -1 means no
+/// limit. Returns false if the loop is over.
+template <typename Next>
+bool await_step(std::int64_t timeout, Next next) {
+    using std::chrono::steady_clock;
+    const auto began = timeout > 0 ? steady_clock::now() : steady_clock::time_point();
+    std::int64_t left = timeout, step = 0;
+    while ((step = next(left)) == EB_EVENT_AGAIN) {
+        if (timeout > 0) {
+            const std::int64_t spent = (steady_clock::now() - began) / std::chrono::milliseconds(1);
+            left = std::max<std::int64_t>(0, timeout - spent);
+        }
+    }
+    return step != EB_CLOSED && check(step) != EB_EVENT_END;
+}
+
+/// Finishes the record or batch of a loop that is left. exceptions is the number of uncaught exceptions when the loop
+/// began. A destructor cannot see the exception, so the reason lacks its type and text.
+inline void leave_loop(std::uint64_t service, std::int64_t delivery, int exceptions) noexcept {
+    const bool failed = std::uncaught_exceptions() > exceptions;
+    const Text reason = failed ? "an exception left the loop" : "";
+    eb_event_service_finish(service, delivery, failed ? EB_EVENT_FAIL : EB_EVENT_RELEASE, reason.data(), reason.size(),
+                            Log().entry());
+}
+
 /// Takes one record at a time, always into the same memory, for a loop or a worker.
 class RecordBuffer {
   public:
@@ -119,17 +145,10 @@ class RecordBuffer {
     /// Finishes the record, if there is one, and waits for the next one, at most for the timeout in milliseconds; -1
     /// means no limit. Returns false if the loop is over.
     bool next(std::int64_t timeout) {
-        using std::chrono::steady_clock;
-        const auto began = timeout > 0 ? steady_clock::now() : steady_clock::time_point();
-        std::int64_t left = timeout, step = 0;
-        while ((step = eb_event_service_next(record_.service_, 0, delivery(), left, -1, frame_.get(), size_,
-                                             Log().entry())) == EB_EVENT_AGAIN) {
-            if (timeout > 0) {
-                const std::int64_t spent = (steady_clock::now() - began) / std::chrono::milliseconds(1);
-                left = std::max<std::int64_t>(0, timeout - spent);
-            }
-        }
-        if (step == EB_CLOSED || check(step) == EB_EVENT_END) {
+        const auto take = [this](std::int64_t left) {
+            return eb_event_service_next(record_.service_, 0, delivery(), left, -1, frame_.get(), size_, Log().entry());
+        };
+        if (!await_step(timeout, take)) {
             return false;
         }
         const char *text = reinterpret_cast<const char *>(&frame_[1]);
@@ -142,7 +161,10 @@ class RecordBuffer {
         eb_event_service_finish(record_.service_, delivery(), outcome, reason.data(), reason.size(), Log().entry());
     }
 
-    /// Returns the records that eb_event_waiter_late has written.
+    /// Does the same for a loop that is left; see leave_loop.
+    void leave(int exceptions) const noexcept { leave_loop(record_.service_, delivery(), exceptions); }
+
+    /// Returns the records that eb_event_waiter_late or eb_event_service_batch has written.
     static std::vector<HeldRecord> read_all(const Member &member, const eb_event_consumer_record *frame,
                                             std::int64_t count) {
         HeldRecord blank;

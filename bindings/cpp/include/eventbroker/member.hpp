@@ -29,7 +29,8 @@ struct Member {
                                                name.size(),
                                                given.max_backoff.count(),
                                                given.jitter,
-                                               given.handler_timeout.count()};
+                                               given.handler_timeout.count(),
+                                               static_cast<std::int64_t>(given.order)};
         buffer_size = check(eb_event_service(broker, topic_name.data(), topic_name.size(), group.data(), group.size(),
                                              &options, &handle));
     }

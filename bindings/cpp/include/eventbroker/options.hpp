@@ -2,6 +2,7 @@
 #pragma once
 
 #include <eventbroker.h>
+#include <eventbroker/order.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -80,6 +81,8 @@ struct JoinOptions {
     /// How long after its beginning a delivery may hold up the new owner of its partition, up to 24 h. The default, 0,
     /// means five minutes.
     std::chrono::milliseconds hand_over{0};
+
+    Order order = Order::partition; ///< must be that of the group, if the group exists
 };
 
 } // namespace eventbroker

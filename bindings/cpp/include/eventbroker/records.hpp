@@ -7,13 +7,16 @@
 
 #include <eventbroker.h>
 #include <eventbroker/argument.hpp>
+#include <eventbroker/batches.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/held_record.hpp>
 #include <eventbroker/member.hpp>
+#include <eventbroker/order.hpp>
 
 #include <chrono>
 #include <cstdint>
 #include <exception>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -43,6 +46,7 @@ struct ConsumeOptions {
 
     std::chrono::milliseconds max_backoff{0}; ///< as in JoinOptions
     bool jitter = false;                      ///< as in JoinOptions
+    Order order = Order::partition;           ///< must be that of the group, if the group exists
 };
 
 /// The records of a topic for a new member of a group, returned by EventBroker::consume. Use it as the range of a `for`
@@ -55,7 +59,17 @@ class Records {
 
     /// Ends all loops: a loop that waits at once, the others when their bodies have finished. The records of these
     /// bodies are acknowledged. Any thread may call it.
-    void stop() noexcept { eb_event_service_stop(member_.handle); }
+    void stop() noexcept { eb_event_service_stop(member_->handle); }
+
+    /// Returns a loop whose body gets 1 through size records at a time; size is at most 64. A batch has at most one
+    /// record of each partition, or of each key with Order::key. After its first record, the loop waits at most for
+    /// wait, up to 24 h, for the batch to fill. The loop throws std::invalid_argument if size or wait is out of range.
+    ///
+    /// The end of the body, `break` and an exception do to all unsettled records what they do to one. But if a batch of
+    /// several records fails, none becomes a dead letter: each is delivered again in a batch of its own.
+    [[nodiscard]] Batches batches(Integer size, std::chrono::milliseconds wait = {}) {
+        return {member_, size.value("size"), wait.count(), timeout_};
+    }
 
     struct End {};
 
@@ -66,14 +80,7 @@ class Records {
         Iterator &operator=(const Iterator &) = delete;
 
         /// If the body is left by an exception, the attempt has failed; otherwise, no attempt counts.
-        /// A destructor cannot see the exception, so the reason lacks its type and text.
-        ~Iterator() {
-            if (std::uncaught_exceptions() > exceptions_) {
-                buffer_.finish(EB_EVENT_FAIL, "an exception left the loop");
-            } else {
-                buffer_.finish(EB_EVENT_RELEASE, "");
-            }
-        }
+        ~Iterator() { buffer_.leave(exceptions_); }
 
         const HeldRecord &operator*() const noexcept { return buffer_.record(); }
         const HeldRecord *operator->() const noexcept { return &buffer_.record(); }
@@ -98,24 +105,25 @@ class Records {
     };
 
     /// Waits for the first record.
-    Iterator begin() { return Iterator(member_, timeout_); }
+    Iterator begin() { return Iterator(*member_, timeout_); }
     [[nodiscard]] End end() const noexcept { return {}; }
 
   private:
     friend EventBroker;
 
     Records(std::uint64_t broker, Text topic, Text group, const ConsumeOptions &options)
-        : member_(broker, topic, group, options, 1,
-                  EB_EVENT_LOOP | (options.handler_timeout.count() != 0 ? EB_EVENT_SUPERVISED : 0)),
+        : member_(std::make_shared<detail::Member>(
+              broker, topic, group, options, 1,
+              EB_EVENT_LOOP | (options.handler_timeout.count() != 0 ? EB_EVENT_SUPERVISED : 0))),
           timeout_(detail::check_timeout(options.timeout)) {
         if (options.handler_timeout.count() != 0) {
-            member_.supervise([] {});
+            member_->supervise([] {});
         }
-        member_.join();
+        member_->join();
     }
 
-    detail::Member member_;
-    std::int64_t timeout_; // in milliseconds; -1 means no limit
+    std::shared_ptr<detail::Member> member_; // shared with Batches
+    std::int64_t timeout_;                   // in milliseconds; -1 means no limit
 };
 
 } // namespace eventbroker

@@ -52,7 +52,16 @@ struct SendOptions {
     /// How long to wait for room, up to 24 h, or std::nullopt to wait without limit. By default, send() does not wait.
     /// Closing the broker ends the wait. To cancel a single wait, use EventBroker::start_send.
     std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0);
+
+    /// Delays the record by this time, up to 3,650 days, or until not_before. Set at most one of them. send() then
+    /// returns the offset delayed_offset, and never waits for room. A member of the topic publishes the record when it
+    /// is due. Until then, the record holds back no other record.
+    std::chrono::milliseconds delay{0};
+    std::optional<Time> not_before = std::nullopt;
 };
+
+/// The offset that send() returns for a delayed record.
+inline constexpr std::int64_t delayed_offset = EB_EVENT_DELAYED;
 
 namespace detail {
 
@@ -78,14 +87,16 @@ std::int64_t call_with(const SendOptions &options, Function function) {
     return check(function(partition, static_cast<const char *>(attributes.data()), attributes.size()));
 }
 
-/// Returns the position of the record that function(partition, attributes, attributes_len, timeout_ms, offset)
-/// publishes.
+/// Returns the position of the record that function(partition, attributes, attributes_len, delay_ms, not_before_ms,
+/// timeout_ms, offset) sends.
 template <typename Function>
 BrokerPosition send(const SendOptions &options, Function function) {
     const std::int64_t timeout = options.timeout ? check_time("timeout", *options.timeout).count() : -1;
+    const std::int64_t not_before = options.not_before ? options.not_before->since_1970().count() : 0;
     std::int64_t offset = 0;
-    const std::int64_t chosen =
-        call_with(options, [&](auto... record) { return function(record..., timeout, &offset); });
+    const std::int64_t chosen = call_with(options, [&](auto... record) {
+        return function(record..., options.delay.count(), not_before, timeout, &offset);
+    });
     return {chosen, offset};
 }
 

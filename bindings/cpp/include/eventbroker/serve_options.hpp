@@ -2,6 +2,7 @@
 #pragma once
 
 #include <eventbroker/held_record.hpp>
+#include <eventbroker/order.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -20,7 +21,7 @@ using RecordHandler = std::function<void(const HeldRecord &)>;
 /// Options of EventBroker::serve.
 struct ServeOptions {
     /// How many records the service handles at the same time, from 1 through 1,024. More workers than partitions are of
-    /// no use.
+    /// no use, except with Order::key.
     std::int64_t workers = 1;
 
     /// How often a record may fail before it becomes a dead letter. 0 means no limit.
@@ -50,6 +51,7 @@ struct ServeOptions {
 
     std::chrono::milliseconds max_backoff{0}; ///< as in JoinOptions
     bool jitter = false;                      ///< as in JoinOptions
+    Order order = Order::partition;           ///< must be that of the group, if the group exists
 };
 
 } // namespace eventbroker

@@ -41,7 +41,7 @@ class Topic : public detail::DeprecatedTopic {
     /// Publishes a record with a key, headers and a time, like EventBroker::send.
     BrokerPosition send(Text payload, const SendOptions &options = {}) {
         return detail::send(options, [&](std::int64_t partition, auto... rest) {
-            return eb_event_topic_send(handle(), partition, payload.data(), payload.size(), rest...);
+            return eb_event_topic_send_later(handle(), partition, payload.data(), payload.size(), rest...);
         });
     }
 

@@ -1,0 +1,133 @@
+/// batches.hpp - Batches: a loop whose body gets several records at a time.
+///
+///     for (const eventbroker::Batch &batch : broker.consume("orders", "billing").batches(50)) {
+///         insert_all(batch);
+///     }
+#pragma once
+
+#include <eventbroker.h>
+#include <eventbroker/argument.hpp>
+#include <eventbroker/error.hpp>
+#include <eventbroker/frame.hpp>
+#include <eventbroker/held_record.hpp>
+#include <eventbroker/log.hpp>
+#include <eventbroker/member.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <exception>
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace eventbroker {
+
+/// The records that the body of a loop over Records::batches is handling: at least one. The loop uses the same object
+/// for the next batch. You may settle single records; the end of the body settles the others.
+class Batch {
+  public:
+    [[nodiscard]] std::vector<HeldRecord>::const_iterator begin() const noexcept { return records_.begin(); }
+    [[nodiscard]] std::vector<HeldRecord>::const_iterator end() const noexcept { return records_.end(); }
+    [[nodiscard]] std::size_t size() const noexcept { return records_.size(); }
+    const HeldRecord &operator[](std::size_t index) const noexcept { return records_[index]; }
+
+    /// Acknowledges all records that are not settled, at once.
+    void ack() const noexcept { finish(EB_EVENT_ACK, ""); }
+
+    /// Does at once what an exception does: the attempt of all records that are not settled has failed.
+    void retry() const noexcept { finish(EB_EVENT_FAIL, ""); }
+
+    /// Does the same as retry(). If a record becomes a dead letter, EventBroker::failures returns it with the reason.
+    void retry_because(Text reason) const noexcept { finish(EB_EVENT_FAIL, reason); }
+
+  private:
+    friend class Batches;
+
+    explicit Batch(std::uint64_t service) noexcept : service_(service) {}
+
+    void finish(eb_event_outcome outcome, Text reason) const noexcept {
+        eb_event_service_finish(service_, number_, outcome, reason.data(), reason.size(), detail::Log().entry());
+    }
+
+    std::uint64_t service_;
+    std::int64_t number_ = 0; // 0 before the first batch
+    std::vector<HeldRecord> records_;
+};
+
+/// The range that Records::batches returns. It keeps the member in its group, even if the Records are destroyed.
+class Batches {
+  public:
+    struct End {};
+
+    /// The state of one loop: it holds one batch. `for` needs nothing but these methods.
+    class Iterator {
+      public:
+        Iterator(const Iterator &) = delete;
+        Iterator &operator=(const Iterator &) = delete;
+        ~Iterator() { detail::leave_loop(batch_.service_, batch_.number_, exceptions_); }
+
+        const Batch &operator*() const noexcept { return batch_; }
+        const Batch *operator->() const noexcept { return &batch_; }
+
+        /// Acknowledges the batch and waits for the next one.
+        Iterator &operator++() {
+            do {
+                more_ = detail::await_step(timeout_, [this](std::int64_t left) {
+                    return eb_event_service_next_batch(batch_.service_, 0, batch_.number_, size_, wait_, left, -1,
+                                                       &batch_.number_, detail::Log().entry());
+                });
+            } while (more_ && !read());
+            return *this;
+        }
+
+        bool operator!=(End) const noexcept { return more_; }
+
+      private:
+        friend Batches;
+
+        explicit Iterator(const Batches &batches)
+            : member_(batches.member_), size_(batches.size_), wait_(batches.wait_), timeout_(batches.timeout_),
+              batch_(member_->handle) {
+            ++*this;
+        }
+
+        /// Reads the records, and returns false if they were taken away. Without memory, it gives them back.
+        bool read() {
+            try {
+                batch_.records_ = detail::with_buffer<eb_event_consumer_record>(
+                    [this](eb_event_consumer_record *frame, std::int64_t size) {
+                        return eb_event_service_batch(batch_.service_, batch_.number_, frame, size);
+                    },
+                    [this](const eb_event_consumer_record *frame, std::int64_t count) {
+                        return detail::RecordBuffer::read_all(*member_, frame, count);
+                    });
+            } catch (...) {
+                batch_.finish(EB_EVENT_RELEASE, "");
+                throw;
+            }
+            return !batch_.records_.empty();
+        }
+
+        std::shared_ptr<const detail::Member> member_;
+        std::int64_t size_, wait_, timeout_;
+        int exceptions_ = std::uncaught_exceptions();
+        bool more_ = false;
+        Batch batch_;
+    };
+
+    /// Waits for the first batch.
+    Iterator begin() { return Iterator(*this); }
+    [[nodiscard]] End end() const noexcept { return {}; }
+
+  private:
+    friend class Records;
+
+    Batches(std::shared_ptr<const detail::Member> member, std::int64_t size, std::int64_t wait,
+            std::int64_t timeout) noexcept
+        : member_(std::move(member)), size_(size), wait_(wait), timeout_(timeout) {}
+
+    std::shared_ptr<const detail::Member> member_;
+    std::int64_t size_, wait_, timeout_; // times are in milliseconds
+};
+
+} // namespace eventbroker
