@@ -103,6 +103,11 @@ json partitions(std::int64_t count, Output &output, const json &) {
     return std::vector(all, all + count);
 }
 
+json create_group(Broker &broker, const json &call, Span &span) {
+    const json arguments = {"", call.at(1), call.at(2), order(call.size() > 3 ? call[3] : "")};
+    return invoke_and_convert(eb_event_create_group, truth, broker.handle, arguments, 1, span);
+}
+
 json join_with(Broker &broker, const json &call, Span &span) {
     const String topic(call.at(1)), group(call.at(2)), member(call.at(3));
     const json &given = call.at(4);
@@ -111,7 +116,8 @@ json join_with(Broker &broker, const json &call, Span &span) {
                                given.value("backoff", std::int64_t{0}),
                                given.value("max_backoff", std::int64_t{0}),
                                given.value("jitter", false),
-                               given.value("hand_over", std::int64_t{0})};
+                               given.value("hand_over", std::int64_t{0}),
+                               order(given.value("order", json("")))};
     std::uint64_t set = 0;
     check(span.measure([&] {
         return eb_event_join_with(broker.handle, topic.data(), topic.size(), group.data(), group.size(), member.data(),
@@ -166,7 +172,9 @@ void add_text(std::string &frame, const json &value) {
     frame.resize((frame.size() + 7) / 8 * 8);
 }
 
-/// Returns the arguments of eb_event_send that follow the topic.
+bool is_delayed(const json &call) { return call.at(3).contains("delay") || call[3].contains("not_before"); }
+
+/// Returns the arguments of eb_event_send or eb_event_send_later that follow the topic.
 json send_arguments(const json &call) {
     const json &options = call.at(3), headers = options.value("headers", json::array());
     std::string attributes;
@@ -183,7 +191,11 @@ json send_arguments(const json &call) {
         const json value = options.value(name, json());
         return value.is_null() ? missing : integer(value) == -1 ? -2 : integer(value);
     };
-    return {number("partition", -1), call.at(2), attributes, number("timeout", 0)};
+    json arguments = {number("partition", -1), call.at(2), attributes, number("timeout", 0)};
+    if (is_delayed(call)) {
+        arguments.insert(arguments.end() - 1, {options.value("delay", json(0)), options.value("not_before", json(0))});
+    }
+    return arguments;
 }
 
 json position(std::int64_t partition, Output &output) {
@@ -194,13 +206,16 @@ json send(Broker &broker, const json &call, Span &span) {
     json arguments = send_arguments(call);
     arguments.insert(arguments.begin(), call.at(1));
     Output offset(8);
-    return position(invoke(eb_event_send, broker.handle, arguments, 0, offset, span), offset);
+    const auto with = [&](auto function) { return invoke(function, broker.handle, arguments, 0, offset, span); };
+    return position(is_delayed(call) ? with(eb_event_send_later) : with(eb_event_send), offset);
 }
 
 json topic_send(Broker &broker, const json &call, Span &span) {
     Output offset(8);
-    return position(invoke(eb_event_topic_send, broker.topic(call, span), send_arguments(call), 0, offset, span),
-                    offset);
+    const auto with = [&](auto function) {
+        return invoke(function, broker.topic(call, span), send_arguments(call), 0, offset, span);
+    };
+    return position(is_delayed(call) ? with(eb_event_topic_send_later) : with(eb_event_topic_send), offset);
 }
 
 /// Reads the frame "attributes" of a record.
@@ -332,9 +347,19 @@ const ordered_json description = ordered_json::parse(R"({
         "owner": "text", "committed": "number", "lag": "number", "attempts": "number", "dead_letters": "number",
         "in_flight": "truth", "since": "number"}]}]})");
 
+json details(std::int64_t, Output &output, const json &) {
+    static const ordered_json type = ordered_json::parse(R"({"delayed": "number", "next_due": "number", "groups": [{
+        "name": "text", "order": "number", "in_flight": "number", "retrying": "number", "held_back": "number"}]})");
+    json topic = read(output, type);
+    for (json &group : topic["groups"]) {
+        group["order"] = json{"partition", "key"}.at(group["order"].get<std::size_t>());
+    }
+    return topic;
+}
+
 const Operations<Broker> operations = {
     {"create", function(eb_event_create, truth)},
-    {"create_group", function(eb_event_create_group, truth)},
+    {"create_group", create_group},
     {"join", function(eb_event_join, partitions)},
     {"join_with", join_with},
     {"leave", function(eb_event_leave, truth)},
@@ -361,6 +386,7 @@ const Operations<Broker> operations = {
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
+    {"details", function(eb_event_details, details)},
     {"backup", function(eb_event_backup, [](std::int64_t, Output &, const json &) { return json(); })},
     {"close", [](Broker &broker, const json &, Span &) { return close_broker(broker.handle), json(); }},
 };

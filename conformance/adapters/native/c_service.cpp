@@ -17,6 +17,17 @@ std::int64_t timeout(Started::Limit limit) { return !limit ? -1 : *limit == -1 ?
 
 std::int64_t length(const std::string &text) { return static_cast<std::int64_t>(text.size()); }
 
+/// Repeats next(left) while it returns EB_EVENT_AGAIN. Returns false if the loop is over.
+bool await(std::int64_t limit, const std::function<std::int64_t(std::int64_t left)> &next) {
+    const std::int64_t began = Span::now();
+    std::int64_t step = EB_EVENT_AGAIN;
+    for (std::int64_t left = limit; step == EB_EVENT_AGAIN;) {
+        step = check(next(left));
+        left = limit <= 0 ? limit : std::max<std::int64_t>(0, limit - (Span::now() - began) / 1000000);
+    }
+    return step != EB_EVENT_END;
+}
+
 /// A handle that is closed at the end of its scope.
 template <auto Close>
 struct Owned {
@@ -42,7 +53,8 @@ struct Member : Owned<eb_event_service_close> {
                                                member.size(),
                                                job.options.value("max_backoff", std::int64_t{0}),
                                                job.options.value("jitter", false),
-                                               job.options.value("handler_timeout", std::int64_t{0})};
+                                               job.options.value("handler_timeout", std::int64_t{0}),
+                                               order(job.options.value("order", json("")))};
         size =
             check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
     }
@@ -60,23 +72,50 @@ struct Member : Owned<eb_event_service_close> {
     /// Finishes the delivery, and sets it to the next delivery. Returns nothing if the loop is over.
     std::optional<Record> next(std::int64_t &delivery, std::int64_t limit) const {
         Output output(size);
-        const std::int64_t began = Span::now();
-        std::int64_t step = EB_EVENT_AGAIN;
-        for (std::int64_t left = limit; step == EB_EVENT_AGAIN;) {
-            step = check(eb_event_service_next(handle, 0, delivery, left, -1, output.data(), size, Logged().entry()));
-            left = limit <= 0 ? limit : std::max<std::int64_t>(0, limit - (Span::now() - began) / 1000000);
-        }
-        if (step == EB_EVENT_END) {
+        if (!await(limit, [&](std::int64_t left) {
+                return eb_event_service_next(handle, 0, delivery, left, -1, output.data(), size, Logged().entry());
+            })) {
             return std::nullopt;
         }
         const auto &r = *output.read<eb_event_consumer_record>();
         delivery = r.delivery;
-        return Record{r.partition, r.offset, output.read_text(r.payload_len), r.attempt,
-                      [this, delivery](std::int64_t outcome, std::int64_t rest, const Record::Reason &reason) {
-                          return check(eb_event_service_settle(handle, delivery, outcome, rest,
-                                                               reason ? reason->data() : nullptr,
-                                                               reason ? length(*reason) : 0, Logged().entry())) == 1;
-                      }};
+        return read_record(r, output);
+    }
+
+    /// Does the same for a batch. batches is [size, wait].
+    std::optional<HeldBatch> next_batch(std::int64_t &number, const json &batches, std::int64_t limit) const {
+        if (!await(limit, [&](std::int64_t left) {
+                return eb_event_service_next_batch(handle, 0, number, integer(batches.at(0)), integer(batches.at(1)),
+                                                   left, -1, &number, Logged().entry());
+            })) {
+            return std::nullopt;
+        }
+        HeldBatch batch{{}, [this, number](std::int64_t outcome, const Record::Reason &reason) {
+                            finish(number, outcome, reason.value_or(""));
+                        }};
+        Span span(true);
+        Output output;
+        const std::int64_t count = invoke(eb_event_service_batch, handle, json::array({number}), 0, output, span);
+        const auto *headers = output.read<eb_event_consumer_record>(count);
+        for (std::int64_t i = 0; i < count; ++i) {
+            batch.records.push_back(read_record(headers[i], output));
+        }
+        return batch;
+    }
+
+    void finish(std::int64_t delivery, std::int64_t outcome, const std::string &reason) const {
+        check(eb_event_service_finish(handle, delivery, outcome, reason.data(), length(reason), Logged().entry()));
+    }
+
+    Record read_record(const eb_event_consumer_record &r, Output &output) const {
+        const std::string payload = output.read_text(r.payload_len);
+        output.read<char>(r.attributes_len);
+        return {r.partition, r.offset, payload, r.attempt,
+                [this, delivery = r.delivery](std::int64_t outcome, std::int64_t rest, const Record::Reason &reason) {
+                    return check(eb_event_service_settle(handle, delivery, outcome, rest,
+                                                         reason ? reason->data() : nullptr,
+                                                         reason ? length(*reason) : 0, Logged().entry())) == 1;
+                }};
     }
 
     const std::int64_t workers;
@@ -212,17 +251,20 @@ void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
     }
     announce([handle = member.handle] { eb_event_service_stop(handle); });
     std::int64_t delivery = 0;
-    try {
-        while (const std::optional<Record> record = member.next(delivery, limit)) {
-            if (!job.handler(*record)) {
-                check(eb_event_service_finish(member.handle, delivery, EB_EVENT_RELEASE, nullptr, 0, Logged().entry()));
-                return;
-            }
+    const auto goes_on = [&] {
+        if (job.options.contains("batches")) {
+            const std::optional<HeldBatch> batch = member.next_batch(delivery, job.options["batches"], limit);
+            return batch && job.batch_handler(*batch);
         }
+        const std::optional<Record> record = member.next(delivery, limit);
+        return record && job.handler(*record);
+    };
+    try {
+        while (goes_on()) {
+        }
+        member.finish(delivery, EB_EVENT_RELEASE, ""); // has an effect only after a break
     } catch (const HandlerError &error) {
-        const std::string reason = handler_error_type + error.what();
-        check(eb_event_service_finish(member.handle, delivery, EB_EVENT_FAIL, reason.data(), length(reason),
-                                      Logged().entry()));
+        member.finish(delivery, EB_EVENT_FAIL, handler_error_type + error.what());
         throw;
     }
 }

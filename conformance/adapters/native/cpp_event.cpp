@@ -69,6 +69,18 @@ static void to_json(adapter::json &value, const TopicDescription &t) {
     value = {{"partitions", t.partitions}, {"groups", t.groups}};
 }
 
+static void to_json(adapter::json &value, const GroupDetails &g) {
+    value = {{"name", g.name},
+             {"order", g.order == Order::key ? "key" : "partition"},
+             {"in_flight", g.in_flight},
+             {"retrying", g.retrying},
+             {"held_back", g.held_back}};
+}
+
+static void to_json(adapter::json &value, const TopicDetails &t) {
+    value = {{"delayed", t.delayed}, {"next_due", t.next_due.count()}, {"groups", t.groups}};
+}
+
 } // namespace eventbroker
 
 namespace adapter {
@@ -115,9 +127,13 @@ static std::vector<Settlement> read(const json &value, As<std::vector<Settlement
 static std::vector<std::int64_t> read(const json &value, As<std::vector<std::int64_t>>) { return value; }
 
 static SendOptions read(const json &value, As<SendOptions>) {
+    using Instant = std::chrono::time_point<std::chrono::system_clock, milliseconds>;
     SendOptions options;
-    options.time =
-        std::chrono::time_point<std::chrono::system_clock, milliseconds>(milliseconds(integer(value.at("time"))));
+    options.time = Instant(milliseconds(integer(value.at("time"))));
+    options.delay = milliseconds(value.value("delay", std::int64_t{0}));
+    if (value.contains("not_before")) {
+        options.not_before = Instant(milliseconds(integer(value["not_before"])));
+    }
     options.key = String(value.value("key", json(""))).bytes();
     for (const json &header : value.value("headers", json::array())) {
         options.headers.push_back({String(header.at(0)).bytes(), String(header.at(1)).bytes()});
@@ -248,6 +264,14 @@ class Broker : public EventBroker {
     std::map<std::vector<std::string>, Consumer> consumers_;
 };
 
+json create_group(Broker &broker, const json &call, Span &span) {
+    const TextArgument topic(call.at(1)), group(call.at(2));
+    return span.measure([&] {
+        return call.size() > 3 ? broker.create_group(topic, group, static_cast<Order>(order(call[3])))
+                               : broker.create_group(topic, group);
+    });
+}
+
 json join_with(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2)), member(call.at(3));
     const json &given = call.at(4);
@@ -257,6 +281,7 @@ json join_with(Broker &broker, const json &call, Span &span) {
     options.max_backoff = milliseconds(given.value("max_backoff", options.max_backoff.count()));
     options.jitter = given.value("jitter", options.jitter);
     options.hand_over = milliseconds(given.value("hand_over", options.hand_over.count()));
+    options.order = static_cast<Order>(order(given.value("order", json(""))));
     return span.measure([&] { return broker.join_with(topic, group, member, options); });
 }
 
@@ -265,7 +290,7 @@ using WithNumbers = std::int64_t (EventBroker::*)(Text, Text, std::vector<std::i
 
 const Operations<Broker> operations = {
     {"create", method(&EventBroker::create)},
-    {"create_group", method(&EventBroker::create_group)},
+    {"create_group", create_group},
     {"join", method(&EventBroker::join)},
     {"join_with", join_with},
     {"leave", method(&EventBroker::leave)},
@@ -292,6 +317,7 @@ const Operations<Broker> operations = {
     {"topics", method(&EventBroker::topics)},
     {"groups", method(&EventBroker::groups)},
     {"describe", method(&EventBroker::describe)},
+    {"details", method(&EventBroker::details)},
     {"backup",
      [](Broker &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
     {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},

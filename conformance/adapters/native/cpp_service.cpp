@@ -27,6 +27,16 @@ Record convert(const HeldRecord &held) {
             }};
 }
 
+HeldBatch convert(const Batch &batch) {
+    HeldBatch held{{}, [&batch](std::int64_t outcome, const Record::Reason &reason) {
+                       outcome == EB_EVENT_ACK ? batch.ack() : reason ? batch.retry_because(*reason) : batch.retry();
+                   }};
+    for (const HeldRecord &record : batch) {
+        held.records.push_back(convert(record));
+    }
+    return held;
+}
+
 /// Reads the options that services and loops have.
 template <typename Options>
 Options read_options(const json &given) {
@@ -36,6 +46,7 @@ Options read_options(const json &given) {
     options.max_backoff = milliseconds(given.value("max_backoff", options.max_backoff.count()));
     options.jitter = given.value("jitter", options.jitter);
     options.handler_timeout = milliseconds(given.value("handler_timeout", options.handler_timeout.count()));
+    options.order = static_cast<Order>(order(given.value("order", json(""))));
     if (given.contains("member")) {
         options.member = String(given["member"]).bytes();
     }
@@ -111,6 +122,14 @@ void consume(std::uint64_t broker, const Job &job, const Announce &announce) {
             running->stop();
         }
     });
+    if (const json batches = job.options.value("batches", json()); !batches.is_null()) {
+        for (const Batch &batch : records->batches(integer(batches.at(0)), milliseconds(integer(batches.at(1))))) {
+            if (!job.batch_handler(convert(batch))) {
+                break;
+            }
+        }
+        return;
+    }
     for (const HeldRecord &record : *records) {
         if (!job.handler(convert(record))) {
             break;

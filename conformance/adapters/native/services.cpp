@@ -15,6 +15,7 @@ namespace {
 struct Context {
     const Record *record = nullptr;
     json argument;
+    const HeldBatch *batch = nullptr;
 };
 
 thread_local Context context;
@@ -115,6 +116,10 @@ class Services {
         return context.record != nullptr ? *context.record : throw Misuse("the step needs a record");
     }
 
+    static const HeldBatch &batch() {
+        return context.batch != nullptr ? *context.batch : throw Misuse("the step needs a batch");
+    }
+
     /// Makes the steps of a rule. Returns false for "break", and throws a HandlerError with the text for "throw".
     bool follow(const json &rule, Context inner, const std::string &text) {
         json steps = json::array();
@@ -151,10 +156,16 @@ class Services {
     /// Takes [operation, name, topic, group, rules, options].
     Job job(const json &call) {
         const json options = call.size() > 5 ? call[5] : json::object();
-        Job job{String(call.at(2)).bytes(), String(call.at(3)).bytes(), options, {}, {}, {}, {}};
-        job.handler = [this, name = call.at(1), rules = std::make_shared<json>(call.at(4))](const Record &record) {
-            return follow(choose_rule(name, *rules, record), {&record, {}},
+        Job job{String(call.at(2)).bytes(), String(call.at(3)).bytes(), options, {}, {}, {}, {}, {}};
+        const auto body = [this, name = call.at(1), rules = std::make_shared<json>(call.at(4))](
+                              const Record &record, const HeldBatch *batch = nullptr) {
+            return follow(choose_rule(name, *rules, record), {&record, {}, batch},
                           record.payload + "#" + std::to_string(record.attempt));
+        };
+        job.handler = body;
+        job.batch_handler = [body](const HeldBatch &batch) {
+            return std::all_of(batch.records.begin(), batch.records.end(),
+                               [&](const Record &record) { return body(record, &batch); });
         };
         if (options.contains("on_error")) {
             job.on_error = [this, rule = options["on_error"]](const Record &record, const std::string &error) {
@@ -198,10 +209,26 @@ class Services {
         throw Misuse("there is no group " + call[2].dump());
     }
 
+    static Record::Reason read_reason(const json &call, std::size_t index) {
+        return call.size() > index && !call[index].is_null() ? Record::Reason(String(call[index]).bytes())
+                                                             : std::nullopt;
+    }
+
     static json settle(const json &call) {
-        const bool has_reason = call.size() > 3 && !call[3].is_null();
-        return record().settle(outcome(call.at(1)), integer(call.at(2)),
-                               has_reason ? Record::Reason(String(call[3]).bytes()) : std::nullopt);
+        return record().settle(outcome(call.at(1)), integer(call.at(2)), read_reason(call, 3));
+    }
+
+    static json settle_batch(const json &call) {
+        batch().settle(outcome(call.at(1) == "ack" ? "ack" : "fail"), read_reason(call, 2));
+        return nullptr;
+    }
+
+    static json batch_payloads() {
+        json payloads = json::array();
+        for (const Record &record : batch().records) {
+            payloads.push_back(text(record.payload));
+        }
+        return payloads;
     }
 
     json causes(const json &call) {
@@ -302,6 +329,8 @@ const std::map<std::string, Services::Operation> Services::operations = {
     {"log", [](Services &, const json &call) { return read_log(call); }},
     {"causes", [](Services &s, const json &call) { return s.causes(call); }},
     {"settle", [](Services &, const json &call) { return settle(call); }},
+    {"settle_batch", [](Services &, const json &call) { return settle_batch(call); }},
+    {"batch", [](Services &, const json &) { return batch_payloads(); }},
     {"revoked", [](Services &, const json &) { return json(!record().settle(outcome("keep"), 0, {})); }},
     {"argument", [](Services &, const json &) { return context.argument; }},
 };

@@ -33,11 +33,18 @@ struct Record {
     std::function<bool(std::int64_t outcome, std::int64_t rest, const Reason &)> settle; ///< takes an eb_event_outcome
 };
 
+/// The records that the body of a loop over batches holds.
+struct HeldBatch {
+    std::vector<Record> records;
+    std::function<void(std::int64_t outcome, const Record::Reason &)> settle; ///< takes EB_EVENT_ACK or EB_EVENT_FAIL
+};
+
 /// The arguments of the operations serve and consume. The callbacks are empty unless the case gives them.
 struct Job {
     std::string topic, group;
     json options;
-    std::function<bool(const Record &)> handler; ///< returns false to break out of a loop
+    std::function<bool(const Record &)> handler;          ///< returns false to break out of a loop
+    std::function<bool(const HeldBatch &)> batch_handler; ///< the same for each record of a batch
     std::function<void(const Record &, const std::string &error)> on_error;
     std::function<void(const std::vector<std::int32_t> &)> on_assigned, on_revoked;
 };

@@ -52,6 +52,9 @@ inline std::int64_t outcome(const json &name) {
     return choose(name, {"ack", "retry", "reject", "release", "keep", "fail"});
 }
 
+/// Returns the value of eb_event_order.
+inline std::int64_t order(const json &name) { return name == "" ? 0 : choose(name, {"partition", "key"}); }
+
 /// Returns {"hex": "ff00"}.
 inline json bytes(const std::string &bytes) {
     std::string hex;
