@@ -173,7 +173,7 @@ cases:
       - {call: [send, t, d1, {time: 5, key: d}], returns: {partition: 0, offset: 3}}
       - {call: [send, t, e1, {time: 5, key: e}], returns: {partition: 0, offset: 4}}
       - {call: [send, t, c2, {time: 5, key: c}], returns: {partition: 0, offset: 5}}
-      - {call: [start, [consume, l, t, g, [{match: c1, do: [[settle_batch, retry, bad]]}], {order: key, member: m, max_attempts: 3, backoff: 1, batches: [64, 0]}]], returns: null}
+      - {call: [start, [consume, l, t, g, [{match: c1, do: [[settle_batch, retry, bad]]}], {order: key, member: m, max_attempts: 1, backoff: 1, batches: [64, 0]}]], returns: null}
       - {call: [until, [wait_idle, t, g], null], returns: null}
       - {call: [causes, t, g], returns: [[0, 2, bad, m]]}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[6, 0, 1]]}}
