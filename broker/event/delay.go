@@ -29,7 +29,7 @@ type delays struct {
 // A delayQueue has the delayed records of a partition.
 type delayQueue struct {
 	recent queue[*delayedRecord]
-	runs   []*run // in a file: the records in blocks
+	runs   queue[*run] // in a file: the records in blocks
 	count  int
 }
 
@@ -50,17 +50,15 @@ func (a dueTime) compare(b dueTime) int {
 
 func (r *delayedRecord) Before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 }
 
-// first returns the time of the first record, which is never if the queue is empty, and the run that has it, or nil.
-func (q *delayQueue) first() (first dueTime, in *run) {
+// first returns the time of the first record, which is never if the queue is empty, and whether a run has it.
+func (q *delayQueue) first() (first dueTime, inRun bool) {
 	if first.Due = never; len(q.recent) > 0 {
 		first = q.recent[0].dueTime
 	}
-	for _, r := range q.runs {
-		if r.Next.compare(first) < 0 { // mutation: the cases for mutants have no files
-			first, in = r.Next, r // mutation: as above
-		}
+	if len(q.runs) > 0 && q.runs[0].Next.compare(first) < 0 { // mutation: the cases for mutants have no files
+		return q.runs[0].Next, true // mutation: as above
 	}
-	return first, in
+	return first, false
 }
 
 func (q *delayQueue) due() int64 {
@@ -186,11 +184,11 @@ func (t *topicState) publishFirst(partition int) int {
 	d := t.delays
 	q := &d.partitions[partition]
 	var record entry
-	first, in := q.first()
-	if in == nil { // mutation: the cases for mutants have no files
+	first, inRun := q.first()
+	if !inRun { // mutation: the cases for mutants have no files
 		record = q.recent.removeFirst().record
 	} else {
-		record = q.popRun(in, t.machine.shelf)   // mutation: as above
+		record = q.popRun(t.machine.shelf)       // mutation: as above
 		record.text = strings.Clone(record.text) // mutation: it would keep a whole block in memory
 		t.machine.countCopy(&record, false)      // mutation: as above
 	}

@@ -53,7 +53,8 @@ func (t *topicState) restoreDelays(saved *delaysImage) {
 		}
 		q.count = len(q.recent)
 		for _, r := range copied.Runs {
-			q.runs, q.count = append(q.runs, &r), q.count+r.Records.len()
+			q.runs.add(&r)
+			q.count += r.Records.len()
 		}
 		d.count += q.count
 	}

@@ -29,13 +29,15 @@ func (r *run) read(from remote.Shelf, number int64) delayedImage {
 	return delayedImage{dueTime{readInt64(item), sent}, record.image()}
 }
 
-// popRun removes the first record of a run.
-func (q *delayQueue) popRun(r *run, from remote.Shelf) entry {
+func (r *run) Before(other *run) bool { return r.Next.compare(other.Next) < 0 }
+
+// popRun removes the first record of the runs.
+func (q *delayQueue) popRun(from remote.Shelf) entry {
+	r := q.runs.removeFirst()
 	first := r.read(from, r.Records.First)
 	if r.Records.dropBefore(r.Records.First + 1); r.Records.len() > 0 {
 		r.Next = r.read(from, r.Records.First).Time
-	} else {
-		q.runs = slices.DeleteFunc(q.runs, func(other *run) bool { return other == r })
+		q.runs.add(r)
 	}
 	return first.Record.restore()
 }
