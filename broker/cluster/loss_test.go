@@ -32,7 +32,7 @@ func (w *world) crash(rules event.Rules, topics ...string) (taken []event.Consum
 
 // serveUntilKilled is a process with two services in the group of the topic t, and one in that of u.
 // It returns false if the groups become idle before it gets a killer.
-func (w *world) serveUntilKilled(maxAttempts int, idle chan error) bool {
+func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan error) bool {
 	b, c := w.connect(Options{})
 	alive, die := context.WithCancel(w.t.Context())
 	defer die()
@@ -44,7 +44,7 @@ func (w *world) serveUntilKilled(maxAttempts int, idle chan error) bool {
 			}
 			sleep(alive, 50*time.Millisecond)
 			return nil
-		}, event.ServeOptions{Workers: 8, MaxAttempts: maxAttempts})
+		}, event.ServeOptions{Workers: 8, MaxAttempts: maxAttempts, Order: order})
 	}
 	select {
 	case err := <-idle:
@@ -60,15 +60,19 @@ func (w *world) serveUntilKilled(maxAttempts int, idle chan error) bool {
 
 func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 	for _, test := range []struct {
+		order                event.Order
 		killers              []int // partitions
 		maxAttempts, crashes int
-	}{{[]int{3}, 3, 3}, {[]int{3}, 2, 2}, {[]int{3}, 1, 2}, {[]int{0, 3, 4}, 3, 5}} {
+	}{
+		{event.ByPartition, []int{3}, 3, 3}, {event.ByPartition, []int{3}, 2, 2}, {event.ByPartition, []int{3}, 1, 2}, {event.ByPartition, []int{0, 3, 4}, 3, 5},
+		{event.ByKey, []int{3}, 3, 3}, {event.ByKey, []int{3}, 2, 2}, {event.ByKey, []int{3}, 1, 2}, {event.ByKey, []int{0, 3, 4}, 3, 5},
+	} {
 		inWorld(t, func(t *testing.T, w *world) {
 			b, _ := w.connect(Options{})
 			must(b.DeleteTopic("t"))
 			for _, topic := range []string{"t", "u"} {
 				must(b.Create(topic, 8))
-				must(b.CreateGroup(topic, "g"))
+				must(b.CreateGroup(topic, "g", test.order))
 				for p := range 8 {
 					first := "innocent"
 					if topic == "t" && slices.Contains(test.killers, p) {
@@ -79,7 +83,7 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 			}
 			idle := later(func() error { _ = b.WaitIdle(t.Context(), "u", "g"); return b.WaitIdle(t.Context(), "t", "g") })
 			crashes := 0
-			for ; w.serveUntilKilled(test.maxAttempts, idle); crashes++ {
+			for ; w.serveUntilKilled(test.order, test.maxAttempts, idle); crashes++ {
 				require.Less(t, crashes, 20)
 			}
 

@@ -165,6 +165,81 @@ func TestFullDisk(t *testing.T) {
 	must(b.Publish("t", 0, "there is room again"))
 }
 
+// Records need new room when they enter a window or are due. The workers take all that they can get before they settle.
+func TestFullDisk_WithRecordsThatMove(t *testing.T) {
+	for name, test := range map[string]struct {
+		order   event.Order
+		keys    int64
+		delayed bool
+	}{
+		"a hot key":       {event.ByKey, 1, false},
+		"some keys":       {event.ByKey, 40, false},
+		"all keys differ": {event.ByKey, 1000, false},
+		"delayed":         {event.ByPartition, 1, true},
+		"delayed by key":  {event.ByKey, 40, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const count = 300
+			path, disk := tempPath(t), &fakeDisk{}
+			o, tuned := Options{MaxPayload: 1000}, small(disk)
+			tuned.room, tuned.maxRoom, tuned.block, tuned.letters = 4096, 4096, 4096, 4096
+			b, c := connect(t, path, o, tuned)
+			must(b.Create("t", 1))
+			for _, group := range groups {
+				must(b.CreateGroup("t", group, test.order))
+			}
+			due := time.Now().Add(time.Hour)
+			for offset := range int64(count) {
+				options := event.SendOptions{Key: fmt.Sprint(offset % test.keys)}
+				if test.delayed {
+					options.NotBefore = due
+				}
+				must(b.Send(t.Context(), "t", payloadAt(0, offset), options))
+			}
+			// Another topic fills the disk, so the records of t try to move at first.
+			must(b.Create("filler", 1))
+			disk.locked(func() {
+				disk.limit = c.board.size.Load()
+				disk.observe = func(op diskOp) {
+					if op.kind == "truncate" {
+						disk.limit = op.offset
+					}
+				}
+			})
+			var err error
+			for err == nil {
+				_, err = b.Publish("filler", 0, strings.Repeat("x", 1000))
+			}
+			require.ErrorIs(t, err, broker.ErrDiskFull)
+			kill(b, c)
+
+			b = openTuned(t, path, o, tuned)
+			got, last := map[string]int64{}, map[string]int64{} // group => records; group and key => the last offset + 1
+			for _, group := range groups {
+				must(b.JoinWith("t", group, "m", event.Rules{Order: test.order}))
+			}
+			for got[groups[0]] < count || got[groups[1]] < count {
+				var settled int
+				for _, group := range groups {
+					var held []event.ConsumerRecord
+					for range 4 {
+						held = append(held, must(b.NextAt("t", group, "m", nil, 64, due.Add(time.Second))).Records...)
+					}
+					require.LessOrEqual(t, int64(len(held)), test.keys)
+					for _, r := range held {
+						require.Equal(t, payloadAt(0, r.Offset), r.Payload)
+						require.GreaterOrEqual(t, r.Offset, last[group+r.Key()])
+						require.Equal(t, []int{event.Settled}, must(b.NextAt("t", group, "m", []event.Settlement{r.Settle(event.Ack)}, 0, due)).Settled)
+						got[group], last[group+r.Key()], settled = got[group]+1, r.Offset+1, settled+1
+					}
+				}
+				require.Positive(t, settled, "the groups stand still after %v of %d records", got, count)
+			}
+			must(b.Publish("t", 0, "there is room again"))
+		})
+	}
+}
+
 // The record of a sender that waits is in every checkpoint, and moves into a block when a worker makes room.
 func TestFullDisk_WithWaitingSenders(t *testing.T) {
 	disk := &fakeDisk{}

@@ -20,19 +20,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestFullDisk(t *testing.T) {
+func TestFullDisk(t *testing.T)              { onSmallDisk(t, "a", false) }
+func TestFullDisk_DelayedByKey(t *testing.T) { onSmallDisk(t, byKey, true) }
+
+func onSmallDisk(t *testing.T, group string, delays bool) {
 	megabytes := 16 // the reserve of a file has about 2 MB
 	if rounds(t) > 0 {
 		megabytes = 64
 	}
 	isolate(t, 0, func(folder string) {
 		mount(t, folder, 0, megabytes)
-		testFullDisk(t, folder)
+		testFullDisk(t, folder, group, delays)
 	})
 }
 
-func testFullDisk(t *testing.T, folder string) {
-	r := newRig(t, folder, 0, "a")
+func testFullDisk(t *testing.T, folder, group string, delays bool) {
+	r := newRig(t, folder, 0, group)
+	r.delays = delays
 	b := r.open(file.Options{})
 	// Twelve keys take turns, with 300 records each, and then the next twelve.
 	record := func(i int) (key string, n int) { return fmt.Sprint("k", i/3600*12+i%12), 1 + i%3600/12 }
@@ -52,7 +56,7 @@ func testFullDisk(t *testing.T, folder string) {
 	sendUntilFull()
 	_, err := b.PublishMany(topic, []event.Message{{Payload: "fits"}, {Payload: string(make([]byte, 1<<20))}})
 	require.ErrorIs(t, err, broker.ErrDiskFull)
-	require.Equal(t, accepted, r.lag(b, topic, "a"), "a refused call has added records")
+	require.Equal(t, accepted, r.lag(b, topic, group), "a refused call has added records")
 	require.NoError(t, b.Close())
 	var disk syscall.Statfs_t
 	require.NoError(t, syscall.Statfs(folder, &disk))
@@ -62,7 +66,7 @@ func testFullDisk(t *testing.T, folder string) {
 
 	// Each worker is the only process, so it must recover from the death of the one before.
 	for i := range 3 {
-		p := r.start(program{role: "a", sync: i == 1})
+		p := r.start(program{role: group, sync: i == 1})
 		r.awaitRecords(p, 100)
 		r.kill(p)
 	}

@@ -2,7 +2,8 @@
 // with a disk that is full or read-only. It has only tests, which run on Linux and use the public API.
 //
 // The processes are publishers and workers: program_test.go has them in Go, and testdata in Python, C++ and
-// Java. They report each record to a ledger, which finds lost, changed, reordered and repeated records.
+// Java. They report each record to a ledger, which finds lost, changed, reordered and repeated records. Only
+// the programs in Go delay records, and work in a group that is ordered by key.
 //
 // `go test` runs everything in Go, and `ci/test 'Event file: kills'` adds the other languages.
 // EVENTBROKER_ROUNDS=n selects the long form with n rounds of 100 kills, which also fails where the

@@ -29,10 +29,10 @@ type mix struct{ sync, small int }
 
 var mixes = []mix{{0, 100}, {100, 100}, {30, 50}, {0, 0}}
 
-// testKills kills publishers and the workers of two groups at random moments. All rounds use the same
-// file, and each ends with a drain.
+// testKills kills publishers and the workers of three groups at random moments. Some publishers delay their records. All
+// rounds use the same file, and each ends with a drain.
 func testKills(t *testing.T, languages []language) {
-	r := newRig(t, t.TempDir(), 1000, "a", "b")
+	r := newRig(t, t.TempDir(), 1000, "a", "b", byKey)
 	var drawn []language
 	for _, l := range languages {
 		drawn = append(drawn, slices.Repeat([]language{l}, l.share)...)
@@ -52,7 +52,10 @@ func testKills(t *testing.T, languages []language) {
 		draw := func(publishers int) program {
 			p := program{language: pick(drawn), role: pick(r.groups), sync: chance(m.sync), small: chance(m.small)}
 			if chance(publishers) {
-				p.role = publisher
+				p.role = pick([]string{publisher, publisher, delayer})
+			}
+			if p.role == delayer || p.role == byKey {
+				p.language = golang
 			}
 			return p
 		}
@@ -79,6 +82,46 @@ func testKills(t *testing.T, languages []language) {
 	}
 	fmt.Printf("%s: %d kills %v; of %d records none was lost or reordered, and %d in flight came again\n",
 		t.Name(), total, kills, records, r.ledger.repeated)
+}
+
+// Three workers stay busy. Again and again a new one starts, and then the oldest is terminated or killed.
+func TestReplacements_ByKey(t *testing.T) {
+	r := newRig(t, t.TempDir(), 200, byKey)
+	publishers := []*process{r.start(program{role: publisher, small: true}), r.start(program{role: delayer, small: true})}
+	for _, p := range publishers {
+		r.awaitRecords(p, 10)
+	}
+	var workers []*process
+	settled := func() (records int) {
+		for _, p := range workers {
+			records += r.account(p).records
+		}
+		return records
+	}
+	for i := range 3 + cmp.Or(20*rounds(t), 8) {
+		workers = append(workers, r.start(program{role: byKey, small: chance(50)}))
+		r.awaitRecords(workers[i], 0)
+		if i >= 3 && i%2 == 0 {
+			r.kill(workers[i-3])
+		} else if i >= 3 {
+			r.terminate(workers[i-3])
+		}
+		before := settled()
+		r.await(func() error { return expect(settled() >= before+100, "the workers stand still") })
+	}
+	r.kill(r.running...)
+	r.drain()
+}
+
+// The worker is idle when the records are sent, so it would notice an early one. Then all processes are killed.
+func TestDelayed_SurviveKills(t *testing.T) {
+	r := newRig(t, t.TempDir(), 50, "a", byKey)
+	for i := range 4 + 4*rounds(t) {
+		r.awaitRecords(r.start(program{role: r.groups[i%2]}), 0)
+		r.awaitRecords(r.start(program{role: delayer, small: i%4 < 2}), 20)
+		r.kill(r.running...)
+		r.drain()
+	}
 }
 
 // chooseVictims waits for a random moment. Mostly it returns one process that is ready. Sometimes it returns a

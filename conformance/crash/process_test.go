@@ -109,9 +109,10 @@ func TestMembers_LeaveOnlyIfTheirProcessIsDead(t *testing.T) {
 
 // Two workers run. The test restarts a worker each time the killer record has ended it with SIGKILL.
 func TestKiller_IsTheOnlyRecordToBeGivenUp(t *testing.T) {
-	for _, attempts := range []int{1, 3} {
-		t.Run(fmt.Sprint(attempts, " attempts"), func(t *testing.T) {
-			r := newRig(t, t.TempDir(), 0, "a")
+	for _, worker := range []program{{role: "a", maxAttempts: 1}, {role: "a", maxAttempts: 3}, {role: byKey, maxAttempts: 1}, {role: byKey, maxAttempts: 3}} {
+		group, attempts := worker.role, worker.maxAttempts
+		t.Run(fmt.Sprint(attempts, " attempts by ", orderOf(group)), func(t *testing.T) {
+			r := newRig(t, t.TempDir(), 0, group)
 			b := r.open(file.Options{})
 			for n := 1; n <= 40; n++ {
 				for key := range 2 * partitions {
@@ -122,9 +123,10 @@ func TestKiller_IsTheOnlyRecordToBeGivenUp(t *testing.T) {
 					require.NoError(t, err)
 				}
 			}
-			worker, deaths := program{role: "a", small: true, maxAttempts: attempts}, 0
+			worker.small = true
+			deaths := 0
 			r.await(func() error {
-				idle := r.lag(b, topic, "a") == 0
+				idle := r.lag(b, topic, group) == 0
 				for _, p := range slices.Clone(r.running) {
 					if p.hasExited() {
 						r.kill(p)
@@ -139,12 +141,12 @@ func TestKiller_IsTheOnlyRecordToBeGivenUp(t *testing.T) {
 				return expect(idle && deaths == max(attempts, 2), fmt.Sprint("records are left, or too few deaths: ", deaths))
 			})
 
-			failures, err := b.Failures(topic, "a")
+			failures, err := b.Failures(topic, group)
 			require.NoError(t, err)
 			lost := slices.DeleteFunc(failures, func(f event.Failure) bool { return f.Reason != "the process was lost" })
 			require.Len(t, lost, 1)
 			require.Equal(t, killer, lost[0].Record.Key())
-			_, err = b.Discard(topic, "a", event.Deliveries(lost))
+			_, err = b.Discard(topic, group, event.Deliveries(lost))
 			require.NoError(t, err)
 			r.drain()
 		})

@@ -4,14 +4,18 @@ package crash
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"os"
+	"os/signal"
 	"strconv"
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
 )
@@ -19,6 +23,8 @@ import (
 const (
 	topic     = "t"
 	publisher = "publisher" // the role of a publisher; the role of a worker is the name of its group
+	delayer   = "delayer"   // the role of a publisher in Go that delays its records
+	byKey     = "by-key"    // the group that is ordered by key; its workers are in Go
 	killer    = "killer"    // the key of a record that kills a worker in Go
 )
 
@@ -34,7 +40,7 @@ const (
 //	NAME took KEY N          a handler has begun with the right payload
 //	NAME settled KEY N       an acknowledgement or a rejection has returned true
 //
-// Any other output fails the test.
+// Any other output fails the test. A worker in Go also ends after SIGTERM, when its handlers have finished.
 func TestMain(m *testing.M) {
 	if len(os.Args) != 7 || os.Args[1] != "program" {
 		os.Exit(m.Run())
@@ -44,10 +50,25 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		log.Fatal(name, ": ", err)
 	}
-	if role == publisher {
-		log.Fatal(name, ": ", publish(b, name))
+	if role == publisher || role == delayer {
+		log.Fatal(name, ": ", publish(b, name, role == delayer))
 	}
-	log.Fatal(name, ": ", work(b, name, role, os.Args[6]))
+	if err := work(b, name, role, os.Args[6]); err != nil {
+		log.Fatal(name, ": ", err)
+	}
+}
+
+func orderOf(group string) event.Order {
+	if group == byKey {
+		return event.ByKey
+	}
+	return event.ByPartition
+}
+
+// delay makes the record due soon. Its time tells the worker when that is.
+func delay(o *event.SendOptions) {
+	o.NotBefore = time.Now().Add(100 * time.Millisecond)
+	o.Time = o.NotBefore
 }
 
 // payload returns the payload of the nth record of a key, counted from 1. Some take many pages.
@@ -69,11 +90,19 @@ func number(payload string) int {
 	return n
 }
 
-func publish(b *event.Broker, name string) error {
+func publish(b *event.Broker, name string, delays bool) error {
 	fmt.Println(name, "ready")
 	for n := 1; ; n++ {
 		for _, key := range []string{name + "x", name + "y", name + "z"} {
-			if _, err := b.Send(context.Background(), topic, payload(key, n), event.SendOptions{Key: key, Timeout: event.Forever}); err != nil {
+			o := event.SendOptions{Key: key, Timeout: event.Forever}
+			if delays {
+				delay(&o)
+			}
+			_, err := b.Send(context.Background(), topic, payload(key, n), o)
+			for ; delays && errors.Is(err, broker.ErrFull); time.Sleep(time.Millisecond) { // such a send does not wait for room
+				_, err = b.Send(context.Background(), topic, payload(key, n), o)
+			}
+			if err != nil {
 				return err
 			}
 			fmt.Println(name, "sent", key, n)
@@ -86,6 +115,8 @@ func work(b *event.Broker, name, group, maxAttempts string) error {
 	if err != nil {
 		return err
 	}
+	terminated, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
+	defer stop()
 	s, err := b.Serve(topic, group, func(_ context.Context, r *event.HeldRecord) error {
 		key, n, settle := r.Key(), number(r.Payload), r.Ack
 		if key == killer {
@@ -94,6 +125,17 @@ func work(b *event.Broker, name, group, maxAttempts string) error {
 		}
 		if r.Payload != payload(key, n) {
 			return fmt.Errorf("%s got a wrong payload", name)
+		}
+		if early := time.Until(r.Time()); early > 0 {
+			return fmt.Errorf("%s got a record %v early", name, early)
+		}
+		// Some records fail once or take long. If the next record of the key does not wait, it overtakes them.
+		if group == byKey && n%32 == 5 && r.Attempt == 1 && attempts > 1 {
+			r.Retry()
+			return nil
+		}
+		if group == byKey && n%32 == 7 {
+			time.Sleep(time.Millisecond)
 		}
 		fmt.Println(name, "took", key, n)
 		if isRejected(n) {
@@ -104,10 +146,13 @@ func work(b *event.Broker, name, group, maxAttempts string) error {
 		}
 		fmt.Println(name, "settled", key, n)
 		return nil
-	}, event.ServeOptions{Workers: 3, Member: name, MaxAttempts: attempts})
+	}, event.ServeOptions{Workers: 3, Member: name, MaxAttempts: attempts, Backoff: time.Millisecond, Order: orderOf(group)})
 	if err != nil {
 		return err
 	}
 	fmt.Println(name, "ready")
-	return s.Wait(context.Background())
+	if err := s.Wait(terminated); terminated.Err() == nil {
+		return err
+	}
+	return s.Close()
 }

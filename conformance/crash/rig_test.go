@@ -41,6 +41,7 @@ type rig struct {
 	t       *testing.T
 	path    string
 	groups  []string
+	delays  bool // send delays its records
 	ledger  *ledger
 	output  *os.File // a pipe that all processes share; it keeps their lines whole and in order
 	flushed chan struct{}
@@ -93,7 +94,7 @@ func newRig(t *testing.T, folder string, capacity int, groups ...string) *rig {
 	_, err = b.Create(topic, partitions)
 	require.NoError(t, err)
 	for _, group := range groups {
-		_, err = b.CreateGroup(topic, group)
+		_, err = b.CreateGroup(topic, group, orderOf(group))
 		require.NoError(t, err)
 	}
 	require.NoError(t, b.Close())
@@ -161,6 +162,14 @@ func (r *rig) kill(victims ...*process) {
 	r.running = slices.DeleteFunc(r.running, func(p *process) bool { return slices.Contains(victims, p) })
 }
 
+// terminate lets a worker in Go finish its handlers and end. The ledger allows no repetition of its records.
+func (r *rig) terminate(p *process) {
+	p.signal(r.t, syscall.SIGTERM)
+	r.await(func() error { return expect(p.hasExited(), p.name+" does not end") })
+	r.running = slices.DeleteFunc(r.running, func(other *process) bool { return other == p })
+	require.Zero(r.t, p.cmd.ProcessState.ExitCode())
+}
+
 func (r *rig) account(p *process) (a account) {
 	r.ledger.locked(func() { a = *r.ledger.accounts[p.name] })
 	return a
@@ -216,7 +225,11 @@ func (r *rig) awaitRecords(p *process, n int) {
 
 // send sends the nth record of the key, and enters it into the ledger if it is accepted.
 func (r *rig) send(b *event.Broker, key string, n int) error {
-	_, err := b.Send(r.t.Context(), topic, payload(key, n), event.SendOptions{Key: key})
+	o := event.SendOptions{Key: key}
+	if r.delays {
+		delay(&o)
+	}
+	_, err := b.Send(r.t.Context(), topic, payload(key, n), o)
 	if err == nil {
 		r.ledger.locked(func() { r.ledger.sent[key] = n })
 	}
@@ -229,8 +242,12 @@ func (r *rig) describe(b *event.Broker, topic, group string) event.GroupDescript
 	return d.Groups[slices.IndexFunc(d.Groups, func(g event.GroupDescription) bool { return g.Name == group })]
 }
 
-// lag returns the number of records that the group has not settled.
-func (r *rig) lag(b *event.Broker, topic, group string) (records int) {
+// lag returns the number of records that the group has not settled, including the delayed ones. It may count a
+// record twice while that is published.
+func (r *rig) lag(b *event.Broker, topic, group string) int {
+	details, err := b.Details(topic)
+	require.NoError(r.t, err)
+	records := details.Delayed
 	for _, p := range r.describe(b, topic, group).Partitions {
 		records += p.Lag
 	}
