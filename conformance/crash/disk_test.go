@@ -20,8 +20,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestFullDisk(t *testing.T)              { onSmallDisk(t, "a", false) }
-func TestFullDisk_DelayedByKey(t *testing.T) { onSmallDisk(t, byKey, true) }
+func TestFullDisk(t *testing.T) { onSmallDisk(t, "a", false) }
+
+func TestFullDisk_DelayedByKey(t *testing.T) {
+	if rounds(t) == 0 {
+		t.Skip("it has only a long form; package file has a short test with a fake disk")
+	}
+	onSmallDisk(t, byKey, true)
+}
 
 func onSmallDisk(t *testing.T, group string, delays bool) {
 	megabytes := 16 // the reserve of a file has about 2 MB
