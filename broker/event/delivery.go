@@ -98,6 +98,7 @@ func (t *topicState) outlook(m *member, now int64) int64 {
 type demand struct {
 	limit, room int // records, and their bytes
 	batch       batchState
+	passed      uint64 // set of the partitions whose record cannot join the batch
 }
 
 // A batchState says whether a call takes records for a batch of a loop (SV-21).
@@ -116,12 +117,20 @@ func (d *demand) accept(r *ConsumerRecord) bool {
 	case r.Attempt == 1: // mutation: the cases for mutants have no loops
 		d.batch = begunBatch // mutation: as above
 	case d.batch == begunBatch: // mutation: as above
-		return false // mutation: as above
+		d.passed |= bit(r.Partition) // mutation: as above
+		return false                 // mutation: as above
 	default:
 		d.limit = 1 // mutation: as above
 	}
 	d.limit--
 	return true
+}
+
+// giveTurn makes the next batch begin with a record that could not join this one, which might otherwise wait for ever.
+func (d *demand) giveTurn(m *member, took bool) {
+	if took && d.passed != 0 { // mutation: the cases for mutants have no loops
+		m.next = firstFrom(d.passed, m.next) // mutation: as above
+	}
 }
 
 // take publishes the records that are due, puts records for the member in flight and appends them to dst. It begins
@@ -168,6 +177,7 @@ func (t *topicState) take(dst []ConsumerRecord, m *member, want demand, now int6
 		g.inFlight |= bit(i)
 		m.next = i + 1
 	}
+	want.giveTurn(m, len(dst) > first)
 	t.number(w, dst[first:], now)
 	return dst
 }

@@ -54,7 +54,7 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 	m.noRoom, m.skipsPayloads = e.NoRoom, isReplay && m.needsNoPayloads(c)
 	var t *topicState
 	var moves int
-	if c.Op == "next" || c.Op == "poll" || e.NoRoom {
+	if !isQuery(c.Op) {
 		if t, _ = m.broker.topics.find(c.Topic); t != nil {
 			moves = t.moves
 		}

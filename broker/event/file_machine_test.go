@@ -122,3 +122,22 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 		}
 	}
 }
+
+// After a full disk, a due record may have room and still wait. Any call that publishes it must be written.
+func TestFileMachine_ACallThatFindsNothingMayPublish(t *testing.T) {
+	m := must(NewFileMachine(2, Options{}, &mapShelf{}, codec.Latest, nil)).(fileMachine)
+	try := func(ms int64, noRoom bool, c call) remote.Effect {
+		c.Topic, c.Group, c.Member = "t", "g", "m"
+		result, effect := m.Try(remote.Entry{Session: 1, Time: time.UnixMilli(ms), Level: codec.Latest, NoRoom: noRoom, Call: codec.Latest.Append(nil, &c)})
+		require.Nil(t, result.Error)
+		return effect
+	}
+	for _, c := range []call{{Op: "create", Count: 1}, {Op: "join_with"}, {Op: "publish"}, {Op: "publish"}, {Op: "send", Send: &SendOptions{Delay: time.Millisecond}}} {
+		try(1, false, c)
+	}
+	try(10, false, call{Op: "next", Count: 1})
+	try(20, true, call{Op: "next", Settlements: []Settlement{{0, 1, Ack, 0}}})
+	require.Equal(t, 1, must(m.broker.Details("t")).Delayed)
+	require.NotEqual(t, remote.Nothing, try(2000, false, call{Op: "discard"}))
+	require.Zero(t, must(m.broker.Details("t")).Delayed)
+}

@@ -124,6 +124,7 @@ func (t *topicState) takeByKey(dst []ConsumerRecord, m *member, want demand, now
 		}
 		from = i + 1
 	}
+	want.giveTurn(m, len(taken) > 0)
 	last := t.deliveries.Add(int64(len(taken)))
 	for i, s := range taken {
 		s.Delivery, s.Since, s.Rests = last-int64(len(taken)-1-i), now, 0

@@ -176,7 +176,7 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	for i := range settlements {
 		dst.Settled = append(dst.Settled, t.settleDelivery(m, &settlements[i], cause{o.Reason, o.shared}, now))
 	}
-	before, moves, want := len(dst.Records), t.moves, demand{maxRecords, cmp.Or(o.Room, math.MaxInt), o.batch}
+	before, moves, want := len(dst.Records), t.moves, demand{maxRecords, cmp.Or(o.Room, math.MaxInt), o.batch, 0}
 	dst.Records = t.take(dst.Records, m, want, now)
 	t.finish(m.group) // mutation: no sequential case waits for another call
 	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero()

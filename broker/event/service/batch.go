@@ -92,9 +92,7 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 		}
 		g, done = &gathering{records: records, until: time.Now().Add(wait)}, nil
 	}
-	if len(done) > 0 {
-		_, _, _ = s.member.NextBatch(s.taking, done, 0, true, 0)
-	}
+	_, _ = s.tellAll(s.taking, done)
 	if !s.gather(g, size, slice, began) {
 		s.locked(func() { s.keepGathering(g) })
 		return s.endNext(Step{})
@@ -109,8 +107,8 @@ func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Du
 	}
 	wait, sliced := shorter(timeout, slice)
 	_, records, err := s.member.NextBatch(s.taking, done, size, false, wait)
-	if len(done) > 0 && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
-		_, _, _ = s.member.NextBatch(s.taking, done, 0, false, 0)
+	if errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
+		_, _ = s.tellAll(s.taking, done)
 	}
 	if len(records) > 0 {
 		return records, Step{}
@@ -197,9 +195,7 @@ func (s *Service) holdBatch(thread Thread, g *gathering, size int) Step {
 		s.batches.held[batch[0].Delivery], step = batch, Step{Delivery: batch[0], Batch: batch}
 	}
 	s.mu.Unlock()
-	if len(surplus) > 0 {
-		_, _, _ = s.member.NextBatch(s.taking, settlements(surplus, Release, ""), 0, true, 0)
-	}
+	_, _ = s.tellAll(s.taking, settlements(surplus, Release, ""))
 	return s.endNext(step)
 }
 
@@ -209,7 +205,7 @@ func (s *Service) dropRevoked(batch []*Delivery) []*Delivery {
 	for i, d := range batch {
 		questions[i] = d.settlement(Keep)
 	}
-	results, _, err := s.member.NextBatch(s.taking, questions, 0, true, 0)
+	results, err := s.tellAll(s.taking, questions)
 	if err != nil && !remote.IsOutage(err) { // the next call reports it
 		return nil
 	}
@@ -247,16 +243,24 @@ func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Sett
 	return list
 }
 
+// tellAll is [Service.tell] for any number of settlements.
+func (s *Service) tellAll(ctx context.Context, list []Settlement) ([]Result, error) {
+	if len(list) == 0 {
+		return nil, nil
+	}
+	results, _, err := s.member.NextBatch(ctx, list, 0, false, 0)
+	if errors.Is(err, broker.ErrDamaged) { // the member may remain, and then its records would stay in flight
+		s.noteGone(err)
+	}
+	return results, err
+}
+
 // finishBatch is [Service.Finish]. The caller has begun a call and holds the lock, which finishBatch releases.
 func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *notice.Entry {
 	batch := s.dropBatch(number)
 	s.mu.Unlock()
 	defer s.locked(s.endCall)
-	done := settlements(batch, outcome, reason)
-	if len(done) == 0 {
-		return nil
-	}
-	if results, _, _ := s.member.NextBatch(expired(), done, 0, true, 0); len(results) == 1 {
+	if results, _ := s.tellAll(expired(), settlements(batch, outcome, reason)); len(results) == 1 {
 		return s.checkRoom(batch[0], results[0]) // only a batch of one record can make a dead letter
 	}
 	return nil

@@ -235,11 +235,15 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) bool {
 			}
 		}
 	}()
-	delayed, err := s.member.WaitIdleOrDelayed(ctx)
-	if !delayed {
-		return err == nil
+	var backlog Backlog
+	for backlog.Delayed == 0 && ctx.Err() == nil { // the delayed record may be published between the two calls
+		delayed, err := s.member.WaitIdleOrDelayed(ctx)
+		if !delayed {
+			return err == nil
+		}
+		backlog, _ = s.member.Backlog(ctx)
 	}
-	if backlog, _ := s.member.Backlog(ctx); backlog.Delayed > 0 && ctx.Err() == nil {
+	if ctx.Err() == nil {
 		entry := s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
 			slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339)))
 		s.locked(func() { s.limits.notices = append(s.limits.notices, Notice{Entry: entry}) })

@@ -1,0 +1,34 @@
+package event
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// A record that has failed cannot join a batch. It must begin one soon, although other partitions always have records.
+func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
+	for order, size := range map[Order]int{ByPartition: 3, ByKey: 6} {
+		synctest.Test(t, func(t *testing.T) {
+			b := must(New(100, Options{}))
+			must(b.Create("t", 3))
+			for n := range 300 {
+				must(b.Publish("t", n%3, "x"))
+			}
+			batches := 0
+			for batch, err := range b.ConsumeBatches(t.Context(), "t", "g", ConsumeOptions{Order: order, Backoff: time.Millisecond}, BatchOptions{Size: size}) {
+				require.NoError(t, err)
+				if batches++; batches == 1 {
+					batch[1].Retry()
+				} else if batch[0].Attempt == 2 {
+					break
+				}
+				time.Sleep(time.Second)
+			}
+			assert.LessOrEqual(t, batches, 3, order)
+		})
+	}
+}
