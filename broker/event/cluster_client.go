@@ -161,11 +161,12 @@ func (n *connection) waitIdle(ctx context.Context, topic, group string, untilDel
 	for c := (call{Op: "backlog", Topic: topic, Group: group, UntilDelayed: untilDelayed}); ; _ = n.watch(ctx, c) {
 		ended := ctx.Err()
 		backlog, err := askUntil[string](ctx, n, c)
-		if remote.IsOutage(err) {
+		switch {
+		case remote.IsOutage(err):
 			backlog, ended = "the "+n.broker.home()+" does not answer", ctx.Err()
-		} else if backlog == "" {
+		case backlog == "":
 			return err
-		} else if backlog == errDelayed.Error() {
+		case backlog == errDelayed.Error():
 			return errDelayed
 		}
 		if ended != nil {
