@@ -2,6 +2,8 @@ package event
 
 // mutation: the cases for mutants run in one process; see the tests of package cluster
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -25,7 +27,7 @@ func (t *topicState) loseByKey(g *group, session remote.Session, now int64, susp
 			continue
 		}
 		g.keyed.endDelivery(s)
-		s.fail()
+		countFailure(&s.Failures)
 		s.Suspect = s.Suspect || suspect
 		g.keyed.offer(s)
 	}
@@ -80,12 +82,7 @@ func (u *turns) note(m *member, took bool, now int64) {
 }
 
 func (u *turns) forget(m *member) {
-	for i, other := range u.idle {
-		if other == m {
-			u.idle = append(u.idle[:i], u.idle[i+1:]...)
-			return
-		}
-	}
+	u.idle = slices.DeleteFunc(u.idle, func(other *member) bool { return other == m })
 }
 
 // postpone returns when the member should ask for a record that is available at this time.

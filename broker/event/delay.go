@@ -66,6 +66,14 @@ func (q *delayQueue) due() int64 {
 	return first.Due
 }
 
+// firstDue returns when the earliest record is due, or the zero time if d is nil.
+func (d *delays) firstDue() time.Time {
+	if d == nil {
+		return time.Time{}
+	}
+	return time.UnixMilli(d.first)
+}
+
 // len returns the number of records. d may be nil.
 func (d *delays) len() int {
 	if d == nil {

@@ -255,10 +255,11 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, why cause, now int
 	return result
 }
 
-// fail counts a failed attempt. The count stops before Attempt exceeds the largest int32
+func (p *place) fail(letter bool) { countFailure(p.failuresOf(letter)) }
+
+// countFailure counts a failed attempt. The count stops before Attempt exceeds the largest int32
 // (EX-05).
-func (p *place) fail(letter bool) {
-	failures := p.failuresOf(letter)
+func countFailure(failures *int) {
 	*failures = min(*failures+1, math.MaxInt32-1) // mutation: no case fails so often
 }
 

@@ -35,10 +35,7 @@ func (b *Broker) Details(topic string) (TopicDetails, error) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	d := TopicDetails{Delayed: t.delays.len()}
-	if d.Delayed > 0 {
-		d.NextDue = time.UnixMilli(t.delays.first)
-	}
+	d := TopicDetails{Delayed: t.delays.len(), NextDue: t.delays.firstDue()}
 	for _, name := range slices.Sorted(maps.Keys(t.groups)) {
 		d.Groups = append(d.Groups, t.groups[name].details())
 	}

@@ -48,8 +48,6 @@ func (l *letterItem) appendItem(dst []byte, level codec.Level) []byte {
 	return level.Append(append(binary.LittleEndian.AppendUint64(dst, uint64(l.Record.Delivery)), byte(level)), l)
 }
 
-func deliveryOf(item string) int64 { return readInt64(item) }
-
 func readLetter(item string) Failure {
 	var l letterItem
 	err := codec.Level(item[deliveryBytes]).Decode([]byte(item[deliveryBytes+1:]), &l)
@@ -111,7 +109,7 @@ func (s *shelvedLetters) remove(deliveries []int64) (removed []*listedLetter) {
 			continue
 		}
 		b.each(s.shelf, func(i int, item string) {
-			if _, found := slices.BinarySearch(deliveries, deliveryOf(item)); found {
+			if _, found := slices.BinarySearch(deliveries, readInt64(item)); found {
 				letter := &listedLetter{Failure: readLetter(item)}
 				removed, s.Bytes = append(removed, letter), s.Bytes-letterSize(&letter.Record)
 				b.remove(i)
@@ -216,7 +214,7 @@ func (s *shelvedLetters) extendDead(g *groupImage, to *packer, level codec.Level
 	for i := range count {
 		var delivery int64
 		if i < len(continued) {
-			delivery, to.data = deliveryOf(continued[i]), append(to.data, continued[i]...)
+			delivery, to.data = readInt64(continued[i]), append(to.data, continued[i]...)
 		} else {
 			letter := g.Dead[i-len(continued)]
 			delivery, to.data = letter.Delivery, (&letterItem{letter, g.Causes[letter.Delivery]}).appendItem(to.data, level)

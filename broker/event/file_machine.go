@@ -59,7 +59,7 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 			moves = t.moves
 		}
 	}
-	cramped := e.NoRoom && t != nil && !isQuery(c.Op) && t.cramp()
+	cramped := e.NoRoom && t != nil && t.cramp()
 	value, err := m.apply(c)
 	effect := m.effect(c, value, err)
 	if cramped || t != nil && t.moves != moves {

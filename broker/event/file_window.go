@@ -114,7 +114,7 @@ func (t *topicState) shelveWindows(copied topicImage, names []string, logs []blo
 	}
 }
 
-// stored returns the size of the blocks that the windows need, or more if the log has some of them. k may be nil.
+// stored returns the size of the blocks that the windows need. It also counts blocks that they share with the log. k may be nil.
 func (k *keyed) stored() (bytes int64) {
 	seen := map[remote.Block]bool{}
 	for i := 0; k != nil && i < len(k.windows); i++ {

@@ -3,7 +3,6 @@ package event
 import (
 	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"time"
 )
@@ -182,7 +181,7 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 		return result
 	}
 	if outcome == Retry {
-		held.fail()
+		countFailure(&held.Failures)
 	}
 	if held.Refused = result == NoRoom; rest > 0 {
 		held.Rests = now + rest
@@ -190,11 +189,6 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 	k.offer(held)
 	g.wake(s.Partition) // mutation: no sequential case waits for another call
 	return result
-}
-
-// fail is [place.fail].
-func (s *slot) fail() {
-	s.Failures = min(s.Failures+1, math.MaxInt32-1) // mutation: no case fails so often
 }
 
 // describeWindow corrects the description of a partition for a group ordered by key (EX-25).

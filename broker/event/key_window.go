@@ -29,7 +29,7 @@ type window struct {
 	slots map[*slot]struct{} // the fronts, and the dead letters behind them
 	byKey map[uint64]*slot   // hash of a key => its front
 
-	// Each front that is not in flight is in one of these, or in keyed.suspects.
+	// Each front that is not in flight is in one of these two queues, or in keyed.suspects.
 	ready, resting queue[*slot]
 
 	records, bytes int   // in slots and backlogs, without dead letters
@@ -71,7 +71,7 @@ func (s *slot) Before(other *slot) bool {
 
 // A backlog has the records that are held back behind a front, without the dead letters.
 type backlog struct {
-	shelved blockQueue // in a file: the records before those of log
+	shelved blockQueue // in a file: the older records, which are in blocks
 	log     offsetlog.Log[heldBack]
 }
 

@@ -14,7 +14,7 @@ type Order string
 
 // The orders.
 const (
-	// ByPartition gives each partition to one member, which has one of its records at a time.
+	// ByPartition gives each partition to one member, which handles the partition's records one at a time.
 	ByPartition Order = "partition"
 	// ByKey lets any member take any record, but only one of each key at a time, in order. Records without
 	// a key have no order. A record that fails holds back only its key.

@@ -21,10 +21,7 @@ func (b *Broker) progress(topic, group string) (progress, error) {
 	if g == nil {
 		return progress{}, unknownGroup(group)
 	}
-	p := progress{Group: t.describeGroup(g), InFlight: make([]int, len(t.partitions)), Delayed: t.delays.len()}
-	if p.Delayed > 0 {
-		p.NextDue = time.UnixMilli(t.delays.first)
-	}
+	p := progress{Group: t.describeGroup(g), InFlight: make([]int, len(t.partitions)), Delayed: t.delays.len(), NextDue: t.delays.firstDue()}
 	for _, i := range indices(g.inFlight) {
 		p.InFlight[i] = 1
 	}
