@@ -1,0 +1,135 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+// A home is where a broker is: in a file, or in a cluster.
+type home struct {
+	path    string // empty for a cluster
+	servers string // may contain passwords, so never print it
+	name    string // of the cluster
+	shown   string // the argument without its passwords
+}
+
+var schemePattern = regexp.MustCompile(`^([A-Za-z]+)://`)
+
+// parseHome reads the argument BROKER.
+func parseHome(argument string) (home, error) {
+	scheme := schemePattern.FindStringSubmatch(argument)
+	switch {
+	case argument == "":
+		return home{}, usagef("BROKER is empty; give a path, or nats://HOST:PORT/NAME")
+	case scheme == nil:
+		return home{path: argument, shown: argument}, nil
+	case !slices.Contains([]string{"nats", "tls", "ws", "wss"}, strings.ToLower(scheme[1])):
+		return home{}, usagef("BROKER starts with %s; give a path, or an address with nats:// or tls://", scheme[0])
+	}
+	slash := strings.LastIndex(argument, "/")
+	h := home{servers: argument[:slash], name: argument[slash+1:]}
+	if h.name == "" || strings.HasSuffix(h.servers, ":/") || strings.Contains(h.name, "@") {
+		return home{}, usagef("BROKER lacks the name of the cluster, as in nats://HOST:PORT/NAME; NAME is the --name of its replicas")
+	}
+	h.shown = scheme[0] + withoutLogins(h.servers[len(scheme[0]):]) + "/" + h.name
+	if h.servers == scheme[0] {
+		if h.servers = os.Getenv("NATS_URL"); h.servers == "" {
+			return home{}, usagef("BROKER has no server, and NATS_URL is not set")
+		}
+	}
+	return h, nil
+}
+
+// withoutLogins replaces the users, passwords and tokens in a list of servers with ***.
+func withoutLogins(servers string) string {
+	list := strings.Split(servers, ",")
+	for i, server := range list {
+		scheme := schemePattern.FindString(server)
+		if at := strings.LastIndex(server, "@"); at >= 0 {
+			list[i] = scheme + "***" + server[at:]
+		} else if strings.Contains(strings.Join(list[i:], ","), "@") {
+			list[i] = "***" // perhaps the first half of a password with a comma
+		}
+	}
+	return strings.Join(list, ",")
+}
+
+// withoutPasswords removes from a message the passwords of addresses that were given in the wrong place.
+func withoutPasswords(message string, args []string) string {
+	for _, argument := range args {
+		login := argument[:max(strings.LastIndex(argument, "@"), 0)]
+		_, afterScheme, hasScheme := strings.Cut(login, "://")
+		if hasScheme {
+			login = afterScheme
+		}
+		if hasScheme || strings.Contains(login, ":") {
+			quoted := strconv.Quote(login)
+			message = strings.NewReplacer(login+"@", "***@", quoted[1:len(quoted)-1]+"@", "***@").Replace(message)
+		}
+	}
+	return message
+}
+
+func (h home) isCluster() bool { return h.path == "" }
+
+// String returns the home without passwords.
+func (h home) String() string { return h.shown }
+
+func (a *app) fileOptions() file.Options {
+	return file.Options{NoCreate: true, Timeout: a.timeout, Logger: a.logger()}
+}
+
+func (a *app) clusterOptions() natscluster.Options {
+	return natscluster.Options{Timeout: a.timeout, Security: a.security, Logger: a.logger()}
+}
+
+// open opens a broker that exists. It creates nothing.
+func (a *app) open(ctx context.Context, h home) (b *event.Broker, err error) {
+	if h.isCluster() {
+		b, err = natscluster.ConnectExisting(ctx, h.servers, h.name, a.clusterOptions())
+	} else {
+		b, err = file.Open(h.path, a.fileOptions())
+	}
+	return b, h.explain(err)
+}
+
+// explain adds the cluster and some advice to the error of a connection. It returns nil for nil.
+func (h home) explain(err error) error {
+	if err == nil || !h.isCluster() {
+		return err
+	}
+	advice := ""
+	if unreachable := new(broker.UnreachableError); errors.As(err, &unreachable) {
+		advice = map[broker.Cause]string{
+			broker.NoServer:  "\nCheck the address, and that the NATS servers run.",
+			broker.Denied:    "\nCheck the password in the address, and --credentials, --ca and --certificate.",
+			broker.NoReplica: "\nCheck the name after the last slash, and that eventbroker-replica runs with this --name.",
+		}[unreachable.Cause]
+	}
+	return fmt.Errorf("%s: %w%s", h, err, advice)
+}
+
+// withBroker calls use with the broker that the argument names, and closes it afterwards.
+func (a *app) withBroker(ctx context.Context, argument string, use func(*event.Broker, home) error) error {
+	h, err := parseHome(argument)
+	if err != nil {
+		return err
+	}
+	b, err := a.open(ctx, h)
+	if err != nil {
+		return err
+	}
+	defer b.Close() //nolint:errcheck // always nil
+	return use(b, h)
+}

@@ -1,0 +1,110 @@
+// Command eventbroker shows and mends an event broker in a file or a cluster. See --help.
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+const (
+	exitFailed      = 1
+	exitUsage       = 2
+	exitInterrupted = 130 // as in a shell
+	exitClosedPipe  = 141 // as in a shell
+)
+
+func main() {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, func() {
+		stop() // a second Ctrl-C ends the program at once
+		time.Sleep(time.Second)
+		fmt.Fprintln(os.Stderr, "eventbroker: waiting for the broker; press Ctrl-C again to end at once")
+	})
+	signal.Ignore(syscall.SIGPIPE) // the write fails instead, so the command still closes its broker
+	file.Sleep = func(d time.Duration) bool { time.Sleep(d); return ctx.Err() == nil }
+	a := &app{in: os.Stdin, out: os.Stdout, err: os.Stderr,
+		interactive: term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stderr.Fd()))}
+	os.Exit(a.execute(ctx, os.Args[1:]))
+}
+
+// An app has the streams and the global flags of one run.
+type app struct {
+	in          io.Reader
+	out         io.Writer // results; execute reports a failed write, so commands need not
+	err         io.Writer // questions, progress and warnings
+	interactive bool      // whether a person can answer a question
+
+	json, yes bool
+	timeout   time.Duration
+	security  natscluster.Security
+}
+
+// An exit ends the program with this exit code and no further message.
+type exit int
+
+func (e exit) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
+
+// A usageError means that the command line is wrong.
+type usageError struct{ error }
+
+func usagef(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
+
+// execute runs the command line and returns the exit code. A command that has finished its work, or
+// that runs until it is stopped, returns nil after Ctrl-C.
+func (a *app) execute(ctx context.Context, args []string) int {
+	out := &checkedWriter{Writer: a.out}
+	a.out = out
+	root, started := a.rootCommand(), false
+	root.PersistentPreRun = func(*cobra.Command, []string) { started = true }
+	root.SetArgs(args)
+	root.SetOut(a.out)
+	root.SetErr(a.err)
+	cmd, err := root.ExecuteContextC(ctx)
+	if err == nil || errors.As(err, new(exit)) && out.err != nil {
+		err = out.err
+	}
+	var code exit
+	switch {
+	case err == nil:
+		return 0
+	case errors.As(err, &code):
+		return int(code)
+	case errors.Is(err, syscall.EPIPE) && errors.Is(err, out.err):
+		return exitClosedPipe
+	}
+	message := printableLines(withoutPasswords(err.Error(), args))
+	if ctx.Err() != nil {
+		message = strings.ReplaceAll(message, context.Canceled.Error(), "interrupted")
+	}
+	fmt.Fprintln(a.err, "eventbroker:", message)
+	switch {
+	case ctx.Err() != nil:
+		return exitInterrupted
+	case !started, errors.As(err, new(usageError)):
+		fmt.Fprintf(a.err, "See %s --help\n", cmd.CommandPath())
+		return exitUsage
+	case errors.Is(err, broker.ErrInvalidArgument):
+		return exitUsage
+	}
+	return exitFailed
+}
+
+// logger returns the logger for the warnings of a broker.
+func (a *app) logger() *slog.Logger {
+	return slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelWarn}))
+}

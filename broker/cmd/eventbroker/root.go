@@ -1,0 +1,90 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/internal/version"
+)
+
+// The headings of the help.
+const (
+	groupLook = "look"
+	groupMend = "mend"
+	groupMove = "move"
+)
+
+func init() { cobra.EnableCommandSorting = false }
+
+func (a *app) rootCommand() *cobra.Command {
+	root := &cobra.Command{
+		Use:   "eventbroker",
+		Short: "show and mend an event broker",
+		Long: `eventbroker shows and mends an event broker while it is in use. If records are
+stuck, start with status: it names the cause and the next command.
+
+BROKER is the path of a file, or the address and name of a cluster:
+
+  orders.db
+  nats://HOST:4222/orders             or tls://USER:PASSWORD@HOST:4222/orders
+  nats://HOST1:4222,HOST2:4222/orders
+  nats:///orders                      with the servers and password in $NATS_URL
+
+Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
+3 status --check has found a problem, 130 interrupted, 141 closed pipe.`,
+		Example: `  eventbroker status orders.db                        what is stuck, and why
+  eventbroker dead-letters orders.db orders billing   what a group has given up
+  eventbroker redeliver orders.db orders billing      try these records again`,
+		Version:       version.Number,
+		SilenceErrors: true,
+		SilenceUsage:  true,
+		RunE: func(*cobra.Command, []string) error {
+			return usagef("a command is missing, for example: eventbroker status orders.db")
+		},
+	}
+	flags := root.PersistentFlags()
+	flags.BoolVar(&a.json, "json", false, "print JSON")
+	flags.BoolVarP(&a.yes, "yes", "y", false, "do not ask before destroying something")
+	flags.DurationVar(&a.timeout, "timeout", 10*time.Second, "wait at most this `TIME` for each answer")
+	flags.StringVar(&a.security.Credentials, "credentials", "", "NATS credentials `FILE`")
+	flags.StringVar(&a.security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
+	flags.StringVar(&a.security.Certificate, "certificate", "", "PEM `FILE` with your TLS certificate")
+	flags.StringVar(&a.security.Key, "certificate-key", "", "PEM `FILE` with the key of that certificate")
+
+	root.AddGroup(&cobra.Group{ID: groupLook, Title: "Look (changes nothing):"}, &cobra.Group{ID: groupMend, Title: "Mend:"},
+		&cobra.Group{ID: groupMove, Title: "Keep and move:"})
+	root.AddCommand(a.versionCommand())
+
+	// Move and copy.
+
+	// Serve.
+
+	return root
+}
+
+func (a *app) versionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: "print the version",
+		Args:  arguments,
+		Run: func(*cobra.Command, []string) {
+			a.report(map[string]string{"version": version.Number}, "eventbroker version %s", version.Number)
+		},
+	}
+}
+
+// arguments checks the number of arguments against the command's Use, such as "peek BROKER [TOPIC] [MORE...]".
+func arguments(cmd *cobra.Command, args []string) error {
+	names := strings.Fields(cmd.Use)[1:]
+	usage := strings.Join(append([]string{cmd.CommandPath()}, names...), " ")
+	switch {
+	case len(args) < len(names) && !strings.HasPrefix(names[len(args)], "["):
+		return fmt.Errorf("%s is missing in: %s", names[len(args)], usage)
+	case len(args) > len(names) && !strings.Contains(cmd.Use, "..."):
+		return fmt.Errorf("too many arguments for: %s", usage)
+	}
+	return nil
+}
