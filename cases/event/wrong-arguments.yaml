@@ -69,3 +69,17 @@ cases:
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [details, t], returns: {delayed: 1, next_due: 100, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
+
+  - id: watching-wrong-arguments
+    spec: [EB-04]
+    why: inspect, pending, peek and failures_after accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [inspect, t], returns: {partitions: 2, capacity: 2, full: 0, retained: 1, sent: 1, delayed: 0, next_due: 0, groups: [{name: g, order: partition, members: [m], lag: 1, in_flight: 1, retrying: 0, dead_letters: 0, oldest: 0, since: 0, acknowledged: 0, failed: 0, reason: "", failed_at: 0}]}}
+      - {call: [pending, t, g, 1000], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 0}, member: m, since: 0, rests_until: 0}]}
+      - {call: [peek, t, g, 0, 0, 1000], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0}]}
+      - {call: [failures_after, t, g, 0, 1000], returns: []}

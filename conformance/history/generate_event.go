@@ -115,6 +115,7 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 	}
 	values := map[string]any{
 		"topic": topic, "group": group, "member": member, "partition": partition, "offset": offset,
+		"after":           g.Int64N(g.Deliveries + 1),
 		"partition_count": g.partitions,
 		"max_records":     pick[int64](g.drawer, 1, 2, 64, 64),
 		"payload":         g.payload(),

@@ -31,7 +31,7 @@ func (t *EventTopic) copy() *EventTopic {
 	}
 	for name, group := range t.Groups {
 		to.Groups[name] = &EventGroup{slices.Clone(group.Members), slices.Clone(group.Cursors), maps.Clone(group.First),
-			slices.Clone(group.DeadLetters), slices.Clone(group.Again), maps.Clone(group.MemberRules), slices.Clone(group.Windows)}
+			slices.Clone(group.DeadLetters), slices.Clone(group.Again), maps.Clone(group.MemberRules), slices.Clone(group.Windows), group.Counters}
 		for p, window := range group.Windows {
 			to.Groups[name].Windows[p] = slices.Clone(window)
 		}
@@ -53,7 +53,7 @@ func samePartition(a, b *EventPartition) bool {
 func sameEventGroup(a, b *EventGroup) bool {
 	return slices.Equal(a.Members, b.Members) && slices.Equal(a.Cursors, b.Cursors) && maps.Equal(a.First, b.First) &&
 		slices.Equal(a.DeadLetters, b.DeadLetters) && slices.Equal(a.Again, b.Again) && maps.Equal(a.MemberRules, b.MemberRules) &&
-		slices.EqualFunc(a.Windows, b.Windows, slices.Equal)
+		slices.EqualFunc(a.Windows, b.Windows, slices.Equal) && a.Counters == b.Counters
 }
 
 // Copy returns a copy of the broker.

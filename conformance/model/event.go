@@ -41,6 +41,7 @@ type EventRecord struct {
 	Offset     int64
 	Payload    string
 	Key        string // "" is none (EX-15)
+	Time       int64  // of a record that has attributes
 	Attributes string // of a record published with send, as JSON, so that records can be compared (EX-15)
 
 	AttributesSize int64 // what the attributes count towards max_bytes (OP-03)
@@ -59,6 +60,8 @@ type EventGroup struct {
 	// Windows has a window for each partition if the group is ordered by key, and is otherwise nil.
 	// A cursor then has only Committed, which is the next offset that enters the window (EX-23).
 	Windows []EventWindow
+
+	Counters EventCounters
 }
 
 // Order returns "partition" or "key" (EX-22).
@@ -162,6 +165,11 @@ var eventOperations = map[string]func(*Event, eventCall) any{
 	"groups":       (*Event).groups,
 	"describe":     (*Event).describe,
 	"details":      (*Event).details,
+
+	"inspect":        (*Event).inspect,
+	"pending":        (*Event).pending,
+	"peek":           (*Event).peek,
+	"failures_after": (*Event).failuresAfter,
 }
 
 // create returns false if the topic exists, which does not change it (EB-02).
@@ -308,6 +316,7 @@ func (e *Event) ack(c eventCall) any {
 		return false
 	}
 	*cursor = e.Rules.Acked(*cursor)
+	topic.Groups[c.group].Counters.Acknowledged++
 	e.RemoveAcknowledged(topic)
 	return true
 }
@@ -319,6 +328,7 @@ func (e *Event) retry(c eventCall) any {
 		return false
 	}
 	*cursor = e.Rules.Retried(*cursor)
+	e.Topics[c.topic].Groups[c.group].Counters.Failed++
 	return true
 }
 

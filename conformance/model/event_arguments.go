@@ -18,21 +18,21 @@ type eventCall struct {
 	wanted                        any // the partition, before the topic is known
 	partition                     int
 	partitionCount, maxRecords    int64
-	offset                        int64
+	offset, after                 int64
 	batch                         []eventCall // the items of a batch
 	listed                        string      // the name of the argument with the batch
 	delivery, rest, now, timeout  int64
 	outcome, reason               string
 	deliveries                    []int64
 	key, attributes               string // of send
-	attributesSize, due           int64
+	attributesSize, time, due     int64
 	rules                         MemberRules
 	order                         string
 }
 
 // record returns the record of a publish or send, without an offset.
 func (c eventCall) record() EventRecord {
-	return EventRecord{Payload: c.payload, Key: c.key, Attributes: c.attributes, AttributesSize: c.attributesSize}
+	return EventRecord{Payload: c.payload, Key: c.key, Time: c.time, Attributes: c.attributes, AttributesSize: c.attributesSize}
 }
 
 // judgeNew validates the capacity (EB-01) and max_payload.
@@ -120,7 +120,9 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 	case "topic":
 		c.topic, err = e.identifier(name, value, e.Rules.Identifier)
 	case "group":
-		c.group, err = e.identifier(name, value, e.Rules.Identifier)
+		if c.op != "peek" || value != "" {
+			c.group, err = e.identifier(name, value, e.Rules.Identifier)
+		}
 	case "member":
 		c.member, err = e.identifier(name, value, e.Rules.Identifier)
 	case "payload":
@@ -128,11 +130,9 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 	case "partition_count":
 		c.partitionCount, err = integer(name, value, e.Rules.PartitionCount)
 	case "max_records":
-		limits := e.Rules.MaxRecords
-		if c.op == "next_at" || c.op == "next" {
-			limits = e.Rules.MaxTaken
-		}
-		c.maxRecords, err = integer(name, value, limits)
+		c.maxRecords, err = integer(name, value, e.maxRecordsOf(c.op))
+	case "after":
+		c.after, err = integer(name, value, e.Rules.Offset)
 	case "offset":
 		c.offset, err = integer(name, value, e.Rules.Offset)
 	case "partition":
@@ -150,6 +150,16 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 		err = e.judgeWork(c, name, value)
 	}
 	return err
+}
+
+func (e *Event) maxRecordsOf(op string) Range {
+	switch op {
+	case "poll":
+		return e.Rules.MaxRecords
+	case "next_at", "next":
+		return e.Rules.MaxTaken
+	}
+	return e.Rules.MaxPage
 }
 
 // judgeWork validates the arguments that only operations for workers have.

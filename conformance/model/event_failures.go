@@ -18,12 +18,14 @@ func (e *Event) failures(c eventCall) any {
 	failures := []any{}
 	if group := e.Topics[c.topic].Groups[c.group]; group != nil {
 		for _, l := range group.DeadLetters {
-			failures = append(failures, map[string]any{
-				"record": letterValue(c.topic, l), "reason": l.Cause.Reason, "member": l.Cause.Member, "time": l.Cause.Time,
-			})
+			failures = append(failures, failureValue(c.topic, l))
 		}
 	}
 	return failures
+}
+
+func failureValue(topic string, l EventLetter) map[string]any {
+	return map[string]any{"record": letterValue(topic, l), "reason": l.Cause.Reason, "member": l.Cause.Member, "time": l.Cause.Time}
 }
 
 // wholeCharacters returns the whole characters within the first 512 bytes, with a ? for each byte

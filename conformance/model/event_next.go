@@ -126,7 +126,7 @@ func (e *Event) settle(topic *EventTopic, group *EventGroup, c, s eventCall) int
 }
 
 // resolve returns what the settlement of this record does under the member's rules and the limit
-// of dead letters, and its result. If that is a reject, it adds the dead letter.
+// of dead letters, and its result. It counts the outcome, and adds the dead letter of a reject.
 func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, again bool) (eventCall, int64) {
 	result := int64(1)
 	if rules, has := group.MemberRules[c.member]; has && (s.outcome == "fail" || s.outcome == "retry") {
@@ -135,6 +135,7 @@ func (e *Event) resolve(group *EventGroup, c, s eventCall, record EventLetter, a
 	if s.outcome == "reject" && !again && !e.Rules.HasRoom(e, group, s.partition) {
 		s.outcome, s.rest, result = "retry", max(s.rest, leastRest), -1
 	}
+	group.Counters.count(s.outcome, e.Rules.Reason(c.reason), c.now)
 	if s.outcome == "reject" {
 		record.Cause = EventCause{e.Rules.Reason(c.reason), c.member, c.now}
 		group.DeadLetters = append(group.DeadLetters, record)

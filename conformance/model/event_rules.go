@@ -25,6 +25,7 @@ type EventRules struct {
 	Backoff        Range                 // EX-19, also for max_backoff
 	HandOverTime   Range                 // EX-19
 	Delay          Range                 // EX-27
+	MaxPage        Range                 // EX-30 to EX-32, max_records
 
 	Identifier func(name string) bool
 	Payload    func(payload string, limit int64) bool
@@ -123,6 +124,7 @@ func CorrectEventRules() EventRules {
 		Jittered:       shortened,
 		HandOverTime:   Range{0, 86_400_000},
 		Delay:          Range{0, 315_360_000_000},
+		MaxPage:        Range{1, 1000},
 		GoesOn:         bothHaveRules,
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,

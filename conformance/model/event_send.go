@@ -49,7 +49,7 @@ func (e *Event) judgeSend(c *eventCall, value any) error {
 		return &InvalidArgument{"headers", fmt.Sprintf("%d bytes, with a payload of %d bytes, exceed %d", size, len(c.payload), e.MaxPayload)}
 	}
 	attributes, err := wire.Encode(map[string]any{"time": time, "key": textValue(c.key), "headers": append([]any{}, headers...)})
-	c.attributes, c.attributesSize = string(attributes), attributesBytes+int64(size)
+	c.time, c.attributes, c.attributesSize = time, string(attributes), attributesBytes+int64(size)
 	return err
 }
 

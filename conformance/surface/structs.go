@@ -60,6 +60,19 @@ var (
 		{"name", Identifier}, {"order", String}, {"in_flight", Int32}, {"retrying", Int32}, {"held_back", Int32},
 	}}
 
+	// TopicStatus is the result of inspect. A missing time is 0, also in a PendingRecord.
+	TopicStatus = &Struct{"topic status", []Param{
+		{"partitions", Int32}, {"capacity", Int32}, {"full", Int32}, {"retained", Int64}, {"sent", Int64},
+		{"delayed", Int64}, {"next_due", Time}, {"groups", List{GroupStatus}},
+	}}
+	GroupStatus = &Struct{"group status", []Param{
+		{"name", Identifier}, {"order", String}, {"members", List{Identifier}},
+		{"lag", Int64}, {"in_flight", Int64}, {"retrying", Int64}, {"dead_letters", Int64}, {"oldest", Time}, {"since", Time},
+		{"acknowledged", Int64}, {"failed", Int64}, {"reason", String}, {"failed_at", Time},
+	}}
+	// PendingRecord is a record that is in flight or has failed. Its member is "" if it is not in flight.
+	PendingRecord = &Struct{"pending record", []Param{{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time}}}
+
 	Delivery = &Struct{"delivery", []Param{
 		{"topic", Identifier}, {"offset", Int64}, {"payload", Text}, {"attempt", Int32},
 	}}

@@ -1,0 +1,127 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+)
+
+// pageBytes is the size with which a list of pending, peek or failures_after ends.
+const pageBytes = 4 << 20
+
+// page returns the values of the first elements: at most limit, and none after pageBytes are reached.
+func page[T interface{ size() int64 }](elements []T, limit int64, value func(T) map[string]any) []any {
+	values := []any{}
+	var bytes int64
+	for _, element := range elements {
+		if int64(len(values)) == limit || bytes >= pageBytes {
+			break
+		}
+		values, bytes = append(values, value(element)), bytes+element.size()
+	}
+	return values
+}
+
+// peek returns retained records, or those that the group has not settled (EX-31).
+func (e *Event) peek(c eventCall) any {
+	topic := e.Topics[c.topic]
+	var records []EventRecord
+	if c.group == "" {
+		records = slices.Clone(topic.Partitions[c.partition].Retained)
+	} else if group := topic.Groups[c.group]; group != nil {
+		records = group.unsettled(topic, c.partition)
+	}
+	records = slices.DeleteFunc(records, func(r EventRecord) bool { return r.Offset < c.offset })
+	return page(records, c.maxRecords, func(r EventRecord) map[string]any {
+		return letterValue(c.topic, EventLetter{Partition: c.partition, EventRecord: r})
+	})
+}
+
+// unsettled returns the records of the window and those after it, by offset, without dead letters.
+func (g *EventGroup) unsettled(topic *EventTopic, p int) (records []EventRecord) {
+	for _, entry := range g.window(p) {
+		if !entry.Again {
+			records = append(records, entry.EventRecord)
+		}
+	}
+	for _, record := range topic.Partitions[p].Retained {
+		if record.Offset >= g.Cursors[p].Committed {
+			records = append(records, record)
+		}
+	}
+	return records
+}
+
+// failuresAfter returns a page of the dead letters, in the order of their delivery numbers (EX-32).
+func (e *Event) failuresAfter(c eventCall) any {
+	var letters []EventLetter
+	if group := e.Topics[c.topic].Groups[c.group]; group != nil {
+		letters = slices.DeleteFunc(slices.Clone(group.DeadLetters), func(l EventLetter) bool { return l.Delivery <= c.after })
+	}
+	slices.SortFunc(letters, func(a, b EventLetter) int { return cmp.Compare(a.Delivery, b.Delivery) })
+	return page(letters, c.maxRecords, func(l EventLetter) map[string]any { return failureValue(c.topic, l) })
+}
+
+// A pendingRecord is a record that is not settled. In a group ordered by partition, it has the rest of its partition.
+type pendingRecord struct {
+	EventEntry
+	partition int
+}
+
+// pending returns the records that have been in flight longest, and then those that have failed most often (EX-30).
+func (e *Event) pending(c eventCall) any {
+	topic := e.Topics[c.topic]
+	var records []pendingRecord
+	if group := topic.Groups[c.group]; group != nil {
+		for p := range group.Cursors {
+			for _, entry := range group.begun(topic, p) {
+				records = append(records, pendingRecord{entry, p})
+			}
+		}
+	}
+	first, others := choosePending(records, c.maxRecords, EventEntry.InFlight, func(r pendingRecord) int64 { return r.Since })
+	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, func(r pendingRecord) int64 { return -r.Attempts })
+	return page(slices.Concat(first, second), 2*c.maxRecords, func(r pendingRecord) map[string]any {
+		if r.InFlight() {
+			r.Rest = 0
+		}
+		return map[string]any{"record": letterValue(c.topic, r.letter(r.partition)), "member": r.Holder, "since": r.Since, "rests_until": r.Rest}
+	})
+}
+
+// choosePending chooses up to limit of the records for which is returns true, those of the lowest rank first.
+func choosePending(records []pendingRecord, limit int64, is func(EventEntry) bool, rank func(pendingRecord) int64) (chosen, others []pendingRecord) {
+	lettersFirst := map[bool]int{true: 0, false: 1}
+	for _, r := range slices.SortedStableFunc(slices.Values(records), func(a, b pendingRecord) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), a.partition-b.partition, cmp.Compare(a.Offset, b.Offset), lettersFirst[a.Again]-lettersFirst[b.Again])
+	}) {
+		if is(r.EventEntry) && int64(len(chosen)) < limit {
+			chosen = append(chosen, r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	return chosen, others
+}
+
+// begun returns the records of a partition that can be in flight or have a failed attempt. In a group ordered by
+// partition, these are the first dead letter that is offered again and the record at the committed offset.
+func (g *EventGroup) begun(topic *EventTopic, p int) (entries []EventEntry) {
+	if g.ByKey() {
+		return g.Windows[p]
+	}
+	cursor := g.Cursors[p]
+	add := func(entry EventEntry, inFlight int64) {
+		entry.Rest = cursor.Rest
+		if cursor.InFlight == inFlight {
+			entry.Holder, entry.Delivery, entry.Since = cursor.Holder(), cursor.Delivery, cursor.Since
+		}
+		entries = append(entries, entry)
+	}
+	if i := g.firstAgain(p); i >= 0 {
+		add(EventEntry{EventRecord: g.Again[i].EventRecord, Again: true, Attempts: g.Again[i].Attempt - 1}, LetterInFlight)
+	}
+	if record, found := topic.Partitions[p].At(cursor.Committed); found {
+		add(EventEntry{EventRecord: record, Attempts: cursor.Attempts}, record.Offset)
+	}
+	return entries
+}
