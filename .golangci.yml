@@ -7,6 +7,7 @@ linters:
   enable:
     - copyloopvar
     - errorlint
+    - forbidigo
     - gocritic
     - misspell
     - nilerr
@@ -21,6 +22,10 @@ linters:
         - fmt.Fprint
         - fmt.Fprintf
         - fmt.Fprintln
+    forbidigo:
+      forbid:
+        - pattern: ^synctest\.Test$
+          msg: call Test of conformance/bubble, or the race detector may crash
     gocritic:
       disabled-checks:
         - mapKey # tests of a decoder have blanks in their keys

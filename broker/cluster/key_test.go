@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -109,7 +110,7 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 }
 
 func TestByKey_ReplacementsInMemory(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := must(event.New(1000, event.Options{}))
 		testReplacements(t, b, func() (*event.Broker, func()) { return b, func() {} })
 	})

@@ -20,6 +20,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 )
 
@@ -67,7 +68,7 @@ type process struct {
 }
 
 func inWorld(t *testing.T, test func(*testing.T, *world)) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		w := &world{t: t, grown: make(chan struct{}), snapshots: map[uint64][]byte{}}
 		for i := range w.replicas {
 			w.replicas[i].Store(w.start())

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -52,7 +53,7 @@ func TestWaitIdle(t *testing.T) {
 		"close":        {func(s *scene) { _ = s.Close() }, "broker is closed"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				s := newScene(t)
 				ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 				defer cancel()
@@ -100,7 +101,7 @@ func TestNextRebalance(t *testing.T) {
 		"close":          {func(s *scene) { _ = s.Close() }, Rebalance{[]int{0, 1}, []int{}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				s := newScene(t)
 				topic, _ := s.Topic("t")
 				c, _ := topic.Consumer("g", "m")

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -46,7 +47,7 @@ func TestNext_WakesByKey(t *testing.T) {
 		}, "other", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := must(New(3, Options{}))
 				must(b.Create("t", 1))
 				must(b.JoinWith("t", "g", "busy", Rules{Order: ByKey}))
@@ -68,7 +69,7 @@ func TestNext_WakesByKey(t *testing.T) {
 func TestNext_WakesForADueRecordThatGetsRoom(t *testing.T) {
 	for _, order := range []Order{ByPartition, ByKey} {
 		t.Run(string(order), func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := must(New(1, Options{}))
 				must(b.Create("t", 1))
 				must(b.Join("t", "slow", "m"))

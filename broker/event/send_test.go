@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 func TestAttributesReachEveryReader(t *testing.T) {
@@ -72,7 +73,7 @@ func TestRecordsWithoutAttributes(t *testing.T) {
 
 // The time of a record that sets none is that of the call.
 func TestSendTakesTheTime(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newBroker(t, 3)
 		_, err := b.Create("t", 1)
 		require.NoError(t, err)
@@ -123,7 +124,7 @@ func TestSendErrors(t *testing.T) {
 
 // A sender that gives up leaves nothing behind, and the others get room in their order.
 func TestSendWaitsForRoom(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newBroker(t, 1)
 		_, err := b.Create("t", 1)
 		require.NoError(t, err)
@@ -188,7 +189,7 @@ func TestSendersDoNotWaitInVain(t *testing.T) {
 		"delete group": {func(b *Broker) { _, _ = b.DeleteGroup("t", "g") }, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := newBroker(t, 1)
 				_, err := b.Create("t", 1)
 				require.NoError(t, err)
@@ -317,7 +318,7 @@ func TestSendersFollowTheCallThatMakesRoom(t *testing.T) {
 
 // A group is not idle while records wait for room.
 func TestWaitIdle_Senders(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newBroker(t, 1)
 		_, err := b.Create("t", 1)
 		require.NoError(t, err)

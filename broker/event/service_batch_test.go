@@ -2,9 +2,9 @@ package event
 
 import (
 	"testing"
-	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -12,7 +12,7 @@ import (
 // A record that has failed cannot join a batch. It must begin one soon, although other partitions always have records.
 func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
 	for order, size := range map[Order]int{ByPartition: 3, ByKey: 6} {
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			b := must(New(100, Options{}))
 			must(b.Create("t", 3))
 			for n := range 300 {

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 func failures(t *testing.T, b *Broker) []Failure {
@@ -26,7 +27,7 @@ func failures(t *testing.T, b *Broker) []Failure {
 
 func TestServe_LogsASlowHandlerOnce(t *testing.T) {
 	text := logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 3)
 		takes := []time.Duration{time.Minute - time.Millisecond, time.Hour, time.Minute - time.Millisecond}
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
@@ -41,7 +42,7 @@ func TestServe_LogsASlowHandlerOnce(t *testing.T) {
 // The handler acknowledges as soon as it is cancelled, which must be too late.
 func TestServe_CancelsAHandlerAfterItsAttemptHasFailed(t *testing.T) {
 	logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, began := newTopic(t, 1), time.Now()
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
 			<-ctx.Done()
@@ -60,7 +61,7 @@ func TestServe_CancelsAHandlerAfterItsAttemptHasFailed(t *testing.T) {
 // Each delivery has its own limit, although one timer serves them all.
 func TestServe_LimitsEachHandlerFromItsOwnBeginning(t *testing.T) {
 	logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, began := newTopic(t, 4), time.Now()
 		takes := []time.Duration{4 * time.Second, 9 * time.Second, time.Hour, time.Hour}
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
@@ -81,7 +82,7 @@ func TestServe_LimitsEachHandlerFromItsOwnBeginning(t *testing.T) {
 
 func TestServe_ReplacesAWorkerThatHangsAfterItsSettlement(t *testing.T) {
 	text := logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 2)
 		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
 			r.Ack()
@@ -98,7 +99,7 @@ func TestServe_ReplacesAWorkerThatHangsAfterItsSettlement(t *testing.T) {
 // Only handlers that still run count towards the bound, and a worker that comes back does not go on.
 func TestServe_ForgetsOverdueHandlersThatEnd(t *testing.T) {
 	logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, before := newTopic(t, 1), runtime.NumGoroutine()
 		s := serve(t, b, func(context.Context, *HeldRecord) error {
 			time.Sleep(3 * time.Second)
@@ -118,7 +119,7 @@ func (endsItsGoroutine) Error() string { runtime.Goexit(); return "" }
 
 func TestServe_AnErrorWithoutATextIsStillAFailure(t *testing.T) {
 	logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		s := serve(t, b, func(context.Context, *HeldRecord) error { return endsItsGoroutine{} },
 			ServeOptions{MaxAttempts: 1, OnError: func(*HeldRecord, error) {}})
@@ -129,7 +130,7 @@ func TestServe_AnErrorWithoutATextIsStillAFailure(t *testing.T) {
 
 func TestServe_LogsTheBackoffWithItsJitter(t *testing.T) {
 	text := logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, began := newTopic(t, 1), time.Now()
 		serve(t, b, func(context.Context, *HeldRecord) error { return errNo },
 			ServeOptions{MaxAttempts: 2, Backoff: time.Hour, Jitter: true}).Drain(t.Context())
@@ -151,7 +152,7 @@ func TestConsume_APanicIsTheReason(t *testing.T) {
 // Each pulled iterator has a goroutine of its own, but the caller waits for both. The partition comes to
 // the second loop only while that waits.
 func TestConsume_PulledLoopsDoNotWaitForEachOther(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, began := newTopic(t, 1), time.Now()
 		first, stopFirst := iter.Pull2(b.Consume(t.Context(), "t", "g", ConsumeOptions{Member: "c"}))
 		defer stopFirst()
@@ -171,7 +172,7 @@ func TestConsume_PulledLoopsDoNotWaitForEachOther(t *testing.T) {
 
 // The thread holds a record of another broker, whose topic and group have the same names.
 func TestConsume_TakesNothingFromAnotherBroker(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		one, other := newTopic(t, 1), newTopic(t, 1)
 		for held := range one.Consume(t.Context(), "t", "g", ConsumeOptions{Member: "b"}) {
 			_, err := one.JoinWith("t", "g", "a", Rules{})
@@ -188,7 +189,7 @@ func TestConsume_TakesNothingFromAnotherBroker(t *testing.T) {
 func TestConsume_ABodyInAHandlerDoesNotWaitForItself(t *testing.T) {
 	logged(t)
 	for _, member := range []string{"a", "z"} { // the partition moves, or stays
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			b := newTopic(t, 1)
 			_, _ = b.Create("jobs", 1)
 			_, _ = b.Publish("jobs", 0, "")
@@ -217,7 +218,7 @@ func TestServe_OnErrorHasALimitOfItsOwn(t *testing.T) {
 	text := logged(t)
 	defer func() { assert.NotContains(t, text.String(), "callback failed") }()
 	for takes, want := range map[time.Duration]string{900 * time.Millisecond: "mine", time.Hour: "no"} {
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			b := newTopic(t, 1)
 			serve(t, b, func(context.Context, *HeldRecord) error { time.Sleep(900 * time.Millisecond); return errNo },
 				ServeOptions{MaxAttempts: 1, HandlerTimeout: time.Second, OnError: func(r *HeldRecord, _ error) {
@@ -242,7 +243,7 @@ func (l *slowLog) Write(line []byte) (int, error) {
 
 func TestServe_LogsAnOverdueHandlerBeforeItHasStopped(t *testing.T) {
 	logged(t) // restores the logger
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var log slowLog
 		slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
 		serve(t, newTopic(t, 1), func(ctx context.Context, _ *HeldRecord) error { <-ctx.Done(); return nil },

@@ -4,13 +4,13 @@ import (
 	"context"
 	"runtime"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 // What happens to the record when the body of the loop ends.
@@ -30,7 +30,7 @@ func TestConsume_EndOfTheBody(t *testing.T) {
 		"a negative rest is 0": {func(r *HeldRecord, _ context.CancelFunc) bool { return r.RetryAfter(-1) }, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				cause := make(chan any)
 				go func() {
@@ -71,7 +71,7 @@ func TestConsume_Errors(t *testing.T) {
 		"delete_group": {func(b *Broker) { _, _ = b.DeleteGroup("t", "g") }, broker.ErrInvalidArgument},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				time.AfterFunc(time.Second, func() { tc.event(b) })
 				var errs []error
@@ -100,7 +100,7 @@ func TestConsume_Errors(t *testing.T) {
 }
 
 func TestConsume_DeliversNothingAfterItsContextHasEnded(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		ctx, cancel := context.WithCancel(t.Context())
 		time.AfterFunc(time.Second, func() { cancel(); _, _ = b.Publish("t", 0, "too late") })

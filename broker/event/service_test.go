@@ -18,6 +18,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 // newTopic returns a broker with a topic t that has a record in each partition.
@@ -66,7 +67,7 @@ func TestService_Failures(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := logged(t)
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 2)
 				began, at := time.Now(), map[int][]time.Duration{}
 				s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
@@ -97,7 +98,7 @@ func TestService_Failures(t *testing.T) {
 // records are given back, and no attempt counts.
 func TestService_StopNamesLateHandlers(t *testing.T) {
 	text := logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 3)
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
 			if r.Partition == 1 {
@@ -145,7 +146,7 @@ func TestService_CancelsRevokedHandlers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			logged(t)
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 3)
 				end := make(chan struct{})
 				var mu sync.Mutex
@@ -179,7 +180,7 @@ func TestService_CancelsRevokedHandlers(t *testing.T) {
 
 func TestService_WaitIdle(t *testing.T) {
 	logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 2)
 		began := time.Now()
 		s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
@@ -214,7 +215,7 @@ func TestService_SameMemberAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := logged(t)
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				end := make(chan struct{})
 				old := serve(t, b, func(context.Context, *HeldRecord) error { <-end; return nil },
@@ -242,7 +243,7 @@ func TestService_SameMemberAgain(t *testing.T) {
 
 // A record that the program has seen revoked stays revoked when its handler has returned.
 func TestService_RevokedStays(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, held := newTopic(t, 1), make(chan *HeldRecord, 1)
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
 			_, _ = b.Seek("t", "g", 0, 1)
@@ -271,7 +272,7 @@ func TestService_OutlivesItsLog(t *testing.T) {
 // Each callback may end its goroutine, and the service goes on.
 func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 	text := logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		end := func([]int) { runtime.Goexit() }
 		s := serve(t, b, func(context.Context, *HeldRecord) error { end(nil); return nil },
@@ -287,7 +288,7 @@ func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 // Stop and Drain wait in no handler, but Wait does in the handler of another service.
 func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 	logged(t)
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, began := newTopic(t, 1), time.Now()
 		slow := serve(t, b, func(context.Context, *HeldRecord) error { time.Sleep(time.Hour); return nil }, ServeOptions{})
 		synctest.Wait()
@@ -304,7 +305,7 @@ func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 
 // A record may be revoked after the worker has taken it, but before the watcher knows about it.
 func TestService_SkipsRevokedRecords(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		s, _, err := b.NewService("t", "g", service.Options{Workers: 1, Attach: func(*service.Delivery) service.Handler {
 			_, _ = b.Seek("t", "g", 0, 1)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -69,7 +70,7 @@ func TestNext_Wakes(t *testing.T) {
 			},
 		} {
 			t.Run(name+"/"+way, func(t *testing.T) {
-				synctest.Test(t, func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
 					s := newScene(t)
 					topic, err := s.Topic("t")
 					require.NoError(t, err)
@@ -118,7 +119,7 @@ func newScene(t *testing.T) *scene {
 // A worker waits until the rest before the next attempt is over, also if another worker of
 // the member began the rest while it waited.
 func TestNext_WaitsForTheEndOfARest(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		s := newScene(t)
 		topic, _ := s.Topic("t")
 		c, _ := topic.Consumer("g", "m")
@@ -166,7 +167,7 @@ func TestWaiter_DoesNotBeginToWaitTooLate(t *testing.T) {
 }
 
 func TestNext_Context(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		s := newScene(t)
 		topic, _ := s.Topic("t")
 		c, _ := topic.Consumer("g", "m")

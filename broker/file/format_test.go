@@ -15,7 +15,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 	"unsafe"
 
@@ -27,6 +26,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 // The list has everything that a file stores beside the calls and the state of its machine.
@@ -107,7 +107,7 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 // This test writes the samples. It keeps them only with the flag -record; see [codectest.Record].
 func TestFileFormat_NewSamples(t *testing.T) {
 	files, answers := map[string][]byte{}, map[string]string{}
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		w := writeSample(t, newTuning())
 		files["killed"] = must(os.ReadFile(w.path))
 		for _, b := range w.brokers {
@@ -115,7 +115,7 @@ func TestFileFormat_NewSamples(t *testing.T) {
 		}
 		files["closed"] = must(os.ReadFile(w.path))
 	})
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		w := writeSample(t, small(&fakeDisk{}))
 		files["killed-small"] = must(os.ReadFile(w.path))
 		require.NoError(t, w.brokers[0].Backup(w.path+".backup"))
@@ -373,7 +373,7 @@ func (c viewClient) Call(_ context.Context, call []byte, _ bool) ([]byte, error)
 // answersOf returns the whole content of a file, and its answers to later calls.
 func answersOf(t *testing.T, file []byte) string {
 	var r sampleReader
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		began := time.Now() // the same as for the writer
 		time.Sleep(time.Minute)
 		s, found := storeWith(t, file)

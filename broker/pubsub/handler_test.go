@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 type panickingError struct{}
@@ -145,7 +146,7 @@ func TestGoexitInAWorker_PS03_PS11(t *testing.T) {
 
 // A worker whose handler calls Goexit after its timeout is not replaced again.
 func TestGoexitAfterTheTimeout_PS11(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 2, HandlerTimeout: time.Second, MaxAttempts: 1})
 		before := len(b.allWorkers())
 		for _, name := range []string{"a", "b", "c", "d"} {
@@ -192,7 +193,7 @@ func TestHandlerCallsTheBroker_PS03(t *testing.T) {
 func TestHandlerUnsubscribesItself_PS08(t *testing.T) {
 	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes}, "pool": {Dispatcher: Pool}} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := open(t, o)
 				var during error
 				leaves := record(t, b, "leaves", func(ctx context.Context, _ Message) error {
@@ -283,7 +284,7 @@ func TestContextIsDone_PS08_PS11(t *testing.T) {
 		"timeout":     func(*Broker) { time.Sleep(time.Second) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second})
 				var got error
 				record(t, b, "a", func(ctx context.Context, m Message) error {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 func TestPublishDelivers_PS11(t *testing.T) {
@@ -90,7 +91,7 @@ func TestSeekAndRedeliverEndBackoff_PS09_PS17(t *testing.T) {
 
 // A handler that hangs occupies its worker only until the timeout.
 func TestHandlerPastItsTimeout_PS11(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 1, HandlerTimeout: time.Second})
 		release := make(chan struct{})
 		slow := record(t, b, "slow", func(context.Context, Message) error {
@@ -125,7 +126,7 @@ func TestHandlerPastItsTimeout_PS11(t *testing.T) {
 
 // More handlers hang than there are workers.
 func TestTimedOutWorkersAreReplaced_PS11(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 2, HandlerTimeout: time.Second, MaxAttempts: 1})
 		before := len(b.allWorkers())
 		var recorders []*recorder
@@ -155,7 +156,7 @@ func TestTimedOutWorkersAreReplaced_PS11(t *testing.T) {
 // If a delivery times out before its worker calls the handler, the handler is
 // not called: Close may already wait for the worker.
 func TestTimedOutBeforeItsHandler_PS11(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		e, err := engine.New(engine.Options{Dispatcher: Pool, HandlerTimeout: time.Second})
 		require.NoError(t, err)
 		_, err = e.CreateTopic("t", engine.TopicOptions{})

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 // A slowMember needs a second for each call, as a cluster might, and always has a record. Cases judge
@@ -68,7 +69,7 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 		}, []string{"settle release", "leave", "settle "}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
 				m := &slowMember{done: make(chan string, 10)}
 				s := New(m, Group{}, Options{Flush: true})
 				_, err := s.Join(t.Context())

@@ -15,6 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 // Random calls must have the same results on the engine and on the model. After
@@ -40,7 +41,7 @@ func TestPoolAgreesWithTheModel(t *testing.T) {
 
 // checkModel runs in a synctest bubble, where time passes only in machine.wait.
 func checkModel(t *testing.T, draw func(*rapid.T) Options) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		for range 3 {
 			rapid.Check(struct{ rapid.TB }{t}, func(t *rapid.T) {
 				options := draw(t)

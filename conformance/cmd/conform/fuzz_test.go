@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/eventbroker/eventbroker/conformance/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -100,7 +100,7 @@ func TestFuzz_ExitCodes(t *testing.T) {
 }
 
 func TestProgress_ALineAMinute(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var b bytes.Buffer
 		p := progressTo(&b, 100, 0)
 		p.at(10)
