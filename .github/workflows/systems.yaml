@@ -39,4 +39,5 @@ jobs:
         run: |
           python3 -m venv venv
           venv/bin/pip install ./bindings/python
+          venv/bin/eventbroker --version
           cd venv && bin/python -c 'import eventbroker; assert eventbroker.accelerated and eventbroker.EventBroker(1).create("t", 1)'

@@ -1,7 +1,7 @@
 """The build backend: hatchling, followed on Linux by auditwheel, which tags the wheel.
 
-build_library.py, a hook of hatchling, adds the library to the wheel and its sources to the
-sdist.
+build_library.py, a hook of hatchling, adds the library and the program to the wheel, and their
+sources to the sdist.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ def build_wheel(
 def _tag(wheel: Path, folder: Path) -> Path:
     """Return a copy of the wheel, tagged with the oldest glibc that the library supports.
 
-    auditwheel changes nothing else, because the library needs only glibc.
+    auditwheel changes nothing else, because the library needs only glibc, and the program nothing.
     """
     done = subprocess.run(
         [

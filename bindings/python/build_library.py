@@ -1,4 +1,4 @@
-"""A hook of hatchling that adds the library to a wheel, and its sources to an sdist."""
+"""A hook of hatchling that adds library and program to a wheel, and their sources to an sdist."""
 
 from __future__ import annotations
 
@@ -19,13 +19,14 @@ if TYPE_CHECKING:
 
 _FILE = "libeventbroker.so.1"
 _ACCELERATOR = "_accel.abi3.so"
+_PROGRAM = "./broker/cmd/eventbroker"
 
 
 class LibraryHook(BuildHookInterface[Any]):
-    """Adds libeventbroker.so.1 and, if it can be built, the accelerator to a wheel.
+    """Adds libeventbroker.so.1, the program and, if it can be built, the accelerator to a wheel.
 
-    An editable installation has the library in build/lib of the checkout. An sdist has the
-    sources of the library in the folder go.
+    The program is a script of the wheel, so it starts without Python. An editable installation
+    has the library in build/lib of the checkout. An sdist has the Go sources in the folder go.
     """
 
     def dependencies(self) -> list[str]:
@@ -42,10 +43,10 @@ class LibraryHook(BuildHookInterface[Any]):
         return [f"{name}; platform_machine in 'x86_64 aarch64 arm64'" for name in needed]
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Build the library, or list its sources, before the archive is written."""
+        """Build the library and the program, or list their sources, for the archive."""
         sources = self._find_sources()
-        notices = Path(self.root, "NOTICES")
         if self.target_name == "sdist":
+            notices = Path(self.root, "NOTICES")
             # In a checkout it is a link out of this folder, so the sdist gets the file itself.
             del build_data["force_include"][str(notices)]
             build_data["force_include"][str(notices.resolve())] = notices.name
@@ -53,15 +54,17 @@ class LibraryHook(BuildHookInterface[Any]):
                 build_data["force_include"][str(file)] = f"go/{file.relative_to(sources)}"
             return
         self._check_platform()
-        if version == "editable":
-            self._build(sources, sources / "build" / "lib")
-            self._build_accelerator(Path(self.root) / "src" / "eventbroker")
-            return
         self._folder = TemporaryDirectory()
         built = Path(self._folder.name)
-        self._build(sources, built)
-        self._build_accelerator(built)
-        for file in (built / _FILE, built / _ACCELERATOR, notices):
+        editable = version == "editable"
+        self._build_library(sources, sources / "build" / "lib" if editable else built)
+        self._build_accelerator(Path(self.root) / "src" / "eventbroker" if editable else built)
+        self._build_program(sources, built / "eventbroker")
+        build_data["shared_scripts"][str(built / "eventbroker")] = "eventbroker"
+        if editable:
+            return
+        self._write_notices(sources, built / "NOTICES")
+        for file in (built / _FILE, built / _ACCELERATOR, built / "NOTICES"):
             if file.exists():
                 build_data["force_include"][str(file)] = f"eventbroker/{file.name}"
         build_data["pure_python"] = False
@@ -87,10 +90,24 @@ class LibraryHook(BuildHookInterface[Any]):
         if "musl" in str(sysconfig.get_config_var("SOABI")):
             self.app.abort("eventbroker needs glibc: under musl a Go library cannot be loaded")
 
-    def _build(self, sources: Path, folder: Path) -> None:
+    def _build_library(self, sources: Path, folder: Path) -> None:
         built = _run(sources / "cabi" / "build.sh", folder)
         if built.returncode != 0:
             self.app.abort(f"eventbroker's library could not be built: {built.stderr.strip()}")
+
+    def _build_program(self, sources: Path, file: Path) -> None:
+        """Build it without C, so that it needs no other file. The flags are as in cabi/build.sh."""
+        flags = ("-trimpath", "-buildvcs=false", "-mod=readonly", "-ldflags=-buildid= -s")
+        built = _run("go", "build", "-C", sources, *flags, "-o", file, _PROGRAM, CGO_ENABLED="0")
+        if built.returncode != 0:
+            self.app.abort(f"eventbroker's program could not be built: {built.stderr.strip()}")
+
+    def _write_notices(self, sources: Path, file: Path) -> None:
+        """Write the licences of all projects that the library or the program contains."""
+        listed = _run(sources / "cabi" / "notices.sh", "./cabi", _PROGRAM, CGO_ENABLED="1")
+        if listed.returncode != 0:
+            self.app.abort(f"eventbroker's licences could not be listed: {listed.stderr.strip()}")
+        file.write_text(listed.stdout, "utf-8")
 
     def _build_accelerator(self, folder: Path) -> None:
         built = _run(Path(self.root) / "accel" / "build.sh", folder, sys.executable)
@@ -119,18 +136,20 @@ def _works(*command: str, **options: Any) -> bool:
     return subprocess.run(command, check=False, capture_output=True, **options).returncode == 0
 
 
-def _run(*command: str | Path) -> subprocess.CompletedProcess[str]:
-    environment = dict(os.environ)
+def _run(*command: str | Path, **variables: str) -> subprocess.CompletedProcess[str]:
+    environment = {**os.environ, "GOWORK": "off", **variables}
     if not _has_compiler() and shutil.which("python-zig"):
         # By default, Zig would compile for exactly this processor.
         environment["CC"] = "python-zig cc -mcpu=baseline"
-    return subprocess.run(command, check=False, capture_output=True, text=True, env=environment)
+    text: dict[str, Any] = {"encoding": "utf-8", "errors": "replace"}  # whatever the locale is
+    return subprocess.run(command, check=False, capture_output=True, env=environment, **text)
 
 
 def _go_files(sources: Path) -> Iterator[Path]:
-    """Yield the files that cabi/build.sh needs."""
-    yield from (sources / name for name in ("go.mod", "go.sum", "cabi/build.sh"))
-    for pattern in ("broker/**/*.go", "cabi/**/*.go", "cabi/*.c", "cabi/*.h", "cabi/*.map"):
+    """Yield the files that the library and the program are built from."""
+    yield from (sources / name for name in ("go.mod", "go.sum", "cabi/build.sh", "cabi/notices.sh"))
+    page = (f"broker/admin/web/**/*.{kind}" for kind in ("html", "css", "js", "svg"))
+    for pattern in ("broker/**/*.go", "cabi/**/*.go", "cabi/*.c", "cabi/*.h", "cabi/*.map", *page):
         yield from (f for f in sorted(sources.glob(pattern)) if not f.name.endswith("_test.go"))
 
 

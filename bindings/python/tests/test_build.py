@@ -1,4 +1,4 @@
-"""pip builds a wheel with the library, or says in one sentence why it cannot."""
+"""pip builds a wheel with the library and the program, or says in one sentence why it cannot."""
 
 from __future__ import annotations
 
@@ -7,11 +7,14 @@ import re
 import shutil
 import subprocess
 import sys
+import tarfile
 import zipfile
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pytest
+
+from eventbroker import _ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -20,7 +23,18 @@ if TYPE_CHECKING:
 
 PROJECT = Path(__file__).resolve().parents[1]
 CHECKOUT = PROJECT.parents[1]
+# Compiling the real program takes too long for these tests, so only installed.sh does it.
+PROGRAM = '#!/bin/sh\necho $$ "$@"; cat; exit 3\n'
+SCRIPT = ".data/scripts/eventbroker"
 BUILD = (
+    "import pathlib, subprocess\n"
+    "real_run = subprocess.run\n"
+    "def run_without_program(command, **options):\n"
+    "    if command[:2] != ('go', 'build'): return real_run(command, **options)\n"
+    "    file = command[command.index('-o') + 1]\n"
+    f"    file.write_text({PROGRAM!r}); file.chmod(0o755)\n"
+    "    return subprocess.CompletedProcess(command, 0)\n"
+    "subprocess.run = run_without_program\n"
     "import build_backend as backend\n"
     "backend.get_requires_for_build_wheel()\n"
     "backend.build_wheel({!r})\n"
@@ -70,12 +84,17 @@ def test_a_wheel_contains_the_library(tmp_path: Path, run_python: RunPython) -> 
     assert shown.stdout == f"{'t' not in sys.abiflags} True {library}\n"
     assert (tmp_path / "site" / "eventbroker" / "py.typed").exists()
     check_metadata(*(tmp_path / "site").glob("*.dist-info"))
+    [script] = (one for one in zipfile.ZipFile(wheel).infolist() if one.filename.endswith(SCRIPT))
+    assert script.external_attr >> 16 & 0o777 == 0o755
 
 
 def check_metadata(folder: Path) -> None:
     """It names every licence in the wheel, and the links of its description work on PyPI."""
-    notices = (CHECKOUT / "cabi" / "NOTICES").read_text("utf-8")
-    assert (folder / "licenses" / "NOTICES").read_text("utf-8") == notices
+    of_library = (CHECKOUT / "cabi" / "NOTICES").read_text("utf-8")
+    assert (folder / "licenses" / "NOTICES").read_text("utf-8") == of_library
+    notices = (folder.parent / "eventbroker" / "NOTICES").read_text("utf-8")
+    assert "---- github.com/spf13/cobra ----" in notices  # only the program has it
+    assert set(of_library.splitlines()) <= set(notices.splitlines())
     phrases = {
         "MIT": "Permission is hereby granted",
         "Apache-2.0": "Apache License",
@@ -87,6 +106,47 @@ def check_metadata(folder: Path) -> None:
     links = re.findall(r"\](?:\(|: )([^\s)]+)", re.sub(r"(?s)```.*?```", "", metadata))
     assert links
     assert [link for link in links if not link.startswith("https://")] == []
+
+
+def test_an_sdist_has_the_sources_of_library_and_program(tmp_path: Path) -> None:
+    """That includes the files that Go embeds."""
+    program = f"import build_backend; build_backend.build_sdist({str(tmp_path)!r})"
+    subprocess.run([sys.executable, "-c", program], cwd=PROJECT, check=True)
+    with tarfile.open(next(tmp_path.iterdir())) as sdist:
+        packed = {name.partition("/go/")[2] for name in sdist.getnames()}
+    kinds = ("GoFiles", "CgoFiles", "CFiles", "HFiles", "EmbedFiles")
+    paths = "".join("{{range ." + kind + "}}{{$.Dir}}/{{.}}\n{{end}}" for kind in kinds)
+    template = "{{if and .Module .Module.Main}}" + paths + "{{end}}"
+    command = ["go", "list", "-deps", "-f", template, "./cabi", "./broker/cmd/eventbroker"]
+    listed = subprocess.check_output(command, cwd=CHECKOUT, text=True).splitlines()
+    needed = {str(Path(file).relative_to(CHECKOUT)) for file in listed}
+    assert "broker/cmd/eventbroker/main.go" in needed
+    assert needed - packed == set()
+
+
+def test_python_m_becomes_the_program(tmp_path: Path) -> None:
+    """The program has the process id of the interpreter, so it gets the signals."""
+
+    def start() -> tuple[int, str, str]:
+        command = [sys.executable, "-S", "-m", "eventbroker", "send", "--help"]
+        pipes: dict[str, Any] = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        with subprocess.Popen(command, cwd=tmp_path, env=environment, text=True, **pipes) as child:
+            output, errors = child.communicate("input")
+        return child.returncode, output.replace(str(child.pid), "PID"), errors
+
+    environment = {"EVENTBROKER_LIBRARY": _ffi.load()._name, "PATH": os.environ["PATH"]}
+    shutil.copytree(PROJECT / "src" / "eventbroker", tmp_path / "eventbroker")
+    code, _, errors = start()
+    assert (code, errors.split(". ")[0]) == (
+        127,
+        "eventbroker: this copy of the package has no program",
+    )
+    program = tmp_path / "bin" / "eventbroker"  # as after pip install --target
+    program.parent.mkdir()
+    program.write_text(PROGRAM, "utf-8")
+    assert start() == (126, "", f"eventbroker: cannot start {program}: Permission denied\n")
+    program.chmod(0o755)
+    assert start() == (3, "PID send --help\ninput", "")
 
 
 def test_if_the_accelerator_fails_to_build_the_wheel_has_none(tmp_path: Path) -> None:

@@ -1,0 +1,47 @@
+"""`python -m eventbroker` starts the program eventbroker, which pip installs with this package.
+
+The program replaces the interpreter, so it gets the signals and the standard streams, and its exit
+code is that of the process.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from importlib.metadata import distributions
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+_NAME = "eventbroker"
+_NOT_EXECUTABLE, _NOT_FOUND = 126, 127  # as in a shell; the program has other exit codes
+
+
+def _places() -> Iterator[Path]:
+    """Yield the paths where the program may be. The PATH may have another version."""
+    parent = Path(__file__).resolve().parents[1]
+    yield parent / "bin" / _NAME  # pip install --target lists a wrong path for it
+    for installed in distributions(name=_NAME):
+        yield from (Path(file.locate()) for file in installed.files or () if file.name == _NAME)
+
+
+def _main() -> int:
+    program = next((path for path in _places() if path.is_file()), None)
+    if program is None:
+        print(
+            f"{_NAME}: this copy of the package has no program. Install the package with pip, or "
+            "run 'go run ./broker/cmd/eventbroker' in a checkout.",
+            file=sys.stderr,
+        )
+        return _NOT_FOUND
+    try:
+        os.execv(program, [_NAME, *sys.argv[1:]])
+    except OSError as error:
+        print(f"{_NAME}: cannot start {program}: {error.strerror}", file=sys.stderr)
+        return _NOT_EXECUTABLE
+
+
+if __name__ == "__main__":
+    sys.exit(_main())
