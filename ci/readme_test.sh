@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs and runs the workers of the README and of the pages for Go and C++ outside this tree, as a
-# new user does. A copy of the tree stands in for GitHub.
+# Installs and runs the workers of the README and of the pages for Go and C++, and the command, outside
+# this tree, as a new user does. A copy of the tree stands in for GitHub.
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 # runs COMMAND: runs the command with two orders for the worker.
@@ -27,6 +27,13 @@ worked() {
     rm "$work/out"
 }
 
+# installs_command COMMAND: runs a command of the page, and then the program that it installs.
+installs_command() {
+    rm -f "$work/bin/eventbroker"
+    GOBIN=$work/bin tries broker/docs/install.md "$1"
+    "$work/bin/eventbroker" --version
+}
+
 from_github() {
     local page line
     for page in README.md broker/README.md bindings/cpp/README.md; do
@@ -34,6 +41,7 @@ from_github() {
     done
     tries README.md '.venv/bin/python worker.py'
     worked 3
+    installs_command 'go install github.com/eventbroker/eventbroker/broker/cmd/eventbroker@latest'
 }
 
 from_a_checkout() {
@@ -43,7 +51,9 @@ from_a_checkout() {
     PATH=$PWD/.venv/bin:$PATH
     cd "$work/checkout"
     tries $page 'go run worker.go'
+    installs_command 'go install ./broker/cmd/eventbroker'
     tries $page 'pip install ./bindings/python'
+    "$work/new/.venv/bin/eventbroker" --version
     runs 'python ../new/worker.py'
     says $page "-DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\"\$PWD\""
     runs "cmake -S ../new -B build -DFETCHCONTENT_SOURCE_DIR_EVENTBROKER=\$PWD && cmake --build build && build/worker"
