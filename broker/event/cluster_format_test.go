@@ -19,6 +19,7 @@ func TestReleasedLayout(t *testing.T) {
 		"describe": TopicDescription{}, "dead_letters": ConsumerRecord{}, "join": sized[int]{}, "poll": sized[Record]{},
 		"next": nextResult{}, "ownership": ownership{}, "send": sent{}, "stop_send": Position{}, "join_with": added{},
 		"failures": Failure{}, "details": TopicDetails{}, "progress": progress{},
+		"inspect": TopicStatus{}, "pending": PendingRecord{},
 	})
 }
 

@@ -48,6 +48,7 @@ type groupImage struct {
 	Suspects, SuspectLetters uint64               `level:"3"`
 
 	Windows []windowImage `level:"4"` // by partition; empty unless the group is ordered by key
+	Tally   *tally        `level:"4"`
 }
 
 type causeImage struct {
@@ -158,7 +159,7 @@ func (g *group) image() groupImage {
 		Claims:   claims{maps.Clone(g.claims.Members), slices.Clone(g.claims.Partitions), g.claims.Changed},
 		InFlight: g.inFlight, Numbered: w.numbered, Redelivered: w.redelivered, Offered: w.offered, Resting: w.resting,
 		Kept: map[string]uint64{}, Causes: map[int64]causeImage{}, Suspects: w.suspects, SuspectLetters: w.suspectLetters,
-		Windows: g.keyed.image(slices.Sorted(maps.Keys(g.byName)))}
+		Windows: g.keyed.image(slices.Sorted(maps.Keys(g.byName))), Tally: g.counted()}
 	for _, m := range g.byName {
 		if copied.Members[m.name] = m.next; m.kept != 0 {
 			copied.Kept[m.name] = m.kept
@@ -179,6 +180,9 @@ func (g *group) image() groupImage {
 // they get a field that the image lacks.
 func (saved groupImage) restore(name string) *group {
 	g := &group{name: name, byName: map[string]*member{}, claims: &saved.Claims}
+	if g.hasTally = saved.Tally != nil; g.hasTally {
+		g.tally = *saved.Tally
+	}
 	var places []place
 	for _, p := range saved.Places {
 		g.committed = append(g.committed, p.Committed)

@@ -28,6 +28,7 @@ func (t *topicState) loseByKey(g *group, session remote.Session, now int64, susp
 		}
 		g.keyed.endDelivery(s)
 		countFailure(&s.Failures)
+		g.tally.fail(reasonLost, now)
 		s.Suspect = s.Suspect || suspect
 		g.keyed.offer(s)
 	}

@@ -48,6 +48,7 @@ func (t *topicState) lose(g *group, session remote.Session, now int64, suspect b
 			continue
 		}
 		p.fail(letter)
+		g.tally.fail(reasonLost, now)
 		g.endDeliveries(bit(i))
 		switch {
 		case !suspect:

@@ -48,7 +48,7 @@ var operations = codec.Operations{
 		"send", "start_send", "stop_send", "ack", "retry", "leave", "poll", "next", "ownership"},
 	2: {"join_with"},
 	3: {"create_group", "failures", "paused"},
-	4: {"details", "progress"},
+	4: {"details", "progress", "inspect", "inspect_all", "pending", "peek", "failures_after"},
 }
 
 // handOverLevel is the level from which members with rules hand over, and dead letters have causes.
@@ -160,6 +160,9 @@ func (m *machine) apply(c *call) (any, error) {
 	case "stop_send":
 		return m.stopSend(c.Stamp)
 	}
+	if look := looks[c.Op]; look != nil {
+		return look(m.broker, c)
+	}
 	return m.applyAsMember(c)
 }
 
@@ -239,7 +242,9 @@ func (m *machine) claimMember(c *call, isNew bool) {
 	if !isNew {
 		claim.Joined = g.claims.Members[c.Member].Joined
 	}
-	g.claims.set(c.Member, claim, m.stamp)
+	if g.claims.set(c.Member, claim, m.stamp); m.has(tallyLevel) {
+		g.beginTally()
+	}
 }
 
 func (m *machine) leave(consumer *Consumer, c *call) (bool, error) {

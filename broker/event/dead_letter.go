@@ -44,7 +44,7 @@ func recordsOf(letters []*listedLetter) []ConsumerRecord {
 // letterBytes returns what the dead letters count for the budget, including those that are offered again.
 func (w *work) letterBytes() int {
 	bytes := w.shelved.bytes() // mutation: the cases for mutants have no files
-	for _, letter := range w.dead.byDelivery {
+	for _, letter := range w.dead.all() {
 		bytes += letterSize(&letter.Record)
 	}
 	for _, p := range w.places {

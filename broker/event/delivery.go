@@ -229,6 +229,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, why cause, now int
 	p := &w.places[i]
 	letter := w.redelivered&bit(i) != 0
 	outcome, rest, result := t.judge(m, s, why, *p.failuresOf(letter)+1, letter)
+	g.tally.settle(outcome, why.reason, now)
 	g.inFlight &^= bit(i)
 	w.redelivered &^= bit(i)
 	if m.kept != 0 {

@@ -43,7 +43,7 @@ func NewFileMachine(capacityPerPartition int, options Options, shelf remote.Shel
 		t.unshelve(saved.Shelved[t.name])
 		m.growth += int64(partitionStateBytes * len(t.partitions) * len(t.groups)) // numbers and times get longer
 		for _, g := range t.groups {
-			m.growth += int64(g.keyed.stateGrowth())
+			m.growth += int64(g.keyed.stateGrowth() + g.tallyGrowth())
 		}
 	}
 	return m, nil

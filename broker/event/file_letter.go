@@ -2,8 +2,10 @@ package event
 
 // mutation: the cases for mutants have no files
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
+	"iter"
 	"math"
 	"slices"
 	"time"
@@ -13,7 +15,7 @@ import (
 )
 
 // shelvedLetters are the dead letters of a group that are in the blocks of a file. All methods but
-// firstOffered accept nil.
+// firstOffered and after accept nil.
 type shelvedLetters struct {
 	lettersImage
 	shelf remote.Shelf
@@ -95,6 +97,36 @@ func (s *shelvedLetters) all() (letters []*listedLetter) {
 		})
 	}
 	return letters
+}
+
+// A letterInBlock is a [letterItem] that is not decoded yet.
+type letterInBlock string
+
+func (l letterInBlock) Before(other letterInBlock) bool {
+	return readInt64(string(l)) < readInt64(string(other))
+}
+
+// after is [letterList.after]. It reads a block only when no letter of an earlier one comes first.
+func (s *shelvedLetters) after(delivery int64) iter.Seq[Failure] {
+	return func(yield func(Failure) bool) {
+		blocks := slices.DeleteFunc(slices.Clone(s.Dead), func(b letterBlock) bool { return b.High <= delivery })
+		slices.SortFunc(blocks, func(a, b letterBlock) int { return cmp.Compare(a.Low, b.Low) })
+		var read queue[letterInBlock]
+		for len(blocks)+len(read) > 0 {
+			if len(blocks) == 0 || len(read) > 0 && readInt64(string(read[0])) < blocks[0].Low {
+				if !yield(readLetter(string(read.removeFirst()))) {
+					return
+				}
+				continue
+			}
+			blocks[0].each(s.shelf, func(_ int, item string) {
+				if readInt64(item) > delivery {
+					read.add(letterInBlock(item))
+				}
+			})
+			blocks = blocks[1:]
+		}
+	}
 }
 
 // remove is [letterList.remove]. It writes nothing, so it also works on a full disk.

@@ -16,7 +16,8 @@ type fileMachine struct {
 // isQuery reports whether the operation only looks.
 func isQuery(op string) bool {
 	switch op {
-	case "topic", "topics", "groups", "describe", "dead_letters", "failures", "backlog", "ownership", "paused", "details", "progress":
+	case "topic", "topics", "groups", "describe", "dead_letters", "failures", "backlog", "ownership", "paused", "details", "progress",
+		"inspect", "inspect_all", "pending", "peek", "failures_after":
 		return true
 	}
 	return false
@@ -178,8 +179,11 @@ func (m fileMachine) countAdded(c *call, value any) {
 	if c.Op == "create" || c.Group != "" {
 		t, _ := m.broker.topics.find(c.Topic)
 		m.growth += int64(nameStateBytes + 2*(len(c.Topic)+len(c.Group)+len(c.Member)) + partitionStateBytes*len(t.partitions))
-		if g := t.groups[c.Group]; g != nil && g.keyed != nil {
-			m.growth += int64(slotStateBytes * len(t.partitions))
+		if g := t.groups[c.Group]; g != nil {
+			m.growth += int64(g.tallyGrowth())
+			if g.keyed != nil {
+				m.growth += int64(slotStateBytes * len(t.partitions))
+			}
 		}
 		return
 	}

@@ -152,11 +152,15 @@ func (t *topicState) findFront(g *group, partition int, held *moved, now int64) 
 
 // readSlot returns the record of a slot for its next or current attempt.
 func (t *topicState) readSlot(s *slot) ConsumerRecord {
-	e := s.record
-	if s.Stored != nil && !t.machine.skipsPayloads { // mutation: the cases for mutants have no files
-		e = s.Stored.read(t.machine.shelf) // mutation: as above
-	}
+	e := t.slotRecord(s)
 	return ConsumerRecord{t.name, s.partition, s.Offset, e.payload(), e.frame(), s.Failures + 1, s.Delivery}
+}
+
+func (t *topicState) slotRecord(s *slot) entry {
+	if s.Stored != nil && !t.machine.skipsPayloads { // mutation: the cases for mutants have no files
+		return s.Stored.read(t.machine.shelf) // mutation: as above
+	}
+	return s.record
 }
 
 // settleByKey is [topicState.settleDelivery] for a group ordered by key (EX-24).
@@ -170,6 +174,7 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 		return Settled
 	}
 	outcome, rest, result := t.judge(m, s, why, held.Failures+1, held.Letter)
+	g.tally.settle(outcome, why.reason, now)
 	if outcome == Reject {
 		t.bury(m, t.readSlot(held), why.reason, now)
 	}
@@ -205,7 +210,7 @@ func (t *topicState) describeWindow(p *GroupPartition, w *window) {
 		case !s.Letter && s.Offset < p.Committed:
 			p.Committed, p.Attempts = s.Offset, s.Failures
 		case s.Letter && s.backlog.len() > 0:
-			if offset := t.firstHeldBack(s.backlog).offset; offset < p.Committed {
+			if offset := t.heldBackAt(s.backlog, 0).offset; offset < p.Committed {
 				p.Committed, p.Attempts = offset, 0
 			}
 		}

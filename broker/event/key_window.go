@@ -233,7 +233,7 @@ func (t *topicState) remove(g *group, s *slot) bool {
 // popBacklog moves the first record of the slot's backlog into the slot.
 func (t *topicState) popBacklog(s *slot) {
 	b := s.backlog
-	first := t.firstHeldBack(b)
+	first := t.heldBackAt(b, 0)
 	s.Offset, s.record, s.Size = first.offset, first.record, first.record.size()
 	if p := &b.shelved; p.len() > 0 { // mutation: the cases for mutants have no files
 		s.record, s.Stored = entry{}, p.locate(p.First, numberedKind) // mutation: as above
@@ -244,12 +244,12 @@ func (t *topicState) popBacklog(s *slot) {
 	b.log.Shrink() // mutation: only frees memory
 }
 
-func (t *topicState) firstHeldBack(b *backlog) heldBack {
-	if p := &b.shelved; p.len() > 0 { // mutation: the cases for mutants have no files
-		offset, record := readNumbered(must(p.at(t.machine.shelf, p.First))) // mutation: as above
-		return heldBack{offset, record}                                      // mutation: as above
+func (t *topicState) heldBackAt(b *backlog, i int) heldBack {
+	if p := &b.shelved; i < p.len() { // mutation: the cases for mutants have no files
+		offset, record := readNumbered(must(p.at(t.machine.shelf, p.First+int64(i)))) // mutation: as above
+		return heldBack{offset, record}                                               // mutation: as above
 	}
-	return *b.log.At(b.log.Base())
+	return *b.log.At(b.log.Base() + int64(i-b.shelved.len())) // mutation: as above
 }
 
 // clearWindow removes all records but the dead letters, and ends their deliveries (EX-24).

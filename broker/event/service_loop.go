@@ -18,7 +18,7 @@ const NoLimit = math.MaxInt32
 // ConsumeOptions are the options of [Broker.Consume]. The zero value has the defaults.
 type ConsumeOptions struct {
 	// Member is the name of the member, which must not be in the group yet. The default is a
-	// random name.
+	// name made of the host, the process id and a random part.
 	Member string
 	// MaxAttempts is how often a record may fail before it becomes a dead letter. The default,
 	// 0, means 3. [NoLimit] means forever.

@@ -3,7 +3,6 @@ package event
 // mutation: the cases for mutants have no services
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"strings"
@@ -28,7 +27,7 @@ func (b *Broker) NewService(topic, group string, o service.Options) (s *service.
 		return nil, 0, &broker.ArgumentError{Argument: "handler_timeout", Reason: o.HandlerTimeout.String() + " is less than 1ms"}
 	}
 	rules := Rules{o.MaxAttempts, o.Backoff, o.MaxBackoff, o.Jitter, min(defaultHandOver+o.HandlerTimeout, MaxWait), Order(strings.Clone(o.Order))}
-	name := rand.Text()
+	name := defaultMemberName()
 	if o.Member != nil {
 		name = *o.Member
 	}
@@ -135,7 +134,7 @@ func (m *serviceMember) NextBatch(ctx context.Context, done []service.Settlement
 	return results, records, explainMissing(err)
 }
 
-// explainMissing adds the cause to an error about the member, because the user may not know its random name.
+// explainMissing adds the cause to an error about the member, because the user may not know its default name.
 func explainMissing(err error) error {
 	if wrong, ok := errors.AsType[*broker.ArgumentError](err); ok && wrong.Argument == "member" {
 		return fmt.Errorf("%w; it was removed, or its group was deleted", err)

@@ -63,6 +63,10 @@ func (machine) SetPresence(remote.Session, remote.Presence, time.Time) {}
 
 func (machine) Pause(time.Duration) {}
 
+func (machine) Look(level codec.Level, _ []byte) remote.Result {
+	return remote.NewResult(level, nil, remote.ErrMalformed)
+}
+
 func (m machine) Apply(_ remote.Session, _ time.Time, level codec.Level, data []byte) remote.Result {
 	var c call
 	if level.Decode(data, &c) != nil || !level.Has(operations, c.Op) {

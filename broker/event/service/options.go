@@ -13,7 +13,7 @@ const Forever time.Duration = -1
 
 // Options are the options of a service or a loop. Package event validates them.
 type Options struct {
-	Member         *string // nil means a random name
+	Member         *string // nil means the default name of SV-01
 	Workers        int
 	MaxAttempts    int           // 0 means no limit
 	Backoff        time.Duration // 0 means none

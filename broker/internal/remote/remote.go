@@ -31,6 +31,13 @@ type Client interface {
 	Close(ctx context.Context)
 }
 
+// A Looker is a [Client] that can read without an entry in the log.
+type Looker interface {
+	// Look returns the value or the error of [Machine.Look], or an error of the connection. The machine has
+	// applied the client's earlier calls, but may lack the latest calls of others.
+	Look(ctx context.Context, call []byte) ([]byte, error)
+}
+
 // Room for a call and for a result without a payload.
 const (
 	usualCall   = 96
@@ -38,8 +45,17 @@ const (
 )
 
 // Call encodes a call, makes it, and decodes its value.
-func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (value Value, err error) {
-	data, err := c.Call(ctx, codec.Latest.Append(make([]byte, 0, usualCall), call), keepTrying)
+func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (Value, error) {
+	return decode[Value](c.Call(ctx, codec.Latest.Append(make([]byte, 0, usualCall), call), keepTrying))
+}
+
+// Look is [Call] for a [Looker].
+func Look[Value any](ctx context.Context, l Looker, call any) (Value, error) {
+	return decode[Value](l.Look(ctx, codec.Latest.Append(nil, call)))
+}
+
+func decode[Value any](data []byte, err error) (Value, error) {
+	var value Value
 	if err != nil {
 		return value, err
 	}
@@ -58,6 +74,8 @@ type Machine interface {
 	// Apply carries out a call at the log's time. The call may be malformed. The call and the
 	// result have the level of the client.
 	Apply(from Session, now time.Time, level codec.Level, call []byte) Result
+	// Look answers a call that changes nothing, and leaves no trace. It refuses other calls.
+	Look(level codec.Level, call []byte) Result
 	// Watch returns a function that tells from when a condition holds if no more calls come, in
 	// milliseconds since 1970: 0, the end of a rest or another deadline, or [Never]. It changes nothing.
 	Watch(level codec.Level, condition []byte) (due func() int64)
