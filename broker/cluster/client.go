@@ -13,9 +13,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A client is a [remote.Client]. Calls that come while a request is under way share the next one.
+// A client is a [remote.Client] and a [remote.Looker]. Calls that come while a request is under way share the next one.
 type client struct {
 	courier *courier
+	system  string
 	limits  broker.Limits
 	timeout time.Duration
 	queued  signal
@@ -55,7 +56,7 @@ func (s signal) raise() {
 
 func startClient(opened *courier, timeout time.Duration) *client {
 	ctx, abort := context.WithCancel(context.Background())
-	c := &client{courier: opened, limits: opened.hello.Settings.Limits, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
+	c := &client{courier: opened, system: opened.hello.System, limits: opened.hello.Settings.Limits, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
 	c.open, c.close = context.WithCancel(context.Background())
 	go c.run(ctx)
 	return c

@@ -14,6 +14,8 @@ package cluster
 //	courier.go   numbers the requests, and repeats each until it is answered
 //	replica.go   appends requests to the log, and answers when they come back
 //	watch.go     requests that wait on a replica, without an entry
+//	look.go      reads the state of a replica, without an entry
+//	long_answer.go  answers looks, in parts if necessary
 //	digest.go    identifies the log, and compares it with what a client knows
 //	peer.go      compares the log with the logs of other replicas
 //	alarm.go     logs a lasting fault without flooding the output

@@ -34,17 +34,17 @@ func (e tooLongError) Unwrap() error { return e.error }
 // clientLevel is the level of new connections. Tests replace it.
 var clientLevel = codec.Latest
 
-// A courier carries the requests of a client. One goroutine sends; any may call watch and timeoutError.
+// A courier carries the requests of a client. One goroutine sends; any may call watch, look and timeoutError.
 type courier struct {
 	transport Transport
 	level     codec.Level
 	hello     hello
-	number    uint64 // of the last request that was answered
-	log       uint64 // ID of the log, from the first answer
 
-	mu       sync.Mutex // guards the rest; the goroutine that sends may read client, session and broken without it
+	mu       sync.Mutex // guards the rest; the goroutine that sends may read them without it
 	client   uint64
 	session  remote.Session // 0 if none is open
+	number   uint64         // of the last request that was answered
+	log      uint64         // ID of the log, from the first answer
 	position uint64         // of the last answer
 	trouble  error          // of the last attempt
 	broken   error          // why the connection has ended for good
@@ -58,7 +58,9 @@ func (c *courier) open(ctx context.Context) error {
 		return withCancel(ctx, c.timeoutError())
 	}
 	if c.setSession(client, a.Session); a.Welcome != nil {
+		c.mu.Lock()
 		c.log, c.hello.Settings, c.hello.Existing = a.Welcome.Log, a.Welcome.Settings, false
+		c.mu.Unlock()
 	}
 	return cmp.Or(c.broken, err)
 }
@@ -75,6 +77,12 @@ func (c *courier) setSession(client uint64, session remote.Session) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.client, c.session, c.number = client, session, 0
+}
+
+func (c *courier) countAnswer() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.number++
 }
 
 func (c *courier) next(k kind, data []byte) request {
@@ -109,7 +117,7 @@ func (c *courier) exchange(ctx context.Context, data []byte) (results []byte, er
 		if _, err := c.repeat(ctx, c.next(partRequest, data[:maxPart]), first); err != nil {
 			return nil, err
 		}
-		c.number++
+		c.countAnswer()
 	}
 	for r := c.next(callsRequest, data); ; r.Data, r.Skip, first = nil, len(results), false {
 		a, err := c.repeat(ctx, r, first)
@@ -117,7 +125,7 @@ func (c *courier) exchange(ctx context.Context, data []byte) (results []byte, er
 			return nil, err
 		}
 		if results = append(results, a.Data...); !a.More {
-			c.number++
+			c.countAnswer()
 			return results, nil
 		}
 	}
@@ -209,14 +217,17 @@ func (c *courier) note(ctx context.Context, a answer, err error) {
 func (c *courier) timeoutError() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	return c.explainTimeout(c.trouble)
+}
+
+// explainTimeout returns the error for a request whose last attempt failed for this reason, which may be nil.
+func (c *courier) explainTimeout(reason error) error {
 	switch {
-	case errors.Is(c.trouble, broker.ErrUnreachable):
-		return c.trouble
-	case errors.Is(c.trouble, ErrFormat):
-		return &broker.UnreachableError{Cause: broker.OldReplica, Err: c.trouble}
-	}
-	reason := c.trouble
-	if errors.Is(reason, context.DeadlineExceeded) {
+	case errors.Is(reason, broker.ErrUnreachable):
+		return reason
+	case errors.Is(reason, ErrFormat):
+		return &broker.UnreachableError{Cause: broker.OldReplica, Err: reason}
+	case errors.Is(reason, context.DeadlineExceeded):
 		reason = nil
 	}
 	if t, ok := c.transport.(interface{ Trouble() error }); ok {

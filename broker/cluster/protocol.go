@@ -61,6 +61,7 @@ const (
 	closeRequest             // ends the session
 	resetRequest             // ends all sessions and deletes the brokers
 	watchRequest             // Data is a condition; gets no entry
+	lookRequest              // Data is a look; gets no entry
 )
 
 type request struct {
@@ -76,7 +77,7 @@ type request struct {
 
 type answer struct {
 	Error     *remote.Error
-	Forgotten bool // the session has ended
+	Forgotten bool // the session has ended, or the replica lacks the rest of a long answer
 	Session   remote.Session
 	Position  uint64 // of the last entry that the replica has applied
 	Data      []byte // a part of the list of results
@@ -84,6 +85,9 @@ type answer struct {
 
 	Welcome  *welcome `level:"3"` // for an openRequest
 	Mismatch string   `level:"3"` // how the log differs from the log that the client knows, or ""
+
+	Source uint64 `level:"4"` // identifies a long answer to a look
+	Busy   bool   `level:"4"` // the replica has no room for a long answer
 }
 
 // A welcome tells a client what it has connected to.

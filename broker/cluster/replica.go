@@ -58,6 +58,7 @@ type Replica struct {
 	queue   []pending          // for the next batch; one for each client
 	flights map[uint64]*flight // by serial: batches that have not come back from the log
 	watches map[*watch]bool
+	answers map[uint64]*longAnswer // by the ID of their look
 
 	applied   time.Time     // when the last entry came, by the local clock
 	tickAfter time.Duration // from then until tick fires
@@ -89,13 +90,14 @@ func NewReplica(log Log, o ReplicaOptions) *Replica {
 	stopped, stop := context.WithCancelCause(context.Background())
 	return &Replica{log: log, options: o, id: newID(), latest: codec.Latest, ready: make(chan struct{}), queued: newSignal(),
 		stopped: stopped, stop: stop, alarm: alarm{logger: o.Logger, last: map[string]time.Time{}, mismatches: map[[2]uint64]int{}},
-		state: newState(), flights: map[uint64]*flight{}, watches: map[*watch]bool{}, tick: time.NewTimer(0)}
+		state: newState(), flights: map[uint64]*flight{}, watches: map[*watch]bool{}, answers: map[uint64]*longAnswer{},
+		tick: time.NewTimer(0)}
 }
 
 // Run follows the log until ctx ends, and then returns nil. It waits for the end of outages. It
 // fails with [ErrFormat] or [broker.ErrDamaged] if it could go on only with a wrong state.
 func (r *Replica) Run(ctx context.Context) error {
-	defer r.healthy.Store(false)
+	defer r.end()
 	defer r.tasks.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -122,6 +124,15 @@ func (r *Replica) Run(ctx context.Context) error {
 			}
 			sleep(ctx, attemptTime)
 		}
+	}
+}
+
+func (r *Replica) end() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.healthy.Store(false)
+	for id := range r.answers {
+		r.dropAnswer(id)
 	}
 }
 
@@ -181,6 +192,8 @@ func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 	defer r.mu.Unlock()
 	if p.request.Kind == watchRequest {
 		r.addWatch(p)
+	} else if p.request.Kind == lookRequest {
+		r.handleLook(p)
 	} else if known := r.state.recall(&p.request); known != nil && !r.state.needsRenewal(&p.request) {
 		p.answer(known)
 	} else {

@@ -1,0 +1,163 @@
+package cluster
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"math/rand/v2"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const (
+	// answerLife is how long a replica keeps a long answer for which no request comes.
+	answerLife = 30 * time.Second
+	// answerBudget bounds the memory of long answers. A replica starts another one only while their
+	// weights add up to less.
+	answerBudget = 256 << 20
+	leastWeight  = 1 << 20          // for the buffers of an answer
+	streamWeight = answerBudget / 4 // for a copy of the state, which shares the payloads
+)
+
+// A longAnswer is the answer to a look that needs several parts. Its goroutine produces a part when
+// the client asks for it, and keeps only the last one.
+type longAnswer struct {
+	source   uint64 // random; two replicas may answer one look from different states
+	requests chan partWanted
+	drop     context.CancelFunc
+
+	weight   int  // guarded by the replica's mu
+	finished bool // the last part was sent; also guarded by mu
+}
+
+type partWanted struct {
+	pending
+	skip int64
+}
+
+// The caller of these methods holds r.mu, except for sendParts.
+
+// handleLook is silent if this replica cannot answer, because another one may.
+func (r *Replica) handleLook(p pending) {
+	var l look
+	if p.level.Decode(p.request.Data, &l) != nil {
+		p.answer(&answer{Error: remote.NewError(remote.ErrMalformed)})
+		return
+	}
+	switch long := r.answers[l.ID]; {
+	case long != nil && (l.Skip == 0 || l.Source == long.source):
+		select {
+		case long.requests <- partWanted{p, l.Skip}:
+		default: // the client asks again
+		}
+	case l.Skip != 0: // late, so that the replica that has the answer comes first
+		time.AfterFunc(attemptTime/2, func() { p.answer(&answer{Forgotten: true}) })
+	case r.Healthy() && r.state.Position >= l.Position && r.state.mismatch(&p.request) == "":
+		r.startLook(p, l)
+	}
+}
+
+func (r *Replica) startLook(p pending, l look) {
+	if l.System == "" {
+		r.startAnswer(p, l.ID, streamWeight, func() func(io.Writer) error { return r.state.snapshot().write })
+		return
+	}
+	m := r.state.machines[l.System]
+	if m == nil { // after a reset, until the client has opened its next session
+		return
+	}
+	result := m.Look(p.level, l.Call)
+	if len(result.Value) <= smallPart {
+		p.answer(&answer{Error: result.Error, Data: result.Value})
+		return
+	}
+	r.startAnswer(p, l.ID, leastWeight+len(result.Value), func() func(io.Writer) error {
+		return func(w io.Writer) error {
+			_, err := w.Write(result.Value)
+			return err
+		}
+	})
+}
+
+// startAnswer calls prepare if the budget has room. The function that prepare returns runs without the lock.
+func (r *Replica) startAnswer(p pending, id uint64, weight int, prepare func() func(io.Writer) error) {
+	if !r.makeRoom() {
+		p.answer(&answer{Busy: true})
+		return
+	}
+	ctx, drop := context.WithCancel(context.Background())
+	long := &longAnswer{source: rand.Uint64(), requests: make(chan partWanted, 4), drop: drop, weight: weight}
+	long.requests <- partWanted{p, 0}
+	r.answers[id] = long
+	write := prepare()
+	from, to := io.Pipe()
+	go func() { to.CloseWithError(write(to)) }()
+	go func() {
+		r.sendParts(ctx, long, bufio.NewReader(from))
+		_ = from.Close() // ends write
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.answers[id] == long {
+			r.dropAnswer(id)
+		}
+	}()
+}
+
+// makeRoom reports whether the budget has room. It drops finished answers if necessary; they are
+// kept only because their last part may be lost.
+func (r *Replica) makeRoom() bool {
+	held := 0
+	for _, long := range r.answers {
+		held += long.weight
+	}
+	for id, long := range r.answers {
+		if held >= answerBudget && long.finished {
+			held -= long.weight
+			r.dropAnswer(id)
+		}
+	}
+	return held < answerBudget
+}
+
+func (r *Replica) dropAnswer(id uint64) {
+	r.answers[id].drop()
+	delete(r.answers, id)
+}
+
+// sendParts answers requests until the answer is dropped or its client stays away.
+func (r *Replica) sendParts(ctx context.Context, long *longAnswer, from *bufio.Reader) {
+	part, start := readPart(from, smallPart), int64(0)
+	for {
+		select {
+		case wanted := <-long.requests:
+			if end := start + int64(len(part.Data)); wanted.skip == end && part.More {
+				part, start = readPart(from, maxPart), end
+			}
+			if !part.More {
+				r.mu.Lock()
+				long.weight, long.finished = leastWeight, true
+				r.mu.Unlock()
+			}
+			if part.Source = long.source; wanted.skip == start {
+				wanted.answer(part)
+			}
+		case <-time.After(answerLife):
+			return
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func readPart(from *bufio.Reader, size int) *answer {
+	data, err := io.ReadAll(io.LimitReader(from, int64(size)))
+	if err == nil {
+		_, err = from.Peek(1)
+	}
+	if err != nil && !errors.Is(err, io.EOF) {
+		return &answer{Error: remote.NewError(err)}
+	}
+	return &answer{Data: data, More: err == nil}
+}

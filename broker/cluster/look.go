@@ -1,0 +1,113 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// longestAttempt is the time in which the slowest link carries a request and an answer of maxPart bytes.
+const longestAttempt = attemptTime + attemptTime*maxPart/smallPart
+
+var (
+	errAnswerLost = fmt.Errorf("%w: the replica that was answering has stopped, or has dropped the rest of its answer", broker.ErrTimedOut)
+	errBusy       = fmt.Errorf("%w: the replica is sending too many long answers", broker.ErrTimedOut)
+)
+
+// A look reads the state of one replica, without an entry. The replica answers only if it is healthy,
+// and has applied all calls for which the client has got an answer.
+type look struct {
+	ID       uint64 // random; the same in all requests of one look
+	Position uint64 // that the replica must have reached
+	System   string // whose machine gets Call; empty for a snapshot of the whole state
+	Call     []byte // for [remote.Machine.Look]
+
+	Source uint64 // from the first part of a long answer
+	Skip   int64  // bytes of the answer that the client already has
+}
+
+// Look starts again if the replica is lost between two parts of its answer.
+func (c *client) Look(ctx context.Context, call []byte) ([]byte, error) {
+	limited, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
+	defer context.AfterFunc(c.open, cancel)()
+	for c.open.Err() == nil {
+		var value bytes.Buffer
+		err := c.courier.look(limited, look{System: c.system, Call: call}, c.timeout, &value)
+		if err == nil {
+			return value.Bytes(), nil
+		}
+		if !errors.Is(err, errAnswerLost) && c.open.Err() == nil {
+			return nil, err
+		}
+	}
+	return nil, broker.ErrClosed
+}
+
+// look writes the answer, which may have any length. The timeout applies to each part. After
+// errAnswerLost, the caller may discard what was written and call look again.
+func (c *courier) look(ctx context.Context, l look, timeout time.Duration, to io.Writer) error {
+	for l.ID = rand.Uint64(); ; {
+		a, err := c.fetch(ctx, l, timeout)
+		if err == nil {
+			_, err = to.Write(a.Data)
+		}
+		if err != nil || !a.More {
+			return err
+		}
+		l.Call, l.Source, l.Skip = nil, a.Source, l.Skip+int64(len(a.Data))
+	}
+}
+
+// fetch asks for one part until it comes. Replicas with another log are silent; the renewal of
+// the lease finds them, and ends the connection.
+func (c *courier) fetch(ctx context.Context, l look, timeout time.Duration) (answer, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	limit := attemptTime
+	if l.Skip > 0 {
+		limit = longestAttempt
+	}
+	var trouble error
+	for busy := false; ; limit = min(2*limit, longestAttempt) {
+		r, broken := c.lookRequest(l)
+		switch {
+		case broken != nil:
+			return answer{}, broken
+		case ctx.Err() != nil && busy:
+			return answer{}, withCancel(ctx, errBusy)
+		case ctx.Err() != nil:
+			return answer{}, withCancel(ctx, c.explainTimeout(trouble))
+		}
+		a, err := c.attempt(ctx, r, limit)
+		switch {
+		case errors.Is(err, broker.ErrInvalidArgument):
+			return a, err
+		case err != nil || a.Busy:
+			if ctx.Err() == nil {
+				trouble, busy = err, a.Busy
+			}
+			sleep(ctx, retryPause)
+		case a.Forgotten:
+			return a, errAnswerLost
+		case a.Error != nil:
+			return a, a.Error
+		default:
+			return a, nil
+		}
+	}
+}
+
+// lookRequest returns the request, or the reason why the connection has ended.
+func (c *courier) lookRequest(l look) ([]byte, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	l.Position = c.position
+	return encode(c.level, c.next(lookRequest, c.level.Append(nil, l))), c.broken
+}

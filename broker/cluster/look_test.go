@@ -1,0 +1,280 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// fill publishes two records to partition 0 that need several parts together, and returns their payload.
+func fill(b *event.Broker) string {
+	var payload strings.Builder
+	for i := 0; payload.Len() < maxPart; i++ {
+		fmt.Fprint(&payload, i, " ")
+	}
+	must(b.Publish("t", 0, payload.String()))
+	must(b.Publish("t", 0, payload.String()))
+	return payload.String()
+}
+
+var large = Options{Options: broker.Options{MaxPayload: 1 << 20}}
+
+// courier returns a connection without a broker, which renews no lease.
+func (w *world) courier(t Transport) *courier {
+	c := &courier{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
+	require.NoError(w.t, c.open(w.t.Context()))
+	return c
+}
+
+func (p *process) heldAnswers() int {
+	synctest.Wait()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.answers)
+}
+
+type writerFunc func([]byte) error
+
+func (f writerFunc) Write(p []byte) (int, error) { return len(p), f(p) }
+
+// A tap is a cable that passes on the requests of looks as its function decides.
+type tap struct {
+	*cable
+	pass func(l look, send func() ([]byte, error)) ([]byte, error)
+}
+
+func (t tap) Request(ctx context.Context, data []byte) ([]byte, error) {
+	var r request
+	var l look
+	send := func() ([]byte, error) { return t.cable.Request(ctx, data) }
+	if level := must(decode(codec.Latest, data, &r)); r.Kind != lookRequest || level.Decode(r.Data, &l) != nil {
+		return send()
+	}
+	return t.pass(l, send)
+}
+
+func (w *world) connectTap(pass func(look, func() ([]byte, error)) ([]byte, error)) *event.Broker {
+	b := must(ConnectExisting(w.t.Context(), tap{&cable{world: w}, pass}, Options{}))
+	w.t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+func TestLook_MakesNoEntry(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(large)
+		join(b, "m")
+		payload := fill(b)
+		synctest.Wait()
+		entries, before := len(w.entries), w.replicas[0].Load().Status()
+
+		assert.Equal(t, 2, must(b.Inspect("t")).Groups[0].Lag)
+		assert.Equal(t, 2, must(b.InspectAll())["t"].Retained)
+		assert.Empty(t, must(b.Pending("t", "g", 1)))
+		assert.Empty(t, must(b.FailuresAfter("t", "g", 0, 1)))
+		assert.Equal(t, payload, must(b.Peek("t", "", 0, 0, 2))[1].Payload)
+		require.ErrorIs(t, errorOf(b.Inspect("unknown")), broker.ErrInvalidArgument)
+
+		synctest.Wait()
+		assert.Len(t, w.entries, entries)
+		assert.Equal(t, before, w.replicas[0].Load().Status())
+	})
+}
+
+func TestLook_SeesTheClientsOwnCalls(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{Options: large.Options, Timeout: time.Hour, Lease: time.Hour})
+		payload := fill(b)
+		w.unruly.Store(true)
+		var threads sync.WaitGroup
+		threads.Go(func() {
+			for range 5 {
+				records := must(b.Peek("t", "", 0, 0, 2))
+				assert.True(t, records[0].Payload == payload && records[1].Payload == payload)
+			}
+		})
+		for i := range 100 {
+			must(b.Create(fmt.Sprint(i), 1))
+			c.chosen.Store(1 - c.chosen.Load())
+			require.NoError(t, errorOf(b.Inspect(fmt.Sprint(i))))
+		}
+		threads.Wait()
+		w.unruly.Store(false)
+		time.Sleep(time.Minute) // for all delayed messages
+	})
+}
+
+func TestLook_SkipsAReplicaThatIsBehind(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		synctest.Wait()
+		frozen, behind := w.fork(len(w.entries))
+		frozen.down.Store(true)
+		other, _ := w.connect(Options{})
+		must(other.Publish("t", 0, ""))
+		time.Sleep(defaultLease / 5) // b renews its lease, and so learns the position
+		synctest.Wait()
+		behind.healthy.Store(true)
+		right := w.replicas[0].Swap(behind)
+		defer w.replicas[0].Store(right)
+		assert.Equal(t, 1, must(b.Inspect("t")).Retained)
+	})
+}
+
+func TestLook_FailsInAnOutage(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		c.cut.Store(true)
+		require.ErrorIs(t, errorOf(b.Inspect("t")), broker.ErrUnreachable)
+		c.cut.Store(false)
+
+		w.down.Store(true)
+		time.Sleep(tickInterval + 2*attemptTime)
+		require.ErrorIs(t, errorOf(b.Inspect("t")), broker.ErrTimedOut, "the replicas are cut off from the log")
+		looked := later(func() error { return errorOf(b.Inspect("t")) })
+		w.down.Store(false)
+		require.NoError(t, <-looked)
+
+		c.deaf.Store(true)
+		looked = later(func() error { return errorOf(b.Inspect("t")) })
+		require.NoError(t, b.Close())
+		require.ErrorIs(t, <-looked, broker.ErrClosed)
+	})
+}
+
+func TestLook_RefusesAnotherLog(t *testing.T) {
+	for kept, reason := range map[bool]string{false: "another log", true: "lost its end"} {
+		inWorld(t, func(t *testing.T, w *world) {
+			b, c := w.connect(Options{})
+			synctest.Wait()
+			entries := map[bool]int{true: len(w.entries)}
+			must(b.Publish("t", 0, "answered"))
+			c.cut.Store(true)
+			w.cut(entries[kept])
+			other, _ := w.connect(Options{})
+			for range 20 { // so that the log passes the position of b
+				must(other.Topics())
+			}
+			c.cut.Store(false)
+			err := errorOf(b.Inspect("t"))
+			require.ErrorIs(t, err, broker.ErrDamaged)
+			require.ErrorContains(t, err, reason)
+		})
+	}
+}
+
+func TestLook_AnOlderReplicaIsNamed(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.upgrade(0)
+		b := must(w.connectAhead(Options{Timeout: time.Second}))
+		newer := w.replicas[0].Swap(w.replicas[1].Load())
+		defer w.replicas[0].Store(newer)
+		err := errorOf(b.Inspect("t"))
+		require.ErrorIs(t, err, broker.ErrUnreachable)
+		require.ErrorContains(t, err, "upgrade every eventbroker-replica")
+	})
+}
+
+func TestLook_StartsAgainIfTheReplicaDies(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(large)
+		payload := fill(b)
+		looks := map[uint64]bool{}
+		looker := w.connectTap(func(l look, send func() ([]byte, error)) ([]byte, error) {
+			if looks[l.ID] = true; len(looks) == 1 && l.Skip > smallPart {
+				w.restart(0)
+			}
+			return send()
+		})
+		records := must(looker.Peek("t", "", 0, 0, 2))
+		assert.True(t, records[0].Payload == payload && records[1].Payload == payload)
+		assert.Len(t, looks, 2)
+	})
+}
+
+// Two replicas take requests for a moment when one takes over, and each has its own answer.
+func TestLook_NeverMixesTwoAnswers(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(large)
+		fill(b)
+		c := &cable{world: w}
+		courier := w.courier(c)
+		first := must(courier.fetch(t.Context(), look{ID: 1}, time.Minute))
+		c.chosen.Store(1)
+		must(courier.fetch(t.Context(), look{ID: 1}, time.Minute))
+		require.ErrorIs(t, errorOf(courier.fetch(t.Context(), look{ID: 1, Source: first.Source, Skip: smallPart}, time.Minute)), errAnswerLost)
+	})
+}
+
+func TestLook_ASnapshotIsOfOneInstantAndHoldsUpNoCall(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(large)
+		fill(b)
+		courier := w.courier(&cable{world: w})
+		synctest.Wait()
+		want := written(t, w.replicas[0].Load().state.snapshot())
+		var got bytes.Buffer
+		require.NoError(t, courier.look(t.Context(), look{}, time.Second, writerFunc(func(part []byte) error {
+			must(b.Create(fmt.Sprint(got.Len()), 1))
+			time.Sleep(answerLife - time.Second) // the timeout is for each part
+			return errorOf(got.Write(part))
+		})))
+		assert.True(t, bytes.Equal(want, got.Bytes()))
+	})
+}
+
+func TestLook_AbandonedAnswersAreBounded(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(large)
+		fill(b)
+		courier, replica := w.courier(&cable{world: w}), w.replicas[0].Load()
+		for range answerBudget / streamWeight {
+			must(courier.fetch(t.Context(), look{ID: newID()}, time.Second))
+		}
+		require.ErrorIs(t, courier.look(t.Context(), look{}, time.Second, io.Discard), errBusy)
+		must(b.Inspect("t")) // a short answer needs no room
+		assert.Equal(t, answerBudget/streamWeight, replica.heldAnswers())
+
+		must(b.Peek("t", "", 0, 0, 2)) // waits until the abandoned answers have expired
+		time.Sleep(answerLife)
+		assert.Zero(t, replica.heldAnswers())
+	})
+}
+
+func TestLook_FinishedAnswersMakeRoom(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(large)
+		must(b.Publish("t", 0, strings.Repeat("x", smallPart)))
+		began := time.Now()
+		for range answerBudget/leastWeight + 2 {
+			must(b.Peek("t", "", 0, 0, 1))
+		}
+		assert.Zero(t, time.Since(began))
+		assert.Equal(t, answerBudget/leastWeight, w.replicas[0].Load().heldAnswers())
+	})
+}
+
+func TestLook_AFailedWriteIsNoShortAnswer(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		r, courier := w.replicas[0].Load(), w.courier(&cable{world: w})
+		r.mu.Lock()
+		r.startAnswer(pending{level: codec.Latest, reply: func([]byte) {}}, 1, 0, func() func(io.Writer) error {
+			return func(w io.Writer) error { return errors.Join(errorOf(io.WriteString(w, "half")), io.ErrShortBuffer) }
+		})
+		r.mu.Unlock()
+		require.ErrorContains(t, errorOf(courier.fetch(t.Context(), look{ID: 1}, time.Second)), io.ErrShortBuffer.Error())
+	})
+}
