@@ -46,31 +46,19 @@ func shim_go_event_failures(handle C.uint64_t, topic, group string, buf unsafe.P
 		if err != nil {
 			return 0, err
 		}
-		size := 0
-		for i := range failures {
-			f := &failures[i]
-			size += C.sizeof_eb_event_failure + len(f.Record.Payload) + len(f.Record.Attributes) + len(f.Reason) + len(f.Member)
-		}
-		if size > int(room) {
-			return 0, needError(size)
-		}
-		putFailures(unsafe.Slice((*byte)(buf), size), failures)
-		return int64(len(failures)), nil
+		return putFailures(buf, room, failures)
 	})
 }
 
-func putFailures(buf []byte, failures []event.Failure) {
-	texts := buf[len(failures)*C.sizeof_eb_event_failure:]
-	for i := range failures {
-		f, header := &failures[i], buf[i*C.sizeof_eb_event_failure:]
+func putFailures(buf unsafe.Pointer, room C.int64_t, failures []event.Failure) (int64, error) {
+	return putFrame(buf, room, failures, C.sizeof_eb_event_failure, func(header []byte, f *event.Failure) {
 		putRecordHeader(header, &f.Record)
 		binary.LittleEndian.PutUint64(header[32:], uint64(max(f.Time.UnixMilli(), 0)))
 		binary.LittleEndian.PutUint32(header[40:], uint32(len(f.Reason)))
 		binary.LittleEndian.PutUint32(header[44:], uint32(len(f.Member)))
-		for _, text := range [...]string{f.Record.Payload, string(f.Record.Attributes), f.Reason, f.Member} {
-			texts = texts[copy(texts, text):]
-		}
-	}
+	}, func(f *event.Failure) [4]string {
+		return [4]string{f.Record.Payload, string(f.Record.Attributes), f.Reason, f.Member}
+	})
 }
 
 //export shim_go_event_deliveries

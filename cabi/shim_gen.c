@@ -322,6 +322,41 @@ int64_t eb_event_failures(uint64_t broker, const char *topic, int64_t topic_len,
     return shim_go_event_failures(broker, SHIM_STRING(topic), SHIM_STRING(group), (void *)buf, cap);
 }
 
+int64_t eb_event_inspect(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_inspect(broker, SHIM_STRING(topic), (void *)buf, cap);
+}
+
+int64_t eb_event_pending(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t max_records, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_pending(broker, SHIM_STRING(topic), SHIM_STRING(group), max_records, (void *)buf, cap);
+}
+
+int64_t eb_event_peek(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t partition, int64_t offset, int64_t max_records, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_peek(broker, SHIM_STRING(topic), SHIM_STRING(group), partition, offset, max_records, (void *)buf, cap);
+}
+
+int64_t eb_event_failures_after(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t after, int64_t max_records, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_failures_after(broker, SHIM_STRING(topic), SHIM_STRING(group), after, max_records, (void *)buf, cap);
+}
+
 int64_t eb_event_deliveries(const void *headers, int64_t size, int64_t count, int64_t *deliveries) {
     SHIM_ENTER();
     SHIM_CHECK_ARGUMENT("headers", shim_check_pointer(headers, 8));

@@ -80,6 +80,8 @@ struct Function {
             a[i] = parameter == "cap"              ? sizeof buffer / 4
                    : parameter == "not_before_ms"  ? 0
                    : parameter == "last"           ? 0
+                   : parameter == "offset"         ? 0
+                   : parameter == "after"          ? 0
                    : parameter == "size"           ? sizeof(eb_event_failure)
                    : parameter == "messages_len"   ? sizeof batch
                    : parameter == "attributes_len" ? 0

@@ -9,6 +9,7 @@ HAS_SIZE(eb_event_options, 40);
 HAS_SIZE(eb_event_record, 16);
 HAS_SIZE(eb_event_message, 16);
 HAS_SIZE(eb_event_position, 16);
+HAS_SIZE(eb_event_pending_record, 56);
 HAS_SIZE(eb_message_options, 40);
 HAS_SIZE(eb_message_header, 16);
 HAS_SIZE(eb_pubsub_options, 96);

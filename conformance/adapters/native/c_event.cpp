@@ -222,9 +222,7 @@ json topic_send(Broker &broker, const json &call, Span &span) {
 json read_attributes(const std::string &bytes) {
     static const ordered_json type =
         ordered_json::parse(R"({"time": "number", "key": "text", "headers": [{"name": "text", "value": "text"}]})");
-    Output frame(static_cast<std::int64_t>(bytes.size()));
-    bytes.copy(static_cast<char *>(frame.data()), bytes.size()); // aligns it
-    json attributes = read(frame, type);
+    json attributes = read(bytes, type);
     for (json &header : attributes["headers"]) {
         header = {header["name"], header["value"]};
     }
@@ -252,6 +250,15 @@ json failures(std::int64_t count, Output &output, const json &call) {
                 {"reason", text(output.read_text(f.reason_len))},
                 {"member", output.read_text(f.member_len)},
                 {"time", f.time_ms}};
+    });
+}
+
+json pending(std::int64_t count, Output &output, const json &call) {
+    return read_frame<eb_event_pending_record>(count, output, [&](const eb_event_pending_record &p) -> json {
+        return {{"record", read_record(p.record, output, call)},
+                {"member", output.read_text(p.member_len)},
+                {"since", p.since_ms},
+                {"rests_until", p.rests_until_ms}};
     });
 }
 
@@ -346,16 +353,14 @@ const ordered_json description = ordered_json::parse(R"({
     "groups": [{"name": "text", "members": ["text"], "partitions": [{
         "owner": "text", "committed": "number", "lag": "number", "attempts": "number", "dead_letters": "number",
         "in_flight": "truth", "since": "number"}]}]})");
-
-json details(std::int64_t, Output &output, const json &) {
-    static const ordered_json type = ordered_json::parse(R"({"delayed": "number", "next_due": "number", "groups": [{
-        "name": "text", "order": "number", "in_flight": "number", "retrying": "number", "held_back": "number"}]})");
-    json topic = read(output, type);
-    for (json &group : topic["groups"]) {
-        group["order"] = json{"partition", "key"}.at(group["order"].get<std::size_t>());
-    }
-    return topic;
-}
+const ordered_json details = ordered_json::parse(R"({"delayed": "number", "next_due": "number", "groups": [{
+    "name": "text", "order": "order", "in_flight": "number", "retrying": "number", "held_back": "number"}]})");
+const ordered_json status = ordered_json::parse(R"({
+    "partitions": "number", "capacity": "number", "full": "number", "retained": "number", "sent": "number",
+    "delayed": "number", "next_due": "number", "groups": [{"frame": {
+        "name": "text", "order": "order", "members": ["text"], "lag": "number", "in_flight": "number",
+        "retrying": "number", "dead_letters": "number", "oldest": "number", "since": "number",
+        "acknowledged": "number", "failed": "number", "reason": "text", "failed_at": "number"}}]})");
 
 const Operations<Broker> operations = {
     {"create", function(eb_event_create, truth)},
@@ -386,7 +391,11 @@ const Operations<Broker> operations = {
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},
     {"describe", function(eb_event_describe, decoded<description>)},
-    {"details", function(eb_event_details, details)},
+    {"details", function(eb_event_details, decoded<details>)},
+    {"inspect", function(eb_event_inspect, decoded<status>)},
+    {"pending", function(eb_event_pending, pending)},
+    {"peek", function(eb_event_peek, consumer_records)},
+    {"failures_after", function(eb_event_failures_after, failures)},
     {"backup", function(eb_event_backup, [](std::int64_t, Output &, const json &) { return json(); })},
     {"close", [](Broker &broker, const json &, Span &) { return close_broker(broker.handle), json(); }},
 };

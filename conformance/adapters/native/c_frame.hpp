@@ -6,12 +6,14 @@
 namespace adapter {
 
 /// The type of a frame, for example {"id": "text", "topics": ["text"]}. A list has its element's type in brackets; the
-/// fields of a struct are in their order.
+/// fields of a struct are in their order. {"frame": type} is a string that holds a frame.
 using nlohmann::ordered_json;
+
+inline json read(const std::string &bytes, const ordered_json &type);
 
 inline json read(Output &frame, const ordered_json &type) {
     json value;
-    if (type.is_object()) {
+    if (type.is_object() && !type.contains("frame")) {
         for (const auto &[name, field] : type.items()) {
             value[name] = read(frame, field);
         }
@@ -27,6 +29,10 @@ inline json read(Output &frame, const ordered_json &type) {
         value = number;
     } else if (type == "truth") {
         value = number == 1;
+    } else if (type == "order") {
+        value = json{"partition", "key"}.at(static_cast<std::size_t>(number));
+    } else if (type.is_object()) {
+        value = read(frame.read_text(number), type["frame"]);
     } else if (type == "int32s") {
         const auto *numbers = frame.read<std::int32_t>(number + number % 2);
         value = std::vector(numbers, numbers + number);
@@ -36,6 +42,12 @@ inline json read(Output &frame, const ordered_json &type) {
         value = type == "bytes" ? bytes(string) : text(string);
     }
     return value;
+}
+
+inline json read(const std::string &bytes, const ordered_json &type) {
+    Output frame(static_cast<std::int64_t>(bytes.size()));
+    bytes.copy(static_cast<char *>(frame.data()), bytes.size()); // aligns it
+    return read(frame, type);
 }
 
 template <const ordered_json &type>

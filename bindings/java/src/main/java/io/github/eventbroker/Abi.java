@@ -39,6 +39,7 @@ abstract class Abi {
     static final int EVENT_MAX_CAPACITY = 1000;
     static final int EVENT_MAX_PARTITIONS = 64;
     static final int EVENT_MAX_RECORDS = 64;
+    static final int EVENT_MAX_PAGE = 1000;
     static final int EVENT_MAX_BATCH = 1024;
     static final int EVENT_MAX_IDENTIFIER = 64;
     static final int EVENT_DEFAULT_PAYLOAD = 1024;
@@ -540,6 +541,38 @@ abstract class Abi {
     final long eventFailures(String topic, String group) throws Throwable {
         long result;
         do result = (long) eb_event_failures.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_inspect = Library.function("eb_event_inspect", 5);
+    final long eventInspect(String topic) throws Throwable {
+        long result;
+        do result = (long) eb_event_inspect.invokeExact(handle(), copy("topic", topic), copiedLength(), output(), outputSize());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_pending = Library.function("eb_event_pending", 8);
+    final long eventPending(String topic, String group, long maxRecords) throws Throwable {
+        long result;
+        do result = (long) eb_event_pending.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), maxRecords, output(), outputSize());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_peek = Library.function("eb_event_peek", 10);
+    final long eventPeek(String topic, String group, long partition, long offset, long maxRecords) throws Throwable {
+        long result;
+        do result = (long) eb_event_peek.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, maxRecords, output(), outputSize());
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MethodHandle eb_event_failures_after = Library.function("eb_event_failures_after", 9);
+    final long eventFailuresAfter(String topic, String group, long after, long maxRecords) throws Throwable {
+        long result;
+        do result = (long) eb_event_failures_after.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), after, maxRecords, output(), outputSize());
         while (needsLargerOutput(result));
         return result;
     }

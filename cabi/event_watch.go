@@ -1,0 +1,78 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"encoding/binary"
+	"slices"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+//export shim_go_event_inspect
+func shim_go_event_inspect(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		s, err := b.Inspect(topic)
+		var w wordWriter
+		w.addNumbers(int64(s.Partitions), int64(s.Capacity), int64(s.Full), int64(s.Retained), s.Sent,
+			int64(s.Delayed), milliseconds(s.NextDue), int64(len(s.Groups)))
+		for i := range s.Groups {
+			w.addText(groupFrame(&s.Groups[i]))
+		}
+		return putBytes(buf, room, w.bytes, err)
+	})
+}
+
+func groupFrame(g *event.GroupStatus) string {
+	var w wordWriter
+	w.addText(g.Name)
+	w.addNumber(int64(slices.Index(orders, g.Order)))
+	w.addTexts(g.Members)
+	w.addNumbers(int64(g.Lag), int64(g.InFlight), int64(g.Retrying), int64(g.DeadLetters),
+		milliseconds(g.Oldest), milliseconds(g.Since), g.Acknowledged, g.Failed)
+	w.addText(g.Reason)
+	w.addNumber(milliseconds(g.FailedAt))
+	return string(w.bytes)
+}
+
+//export shim_go_event_pending
+func shim_go_event_pending(handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		records, err := b.Pending(topic, group, int(maxRecords))
+		if err != nil {
+			return 0, err
+		}
+		return putFrame(buf, room, records, C.sizeof_eb_event_pending_record, func(header []byte, p *event.PendingRecord) {
+			putRecordHeader(header, &p.Record)
+			binary.LittleEndian.PutUint64(header[32:], uint64(milliseconds(p.Since)))
+			binary.LittleEndian.PutUint64(header[40:], uint64(milliseconds(p.RestsUntil)))
+			binary.LittleEndian.PutUint64(header[48:], uint64(len(p.Member)))
+		}, func(p *event.PendingRecord) [4]string {
+			return [4]string{p.Record.Payload, string(p.Record.Attributes), p.Member}
+		})
+	})
+}
+
+//export shim_go_event_peek
+func shim_go_event_peek(handle C.uint64_t, topic, group string, partition, offset, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		records, err := b.Peek(topic, group, int(partition), int64(offset), int(maxRecords))
+		if err != nil {
+			return 0, err
+		}
+		return putAllRecords(buf, room, records)
+	})
+}
+
+//export shim_go_event_failures_after
+func shim_go_event_failures_after(handle C.uint64_t, topic, group string, after, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		failures, err := b.FailuresAfter(topic, group, int64(after), int(maxRecords))
+		if err != nil {
+			return 0, err
+		}
+		return putFailures(buf, room, failures)
+	})
+}
