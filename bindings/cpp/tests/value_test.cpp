@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include <sstream>
+#include <type_traits>
 
 namespace {
 
@@ -109,6 +110,53 @@ TEST(Value, Prints) {
               R"(Subscription(3, ["a", "b"], null, [TopicPartitions("a", [0])], 7, "rack"))");
     EXPECT_EQ(printed(Assignment{0, {}, "data"}), R"(Assignment(0, [], "data"))");
     EXPECT_EQ(printed(Member{"m1", {"orders"}, std::nullopt}), R"(Member("m1", ["orders"], null))");
+}
+
+/// Checks a value whose fields all differ from their defaults: each field counts in a comparison.
+template <typename Value, typename... Fields>
+void expect_extensible(const Value &value, Fields Value::*...fields) {
+    static_assert(!std::is_aggregate_v<Value>);
+    const auto without = [&](auto field) {
+        Value other = value;
+        other.*field = Value().*field;
+        return other;
+    };
+    expect_distinct<Value>({value, without(fields)...});
+}
+
+TEST(Value, ComparesAndPrintsResultsOfWatching) {
+    const auto time = [](int count) { return decltype(Failure::time)(count * 1ms); };
+    using G = GroupStatus;
+    G g;
+    std::tie(g.name, g.order, g.lag, g.in_flight, g.retrying, g.dead_letters) = std::tuple("g", Order::key, 1, 2, 3, 4);
+    std::tie(g.oldest, g.since, g.acknowledged, g.failed, g.reason, g.failed_at) =
+        std::tuple(time(5), time(6), 7, 8, "no", time(9));
+    g.members = {"m"};
+    expect_extensible(g, &G::name, &G::order, &G::members, &G::lag, &G::in_flight, &G::retrying, &G::dead_letters,
+                      &G::oldest, &G::since, &G::acknowledged, &G::failed, &G::reason, &G::failed_at);
+    EXPECT_EQ(printed(g),
+              R"(GroupStatus("g", order=key, members=["m"], lag=1, in_flight=2, retrying=3, dead_letters=4, )"
+              R"(oldest=5, since=6, acknowledged=7, failed=8, reason="no", failed_at=9))");
+
+    using T = TopicStatus;
+    T t;
+    std::tie(t.partitions, t.capacity, t.full, t.retained, t.sent, t.delayed, t.next_due) =
+        std::tuple(1, 2, 3, 4, 5, 6, time(7));
+    t.groups = {g};
+    expect_extensible(t, &T::partitions, &T::capacity, &T::full, &T::retained, &T::sent, &T::delayed, &T::next_due,
+                      &T::groups);
+    EXPECT_EQ(printed(t),
+              "TopicStatus(partitions=1, capacity=2, full=3, retained=4, sent=5, delayed=6, next_due=7, groups=[" +
+                  printed(g) + "])");
+
+    using P = PendingRecord;
+    P p;
+    std::tie(p.record, p.member, p.since, p.rests_until) =
+        std::tuple(ConsumerRecord{"t", 0, 17, "a", 1, 42}, "m", time(5), time(6));
+    expect_extensible(p, &P::record, &P::member, &P::since, &P::rests_until);
+    p.rests_until.reset();
+    EXPECT_EQ(printed(p),
+              R"(PendingRecord(ConsumerRecord("t", 0, 17, "a", 1, 42), member="m", since=5, rests_until=null))");
 }
 
 TEST(Value, PrintsOnlyTheBeginningOfLongTexts) {

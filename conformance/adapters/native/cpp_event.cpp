@@ -69,9 +69,11 @@ static void to_json(adapter::json &value, const TopicDescription &t) {
     value = {{"partitions", t.partitions}, {"groups", t.groups}};
 }
 
+static void to_json(adapter::json &value, Order order) { value = order == Order::key ? "key" : "partition"; }
+
 static void to_json(adapter::json &value, const GroupDetails &g) {
     value = {{"name", g.name},
-             {"order", g.order == Order::key ? "key" : "partition"},
+             {"order", g.order},
              {"in_flight", g.in_flight},
              {"retrying", g.retrying},
              {"held_back", g.held_back}};
@@ -79,6 +81,46 @@ static void to_json(adapter::json &value, const GroupDetails &g) {
 
 static void to_json(adapter::json &value, const TopicDetails &t) {
     value = {{"delayed", t.delayed}, {"next_due", t.next_due.count()}, {"groups", t.groups}};
+}
+
+/// Returns 0 for a missing time, like the protocol. A time of 0 is wrong, because it must be missing.
+static adapter::json since_1970(const detail::OptionalTime &time) {
+    const std::int64_t count = time ? time->time_since_epoch().count() : 0;
+    return time && count == 0 ? adapter::json() : adapter::json(count);
+}
+
+static void to_json(adapter::json &value, const GroupStatus &g) {
+    value = {{"name", g.name},
+             {"order", g.order},
+             {"members", g.members},
+             {"lag", g.lag},
+             {"in_flight", g.in_flight},
+             {"retrying", g.retrying},
+             {"dead_letters", g.dead_letters},
+             {"oldest", since_1970(g.oldest)},
+             {"since", since_1970(g.since)},
+             {"acknowledged", g.acknowledged},
+             {"failed", g.failed},
+             {"reason", adapter::text(g.reason)},
+             {"failed_at", since_1970(g.failed_at)}};
+}
+
+static void to_json(adapter::json &value, const TopicStatus &t) {
+    value = {{"partitions", t.partitions},
+             {"capacity", t.capacity},
+             {"full", t.full},
+             {"retained", t.retained},
+             {"sent", t.sent},
+             {"delayed", t.delayed},
+             {"next_due", since_1970(t.next_due)},
+             {"groups", t.groups}};
+}
+
+static void to_json(adapter::json &value, const PendingRecord &p) {
+    value = {{"record", p.record},
+             {"member", p.member},
+             {"since", since_1970(p.since)},
+             {"rests_until", since_1970(p.rests_until)}};
 }
 
 } // namespace eventbroker
@@ -318,6 +360,10 @@ const Operations<Broker> operations = {
     {"groups", method(&EventBroker::groups)},
     {"describe", method(&EventBroker::describe)},
     {"details", method(&EventBroker::details)},
+    {"inspect", method(&EventBroker::inspect)},
+    {"pending", method(&EventBroker::pending)},
+    {"peek", method(&EventBroker::peek)},
+    {"failures_after", method(&EventBroker::failures_after)},
     {"backup",
      [](Broker &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
     {"close", [](Broker &broker, const json &, Span &) { return broker.close(), json(); }},

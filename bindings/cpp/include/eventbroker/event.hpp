@@ -24,12 +24,14 @@
 #include <eventbroker/log.hpp>
 #include <eventbroker/options.hpp>
 #include <eventbroker/order.hpp>
+#include <eventbroker/pending_record.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
 #include <eventbroker/send_options.hpp>
 #include <eventbroker/sender.hpp>
 #include <eventbroker/service.hpp>
 #include <eventbroker/topic.hpp>
+#include <eventbroker/topic_status.hpp>
 #include <eventbroker/words.hpp>
 
 #include <chrono>
@@ -361,25 +363,49 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// Returns the dead letters of the group in the order in which they were rejected, each as it was last delivered.
     /// A group that does not exist has none.
     [[nodiscard]] std::vector<ConsumerRecord> dead_letters(Text topic, Text group) {
-        return detail::with_buffer<eb_event_consumer_record>(
-            [&](eb_event_consumer_record *frame, std::int64_t size) {
-                return eb_event_dead_letters(handle(), topic.data(), topic.size(), group.data(), group.size(), frame,
-                                             size);
-            },
-            [&](const eb_event_consumer_record *frame, std::int64_t count) {
-                return detail::read_records(topic, frame, count);
-            });
+        return read_list(eb_event_dead_letters, detail::read_records, topic, group);
     }
 
     /// Returns the same list as dead_letters(), with the reason, the member and the time of each.
     [[nodiscard]] std::vector<Failure> failures(Text topic, Text group) {
-        return detail::with_buffer<eb_event_failure>(
-            [&](eb_event_failure *frame, std::int64_t size) {
-                return eb_event_failures(handle(), topic.data(), topic.size(), group.data(), group.size(), frame, size);
+        return read_list(eb_event_failures, detail::read_failures, topic, group);
+    }
+
+    /// Returns the totals of the topic and of each group at one instant.
+    ///
+    /// inspect(), pending(), peek() and failures_after() change nothing and add no group. On a cluster they may miss
+    /// the latest calls of other connections. max_records is from 1 through 1,000. A list also ends with the record
+    /// with which its payloads, keys and headers reach 4 MiB. A group that does not exist has no records.
+    [[nodiscard]] TopicStatus inspect(Text topic) {
+        return detail::with_buffer<std::int64_t>(
+            [&](std::int64_t *frame, std::int64_t size) {
+                return eb_event_inspect(handle(), topic.data(), topic.size(), frame, size);
             },
-            [&](const eb_event_failure *frame, std::int64_t count) {
-                return detail::read_failures(topic, frame, count);
-            });
+            detail::read_status);
+    }
+
+    /// Returns the records that the group is working on. First come the max_records records that have been in flight
+    /// longest. Then come, of all other unsettled records that have a failed attempt, the max_records with the highest
+    /// attempt. See inspect() for the limits.
+    [[nodiscard]] std::vector<PendingRecord> pending(Text topic, Text group, Integer max_records) {
+        return read_list(eb_event_pending, detail::read_pending, topic, group, max_records.value("max_records"));
+    }
+
+    /// Returns the partition's records from the offset on, without taking them. If group is "", these are the retained
+    /// records. Otherwise they are the records that the group has not settled, without dead letters. Their attempt and
+    /// delivery are 0. See inspect() for the limits.
+    [[nodiscard]] std::vector<ConsumerRecord> peek(Text topic, Text group, Integer partition, Integer offset,
+                                                   Integer max_records) {
+        return read_list(eb_event_peek, detail::read_records, topic, group, partition.value("partition"),
+                         offset.value("offset"), max_records.value("max_records"));
+    }
+
+    /// Returns one page of failures(): the failures whose delivery numbers are above after, in the order of these
+    /// numbers. Begin with 0, and then pass the number of the last failure, until a page is empty. See inspect() for
+    /// the limits.
+    [[nodiscard]] std::vector<Failure> failures_after(Text topic, Text group, Integer after, Integer max_records) {
+        return read_list(eb_event_failures_after, detail::read_failures, topic, group, after.value("after"),
+                         max_records.value("max_records"));
     }
 
     /// Delivers the dead letters with these delivery numbers again, before other records of their partitions, and
@@ -450,6 +476,18 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     friend Owner;
 
     explicit EventBroker(Owner &&owner) noexcept : Owner(std::move(owner)) {}
+
+    /// Calls a function that writes records of a group to a buffer, and returns what read() makes of them.
+    template <typename Function, typename Value, typename Unit, typename... Numbers>
+    std::vector<Value> read_list(Function function, std::vector<Value> (*read)(Text, const Unit *, std::int64_t),
+                                 Text topic, Text group, Numbers... numbers) {
+        return detail::with_buffer<Unit>(
+            [&](Unit *frame, std::int64_t size) {
+                return function(handle(), topic.data(), topic.size(), group.data(), group.size(), numbers..., frame,
+                                size);
+            },
+            [&](const Unit *frame, std::int64_t count) { return read(topic, frame, count); });
+    }
 };
 
 } // namespace eventbroker

@@ -59,7 +59,7 @@ inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
 
 namespace detail {
 
-/// Returns the failures in a buffer that eb_event_failures has written.
+/// Returns the failures in a buffer that eb_event_failures or eb_event_failures_after has written.
 inline std::vector<Failure> read_failures(Text topic, const eb_event_failure *frame, std::int64_t count) {
     return read_frame<Failure>(frame, count, [&](const eb_event_failure &failure, auto next) {
         return Failure{read_record(topic, failure.record, next), std::string(next(failure.reason_len)),

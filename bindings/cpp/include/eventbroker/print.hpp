@@ -1,6 +1,7 @@
-/// print.hpp - prints strings, lists and optional values.
+/// print.hpp - prints strings, times, lists and optional values.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <iomanip>
 #include <optional>
@@ -27,6 +28,11 @@ std::ostream &operator<<(std::ostream &out, Printed<Value> printed) {
 
 inline std::ostream &operator<<(std::ostream &out, Printed<std::string> printed) {
     return out << std::quoted(printed.value);
+}
+
+template <typename Clock, typename Duration>
+std::ostream &operator<<(std::ostream &out, Printed<std::chrono::time_point<Clock, Duration>> printed) {
+    return out << printed.value.time_since_epoch().count();
 }
 
 /// Prints at most 100 bytes of a text, for example "short", or "very lo"... (5000 bytes).
