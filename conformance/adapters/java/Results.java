@@ -6,6 +6,7 @@ import io.github.eventbroker.Attributes;
 import io.github.eventbroker.Bytes;
 import io.github.eventbroker.ConsumerRecord;
 import io.github.eventbroker.EventBroker;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -40,18 +41,18 @@ final class Results {
         var fields = new HashMap<String, Object>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             try {
+                Method accessor = component.getAccessor();
+                accessor.setAccessible(true); // the record may be hidden behind an interface
+                Object value = accessor.invoke(record);
                 fields.put(
                         Reflection.snakeCase(component.getName()),
-                        convert(component.getAccessor().invoke(record)));
+                        value == null && component.getType() == Instant.class ? 0 : convert(value));
             } catch (ReflectiveOperationException e) {
                 throw new AssertionError(e);
             }
         }
         // Java has null for what is absent. The protocol has an empty key, the time 0, or no attributes.
         fields.replace("key", null, "");
-        fields.replace("since", null, 0);
-        fields.replace("next_due", null, 0);
-        fields.replace("time", null, 0);
         if (record instanceof ConsumerRecord taken && taken.attributes().time() == null) {
             fields.remove("attributes");
         }

@@ -601,6 +601,52 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
+     * Returns the totals of the topic and of each group.
+     *
+     * <p>This method, {@link #pending}, {@link #peek} and {@link #failuresAfter} change nothing and add no group. On a
+     * cluster they may miss the latest calls of other connections. {@code maxRecords} is from 1 through 1,000. A list
+     * also ends with the record with which its payloads, keys and headers reach 4 MiB. A group that does not exist has
+     * no records.
+     */
+    public TopicStatus inspect(String topic) {
+        return handle.call(c -> {
+            c.eventInspect(topic);
+            return Watching.readTopic(c.read());
+        });
+    }
+
+    /**
+     * Returns the records that the group is working on. First come the {@code maxRecords} records that have been in
+     * flight longest. Then come, of all other unsettled records that have a failed attempt, the {@code maxRecords} with
+     * the highest attempt. See {@link #inspect} for the limits.
+     */
+    public List<PendingRecord> pending(String topic, String group, int maxRecords) {
+        return handle.call(c -> Watching.readPending(topic, c.eventPending(topic, group, maxRecords), c));
+    }
+
+    /**
+     * Returns the partition's records from the offset on, without taking them. Their attempt and delivery are 0. See
+     * {@link #inspect} for the limits.
+     *
+     * @param group selects the records that this group has not settled, without dead letters; "" selects all retained
+     *     records
+     */
+    public List<ConsumerRecord> peek(String topic, String group, int partition, long offset, int maxRecords) {
+        return handle.call(
+                c -> ConsumerRecord.read(topic, c.eventPeek(topic, group, partition, offset, maxRecords), c));
+    }
+
+    /**
+     * Returns one page of {@link #failures}, in the order of the delivery numbers. An empty page is the end. See
+     * {@link #inspect} for the limits.
+     *
+     * @param after 0 for the first page, and then the {@link Failure#delivery} of the last failure
+     */
+    public List<Failure> failuresAfter(String topic, String group, long after, int maxRecords) {
+        return handle.call(c -> Failure.read(topic, c.eventFailuresAfter(topic, group, after, maxRecords), c));
+    }
+
+    /**
      * Writes the state of a broker from {@link #open} to another file, while the broker is in use. The backup has the
      * state of one instant, without members and deliveries in flight, and {@link #open} opens it. An earlier backup is
      * replaced when the new backup is complete.

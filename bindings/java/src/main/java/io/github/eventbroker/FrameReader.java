@@ -68,6 +68,16 @@ final class FrameReader {
         return data == null ? null : Bytes.asString(data);
     }
 
+    /** Reads a string that holds a frame, and returns a reader for that frame. */
+    FrameReader frame() {
+        return new FrameReader(advance(int64()));
+    }
+
+    /** Reads an eb_event_order. */
+    EventBroker.Order order() {
+        return EventBroker.Order.values()[(int) int64()];
+    }
+
     List<String> strings() {
         return list(this::string);
     }

@@ -29,6 +29,6 @@ public record TopicDetails(long delayed, Instant nextDue, List<Group> groups) {
     }
 
     private static Group readGroup(FrameReader in) {
-        return new Group(in.string(), EventBroker.Order.values()[(int) in.int64()], in.int64(), in.int64(), in.int64());
+        return new Group(in.string(), in.order(), in.int64(), in.int64(), in.int64());
     }
 }
