@@ -1,0 +1,72 @@
+package admin
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// chunk is how many dead letters one call reads or changes, so that it holds up workers only briefly.
+const chunk = event.MaxPage
+
+// Letters returns the group's dead letters whose reason contains the text, and whose delivery number is above after, in the
+// order of these numbers. It reads them in pages, and ends after an error, which may be that of ctx.
+func Letters(ctx context.Context, b *event.Broker, topic, group, reason string, after int64) iter.Seq2[event.Failure, error] {
+	return func(yield func(event.Failure, error) bool) {
+		for last := after; ctx.Err() == nil; {
+			page, err := b.FailuresAfter(topic, group, last, chunk)
+			if err != nil {
+				yield(event.Failure{}, err)
+			}
+			if len(page) == 0 {
+				return
+			}
+			for _, letter := range page {
+				if strings.Contains(letter.Reason, reason) && !yield(letter, nil) {
+					return
+				}
+			}
+			last = page[len(page)-1].Record.Delivery
+		}
+		yield(event.Failure{}, ctx.Err())
+	}
+}
+
+// Numbers returns the delivery numbers of all [Letters] with this reason. A program can thus say how many letters it will
+// change, and then changes none that has come since.
+func Numbers(ctx context.Context, b *event.Broker, topic, group, reason string) (numbers []int64, err error) {
+	for letter, err := range Letters(ctx, b, topic, group, reason, 0) {
+		if err != nil {
+			return nil, err
+		}
+		numbers = append(numbers, letter.Record.Delivery)
+	}
+	return numbers, nil
+}
+
+// Redeliver is [event.Broker.Redeliver] for any number of dead letters, in several calls. If one fails or ctx ends, it
+// still returns how many letters the earlier calls have found.
+func Redeliver(ctx context.Context, b *event.Broker, topic, group string, numbers []int64) (int, error) {
+	return inChunks(ctx, numbers, func(some []int64) (int, error) { return b.Redeliver(topic, group, some) })
+}
+
+// Discard is [Redeliver] for [event.Broker.Discard].
+func Discard(ctx context.Context, b *event.Broker, topic, group string, numbers []int64) (int, error) {
+	return inChunks(ctx, numbers, func(some []int64) (int, error) { return b.Discard(topic, group, some) })
+}
+
+func inChunks(ctx context.Context, numbers []int64, change func([]int64) (int, error)) (found int, err error) {
+	for some := range slices.Chunk(numbers, chunk) {
+		if err := ctx.Err(); err != nil {
+			return found, err
+		}
+		n, err := change(some)
+		if found += n; err != nil {
+			return found, err
+		}
+	}
+	return found, nil
+}

@@ -1,0 +1,95 @@
+// Package admin has what the program eventbroker and its page share: an overview of an event broker with its
+// problems, records in a form for JSON, and work on many dead letters. It uses only the public calls of the broker.
+package admin
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// An Overview is the state of a broker. Its lists are never nil, and a missing time is nil.
+type Overview struct {
+	Time     time.Time `json:"time"`     // of the look
+	Problems []Problem `json:"problems"` // the worst first
+	Topics   []Topic   `json:"topics"`   // sorted by name
+}
+
+// A Topic is an [event.TopicStatus] with its name.
+type Topic struct {
+	Name       string     `json:"name"`
+	Partitions int        `json:"partitions"`
+	Capacity   int        `json:"capacity"`
+	Full       int        `json:"full"`
+	Retained   int        `json:"retained"`
+	Sent       int64      `json:"sent"`
+	Delayed    int        `json:"delayed"`
+	NextDue    *time.Time `json:"next_due"`
+	Groups     []Group    `json:"groups"`
+}
+
+// A Group is an [event.GroupStatus].
+type Group struct {
+	Name         string      `json:"name"`
+	Order        event.Order `json:"order"`
+	Members      []string    `json:"members"`
+	Lag          int         `json:"lag"`
+	InFlight     int         `json:"in_flight"`
+	Retrying     int         `json:"retrying"`
+	DeadLetters  int         `json:"dead_letters"`
+	Oldest       *time.Time  `json:"oldest"`
+	Since        *time.Time  `json:"since"`
+	Acknowledged int64       `json:"acknowledged"`
+	Failed       int64       `json:"failed"`
+	Reason       string      `json:"reason"`
+	FailedAt     *time.Time  `json:"failed_at"`
+}
+
+// Look returns the overview of the broker, or of only these topics. It changes nothing, and its time does not depend on
+// the number of records. It fails like [event.Broker.Inspect].
+func Look(b *event.Broker, topics ...string) (Overview, error) {
+	all, err := inspect(b, topics)
+	if err != nil {
+		return Overview{}, err
+	}
+	o := Overview{Time: time.Now().UTC().Truncate(time.Millisecond), Topics: []Topic{}}
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		o.Topics = append(o.Topics, NewTopic(name, all[name]))
+	}
+	o.Problems, err = findProblems(b, o.Topics, o.Time)
+	return o, err
+}
+
+func inspect(b *event.Broker, topics []string) (all map[string]event.TopicStatus, err error) {
+	if len(topics) == 0 {
+		return b.InspectAll()
+	}
+	all = map[string]event.TopicStatus{}
+	for _, name := range topics {
+		if all[name], err = b.Inspect(name); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// NewTopic converts the status of a topic.
+func NewTopic(name string, s event.TopicStatus) Topic {
+	t := Topic{name, s.Partitions, s.Capacity, s.Full, s.Retained, s.Sent, s.Delayed, optional(s.NextDue), []Group{}}
+	for _, g := range s.Groups {
+		t.Groups = append(t.Groups, Group{g.Name, g.Order, append([]string{}, g.Members...), g.Lag, g.InFlight, g.Retrying, g.DeadLetters,
+			optional(g.Oldest), optional(g.Since), g.Acknowledged, g.Failed, g.Reason, optional(g.FailedAt)})
+	}
+	return t
+}
+
+// optional returns nil for a missing time, and for one that JSON cannot hold.
+func optional(t time.Time) *time.Time {
+	const lastYear = 9999
+	if t = t.UTC(); t.IsZero() || t.Year() > lastYear {
+		return nil
+	}
+	return &t
+}

@@ -1,0 +1,181 @@
+package admin
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// A Problem is something that an operator should look at.
+type Problem struct {
+	Kind  Kind   `json:"kind"`
+	Topic string `json:"topic"`
+	Group string `json:"group"` // empty if the problem belongs to the topic
+
+	// Sentences that have no text of users but names.
+	Text   string `json:"text"`
+	Advice string `json:"advice"`
+
+	Reason string  `json:"reason"` // that a handler gave; may be empty
+	Record *Record `json:"record"` // that shows the problem, with texts of at most 200 bytes; may be nil
+}
+
+// A Kind is a kind of problem.
+type Kind string
+
+// The kinds, the worst first.
+const (
+	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
+	Failing     Kind = "failing"      // a record has failed twice, or rests for 5 more seconds after a failure
+	NoMembers   Kind = "no_members"   // records wait for a group without members
+	Full        Kind = "full"         // a partition has no room
+	DeadLetters Kind = "dead_letters" // a group has some
+	Behind      Kind = "behind"       // a record is 5 minutes old and waits, for none of the causes above
+	NoGroups    Kind = "no_groups"    // a topic has records but no group
+)
+
+var kinds = []Kind{Stuck, Failing, NoMembers, Full, DeadLetters, Behind, NoGroups}
+
+const (
+	stuckAfter   = 10 * time.Second
+	failingAfter = 2 // failed attempts
+	longRest     = 5 * time.Second
+	behindAfter  = 5 * time.Minute
+	shownBytes   = 200
+	maxReads     = 100 // calls that one look makes for the records of its problems
+
+	pendingRecords = 4 // more than one, because records from poll come first and have no time
+)
+
+// A finder collects the problems of one look.
+type finder struct {
+	broker   *event.Broker
+	now      time.Time
+	problems []Problem
+	reads    int
+	err      error
+}
+
+func findProblems(b *event.Broker, topics []Topic, now time.Time) ([]Problem, error) {
+	f := &finder{broker: b, now: now, problems: []Problem{}}
+	for i := range topics {
+		f.checkTopic(&topics[i])
+		for k := range topics[i].Groups {
+			f.checkGroup(&topics[i], &topics[i].Groups[k])
+		}
+	}
+	slices.SortStableFunc(f.problems, func(a, b Problem) int { return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)) })
+	for i := range f.problems { // last, so that the worse problems get their records first
+		if p := &f.problems[i]; p.Kind == DeadLetters {
+			f.addLetter(p)
+		}
+	}
+	return f.problems, f.err
+}
+
+func (f *finder) checkTopic(t *Topic) {
+	p := Problem{Topic: t.Name}
+	switch {
+	case t.Full > 0:
+		p.Kind, p.Text = Full, fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.", count(t.Full, "partition"), t.Partitions, count(t.Capacity, "record"))
+		if p.Advice = "No group reads the topic. Start a worker."; len(t.Groups) > 0 {
+			slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
+			p.Advice = fmt.Sprintf("A record stays until every group has settled it, and %s has the highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name)
+		}
+	case len(t.Groups) == 0 && t.Retained > 0:
+		p.Kind, p.Text = NoGroups, fmt.Sprintf("The topic has %s, but no group.", count(t.Retained, "record"))
+		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
+	default:
+		return
+	}
+	f.problems = append(f.problems, p)
+}
+
+func (f *finder) checkGroup(t *Topic, g *Group) {
+	add := func(p Problem) {
+		p.Topic, p.Group = t.Name, g.Name
+		f.problems = append(f.problems, p)
+	}
+	before := len(f.problems)
+	stuck := g.Since != nil && f.now.Sub(*g.Since) >= stuckAfter
+	var pending []event.PendingRecord
+	if stuck || g.Retrying > 0 {
+		pending = read(f, func() ([]event.PendingRecord, error) { return f.broker.Pending(t.Name, g.Name, pendingRecords) })
+	}
+	if stuck {
+		add(f.stuck(g, pending))
+	}
+	if p, found := f.failing(t, g, pending); found {
+		add(p)
+	}
+	switch {
+	case len(g.Members) == 0 && g.Lag > 0:
+		add(Problem{Kind: NoMembers, Text: fmt.Sprintf("Nobody runs this group, and it has %s waiting.", count(g.Lag, "record")),
+			Advice: "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records."})
+	case len(f.problems) == before && g.Lag > g.InFlight && g.Oldest != nil && f.now.Sub(*g.Oldest) >= behindAfter:
+		add(Problem{Kind: Behind, Text: fmt.Sprintf("The lag is %s, and the oldest was sent %s ago.", count(g.Lag, "record"), Age(f.now.Sub(*g.Oldest))),
+			Advice: "If the lag does not fall, check that the members take records, or add workers."})
+	}
+	if g.DeadLetters > 0 {
+		add(Problem{Kind: DeadLetters, Text: fmt.Sprintf("The group has %s.", count(g.DeadLetters, "dead letter")),
+			Advice: "Mend the cause, and then redeliver them. Or discard them."})
+	}
+}
+
+func (f *finder) stuck(g *Group, pending []event.PendingRecord) Problem {
+	p := Problem{Kind: Stuck, Text: fmt.Sprintf("A record has been in flight for %s.", Age(f.now.Sub(*g.Since))),
+		Advice: "Its handler hangs or is slow. Restart that worker to deliver the record again; the option handler_timeout ends such attempts by itself."}
+	if i := slices.IndexFunc(pending, func(r event.PendingRecord) bool { return r.Since.Equal(*g.Since) }); i >= 0 {
+		p.Text = fmt.Sprintf("%s has had a record for %s, and has not settled it.", pending[i].Member, Age(f.now.Sub(*g.Since)))
+		p.Record = new(NewPending(pending[i], shownBytes))
+	}
+	return p
+}
+
+func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Problem, bool) {
+	p := Problem{Kind: Failing, Reason: g.Reason, Advice: "Mend the cause; the reason is that of the group's last failed attempt. With the option max_attempts, such a record becomes a dead letter."}
+	if g.DeadLetters >= t.Capacity {
+		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
+	}
+	if pending == nil { // the record is unknown, and may be harmless
+		p.Text = fmt.Sprintf("The group is retrying %s.", count(g.Retrying, "record"))
+		return p, g.Retrying > 0 && f.reads > maxReads
+	}
+	pending = slices.DeleteFunc(slices.Clone(pending), func(r event.PendingRecord) bool {
+		return r.Record.Attempt <= failingAfter && (r.Record.Attempt == 1 || r.RestsUntil.Sub(f.now) < longRest)
+	})
+	if len(pending) == 0 {
+		return p, false
+	}
+	worst := slices.MaxFunc(pending, func(a, b event.PendingRecord) int { return cmp.Compare(a.Record.Attempt, b.Record.Attempt) })
+	behind := "later records of its partition"
+	if g.Order == event.ByKey {
+		behind = "later records of its key"
+	}
+	p.Text, p.Record = fmt.Sprintf("A record has had %s, and %s wait for it.", count(worst.Record.Attempt-1, "failed attempt"), behind), new(NewPending(worst, shownBytes))
+	return p, true
+}
+
+func (f *finder) addLetter(p *Problem) {
+	if first := read(f, func() ([]event.Failure, error) { return f.broker.FailuresAfter(p.Topic, p.Group, 0, 1) }); len(first) > 0 {
+		p.Reason, p.Record = first[0].Reason, new(NewLetter(first[0], shownBytes))
+	}
+}
+
+// read makes a call for records, unless the look has made too many. A topic that was deleted meanwhile and a damaged
+// record do not fail the look.
+func read[Item any](f *finder, call func() ([]Item, error)) []Item {
+	if f.reads++; f.reads > maxReads || f.err != nil {
+		return nil
+	}
+	items, err := call()
+	if !errors.Is(err, broker.ErrInvalidArgument) && !errors.Is(err, broker.ErrDamaged) {
+		f.err = err
+	}
+	return items
+}

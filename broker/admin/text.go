@@ -1,0 +1,54 @@
+package admin
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+)
+
+// Printable returns the text as one line that a terminal shows and does not obey. Control characters, marks that change the
+// direction of writing, other invisible characters and bytes that are not UTF-8 become escapes such as \n and \x1b.
+func Printable(text string) string {
+	var printed strings.Builder
+	for text != "" {
+		r, size := utf8.DecodeRuneInString(text)
+		if strconv.IsPrint(r) && (r != utf8.RuneError || size > 1) {
+			printed.WriteRune(r)
+		} else {
+			quoted := strconv.Quote(text[:size])
+			printed.WriteString(quoted[1 : len(quoted)-1])
+		}
+		text = text[size:]
+	}
+	return printed.String()
+}
+
+// Age returns a duration in its largest unit that has at least two, such as "90 s" or "3 min". A negative one, from
+// clocks that differ, is "0 s".
+func Age(d time.Duration) string {
+	const day = 24 * time.Hour
+	switch {
+	case d >= 2*day:
+		return fmt.Sprintf("%d days", d/day)
+	case d >= 2*time.Hour:
+		return fmt.Sprintf("%d h", d/time.Hour)
+	case d >= 2*time.Minute:
+		return fmt.Sprintf("%d min", d/time.Minute)
+	}
+	return fmt.Sprintf("%d s", max(d, 0)/time.Second)
+}
+
+// count returns, for example, "1 record" or "1,200 records".
+func count(n int, noun string) string {
+	const group = 3
+	digits := strconv.Itoa(n)
+	for i := len(digits) - group; i > 0; i -= group {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	if n != 1 {
+		noun += "s"
+	}
+	return digits + " " + noun
+}
