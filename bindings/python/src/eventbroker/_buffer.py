@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from ._abi import needed
 from ._broker import DEFAULT_PAYLOAD
-from ._consumer_record import ConsumerRecord, Failure
+from ._consumer_record import ConsumerRecord, Failure, PendingRecord
 from ._errand import needs_helper, run
 from ._ffi import BUFFER_TOO_SMALL, CONNECTED, check
 
@@ -28,6 +28,7 @@ RECORD = Struct("<qii")  # offset, partition or attempts, length of the payload 
 # Offset, delivery, partition, attempt, and the lengths of the payload and the attributes.
 CONSUMER_RECORD = Struct("<qqiiii")
 FAILURE = Struct(CONSUMER_RECORD.format + "qii")  # time, lengths of the reason and the member
+PENDING = Struct(CONSUMER_RECORD.format + "qqq")  # since, rests until, length of the member
 DEAD_LETTER = Struct("<qqii")  # offset, attempts, lengths of the payload and the error
 STATUS = Struct("<qqqq")  # offset, attempts, lost messages, length of the reason
 
@@ -119,14 +120,33 @@ def read_failures(buffer: Buffer, count: int, topic: str, binary: bool) -> list[
     found = []
     start = count * FAILURE.size
     for *head, time, reason_len, member_len in FAILURE.iter_unpack(buffer[:start]):
-        reason = start + sum(head[-2:])  # after the payload and the attributes
+        record, reason = _read_record(head, buffer, start, topic, binary)
         member = reason + reason_len
-        alone = CONSUMER_RECORD.pack(*head) + buffer[start:reason]
-        [record] = read_consumer_records(alone, 1, topic, binary)
         start = member + member_len
         texts = buffer[reason:member].decode(), buffer[member:start].decode()
         found.append(Failure(record, *texts, time / 1000))
     return found
+
+
+def read_pending(buffer: Buffer, count: int, topic: str, binary: bool) -> list[PendingRecord[Any]]:
+    """Return the records that a group is working on."""
+    found = []
+    start = count * PENDING.size
+    for *head, since, rests_until, member_len in PENDING.iter_unpack(buffer[:start]):
+        record, member = _read_record(head, buffer, start, topic, binary)
+        start = member + member_len
+        times = since / 1000 or None, rests_until / 1000 or None
+        found.append(PendingRecord(record, buffer[member:start].decode(), *times))
+    return found
+
+
+def _read_record(
+    head: list[int], buffer: Buffer, start: int, topic: str, binary: bool
+) -> tuple[ConsumerRecord[Any], int]:
+    """Return the record with this header and its payload at start, and where its attributes end."""
+    end = start + sum(head[-2:])
+    alone = CONSUMER_RECORD.pack(*head) + buffer[start:end]
+    return read_consumer_records(alone, 1, topic, binary)[0], end
 
 
 def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, Any, int, str]]:

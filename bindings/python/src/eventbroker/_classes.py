@@ -3,7 +3,7 @@
 from . import _exit  # noqa: F401 - importing _exit registers it
 from ._async_service import AsyncService
 from ._batches import Batch
-from ._consumer_record import ConsumerRecord, Failure, Rebalance, Settlement, Taken
+from ._consumer_record import ConsumerRecord, Failure, PendingRecord, Rebalance, Settlement, Taken
 from ._deprecated import Letter
 from ._description import (
     GroupDescription,
@@ -23,6 +23,7 @@ from ._records import Batches, Records
 from ._send import Position
 from ._service import Service
 from ._topic import Consumer, Topic
+from ._topic_status import GroupStatus, TopicStatus
 
 __all__ = [
     "AsyncService",
@@ -38,12 +39,14 @@ __all__ = [
     "GroupDescription",
     "GroupDetails",
     "GroupPartition",
+    "GroupStatus",
     "HeldRecord",
     "Letter",
     "Message",
     "MessageBroker",
     "PartitionDescription",
     "Payload",
+    "PendingRecord",
     "Position",
     "PubSub",
     "Rebalance",
@@ -55,4 +58,5 @@ __all__ = [
     "Topic",
     "TopicDescription",
     "TopicDetails",
+    "TopicStatus",
 ]

@@ -29,6 +29,7 @@ from ._buffer import (
     read_bytes,
     read_consumer_records,
     read_failures,
+    read_pending,
     read_records,
 )
 from ._description import read_description, read_names
@@ -45,6 +46,7 @@ from ._records import Records
 from ._send import ConnectedSending, Position, Sending
 from ._service import Service
 from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
+from ._topic_status import read_topic_status
 from ._turn import here
 from ._wait import call_and_wait, find_slice
 
@@ -56,13 +58,14 @@ if TYPE_CHECKING:
     from ._base_service import OnError, OnPartitions, RecordHandler
     from ._batch import Deliveries
     from ._broker import ConnectOptions
-    from ._consumer_record import ConsumerRecord, Failure, Settlement
+    from ._consumer_record import ConsumerRecord, Failure, PendingRecord, Settlement
     from ._description import TopicDescription
     from ._details import TopicDetails
     from ._file import FileOptions, FilePath
     from ._member import Order
     from ._send import Headers
     from ._topic import Child
+    from ._topic_status import TopicStatus
 
 _FOREIGN_LOOP = (
     "serve runs async functions in another event loop, where the pools, clients and locks of the "
@@ -901,9 +904,7 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        arguments = self._encode(topic, group)
-        how = (arguments[1].decode(), self._binary)
-        return call_with_buffer(_abi.event_dead_letters, arguments, read_consumer_records, *how)
+        return self._call_for_list(_abi.event_dead_letters, read_consumer_records, topic, group)
 
     def failures(self, topic: str, group: str) -> list[Failure[Payload]]:
         """Return the dead letters, each with its reason, member and time. See dead_letters.
@@ -920,9 +921,46 @@ class EventBroker(Broker[Payload]):
         [('a', 'no credit')]
         1
         """
-        arguments = self._encode(topic, group)
-        how = (arguments[1].decode(), self._binary)
-        return call_with_buffer(_abi.event_failures, arguments, read_failures, *how)
+        return self._call_for_list(_abi.event_failures, read_failures, topic, group)
+
+    def failures_after(
+        self, topic: str, group: str, after: int = 0, max_records: int = 100
+    ) -> list[Failure[Payload]]:
+        """Return one page of failures, in the order of their delivery numbers.
+
+            after = 0
+            while page := broker.failures_after("orders", "billing", after):
+                print(page)
+                after = page[-1].record.delivery
+
+        Args:
+            topic: the topic.
+            group: the consumer group. If it does not exist, the list is empty.
+            after: only failures with a higher delivery number are returned.
+            max_records: see peek.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, after is
+                negative, or max_records is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        numbers = {"after": after, "max_records": max_records}
+        return self._call_for_list(
+            _abi.event_failures_after, read_failures, topic, group, **numbers
+        )
+
+    def _call_for_list(
+        self,
+        function: Callable[..., int],
+        read: Callable[..., list[Any]],
+        topic: str,
+        group: str,
+        **numbers: int,
+    ) -> list[Any]:
+        names = self._encode(topic, group)
+        arguments = (*names, *map(check_int, numbers, numbers.values()))
+        return call_with_buffer(function, arguments, read, names[1].decode(), self._binary)
 
     def redeliver(self, topic: str, group: str, deliveries: Deliveries) -> int:
         """Deliver dead letters again, before other records of their partitions.
@@ -1196,6 +1234,89 @@ class EventBroker(Broker[Payload]):
         """
         return read_details(call_with_buffer(_abi.event_details, self._encode(topic), read_bytes))
 
+    def inspect(self, topic: str) -> TopicStatus:
+        """Return the totals of a topic and of each group, at one instant. Raises like groups().
+
+        Like pending, peek and failures_after, it changes nothing and adds no group. On a cluster,
+        these calls add nothing to the log, so they may miss the latest calls of other connections.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.create_group("orders", "billing")
+        ...     position = broker.send("orders", "a book", time=1_800_000_000)
+        ...     status = broker.inspect("orders")
+        True
+        True
+        >>> [(group.name, group.lag, group.oldest, group.since) for group in status.groups]
+        [('billing', 1, 1800000000.0, None)]
+        """
+        frame = call_with_buffer(_abi.event_inspect, self._encode(topic), read_bytes)
+        return read_topic_status(frame)
+
+    def pending(
+        self, topic: str, group: str, max_records: int = 100
+    ) -> list[PendingRecord[Payload]]:
+        """Return the records that a group is working on, for example to find a handler that hangs.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     consumer = broker.topic("orders").join("billing", "m1")
+        ...     position = broker.send("orders", "a book")
+        ...     taken = consumer.next_at(1_800_000_000)
+        ...     [stuck] = broker.pending("orders", "billing")
+        True
+        >>> stuck.record.payload, stuck.member, stuck.since, stuck.rests_until
+        ('a book', 'm1', 1800000000.0, None)
+
+        Args:
+            topic: the topic.
+            group: the consumer group. If it does not exist, the list is empty.
+            max_records: limits each of the two parts of the result; see peek.
+
+        Returns:
+            First the records that have been in flight longest. Then, of the other unsettled records
+            that have a failed attempt, those with the highest attempt.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, or max_records is
+                out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        numbers = {"max_records": max_records}
+        return self._call_for_list(_abi.event_pending, read_pending, topic, group, **numbers)
+
+    def peek(
+        self, topic: str, group: str, partition: int, offset: int = 0, max_records: int = 100
+    ) -> list[ConsumerRecord[Payload]]:
+        """Return records of a partition without taking them. Their attempt and delivery are 0.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
+        ...     [record.payload for record in broker.peek("orders", "", 0)]
+        True
+        [0, 1]
+        ['a', 'b']
+
+        Args:
+            topic: the topic.
+            group: "" for all retained records, or a consumer group for the records that it has not
+                settled, without dead letters. If the group does not exist, the list is empty.
+            partition: the partition.
+            offset: the lowest offset to return.
+            max_records: from 1 through 1,000. The list also ends when its payloads, keys and
+                headers reach 4 MiB, so only an empty list means that there are no more records.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, the group's name is malformed,
+                offset is negative, or max_records is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        numbers = {"partition": partition, "offset": offset, "max_records": max_records}
+        return self._call_for_list(_abi.event_peek, read_consumer_records, topic, group, **numbers)
+
     def backup(self, path: FilePath) -> None:
         """Write the state of a broker in a file to another file, which open can open.
 
@@ -1242,6 +1363,7 @@ class EventBroker(Broker[Payload]):
     asettle_with = awaitable(settle_with)
     adead_letters = awaitable(dead_letters)
     afailures = awaitable(failures)
+    afailures_after = awaitable(failures_after)
     aredeliver = awaitable(redeliver)
     adiscard = awaitable(discard)
     aseek = awaitable(seek)
@@ -1249,6 +1371,9 @@ class EventBroker(Broker[Payload]):
     agroups = awaitable(groups)
     adescribe = awaitable(describe)
     adetails = awaitable(details)
+    ainspect = awaitable(inspect)
+    apending = awaitable(pending)
+    apeek = awaitable(peek)
     abackup = awaitable(backup)
 
     def _encode(self, *names: str) -> tuple[Any, ...]:
