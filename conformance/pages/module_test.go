@@ -43,3 +43,11 @@ func TestModule_OfAStranger(t *testing.T) {
 	require.NoError(t, outside("mod", "tidy").quietly())
 	assert.Equal(t, "<nil> <nil> <nil> map[a:map[t:[0]]]\n", outside("run", ".").prints(t))
 }
+
+func TestModule_TheLibraryHasNoPrometheus(t *testing.T) {
+	list := command(t, "go", "list", "-deps", "./cabi")
+	list.Dir = root(t)
+	packages := list.prints(t)
+	assert.Contains(t, packages, "broker/cluster/natscluster\n")
+	assert.NotContains(t, packages, "prometheus")
+}

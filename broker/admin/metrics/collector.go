@@ -1,0 +1,126 @@
+// Package metrics shows an event broker to Prometheus, and answers health checks. The metrics have
+// the names of topics and groups, but no payloads, keys, headers, members or reasons.
+package metrics
+
+import (
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// NewCollector returns a collector that calls inspect for each scrape. Pass [event.Broker.InspectAll].
+// Scrapes that overlap share one call. If the call fails or takes more than 5 seconds, the only
+// metric is eventbroker_up, with the value 0.
+func NewCollector(inspect func() (map[string]event.TopicStatus, error)) prometheus.Collector {
+	return collector{share(inspect)}
+}
+
+type collector struct {
+	inspect func() (map[string]event.TopicStatus, error)
+}
+
+var up = prometheus.NewDesc("eventbroker_up", "1 if the broker could be read, otherwise 0.", nil, nil)
+
+// A metric has one value for each topic or for each group. A negative value is unknown, and is left out.
+type metric[Status any] struct {
+	desc  *prometheus.Desc
+	kind  prometheus.ValueType
+	value func(Status) float64
+}
+
+const (
+	gauge   = prometheus.GaugeValue
+	counter = prometheus.CounterValue
+	unknown = -1
+)
+
+func ofTopic(name, help string) *prometheus.Desc {
+	return prometheus.NewDesc("eventbroker_topic_"+name, help, []string{"topic"}, nil)
+}
+
+func ofGroup(name, help string) *prometheus.Desc {
+	return prometheus.NewDesc("eventbroker_group_"+name, help, []string{"topic", "group"}, nil)
+}
+
+var topicMetrics = []metric[event.TopicStatus]{
+	{ofTopic("sent_records_total", "Records that have entered a partition."), counter,
+		func(t event.TopicStatus) float64 { return float64(t.Sent) }},
+	{ofTopic("retained_records", "Records in all partitions."), gauge,
+		func(t event.TopicStatus) float64 { return float64(t.Retained) }},
+	{ofTopic("delayed_records", "Delayed records that have not entered their partition."), gauge,
+		func(t event.TopicStatus) float64 { return float64(t.Delayed) }},
+	{ofTopic("capacity_records", "Records that all partitions can hold together."), gauge,
+		func(t event.TopicStatus) float64 { return float64(t.Capacity) * float64(t.Partitions) }},
+	{ofTopic("partitions", "Partitions of the topic."), gauge,
+		func(t event.TopicStatus) float64 { return float64(t.Partitions) }},
+	{ofTopic("full_partitions", "Partitions that hold as many records as their capacity."), gauge,
+		func(t event.TopicStatus) float64 { return float64(t.Full) }},
+}
+
+var groupMetrics = []metric[event.GroupStatus]{
+	{ofGroup("lag_records", "Records that the group has not settled."), gauge,
+		func(g event.GroupStatus) float64 { return float64(g.Lag) }},
+	{ofGroup("oldest_record_age_seconds", "Age of the oldest record that the group has not settled; missing if it has no time."), gauge,
+		func(g event.GroupStatus) float64 { return age(g.Oldest, g.Lag) }},
+	{ofGroup("in_flight_records", "Records that members hold."), gauge,
+		func(g event.GroupStatus) float64 { return float64(g.InFlight) }},
+	{ofGroup("oldest_delivery_age_seconds", "Longest time for which a member has held a record in flight; missing if no delivery has a time."), gauge,
+		func(g event.GroupStatus) float64 { return age(g.Since, g.InFlight) }},
+	{ofGroup("retrying_records", "Records that have a failed attempt and are not settled."), gauge,
+		func(g event.GroupStatus) float64 { return float64(g.Retrying) }},
+	{ofGroup("dead_letters", "Dead letters of the group."), gauge,
+		func(g event.GroupStatus) float64 { return float64(g.DeadLetters) }},
+	{ofGroup("members", "Members of the group."), gauge,
+		func(g event.GroupStatus) float64 { return float64(len(g.Members)) }},
+	{ofGroup("acknowledged_records_total", "Deliveries that were acknowledged."), counter,
+		func(g event.GroupStatus) float64 { return float64(g.Acknowledged) }},
+	{ofGroup("failed_attempts_total", "Attempts that have failed."), counter,
+		func(g event.GroupStatus) float64 { return float64(g.Failed) }},
+}
+
+// age returns the seconds since the time of the oldest of some records.
+func age(oldest time.Time, records int) float64 {
+	switch {
+	case !oldest.IsZero():
+		return max(time.Since(oldest).Seconds(), 0) // the sender's clock may be ahead
+	case records > 0:
+		return unknown
+	}
+	return 0
+}
+
+func (collector) Describe(to chan<- *prometheus.Desc) {
+	to <- up
+	for _, m := range topicMetrics {
+		to <- m.desc
+	}
+	for _, m := range groupMetrics {
+		to <- m.desc
+	}
+}
+
+func (c collector) Collect(to chan<- prometheus.Metric) {
+	topics, err := c.inspect()
+	if err != nil {
+		to <- prometheus.MustNewConstMetric(up, gauge, 0)
+		return
+	}
+	to <- prometheus.MustNewConstMetric(up, gauge, 1)
+	for name, t := range topics {
+		collect(to, topicMetrics, t, name)
+		for _, g := range t.Groups {
+			collect(to, groupMetrics, g, name, g.Name)
+		}
+	}
+}
+
+// collect needs labels that are UTF-8, which all valid names are.
+func collect[Status any](to chan<- prometheus.Metric, metrics []metric[Status], status Status, labels ...string) {
+	for _, m := range metrics {
+		if value := m.value(status); value >= 0 {
+			to <- prometheus.MustNewConstMetric(m.desc, m.kind, value, labels...)
+		}
+	}
+}
