@@ -16,6 +16,7 @@ package cluster
 //	watch.go     requests that wait on a replica, without an entry
 //	look.go      reads the state of a replica, without an entry
 //	long_answer.go  answers looks, in parts if necessary
+//	inspect.go   what a replica tells its own process
 //	digest.go    identifies the log, and compares it with what a client knows
 //	peer.go      compares the log with the logs of other replicas
 //	alarm.go     logs a lasting fault without flooding the output

@@ -15,6 +15,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/event"
 )
 
 // ReplicaOptions are the options of a [Replica]. The zero value has the defaults.
@@ -91,6 +92,21 @@ func (r *Replica) Close() error {
 func (r *Replica) Wait() error {
 	<-r.done
 	return r.err
+}
+
+// InspectAll is [cluster.Replica.InspectAll]. Pass it to package metrics.
+func (r *Replica) InspectAll() (map[string]event.TopicStatus, error) { return r.core.InspectAll() }
+
+// Vitals are the numbers of a replica that take no time to read.
+type Vitals struct {
+	cluster.Vitals
+	Serving bool // it answers the clients
+}
+
+// Vitals returns the vitals. Unlike [Status], it needs no server and reads no records.
+func (r *Replica) Vitals() Vitals {
+	v := r.core.Vitals()
+	return Vitals{v, v.Healthy && r.calls.Load() != nil}
 }
 
 func (r *Replica) run(ctx context.Context, ready chan<- struct{}) error {

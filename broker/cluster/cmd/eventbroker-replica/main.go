@@ -42,7 +42,8 @@ Options:
 Exit status:
   0  stopped by a signal; with --status, a replica is healthy; with --create,
      the log exists
-  1  the servers refuse the replica; with --status, no replica is healthy
+  1  the servers refuse the replica, or it cannot listen; with --status, no
+     replica is healthy
   2  wrong arguments
   3  restarting does not help: a server or stream is unsuitable, or the log is
      missing, damaged, of a newer format, or differs from another replica's
@@ -81,6 +82,7 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	status := flags.Bool("status", false, "list the replicas and exit")
 	create := flags.Bool("create", false, "create the log if it is missing, and exit")
 	flags.BoolVar(&o.NoCreate, "no-create", false, "fail if the log is missing, instead of creating an empty one")
+	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
 	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
 	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0, "save a snapshot after `N` bytes of log (default 16777216)")
 	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
@@ -105,6 +107,8 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 		return fmt.Errorf("--name is required; %w", errUsage)
 	case *create && (o.NoCreate || *status):
 		return fmt.Errorf("--create excludes --no-create and --status; %w", errUsage)
+	case *listen != "" && (*create || *status):
+		return fmt.Errorf("--listen excludes --create and --status; %w", errUsage)
 	case *create:
 		if err = natscluster.Create(ctx, url, *name, o); err != nil && ctx.Err() != nil {
 			return errors.New("interrupted; run --create again")
@@ -112,7 +116,7 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	case *status:
 		err = printStatus(ctx, url, *name, o.Security, out)
 	default:
-		err = serve(ctx, url, *name, o)
+		err = serve(ctx, url, *name, *listen, o)
 	}
 	if wrong := new(broker.ArgumentError); errors.As(err, &wrong) {
 		if wrong.Argument == "url" && *server == "" {
@@ -124,7 +128,15 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	return err
 }
 
-func serve(ctx context.Context, url, name string, o natscluster.ReplicaOptions) error {
+func serve(ctx context.Context, url, name, address string, o natscluster.ReplicaOptions) error {
+	var m monitor
+	if address != "" {
+		stop, err := m.listen(address)
+		if err != nil {
+			return err
+		}
+		defer stop()
+	}
 	replica, err := natscluster.StartReplica(ctx, url, name, o)
 	if errors.Is(err, context.Canceled) {
 		return nil
@@ -132,6 +144,7 @@ func serve(ctx context.Context, url, name string, o natscluster.ReplicaOptions) 
 	if err != nil {
 		return err
 	}
+	m.replica.Store(replica)
 	slog.Info("ready", "name", name)
 	context.AfterFunc(ctx, func() { _ = replica.Close() }) // Wait returns the same error
 	return replica.Wait()

@@ -18,16 +18,19 @@ import (
 
 func TestWrongArguments(t *testing.T) {
 	for arguments, want := range map[string]string{
-		"":                                  "--name is required",
-		"nats://secret@host":                "must belong to an option",
-		"-server=nats://secret@host":        "unknown shorthand flag",
-		"--name a --server ftp://secret@a":  "--server: must look like",
-		"--name a --create --no-create":     "--create excludes",
-		"--name a --copies 6":               "--copies: 6 is outside",
-		"--name a --snapshot-bytes -1":      "--snapshot-bytes: -1 is negative",
-		"--name a --credentials missing":    "--credentials: ",
-		"--name a --status --ca missing":    "--ca: ",
-		"--name a --certificate no --key a": "--certificate: nats: error loading",
+		"":                                          "--name is required",
+		"nats://secret@host":                        "must belong to an option",
+		"-server=nats://secret@host":                "unknown shorthand flag",
+		"--name a --server ftp://secret@a":          "--server: must look like",
+		"--name a --create --no-create":             "--create excludes",
+		"--name a --listen 9464":                    "--listen: must be an address",
+		"--name a --listen nats://user:secret@host": "--listen: must be an address",
+		"--name a --status --listen 127.0.0.1:0":    "--listen excludes",
+		"--name a --copies 6":                       "--copies: 6 is outside",
+		"--name a --snapshot-bytes -1":              "--snapshot-bytes: -1 is negative",
+		"--name a --credentials missing":            "--credentials: ",
+		"--name a --status --ca missing":            "--ca: ",
+		"--name a --certificate no --key a":         "--certificate: nats: error loading",
 	} {
 		err := run(t.Context(), strings.Fields(arguments), io.Discard)
 		require.ErrorContains(t, err, want)

@@ -1,0 +1,58 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+var errUnhealthy = fmt.Errorf("%w: the replica cannot write to the log or read from it", broker.ErrUnreachable)
+
+// InspectAll is [event.Broker.InspectAll] for the replica's own state, without a connection. It
+// returns no topics if the cluster has no event broker. It fails with [broker.ErrUnreachable] while
+// the replica is not healthy, because the state may then be old.
+func (r *Replica) InspectAll() (map[string]event.TopicStatus, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	m := r.state.machines["event"]
+	switch {
+	case !r.Healthy():
+		return nil, errUnhealthy
+	case m == nil:
+		return map[string]event.TopicStatus{}, nil
+	}
+	return event.NewRemote(machineLooker{machine: m}, r.state.Settings["event"].Limits).InspectAll()
+}
+
+// A machineLooker is a client that can only look.
+type machineLooker struct {
+	remote.Client // nil
+	machine       remote.Machine
+}
+
+func (l machineLooker) Look(_ context.Context, call []byte) ([]byte, error) {
+	result := l.machine.Look(codec.Latest, call)
+	if result.Error != nil {
+		return nil, result.Error
+	}
+	return result.Value, nil
+}
+
+// Vitals are the numbers of a replica that take no time to read.
+type Vitals struct {
+	Healthy      bool
+	Position     uint64 // of the last entry
+	Clients      int
+	SnapshotSize int // in bytes, of the last snapshot that the replica has saved or loaded
+}
+
+// Vitals returns the vitals. Unlike [Replica.Status], it reads no records.
+func (r *Replica) Vitals() Vitals {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return Vitals{r.Healthy(), r.state.Position, r.state.clients(), r.snapshotSize}
+}
