@@ -1068,7 +1068,8 @@ class EventBroker(Broker[Payload]):
             topic: name of the topic.
             group: name of the consumer group. If it does not exist, it starts at the earliest
                 record.
-            member: name of the member, which must be new in the group. The default is random.
+            member: name of the member, which must be new in the group. The default has the
+                name of the host, the process id and a random part.
             max_attempts: how many attempts may fail before the record becomes a dead letter.
                 0 means no limit.
             backoff: how many seconds a record rests after the first failed attempt. The time
