@@ -24,6 +24,7 @@ import (
 const (
 	exitFailed      = 1
 	exitUsage       = 2
+	exitProblem     = 3
 	exitInterrupted = 130 // as in a shell
 	exitClosedPipe  = 141 // as in a shell
 )
@@ -87,7 +88,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	case errors.Is(err, syscall.EPIPE) && errors.Is(err, out.err):
 		return exitClosedPipe
 	}
-	message := printableLines(withoutPasswords(err.Error(), args))
+	message := printableLines(strings.ReplaceAll(withoutPasswords(err.Error(), args), "\t", "  ")) // cobra indents with tabs
 	if ctx.Err() != nil {
 		message = strings.ReplaceAll(message, context.Canceled.Error(), "interrupted")
 	}

@@ -56,6 +56,8 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 
 	root.AddGroup(&cobra.Group{ID: groupLook, Title: "Look (changes nothing):"}, &cobra.Group{ID: groupMend, Title: "Mend:"},
 		&cobra.Group{ID: groupMove, Title: "Keep and move:"})
+	root.AddCommand(a.statusCommand(), a.peekCommand(), a.deadLettersCommand(), a.metricsCommand())
+	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(), a.deleteCommand())
 	root.AddCommand(a.versionCommand())
 
 	// Move and copy.

@@ -1,0 +1,41 @@
+package main
+
+import (
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// complete completes the arguments BROKER, TOPIC and GROUP of the command's Use.
+func (a *app) complete(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	if len(args) == 0 {
+		return nil, cobra.ShellCompDirectiveDefault
+	}
+	var names []string
+	if use := strings.Fields(cmd.Use)[1:]; len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
+		quiet := *a // a shell has no place for errors, and the user is waiting
+		quiet.err, quiet.timeout = io.Discard, min(a.timeout, 2*time.Second)
+		_ = quiet.withBroker(cmd.Context(), expandTilde(args[0]), func(b *event.Broker, _ home) error {
+			topics, err := b.InspectAll()
+			if names = topicNames(topics); len(args) == 2 {
+				names = groupNames(topics[args[1]])
+			}
+			return err
+		})
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) }), cobra.ShellCompDirectiveNoFileComp
+}
+
+// expandTilde does what some shells leave undone while they complete.
+func expandTilde(path string) string {
+	if folder, err := os.UserHomeDir(); err == nil && strings.HasPrefix(path, "~/") {
+		return folder + path[1:]
+	}
+	return path
+}

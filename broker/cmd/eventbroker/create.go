@@ -1,0 +1,173 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+// createFlags are the flags of create.
+type createFlags struct {
+	partitions int
+	order      string
+	newBroker  bool
+	capacity   int
+	limits     broker.Options
+	given      func(flag string) bool
+}
+
+// A creation says whether create has made a topic or a group, or has found it.
+type creation struct {
+	Name    string `json:"name"`
+	Created bool   `json:"created"`
+}
+
+func (a *app) createCommand() *cobra.Command {
+	var f createFlags
+	settings := pflag.NewFlagSet("", pflag.ContinueOnError)
+	cmd := &cobra.Command{
+		Use:   "create BROKER TOPIC [GROUP...]",
+		Short: "create a topic or groups",
+		Long: `create adds groups to a topic. With --partitions it also creates the topic, and with
+--new-broker the file or the cluster's broker. What exists already stays as it is.
+
+A topic deletes a record when all its groups have acknowledged it, so create every
+group before you send. Programs that connect to a cluster must ask for the same
+settings as the new broker has.`,
+		Example: `  eventbroker create orders.db orders billing shipping --partitions 8 --new-broker
+  eventbroker create orders.db orders mail --order key`,
+		GroupID:           groupMend,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			h, err := parseHome(args[0])
+			settings.VisitAll(func(flag *pflag.Flag) {
+				if flag.Changed && !f.newBroker {
+					err = usagef("--%s needs --new-broker; to change the settings of a broker, see eventbroker copy", flag.Name)
+				}
+			})
+			if err != nil {
+				return err
+			}
+			return a.create(cmd.Context(), h, &f, args[1], args[2:])
+		},
+	}
+	flags := cmd.Flags()
+	f.given = flags.Changed
+	flags.IntVar(&f.partitions, "partitions", 0, "create the topic with `N` partitions, from 1 through 64")
+	flags.StringVar(&f.order, "order", string(event.ByPartition), "the `ORDER` of the groups' records: partition or key")
+	flags.BoolVar(&f.newBroker, "new-broker", false, "create the broker if it is missing, with the next settings")
+	settings.IntVar(&f.capacity, "capacity", 0, "`N` records in a partition (file: 1,000,000; cluster: required)")
+	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0, "`BYTES` of a record (file: 1,048,576; cluster: 1,024)")
+	settings.Int64Var(&f.limits.MaxBytes, "max-bytes", 0, "`BYTES` of all records (default: no limit)")
+	settings.BoolVar(&f.limits.Binary, "binary", false, "allow payloads that are not UTF-8")
+	settings.BoolVar(&f.limits.KafkaLimits, "kafka-limits", false, "allow dots, longer names and a capacity above 1,000 (file: on)")
+	flags.SortFlags, settings.SortFlags = false, false
+	flags.AddFlagSet(settings)
+	_ = cmd.RegisterFlagCompletionFunc("order", cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
+	return cmd
+}
+
+func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) error {
+	if f.order != string(event.ByPartition) && f.order != string(event.ByKey) {
+		return usagef("--order must be partition or key")
+	}
+	b, err := a.openForCreate(ctx, h, f, topic, groups)
+	if err != nil {
+		return err
+	}
+	defer b.Close() //nolint:errcheck // always nil
+	t, err := findTarget(b, h, []string{topic})
+	switch missing := errors.As(err, new(*nameError)); {
+	case missing && !f.given("partitions"):
+		return fmt.Errorf("%w\nTo create the topic, add --partitions N", err)
+	case missing:
+	case err != nil:
+		return err
+	case f.given("partitions") && f.partitions != t.status.Partitions:
+		return usagef("%s exists with %s, and that cannot change", topic, count(t.status.Partitions, "partition"))
+	}
+	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
+		return err
+	}
+	var done []creation // the topic, and then the groups
+	var text []string
+	add := func(noun, name string, created bool) {
+		format := "The %s %s exists already."
+		if created {
+			format = "Created the %s %s."
+		}
+		done, text = append(done, creation{name, created}), append(text, fmt.Sprintf(format, noun, name))
+	}
+	created := false
+	if t == nil {
+		if created, err = b.Create(topic, f.partitions); err != nil {
+			return err
+		}
+	}
+	add("topic", topic, created)
+	for _, group := range groups {
+		if created, err = b.CreateGroup(topic, group, event.Order(f.order)); err != nil {
+			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
+		}
+		add("group", group, created)
+	}
+	a.report(map[string]any{"topic": done[0], "groups": done[1:]}, "%s", strings.Join(text, "\n"))
+	return nil
+}
+
+func checkNames(limits broker.Limits, topic string, groups []string) error {
+	err := limits.CheckName("topic", topic)
+	for _, group := range groups {
+		err = cmp.Or(err, limits.CheckName("group", group))
+	}
+	return err
+}
+
+// openForCreate opens the broker. With --new-broker it creates one, but only if the topic and the groups will fit in.
+func (a *app) openForCreate(ctx context.Context, h home, f *createFlags, topic string, groups []string) (*event.Broker, error) {
+	if !f.newBroker {
+		b, err := a.open(ctx, h)
+		if _, statErr := os.Stat(h.path); errors.Is(err, broker.ErrInvalidArgument) && errors.Is(statErr, fs.ErrNotExist) {
+			err = fmt.Errorf("%w\nTo create a broker, add --new-broker", err)
+		}
+		return b, err
+	}
+	switch {
+	case !f.given("partitions"):
+		return nil, usagef("--new-broker needs --partitions")
+	case h.isCluster() && !f.given("capacity"):
+		return nil, usagef("--new-broker needs --capacity for a cluster: the capacity that your programs ask for")
+	}
+	limits := broker.Limits{KafkaLimits: f.limits.KafkaLimits || !h.isCluster() && !f.given("kafka-limits")}
+	if err := cmp.Or(broker.CheckRange("partitions", f.partitions, 1, event.MaxPartitions), checkNames(limits, topic, groups)); err != nil {
+		return nil, err
+	}
+	if h.isCluster() {
+		o := a.clusterOptions()
+		o.MaxPayload, o.MaxBytes, o.Binary, o.KafkaLimits = f.limits.MaxPayload, f.limits.MaxBytes, f.limits.Binary, f.limits.KafkaLimits
+		b, err := natscluster.Connect(ctx, h.servers, h.name, f.capacity, o)
+		return b, h.explain(err)
+	}
+	o := a.fileOptions()
+	o.NoCreate, o.Capacity, o.MaxPayload, o.MaxBytes = false, f.capacity, f.limits.MaxPayload, f.limits.MaxBytes
+	if f.given("binary") {
+		o.Binary = &f.limits.Binary
+	}
+	if f.given("kafka-limits") {
+		o.KafkaLimits = &f.limits.KafkaLimits
+	}
+	return file.Open(h.path, o)
+}

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+)
+
+func (a *app) deadLettersCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "dead-letters BROKER TOPIC GROUP",
+		Short: "show the records that a group has given up, and why",
+		Long: `dead-letters shows a group's dead letters with their reason, time and member. Each
+has a number, which redeliver and discard accept. With --json it prints one line
+for each dead letter, and the number is called delivery.`,
+		Example: `  eventbroker dead-letters orders.db orders billing
+  eventbroker dead-letters orders.db orders billing --count   how many for each reason
+  eventbroker dead-letters orders.db orders billing --limit 0 --json > letters.jsonl`,
+		GroupID:           groupLook,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+	}
+	reason := cmd.Flags().String("reason", "", "only dead letters whose reason contains this `TEXT`")
+	after := cmd.Flags().Int64("after", 0, "only dead letters above this `NUMBER`")
+	counts := cmd.Flags().Bool("count", false, "count them by reason, the most frequent first")
+	list := a.newListing(cmd, 20, "show `N` dead letters, or reasons")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if *after < 0 {
+			return usagef("--after must be at least 0")
+		}
+		show := a.listLetters
+		if *counts {
+			show = a.countLetters
+		}
+		return a.withTarget(cmd.Context(), args, func(t *target) error {
+			err := show(cmd.Context(), t, list, *reason, *after)
+			if err == nil && list.printed == 0 {
+				fmt.Fprintf(a.err, "Nothing to show. The group has %s.\n", count(t.groupStatus.DeadLetters, "dead letter"))
+			}
+			return err
+		})
+	}
+	return cmd
+}
+
+func (a *app) listLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
+	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
+		if err != nil {
+			return err
+		}
+		if list.limit > 0 && list.printed == list.limit {
+			flags := []string{"--after", strconv.FormatInt(after, 10)}
+			if reason != "" {
+				flags = append(flags, "--reason", reason)
+			}
+			fmt.Fprintf(a.err, "The group has %s. More: %s\n", count(t.groupStatus.DeadLetters, "dead letter"),
+				a.commandLine("dead-letters", t.home, t.names(), flags...))
+			break
+		}
+		after = letter.Record.Delivery
+		if err := list.print(fmt.Sprintf("number %d: ", after), admin.NewLetter(letter, list.cut())); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (a *app) countLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
+	counts := map[string]int{} // reason -> dead letters
+	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
+		if err != nil {
+			return err
+		}
+		counts[letter.Reason]++
+	}
+	for _, reason := range slices.SortedFunc(maps.Keys(counts), func(x, y string) int { return cmp.Or(counts[y]-counts[x], cmp.Compare(x, y)) }) {
+		if list.limit > 0 && list.printed == list.limit {
+			fmt.Fprintf(a.err, "To see all %s, add --limit 0.\n", count(len(counts), "reason"))
+			break
+		}
+		list.printed++
+		a.report(map[string]any{"count": counts[reason], "reason": reason}, "%9s  %s", number(counts[reason]), cmp.Or(admin.Printable(reason), "(no reason)"))
+	}
+	return nil
+}

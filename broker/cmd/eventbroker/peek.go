@@ -1,0 +1,106 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+func (a *app) peekCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "peek BROKER TOPIC [GROUP]",
+		Short: "show records without taking them, also those in flight",
+		Long: `peek shows the first records of each partition: those that the topic keeps, or with
+a GROUP those that the group has not settled. With --pending it shows the group's
+records in flight, the longest first, and then those that wait for another attempt.
+With --json it prints one line for each record.`,
+		Example: `  eventbroker peek orders.db orders billing             what the group gets next
+  eventbroker peek orders.db orders billing --pending   which member has which record
+  eventbroker peek orders.db orders --partition 2 --offset 17 --limit 1 --full`,
+		GroupID:           groupLook,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+	}
+	flags := cmd.Flags()
+	pending := flags.Bool("pending", false, "show the group's records that are in flight or have failed")
+	partition := flags.Int("partition", 0, "show only the partition `P`")
+	offset := flags.Int64("offset", 0, "begin at this `OFFSET`")
+	list := a.newListing(cmd, 5, "show `N` records of each partition, or of each kind with --pending")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		switch {
+		case *pending && len(args) < 3:
+			return usagef("--pending needs a GROUP")
+		case *pending && (flags.Changed("partition") || flags.Changed("offset")):
+			return usagef("--pending excludes --partition and --offset")
+		case *offset < 0:
+			return usagef("--offset must be at least 0")
+		}
+		return a.withTarget(cmd.Context(), args, func(t *target) error {
+			if *pending {
+				return a.peekPending(t, list)
+			}
+			first, last := 0, t.status.Partitions-1
+			if flags.Changed("partition") {
+				first, last = *partition, *partition
+			}
+			err := t.checkPartition(first)
+			for p := first; p <= last && err == nil; p++ {
+				err = a.peekPartition(cmd.Context(), t, list, p, *offset)
+			}
+			if err == nil && list.printed == 0 {
+				fmt.Fprintln(a.err, "No records.")
+			}
+			return err
+		})
+	}
+	return cmd
+}
+
+func (a *app) peekPartition(ctx context.Context, t *target, list *listing, partition int, offset int64) error {
+	size, n := event.MaxPage, 0
+	if list.limit > 0 && list.limit < size {
+		size = list.limit + 1 // the extra record shows that there are more
+	}
+	for record, err := range t.records(ctx, partition, offset, size) {
+		if err != nil {
+			return err
+		}
+		if n++; list.limit > 0 && n > list.limit {
+			fmt.Fprintf(a.err, "More: %s\n\n", a.commandLine("peek", t.home, t.names(),
+				"--partition", strconv.Itoa(partition), "--offset", strconv.FormatInt(record.Offset, 10)))
+			break
+		}
+		if err := list.print("", admin.NewRecord(record, list.cut())); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (a *app) peekPending(t *target, list *listing) error {
+	records, err := t.Pending(t.topic, t.group, min(cmp.Or(list.limit, event.MaxPage), event.MaxPage))
+	if err != nil {
+		return err
+	}
+	for _, p := range records {
+		title := "waits for another attempt: "
+		if p.Member != "" {
+			title = "in flight: "
+		}
+		if err := list.print(title, admin.NewPending(p, list.cut())); err != nil {
+			return err
+		}
+	}
+	g := t.groupStatus
+	fmt.Fprintf(a.err, "The group has %s in flight, and is retrying %s.\n", count(g.InFlight, "record"), number(g.Retrying))
+	if g.Retrying > 0 && g.Reason != "" {
+		fmt.Fprintf(a.err, "The reason of its last failed attempt: %s\n", admin.Printable(g.Reason))
+	}
+	return nil
+}

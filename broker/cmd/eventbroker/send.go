@@ -1,0 +1,166 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// sendFlags are the flags of send.
+type sendFlags struct {
+	options   event.SendOptions
+	headers   []string
+	partition int
+	fromLine  int
+	whole     bool
+}
+
+// A sendResult says how far send got.
+type sendResult struct {
+	Sent       int    `json:"sent"`
+	EmptyLines int    `json:"empty_lines"`
+	Partition  *int   `json:"partition"`  // of the last record
+	Offset     *int64 `json:"offset"`     // of the last record, unless that is delayed
+	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
+	Uncertain  bool   `json:"uncertain"`  // whether that one may have been sent
+}
+
+func (a *app) sendCommand() *cobra.Command {
+	var f sendFlags
+	cmd := &cobra.Command{
+		Use:   "send BROKER TOPIC [PAYLOAD...]",
+		Short: "send records from arguments or standard input",
+		Long: `send makes a record of each PAYLOAD. Without one, it makes a record of each
+line of standard input, and skips empty lines. At the first record that fails, it
+stops and says how many it has sent and where to continue.`,
+		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
+  eventbroker send orders.db orders --header source=import < orders.jsonl
+  eventbroker send orders.db reminders 'call back' --delay 2h
+  eventbroker send orders.db orders --whole < order.json`,
+		GroupID:           groupMend,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := f.check(cmd, len(args) > 2); err != nil {
+				return err
+			}
+			return a.withTarget(cmd.Context(), args[:2], func(t *target) error { return a.send(cmd.Context(), t, &f, args[2:]) })
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&f.options.Key, "key", "", "the `KEY` of the records, which chooses their partition")
+	flags.StringArrayVar(&f.headers, "header", nil, "a header as `NAME=VALUE`; may be repeated")
+	flags.DurationVar(&f.options.Delay, "delay", 0, "deliver the records after this `TIME`, such as 90s or 2h")
+	flags.IntVar(&f.partition, "partition", 0, "send to the partition `P` (default: by key, or in turn)")
+	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition")
+	flags.IntVar(&f.fromLine, "from-line", 1, "begin at line `N` of standard input")
+	flags.BoolVar(&f.whole, "whole", false, "send all of standard input as one record, unchanged")
+	return cmd
+}
+
+// check validates the flags, and completes the options.
+func (f *sendFlags) check(cmd *cobra.Command, hasPayloads bool) error {
+	switch {
+	case f.fromLine < 1:
+		return usagef("--from-line must be at least 1")
+	case hasPayloads && (f.whole || f.fromLine > 1):
+		return usagef("--whole and --from-line are for standard input, so they exclude a PAYLOAD")
+	case f.whole && f.fromLine > 1:
+		return usagef("--whole excludes --from-line")
+	case f.options.Timeout < 0 || f.options.Timeout > event.MaxWait:
+		return usagef("--wait must be from 0 through 24h")
+	}
+	for _, header := range f.headers {
+		name, value, found := strings.Cut(header, "=")
+		if !found || name == "" {
+			return usagef("--header %q must look like NAME=VALUE", header)
+		}
+		f.options.Headers = append(f.options.Headers, event.Header{Name: name, Value: value})
+	}
+	if cmd.Flags().Changed("partition") {
+		f.options.Partition = &f.partition
+	}
+	return nil
+}
+
+func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) error {
+	var payloads iter.Seq2[string, error]
+	unit := "payload"
+	switch limit := t.Options().MaxPayload; {
+	case len(args) > 0:
+		payloads = func(yield func(string, error) bool) {
+			for _, payload := range args {
+				if !yield(payload, nil) {
+					return
+				}
+			}
+		}
+	case f.whole:
+		payloads = whole(a.in, limit)
+	default:
+		payloads, unit = lines(a.in, limit), "line"
+	}
+	if len(args) == 0 && a.interactive {
+		fmt.Fprintln(a.err, "Reading standard input; end it with Ctrl-D.")
+	}
+	var result sendResult
+	n := 0
+	for payload, err := range interruptible(ctx, payloads) {
+		if n++; n < f.fromLine && (err == nil || errors.As(err, new(longLineError))) {
+			continue
+		}
+		if err == nil && payload == "" && unit == "line" {
+			result.EmptyLines++
+			continue
+		}
+		var at event.Position
+		if err == nil {
+			at, err = t.Send(ctx, t.topic, payload, f.options)
+		}
+		if err != nil {
+			return a.sendFailed(result, unit, n, max(n, f.fromLine), err)
+		}
+		result.Sent, result.Partition = result.Sent+1, &at.Partition
+		if at.Offset != event.Delayed {
+			result.Offset = &at.Offset
+		}
+	}
+	text := fmt.Sprintf("Sent %s to %s", count(result.Sent, "record"), t.topic)
+	if result.Sent > 0 && f.options.Delay > 0 {
+		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
+	} else if result.Sent == 1 {
+		text += fmt.Sprintf(": partition %d, offset %d", *result.Partition, *result.Offset)
+	}
+	if result.EmptyLines > 0 {
+		text += "; skipped " + count(result.EmptyLines, "empty line")
+	}
+	a.report(result, "%s.", text)
+	return nil
+}
+
+// sendFailed returns the error for line or payload n. next is the first one that is still to be sent.
+func (a *app) sendFailed(result sendResult, unit string, n, next int, cause error) error {
+	result.StoppedAt, result.Uncertain = &next, errors.Is(cause, broker.ErrUnknownOutcome)
+	if a.json {
+		_ = a.printJSON(result) // the cause is more important
+	}
+	progress := fmt.Sprintf("Sent %s, and nothing from %s %d on.", count(result.Sent, "record"), unit, next)
+	if result.Uncertain {
+		progress = fmt.Sprintf("Sent %s. Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
+			count(result.Sent, "record"), unit, n)
+	}
+	if unit == "line" && next > 1 {
+		progress += fmt.Sprintf("\nTo continue with the same input, add --from-line %d", next)
+	}
+	if errors.Is(cause, broker.ErrFull) {
+		progress += "\nTo wait for room, add for example --wait 1m"
+	}
+	return fmt.Errorf("%s %d: %w\n%s", unit, n, cause, progress)
+}

@@ -1,0 +1,204 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+)
+
+// shownProblems is how many problems status prints without --all.
+const shownProblems = 10
+
+// A problem is an [admin.Problem] with the commands that show more or mend it.
+type problem struct {
+	admin.Problem
+	Commands []suggestion `json:"commands"`
+}
+
+// A suggestion is a command line that a user can paste.
+type suggestion struct {
+	Purpose string `json:"purpose"`
+	Command string `json:"command"`
+}
+
+func (a *app) statusCommand() *cobra.Command {
+	var check, all bool
+	cmd := &cobra.Command{
+		Use:   "status BROKER [TOPIC] [GROUP]",
+		Short: "show what is stuck and why, and all topics and groups",
+		Long: `status lists the problems, the worst first, each with the commands that show more
+or mend it. The topics and groups follow; with a TOPIC, so do the members' names.
+
+  LAG        records that the group has not settled
+  OLDEST     age of the oldest of them; unknown for a record from publish
+  IN FLIGHT  records that members have now, and the longest time that one has
+  RETRYING   records that have failed, and get another attempt
+  DEAD       dead letters: records that the group has given up
+  ACKED      all acknowledged records so far; FAILED: all failed attempts`,
+		Example: `  eventbroker status orders.db
+  eventbroker status nats://127.0.0.1:4222/shop orders billing
+  eventbroker status orders.db --check --json   for a script`,
+		GroupID:           groupLook,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return a.withTarget(cmd.Context(), args, func(t *target) error {
+				o, err := t.overview()
+				if err != nil {
+					return t.home.explain(err)
+				}
+				a.printStatus(t, o, all)
+				if check && len(o.Problems) > 0 {
+					return exit(exitProblem)
+				}
+				return nil
+			})
+		},
+	}
+	cmd.Flags().BoolVar(&check, "check", false, "exit with 3 if there is a problem")
+	cmd.Flags().BoolVar(&all, "all", false, fmt.Sprintf("print all problems, not only the worst %d", shownProblems))
+	return cmd
+}
+
+// overview returns the overview of the target. That of a group includes the problems of its topic.
+func (t *target) overview() (admin.Overview, error) {
+	if t.topic == "" {
+		return admin.Look(t.Broker)
+	}
+	o, err := admin.Look(t.Broker, t.topic)
+	if err == nil && t.group != "" {
+		o.Problems = slices.DeleteFunc(o.Problems, func(p admin.Problem) bool { return p.Group != "" && p.Group != t.group })
+		o.Topics[0].Groups = slices.DeleteFunc(o.Topics[0].Groups, func(g admin.Group) bool { return g.Name != t.group })
+	}
+	return o, err
+}
+
+func (a *app) printStatus(t *target, o admin.Overview, all bool) {
+	problems := []problem{}
+	for _, p := range o.Problems {
+		problems = append(problems, problem{p, a.suggest(t.home, p)})
+	}
+	if a.json {
+		_ = a.printJSON(map[string]any{"time": o.Time, "problems": problems, "topics": o.Topics}) // execute reports it
+		return
+	}
+	switch {
+	case len(o.Topics) == 0:
+		fmt.Fprintln(a.out, "The broker has no topics.")
+		return
+	case len(problems) == 0:
+		fmt.Fprintln(a.out, "No problems.")
+	default:
+		fmt.Fprintf(a.out, "%s:\n", count(len(problems), "problem"))
+	}
+	for i, p := range problems {
+		if i == shownProblems && !all {
+			fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", number(len(problems)-i))
+			break
+		}
+		a.printProblem(p, o.Time)
+	}
+	a.printTables(o)
+	if t.topic != "" {
+		a.printMembers(o.Topics[0])
+	}
+}
+
+// suggest returns the commands for a problem. The first one changes nothing.
+func (a *app) suggest(h home, p admin.Problem) []suggestion {
+	names := (&target{topic: p.Topic, group: p.Group}).names()
+	line := func(purpose, command string, flags ...string) suggestion {
+		return suggestion{purpose, a.commandLine(command, h, names, flags...)}
+	}
+	switch p.Kind {
+	case admin.Stuck, admin.Failing:
+		return []suggestion{line("see more", "peek", "--pending")}
+	case admin.NoMembers:
+		return []suggestion{line("see more", "peek"), line("delete", "delete")}
+	case admin.DeadLetters:
+		return []suggestion{line("see more", "dead-letters"), line("try again", "redeliver"), line("delete", "discard")}
+	}
+	return []suggestion{line("see more", "peek")}
+}
+
+func (a *app) printProblem(p problem, now time.Time) {
+	where := "topic " + p.Topic
+	if p.Group != "" {
+		where += ", group " + p.Group
+	}
+	fmt.Fprintf(a.out, "\n%s: %s\n", strings.ToUpper(strings.ReplaceAll(string(p.Kind), "_", " ")), where)
+	a.printWrapped(p.Text)
+	if p.Record != nil {
+		a.printField("record", position(p.Record, now))
+		a.printDetails(p.Record, now)
+	}
+	if p.Record == nil || p.Record.Reason == "" {
+		a.printField("reason", p.Reason)
+	}
+	a.printWrapped(p.Advice)
+	for _, s := range p.Commands {
+		a.printField(s.Purpose, s.Command)
+	}
+}
+
+// printWrapped prints sentences with an indent, in lines that fit a terminal.
+func (a *app) printWrapped(text string) {
+	const width = 80
+	line := " "
+	for _, word := range strings.Fields(admin.Printable(text)) {
+		if line != " " && len(line)+len(word) >= width {
+			fmt.Fprintln(a.out, line)
+			line = " "
+		}
+		line += " " + word
+	}
+	fmt.Fprintln(a.out, line)
+}
+
+func (a *app) printTables(o admin.Overview) {
+	topics := []string{"TOPIC\tPARTITIONS\tKEPT\tDELAYED\tSENT"}
+	groups := []string{"TOPIC\tGROUP\tMEMBERS\tLAG\tOLDEST\tIN FLIGHT\tRETRYING\tDEAD\tACKED\tFAILED"}
+	for _, t := range o.Topics {
+		delayed := number(t.Delayed)
+		if t.NextDue != nil {
+			delayed += " (next in " + admin.Age(t.NextDue.Sub(o.Time)) + ")"
+		}
+		topics = append(topics, strings.Join([]string{t.Name, strconv.Itoa(t.Partitions), number(t.Retained), delayed, number(t.Sent)}, "\t"))
+		for _, g := range t.Groups {
+			oldest, inFlight := "-", number(g.InFlight)
+			if g.Oldest != nil {
+				oldest = admin.Age(o.Time.Sub(*g.Oldest))
+			} else if g.Lag > 0 {
+				oldest = "unknown"
+			}
+			if g.Since != nil {
+				inFlight += " (" + admin.Age(o.Time.Sub(*g.Since)) + ")"
+			}
+			groups = append(groups, strings.Join([]string{t.Name, g.Name, number(len(g.Members)), number(g.Lag), oldest, inFlight,
+				number(g.Retrying), number(g.DeadLetters), number(g.Acknowledged), number(g.Failed)}, "\t"))
+		}
+	}
+	for _, rows := range [][]string{topics, groups} {
+		if len(rows) > 1 {
+			table := tabwriter.NewWriter(a.out, 0, 0, 2, ' ', 0)
+			fmt.Fprintf(table, "\n%s\n", strings.Join(rows, "\n"))
+			_ = table.Flush() // execute reports it
+		}
+	}
+}
+
+func (a *app) printMembers(t admin.Topic) {
+	for _, g := range t.Groups {
+		if len(g.Members) > 0 {
+			fmt.Fprintf(a.out, "\nMembers of %s, which is ordered by %s:\n", g.Name, g.Order)
+			a.printWrapped(strings.Join(g.Members, ", "))
+		}
+	}
+}

@@ -1,0 +1,150 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// A target is the open broker of a command, with the topic and the group that the arguments name.
+type target struct {
+	*event.Broker
+	home         home
+	topic, group string // empty if they are not given
+	status       event.TopicStatus
+	groupStatus  event.GroupStatus
+}
+
+// withTarget opens the broker for the arguments BROKER [TOPIC] [GROUP], and calls use if they all exist.
+func (a *app) withTarget(ctx context.Context, args []string, use func(*target) error) error {
+	return a.withBroker(ctx, args[0], func(b *event.Broker, h home) error {
+		t, err := findTarget(b, h, args[1:])
+		if err != nil {
+			return err
+		}
+		return use(t)
+	})
+}
+
+func findTarget(b *event.Broker, h home, names []string) (*target, error) {
+	t := &target{Broker: b, home: h}
+	if len(names) == 0 {
+		return t, nil
+	}
+	topics, err := b.InspectAll()
+	if err != nil {
+		return nil, h.explain(err)
+	}
+	var exists bool
+	t.topic = names[0]
+	if t.status, exists = topics[t.topic]; !exists {
+		return nil, &nameError{h.String(), "topic", t.topic, topicNames(topics)}
+	}
+	if len(names) > 1 {
+		t.group = names[1]
+		groups := groupNames(t.status)
+		i := slices.Index(groups, t.group)
+		if i < 0 {
+			return nil, &nameError{"the topic " + t.topic, "group", t.group, groups}
+		}
+		t.groupStatus = t.status.Groups[i]
+	}
+	return t, nil
+}
+
+// names returns the arguments TOPIC [GROUP].
+func (t *target) names() []string {
+	if t.group == "" {
+		return []string{t.topic}
+	}
+	return []string{t.topic, t.group}
+}
+
+func (t *target) checkPartition(partition int) error {
+	if partition < 0 || partition >= t.status.Partitions {
+		return usagef("%s has no partition %d, only 0 through %d", t.topic, partition, t.status.Partitions-1)
+	}
+	return nil
+}
+
+// describe returns the partitions of the topic, and the group's position in each.
+func (t *target) describe() ([]event.PartitionDescription, []event.GroupPartition, error) {
+	d, err := t.Describe(t.topic)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, g := range d.Groups {
+		if g.Name == t.group {
+			return d.Partitions, g.Partitions, nil
+		}
+	}
+	return nil, nil, fmt.Errorf("the group %s was deleted just now", t.group)
+}
+
+// records returns a partition's records from an offset on: those that the group has not settled, or
+// without a group those that the topic keeps. It reads them in pages of the given size.
+func (t *target) records(ctx context.Context, partition int, offset int64, size int) iter.Seq2[event.ConsumerRecord, error] {
+	return func(yield func(event.ConsumerRecord, error) bool) {
+		for {
+			page, err := t.Peek(t.topic, t.group, partition, offset, size)
+			if err = cmp.Or(err, ctx.Err()); err != nil {
+				yield(event.ConsumerRecord{}, err)
+				return
+			}
+			if len(page) == 0 {
+				return
+			}
+			for _, record := range page {
+				if offset = record.Offset + 1; !yield(record, nil) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func topicNames(topics map[string]event.TopicStatus) []string {
+	return slices.Sorted(maps.Keys(topics))
+}
+
+func groupNames(topic event.TopicStatus) (names []string) {
+	for _, g := range topic.Groups {
+		names = append(names, g.Name)
+	}
+	return names
+}
+
+// A nameError means that a topic or a group does not exist. It lists the names that do.
+type nameError struct {
+	owner, noun, name string
+	existing          []string
+}
+
+func (e *nameError) Unwrap() error { return broker.ErrInvalidArgument }
+
+func (e *nameError) Error() string {
+	text := fmt.Sprintf("%s has no %s %q", e.owner, e.noun, e.name)
+	if len(e.existing) == 0 {
+		return text + "; it has no " + e.noun + "s at all"
+	}
+	names := slices.Clone(e.existing) // the most similar first, because a long list is cut
+	slices.SortStableFunc(names, func(x, y string) int { return sharedPrefix(y, e.name) - sharedPrefix(x, e.name) })
+	if shown := 20; len(names) > shown {
+		names = append(names[:shown], fmt.Sprintf("and %s more", number(len(names)-shown)))
+	}
+	return fmt.Sprintf("%s; its %ss are: %s", text, e.noun, strings.Join(names, ", "))
+}
+
+func sharedPrefix(x, y string) (n int) {
+	for n < min(len(x), len(y)) && strings.EqualFold(x[n:n+1], y[n:n+1]) {
+		n++
+	}
+	return n
+}
