@@ -133,6 +133,32 @@ func TestMachine_AMemberReturnsWithItsRules(t *testing.T) {
 	assert.Equal(t, []int{DeadLettered}, taken.Settled)
 }
 
+// Replicas that have read the log and those that have read a snapshot of the old level must agree.
+func TestMachine_AnOldGroupCountsFromTheFirstNewMember(t *testing.T) {
+	b, m := directWithRecord(t)
+	old := func(c call) {
+		c.Topic, c.Group, c.Member = "t", "g", "old"
+		require.Nil(t, m.Apply(1, time.Now(), tallyLevel-1, (tallyLevel-1).Append(nil, c)).Error)
+	}
+	old(call{Op: "join", Room: 1})
+	old(call{Op: "poll", Count: 1, Room: 1000})
+	old(call{Op: "ack"})
+	acknowledged := func() int64 {
+		status, err := b.Inspect("t")
+		require.NoError(t, err)
+		require.Zero(t, status.Groups[0].Lag)
+		return status.Groups[0].Acknowledged
+	}
+	assert.Zero(t, acknowledged())
+	_, err := b.Join("t", "g", "z")
+	require.NoError(t, err)
+	_, err = b.Publish("t", 0, "y")
+	require.NoError(t, err)
+	old(call{Op: "poll", Count: 1, Room: 1000})
+	old(call{Op: "ack", Offset: 1})
+	assert.EqualValues(t, 1, acknowledged())
+}
+
 // A service logs this error as the reason why it has ended.
 func TestFail_OfARemovedMemberBlamesTheMember(t *testing.T) {
 	onMachine, _ := directWithRecord(t)

@@ -121,6 +121,9 @@ func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
 	err := consume()
 	require.ErrorIs(t, err, broker.ErrDamaged)
 	assert.EqualValues(t, len(handled), must(b.Describe("t")).Groups[0].Partitions[0].Committed, "the last record before the block is acknowledged")
+	assert.Equal(t, 100-len(handled), must(b.Inspect("t")).Groups[0].Lag, "an operator can still look")
+	_, unread := b.Peek("t", "g", 0, 0, 100)
+	require.ErrorIs(t, unread, broker.ErrDamaged)
 	offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(err.Error())[1]
 	must(b.Seek("t", "g", 0, must(strconv.ParseInt(offset, 10, 64))))
 	require.NoError(t, consume())

@@ -1,0 +1,160 @@
+package admin
+
+import (
+	"encoding/json"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+func must[Value any](value Value, err error) Value {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// A shop is a broker whose topic t has one partition.
+type shop struct {
+	*event.Broker
+	t *testing.T
+}
+
+func newShop(t *testing.T, capacity int) shop {
+	b := must(event.New(capacity, event.Options{KafkaLimits: true}))
+	must(b.Create("t", 1))
+	return shop{b, t}
+}
+
+func (s shop) send(payloads ...string) {
+	for _, payload := range payloads {
+		must(s.Send(s.t.Context(), "t", payload, event.SendOptions{Key: payload}))
+	}
+}
+
+// take lets the member m take a record.
+func (s shop) take(group string) event.ConsumerRecord {
+	return must(s.NextAt("t", group, "m", nil, 1, time.Now())).Records[0]
+}
+
+// settle lets the member m take a record, and end the delivery.
+func (s shop) settle(group string, outcome event.Outcome, reason string) {
+	r := s.take(group)
+	must(s.SettleWith("t", group, "m", r.Settle(outcome), reason, time.Now()))
+}
+
+// problems returns each problem's kind, group and text.
+func (s shop) problems() (lines []string) {
+	for _, p := range must(Look(s.Broker)).Problems {
+		lines = append(lines, fmt.Sprintf("%s %s: %s", p.Kind, p.Group, p.Text))
+	}
+	return lines
+}
+
+func inEachOrder(t *testing.T, test func(*testing.T, event.Order)) {
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		t.Run(string(order), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { test(t, order) }) })
+	}
+}
+
+func TestLook_FindsAHungHandler(t *testing.T) {
+	inEachOrder(t, func(t *testing.T, order event.Order) {
+		s := newShop(t, 10)
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: order}))
+		s.send("yacht", "book")
+		s.take("g")
+		time.Sleep(stuckAfter - time.Millisecond)
+		assert.Empty(t, s.problems())
+		time.Sleep(time.Hour)
+		assert.Equal(t, []string{"stuck g: m has had a record for 60 min, and has not settled it."}, s.problems())
+		assert.Equal(t, "yacht", must(Look(s.Broker)).Problems[0].Record.Payload)
+	})
+}
+
+func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
+	inEachOrder(t, func(t *testing.T, order event.Order) {
+		s := newShop(t, 10)
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: order}))
+		s.send("yacht")
+		s.settle("g", event.Fail, "busy")
+		assert.Empty(t, s.problems(), "one failure is normal")
+		s.settle("g", event.Fail, "no credit")
+		assert.Equal(t, []string{"failing g: A record has had 2 failed attempts, and later records of its " + string(order) + " wait for it."}, s.problems())
+		p := must(Look(s.Broker)).Problems[0]
+		assert.Equal(t, []string{"no credit", "yacht"}, []string{p.Reason, p.Record.Payload})
+
+		s.settle("g", event.Reject, "give up")
+		assert.Equal(t, []string{"dead_letters g: The group has 1 dead letter."}, s.problems())
+		p = must(Look(s.Broker)).Problems[0]
+		assert.Equal(t, []string{"give up", "yacht"}, []string{p.Reason, p.Record.Payload})
+	})
+}
+
+func TestLook_FindsALongRest(t *testing.T) {
+	inEachOrder(t, func(t *testing.T, order event.Order) {
+		s := newShop(t, 10)
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: order, Backoff: time.Minute}))
+		s.send("yacht")
+		s.settle("g", event.Fail, "busy")
+		assert.Equal(t, []string{"failing g: A record has had 1 failed attempt, and later records of its " + string(order) + " wait for it."}, s.problems())
+	})
+}
+
+func TestLook_FindsWhoDoesNotRead(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := newShop(t, 2)
+		assert.Empty(t, s.problems())
+		s.send("a")
+		assert.Equal(t, []string{"no_groups : The topic has 1 record, but no group."}, s.problems())
+		must(s.Join("t", "idle", "m"))
+		assert.Empty(t, s.problems())
+		must(s.CreateGroup("t", "unrun"))
+		s.send("b")
+		time.Sleep(behindAfter)
+		assert.Equal(t, []string{
+			"no_members unrun: Nobody runs this group, and it has 2 records waiting.",
+			"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or fail.",
+			"behind idle: The lag is 2 records, and the oldest was sent 5 min ago.",
+		}, s.problems())
+	})
+}
+
+func TestLook_ReadsFewRecordsButHidesNoProblem(t *testing.T) {
+	s := newShop(t, 10)
+	for i := range maxReads + 5 {
+		must(s.JoinWith("t", fmt.Sprint(i), "m", event.Rules{}))
+	}
+	s.send("yacht")
+	for i := range 2 * (maxReads + 5) {
+		s.settle(fmt.Sprint(i/2), event.Fail, "")
+	}
+	problems, records := must(Look(s.Broker)).Problems, 0
+	for _, p := range problems {
+		if assert.Equal(t, Failing, p.Kind); p.Record != nil {
+			records++
+		}
+	}
+	assert.Equal(t, []int{maxReads + 5, maxReads}, []int{len(problems), records})
+}
+
+func TestLook_AsJSON(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := newShop(t, 10)
+		must(s.Create("other", 1))
+		must(s.Join("t", "g", "m"))
+		must(s.Publish("t", 0, "without a time"))
+		assert.JSONEq(t, `{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
+			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null, "groups": [{"name": "g", "order": "partition",
+			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,
+			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null}]}]}`, string(must(json.Marshal(must(Look(s.Broker, "t"))))))
+		_, err := Look(s.Broker, "t", "missing")
+		require.ErrorIs(t, err, broker.ErrInvalidArgument)
+	})
+}
