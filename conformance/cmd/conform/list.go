@@ -9,7 +9,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
 	"text/tabwriter"
 
 	"github.com/eventbroker/eventbroker/cases"
@@ -71,6 +73,17 @@ func caseFiles(folder string) (fs.FS, error) {
 
 // loadCases reads the corpus in a folder, or the built-in one for "".
 func loadCases(folder string) ([]corpus.Case, error) {
+	if folder == "" {
+		all, err := builtInCases()
+		return slices.Clone(all), err
+	}
+	return readCases(folder)
+}
+
+// builtInCases reads them only once, because that takes a second, and tests run many commands.
+var builtInCases = sync.OnceValues(func() ([]corpus.Case, error) { return readCases("") })
+
+func readCases(folder string) ([]corpus.Case, error) {
 	fsys, err := caseFiles(folder)
 	if err != nil {
 		return nil, err
