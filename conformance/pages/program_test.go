@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/pages/cpp"
 )
 
 // A program is a block to run, made whole by the file that its entry names.
@@ -75,18 +77,22 @@ func (p program) check(t *testing.T, c call) {
 	}
 }
 
+// compile returns the path of the program.
+func compile(t *testing.T, p program, compiler, standard string) string {
+	folder, source := libraryFolder(t), filepath.Join(t.TempDir(), "main."+strings.TrimRight(p.name, "0123456789"))
+	require.NoError(t, os.WriteFile(source, []byte(p.text), 0o600))
+	c := command(t, compiler, standard, source, "-o", source+".out", "-Icabi", "-Ibindings/cpp/include",
+		"-L"+folder, "-leventbroker", "-Wl,-rpath,"+folder, "-pthread", "-Wall", "-Wextra", "-Wpedantic", "-Werror")
+	require.NoError(t, c.quietly(), p.where)
+	return source + ".out"
+}
+
 // checkCompiled compiles and runs the programs.
-func checkCompiled(t *testing.T, programs []program, compiler string, flags ...string) {
-	folder := libraryFolder(t)
+func checkCompiled(t *testing.T, programs []program, compiler, standard string) {
 	for _, p := range programs {
 		t.Run(p.name, func(t *testing.T) {
 			t.Parallel()
-			source := filepath.Join(t.TempDir(), "main."+strings.TrimRight(p.name, "0123456789"))
-			require.NoError(t, os.WriteFile(source, []byte(p.text), 0o600))
-			c := command(t, compiler, append(flags, source, "-o", source+".out", "-Icabi", "-Ibindings/cpp/include",
-				"-L"+folder, "-leventbroker", "-Wl,-rpath,"+folder, "-pthread", "-Wall", "-Wextra", "-Wpedantic", "-Werror")...)
-			require.NoError(t, c.quietly(), p.where)
-			p.check(t, command(t, source+".out"))
+			p.check(t, command(t, compile(t, p, compiler, standard)))
 		})
 	}
 }
@@ -97,6 +103,20 @@ func TestPrograms_C(t *testing.T) {
 }
 
 func TestPrograms_Cpp(t *testing.T) {
+	t.Parallel()
+	all := programs(t, "cpp")
+	var places, texts []string
+	for _, p := range all {
+		places, texts = append(places, p.where), append(texts, p.text)
+	}
+	joined := compile(t, program{name: "cpp", text: cpp.Join(places, texts)}, "c++", "-std=c++17")
+	for i, p := range all {
+		p.check(t, command(t, joined, fmt.Sprint(i)))
+	}
+}
+
+// Only this slower test finds a program that lacks an #include.
+func TestPrograms_CppAlone(t *testing.T) {
 	t.Parallel()
 	checkCpp(t, programs(t, "cpp"))
 }
@@ -164,7 +184,7 @@ func checkGo(t *testing.T, all []program) {
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(folder+"/overlay.json", overlay, 0o600))
-	require.NoError(t, command(t, "go", "build", "-overlay", folder+"/overlay.json", "-o", folder+"/",
+	require.NoError(t, command(t, "go", "build", "-ldflags=-s", "-overlay", folder+"/overlay.json", "-o", folder+"/",
 		"./conformance/pages/programs/...").quietly())
 	for _, p := range all {
 		p.check(t, command(t, filepath.Join(folder, p.name)))

@@ -55,7 +55,9 @@ func libraryFolder(t *testing.T) string {
 // kitFolder builds conform and returns its folder.
 func kitFolder(t *testing.T) string {
 	folder := filepath.Join(scratch, "bin") + "/"
-	kit.do(t, func() error { return command(t, "go", "build", "-o", folder, "./conformance/cmd/conform").quietly() })
+	kit.do(t, func() error {
+		return command(t, "go", "build", "-ldflags=-s", "-o", folder, "./conformance/cmd/conform").quietly()
+	})
 	return folder
 }
 

@@ -6,13 +6,14 @@ import (
 	"math"
 	"os"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/pages/cpp"
 )
 
 // overruledOutputs has the programs that print something else today: the released text, and today's.
@@ -152,19 +153,12 @@ func TestPrograms_Cpp(t *testing.T) {
 	})
 }
 
-// joinCpp puts each program into a namespace. Each program must end with its function main.
 func joinCpp(t *testing.T, programs []pageProgram) string {
-	include := regexp.MustCompile(`(?m)^#include .*$`)
-	var includes, bodies, mains strings.Builder
-	for i, p := range programs {
-		text := strings.TrimSpace(p.source(t))
-		fmt.Fprintln(&includes, strings.Join(include.FindAllString(text, -1), "\n"))
-		fmt.Fprintf(&bodies, "namespace program%d {\n#line 1 %q\n%s return 0; } }\n", i, p.where,
-			strings.TrimSuffix(include.ReplaceAllString(text, ""), "}"))
-		fmt.Fprintf(&mains, "program%d::main, ", i)
+	var places, texts []string
+	for _, p := range programs {
+		places, texts = append(places, p.where), append(texts, p.source(t))
 	}
-	return fmt.Sprintf("%s#include <cstdlib>\n%sint (*mains[])() = {%s};\n"+
-		"int main(int, char **arguments) { return mains[std::atoi(arguments[1])](); }\n", &includes, &bodies, &mains)
+	return cpp.Join(places, texts)
 }
 
 // A Go program contains the brokers, so a later version matters only when it is built again.
