@@ -19,8 +19,11 @@ import (
 // ended before another began comes first (EB-15). `conform check` does the same on
 // every surface.
 func TestConcurrentCallsAreLinearizable(t *testing.T) {
-	overlapping := 0
-	for seed := range uint64(400) {
+	overlapping, seeds := 0, uint64(400)
+	if testing.Short() {
+		seeds = 100
+	}
+	for seed := range seeds {
 		script, err := history.Generate("event", seed, 4, 10)
 		require.NoError(t, err)
 		h := runScript(t, script)
