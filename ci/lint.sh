@@ -107,15 +107,17 @@ install_npm_packages() {
 }
 
 javascript_lint() {
-    local files page='^conformance/report/page/[^/]*\.js$'
+    local files page pages=(conformance/report/page broker/admin/web/page)
     install_node
     install_npm_packages oxlint@1.99.0 typescript@7.1.2 @types/node@24.19.3
     files=$(sources -name '*.js' -o -name '*.[cm]js')
     xargs -d '\n' "$npm_folder/node_modules/.bin/oxlint" --deny-warnings <<<"$files"
-    # The scripts of the report page run in a browser, and share one scope. All others run in Node.js.
-    grep "$page" <<<"$files" | javascript_types --lib es2024,dom --module preserve --moduleDetection legacy
-    grep -v "$page" <<<"$files" | javascript_types --lib es2024 --module nodenext \
-        --typeRoots "$npm_folder/node_modules/@types" --types node
+    # The scripts of a page run in a browser, and share one scope. All others run in Node.js.
+    for page in "${pages[@]}"; do
+        grep "^$page/" <<<"$files" | javascript_types --lib es2024,dom --module preserve --moduleDetection legacy
+        files=$(grep -v "^$page/" <<<"$files")
+    done
+    javascript_types --lib es2024 --module nodenext --typeRoots "$npm_folder/node_modules/@types" --types node <<<"$files"
 }
 
 # These old files declare no types, so they are exempt from the errors that follow from that.

@@ -1,0 +1,117 @@
+package web
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+const (
+	pageSize = 25   // records
+	maxText  = 4096 // bytes that are shown of a payload, a key or a header
+)
+
+// A list is one page of records. The parameter "from" selects the page; the first one needs none.
+type list struct {
+	Records []admin.Record `json:"records"`
+	Next    string         `json:"next"` // "from" of the next page; empty on the last page
+}
+
+func newList() list { return list{Records: []admin.Record{}} }
+
+// number parses a parameter that is from 0 through most. An empty one is 0.
+func number(name, text string, most int64) (int64, error) {
+	if text == "" {
+		return 0, nil
+	}
+	n, err := strconv.ParseInt(text, 10, 64)
+	if err != nil || n < 0 || n > most {
+		return 0, invalid("%s must be a number from 0 through %d, not %.40q", name, most, text)
+	}
+	return n, nil
+}
+
+// pending lists the records in flight, and then those that wait for another attempt.
+// "from" is the number of records to skip.
+func (h *Handler) pending(_ context.Context, query url.Values) (any, error) {
+	from, err := number("from", query.Get("from"), event.MaxPage-1)
+	if err != nil {
+		return nil, err
+	}
+	skip := int(from)
+	end := min(skip+pageSize, event.MaxPage)
+	records, err := h.broker.Pending(query.Get("topic"), query.Get("group"), min(end+1, event.MaxPage))
+	page := newList()
+	for _, record := range records[min(skip, len(records)):min(end, len(records))] {
+		page.Records = append(page.Records, admin.NewPending(record, maxText))
+	}
+	if len(records) > end && end < event.MaxPage {
+		page.Next = strconv.Itoa(end)
+	}
+	return page, err
+}
+
+// waiting lists the records that the group has not settled, partition after partition. Without a
+// group it lists the retained records. "from" is PARTITION-OFFSET.
+func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
+	first, rest, _ := strings.Cut(query.Get("from"), "-")
+	partition, err := number("the partition", first, event.MaxPartitions-1)
+	if err != nil {
+		return nil, err
+	}
+	offset, err := number("the offset", rest, math.MaxInt64)
+	if err != nil {
+		return nil, err
+	}
+	topic, err := h.broker.Inspect(query.Get("topic"))
+	if err != nil {
+		return nil, err
+	}
+	page := newList()
+	for int(partition) < topic.Partitions && ctx.Err() == nil {
+		records, err := h.broker.Peek(query.Get("topic"), query.Get("group"), int(partition), offset, pageSize+1-len(page.Records))
+		if err != nil {
+			return nil, err
+		}
+		if len(records) == 0 { // a short answer is not the end, because answers have a limit in bytes
+			partition, offset = partition+1, 0
+		}
+		for _, record := range records {
+			if len(page.Records) == pageSize {
+				page.Next = fmt.Sprintf("%d-%d", partition, record.Offset)
+				return page, nil
+			}
+			page.Records = append(page.Records, admin.NewRecord(record, maxText))
+			offset = record.Offset + 1
+		}
+	}
+	return page, ctx.Err()
+}
+
+// letters lists the dead letters whose reason contains the parameter "reason".
+// "from" is the delivery number after which the page begins.
+func (h *Handler) letters(ctx context.Context, query url.Values) (any, error) {
+	after, err := number("from", query.Get("from"), math.MaxInt64)
+	if err != nil {
+		return nil, err
+	}
+	page := newList()
+	for letter, err := range admin.Letters(ctx, h.broker, query.Get("topic"), query.Get("group"), query.Get("reason"), after) {
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Records) == pageSize {
+			page.Next = strconv.FormatInt(after, 10)
+			break
+		}
+		page.Records = append(page.Records, admin.NewLetter(letter, maxText))
+		after = letter.Record.Delivery
+	}
+	return page, nil
+}

@@ -1,0 +1,102 @@
+package web
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"math"
+	"net/http"
+	"net/url"
+	"slices"
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// maxTickets is the number of counts that can wait for their confirmation.
+const maxTickets = 16
+
+// A ticket holds the dead letters that were counted, so that a confirmation affects no later ones.
+// A highest number would not do: a record that was long in flight becomes a dead letter with a low number.
+type ticket struct {
+	id, topic, group string
+	numbers          []int64
+}
+
+type tickets struct {
+	mutex sync.Mutex // guards open
+	open  []ticket   // the oldest first
+}
+
+func (t *tickets) add(added ticket) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	if len(t.open) == maxTickets {
+		t.open = slices.Delete(t.open, 0, 1)
+	}
+	t.open = append(t.open, added)
+}
+
+// take removes a ticket and returns it.
+func (t *tickets) take(id string) (ticket, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	i := slices.IndexFunc(t.open, func(open ticket) bool { return open.id == id })
+	if i < 0 {
+		return ticket{}, refusal{http.StatusGone, "this count was used or has expired, so nothing was changed; try again"}
+	}
+	taken := t.open[i]
+	t.open = slices.Delete(t.open, i, i+1)
+	return taken, nil
+}
+
+type counted struct {
+	Count  int    `json:"count"`
+	Ticket string `json:"ticket,omitempty"`
+}
+
+// count counts the dead letters whose reason contains the parameter "reason", and returns a ticket for them.
+func (h *Handler) count(ctx context.Context, query url.Values) (any, error) {
+	t := ticket{id: rand.Text(), topic: query.Get("topic"), group: query.Get("group")}
+	var err error
+	if t.numbers, err = admin.Numbers(ctx, h.broker, t.topic, t.group, query.Get("reason")); err != nil {
+		return nil, err
+	}
+	h.tickets.add(t)
+	return counted{len(t.numbers), t.id}, nil
+}
+
+func (h *Handler) redeliver(ctx context.Context, query url.Values) (any, error) {
+	return h.mend(ctx, query, admin.Redeliver)
+}
+
+func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
+	return h.mend(ctx, query, admin.Discard)
+}
+
+// mend applies the change to the dead letters that the query selects, and returns how many it has found.
+func (h *Handler) mend(ctx context.Context, query url.Values, change func(context.Context, *event.Broker, string, string, []int64) (int, error)) (any, error) {
+	t, err := h.selected(query)
+	if err != nil {
+		return nil, err
+	}
+	defer h.looks.forget()
+	n, err := change(ctx, h.broker, t.topic, t.group, t.numbers)
+	if err != nil && n > 0 {
+		err = fmt.Errorf("after %d of %d dead letters: %w", n, len(t.numbers), err)
+	}
+	return counted{Count: n}, err
+}
+
+// selected returns the dead letters of the parameter "ticket", or the one of the parameter "delivery".
+func (h *Handler) selected(query url.Values) (ticket, error) {
+	if query.Has("ticket") {
+		return h.tickets.take(query.Get("ticket"))
+	}
+	if query.Get("delivery") == "" {
+		return ticket{}, invalid("a change needs a ticket or a delivery")
+	}
+	delivery, err := number("delivery", query.Get("delivery"), math.MaxInt64)
+	return ticket{topic: query.Get("topic"), group: query.Get("group"), numbers: []int64{delivery}}, err
+}

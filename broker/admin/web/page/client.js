@@ -1,0 +1,128 @@
+// Asks the program for data. The types are the JSON of package admin.
+
+/**
+ * @typedef {object} BrokerRecord
+ * @property {number} partition
+ * @property {number} offset
+ * @property {string} payload
+ * @property {number} size
+ * @property {string} [key]
+ * @property {{name: string, value: string}[]} [headers]
+ * @property {boolean} [cut]
+ * @property {string} [encoding]
+ * @property {string?} [time]
+ * @property {number} [attempt]
+ * @property {number} [delivery]
+ * @property {string} [member]
+ * @property {string?} [since]
+ * @property {string?} [rests_until]
+ * @property {string} [reason]
+ * @property {string?} [failed_at]
+ */
+
+/**
+ * @typedef {object} Group
+ * @property {string} name
+ * @property {string} order
+ * @property {string[]} members
+ * @property {number} lag
+ * @property {number} in_flight
+ * @property {number} retrying
+ * @property {number} dead_letters
+ * @property {number} acknowledged
+ * @property {number} failed
+ * @property {string?} oldest
+ * @property {string?} since
+ * @property {string} reason
+ * @property {string?} failed_at
+ */
+
+/**
+ * @typedef {object} Topic
+ * @property {string} name
+ * @property {number} partitions
+ * @property {number} capacity
+ * @property {number} full
+ * @property {number} retained
+ * @property {number} sent
+ * @property {number} delayed
+ * @property {string?} next_due
+ * @property {Group[]} groups
+ */
+
+/**
+ * @typedef {object} Problem
+ * @property {string} kind
+ * @property {string} topic
+ * @property {string} [group]
+ * @property {string} text
+ * @property {string} advice
+ * @property {string} [reason]
+ * @property {BrokerRecord?} [record]
+ */
+
+/** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
+/** @typedef {{records: BrokerRecord[], next: string}} List */
+/** @typedef {Record<string, string | undefined>} Query */
+
+// The program gives up after 5 and 30 seconds, and says why. These limits are for a program that is silent.
+const PATIENCE = { GET: 8000, POST: 35_000 };
+const TOKEN_KEY = `eventbroker token ${location.pathname}`;
+
+let token = "";
+
+class RequestError extends Error {
+  /**
+   * @param {number} status 0 if the program has not answered
+   * @param {string} message
+   */
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** @param {Query} query */
+const encode = (query) =>
+  String(new URLSearchParams(Object.entries(query).flatMap(([name, value]) => (value ? [[name, value]] : []))));
+
+// takeToken moves the token from the address to the browser's storage, so that a copied link does not have it.
+function takeToken() {
+  const { token: given, ...rest } = currentRoute();
+  if (given) history.replaceState(null, "", address(rest));
+  try {
+    if (given) localStorage.setItem(TOKEN_KEY, given);
+    token = localStorage.getItem(TOKEN_KEY) ?? "";
+  } catch {
+    token = given ?? token; // the browser forbids storage, so the token lasts until a reload
+  }
+}
+
+/**
+ * request returns the program's answer, or throws a RequestError.
+ * @type {(method: "GET" | "POST", query: Query) => Promise<any>}
+ */
+async function request(method, query) {
+  let response, text;
+  try {
+    response = await fetch(`${location.origin}${location.pathname}?${encode(query)}`, {
+      method,
+      headers: { "Eventbroker-Token": encodeURIComponent(token) },
+      redirect: "error",
+      referrerPolicy: "same-origin", // with no-referrer, some browsers send the Origin "null"
+      signal: AbortSignal.timeout(PATIENCE[method]),
+    });
+    text = await response.text();
+  } catch {
+    throw new RequestError(0, "the program does not answer");
+  }
+  if (response.headers.get("Content-Type") !== "application/json") {
+    // The answer is from the check of the host, or from a proxy.
+    throw response.status === 403 ? new RequestError(403, text.slice(0, 300)) : new RequestError(0, `status ${response.status}`);
+  }
+  if (!response.ok) throw new RequestError(response.status, JSON.parse(text).error);
+  return JSON.parse(text);
+}
+
+/** @param {unknown} error */
+const asRequestError = (error) => (error instanceof RequestError ? error : new RequestError(0, String(error)));

@@ -1,0 +1,146 @@
+// Shows one group, or one topic, with its records.
+
+const MEMBERS = 50; // on one page
+
+/**
+ * tabOf returns the list that the route shows. By default this is the list of the group's worst problem.
+ * @type {(overview: Overview, route: Query) => string}
+ */
+function tabOf({ problems }, { topic, group, tab = "" }) {
+  if (!group) return "waiting";
+  if (["pending", "waiting", "letters", "members"].includes(tab)) return tab;
+  const worst = problems.find((problem) => problem.topic === topic && problem.group === group);
+  return (worst && kindOf(worst).tab) ?? "pending";
+}
+
+/** @param {BrokerRecord} record */
+function pendingRow(record) {
+  const { member, since, attempt = 1 } = record;
+  const status = member ? `${member}${since ? ` · for ${duration(age(since))}` : ""}` : "waits for a retry";
+  return recordRow(record, [attempt > 1 && chip("warning", `attempt ${number(attempt)}`), status], null);
+}
+
+/** @param {BrokerRecord} record */
+const waitingRow = (record) => recordRow(record, record.time ? `${duration(age(record.time))} old` : "age unknown", null);
+
+/** @type {(route: Query, record: BrokerRecord) => HTMLElement} */
+function letterRow({ topic, group }, record) {
+  const reason = record.reason ? html("span", { class: "reason" }, visible(record.reason)) : "no reason";
+  const when = record.failed_at && html("span", { class: "when" }, `${duration(age(record.failed_at))} ago`);
+  return recordRow(record, [reason, when], mendButtons({ topic, group }, record));
+}
+
+/** @type {(topic: Topic, route: Query) => Child} */
+function waitingList(topic, route) {
+  const link = (/** @type {number} */ partition) =>
+    html(
+      "a",
+      { class: "button", href: address({ ...route, pages: "", partition: String(partition) }), "aria-current": Number(route.partition ?? 0) === partition && "true" },
+      String(partition),
+    );
+  const partitions = Array.from({ length: topic.partitions }, (_, partition) => link(partition));
+  const empty = Number(route.partition)
+    ? emptyState(`No records from partition ${route.partition} on`)
+    : route.group
+      ? emptyState("No record is waiting", "The group has settled every record of the topic.")
+      : emptyState("The topic retains no records", "A topic deletes a record when all its groups have acknowledged it.");
+  return [
+    topic.partitions > 1 && html("nav", { class: "partitions", "aria-label": "Partitions" }, html("span", { class: "faint" }, "From partition"), partitions),
+    recordList(route, waitingRow, empty),
+  ];
+}
+
+/** @type {(group: Group, route: Query) => Child} */
+function letterList(group, route) {
+  const { topic, reason } = route;
+  const empty = reason
+    ? emptyState("No dead letter has this reason", "The filter looks for the exact text anywhere in the reason.")
+    : emptyState("No dead letters", "A record arrives here when a worker rejects it, or when its last attempt fails.");
+  const tools = [searchField(route, "reason", "Filter by reason"), mendButtons({ topic, group: group.name, reason })];
+  return [
+    (group.dead_letters > 0 || reason) && html("div", { class: "tools" }, tools),
+    recordList(route, (record) => letterRow(route, record), empty),
+  ];
+}
+
+/** @type {(group: Group, route: Query) => Child} */
+function memberList({ members }, route) {
+  if (members.length === 0) return emptyState("No members", "Start a worker for this group. It appears here when it joins.");
+  const first = Number(route.pages?.split(",").at(-1)) || 0;
+  const rows = members.slice(first, first + MEMBERS).map((name) => html("li", { "data-key": name }, code(name)));
+  return [html("ul", { class: "members" }, rows), pager(route, first + MEMBERS < members.length ? String(first + MEMBERS) : "")];
+}
+
+/** @type {(name: string, value: Child, drawn: {picture: SVGElement, caption: string}) => HTMLElement} */
+const figure = (name, value, { picture, caption }) =>
+  html("figure", {}, html("figcaption", {}, html("span", {}, name), html("span", { class: "faint" }, caption)), html("p", {}, value), picture);
+
+/** @type {(topic: Topic, group: Group) => HTMLElement} */
+function figures(topic, group) {
+  const list = samplesOf(topic, group);
+  const lag = [html("b", {}, number(group.lag)), group.lag > 0 && (group.oldest ? `the oldest is ${oldestOf(group)} old` : "age unknown")];
+  const rate = [
+    html("b", { "data-tone": "good" }, currentRate(list, "acknowledged")),
+    "acknowledged",
+    html("b", { "data-tone": "bad" }, currentRate(list, "failed")),
+    "failed",
+  ];
+  return html("div", { class: "figures" }, figure("Lag", lag, lagChart(list)), figure("Rate", rate, rateChart(list)));
+}
+
+/** @type {(topic: Topic, group: Group, route: Query) => Child} */
+function groupLists(topic, group, route) {
+  const idle = emptyState("No record is in flight", "Records appear here while a worker has them, or while they wait for another attempt.");
+  /** @type {Record<string, [string, string, () => Child]>} */
+  const tabs = {
+    pending: ["In flight", number(group.in_flight) + (group.retrying > 0 ? ` · ${number(group.retrying)} retrying` : ""), () => recordList(route, pendingRow, idle)],
+    waiting: ["Waiting", number(group.lag), () => waitingList(topic, route)],
+    letters: ["Dead letters", number(group.dead_letters), () => letterList(group, route)],
+    members: ["Members", number(group.members.length), () => memberList(group, route)],
+  };
+  const links = Object.entries(tabs).map(([tab, [name, count]]) =>
+    html("a", { href: address({ topic: topic.name, group: group.name, tab }), "aria-current": tab === route.tab && "page" }, name, " ", chip("plain", count)),
+  );
+  return [
+    html("nav", { class: "tabs", "aria-label": "Lists" }, links),
+    html("section", { class: "list", "data-key": route.tab }, tabs[route.tab ?? "pending"][2]()),
+  ];
+}
+
+/** @type {(overview: Overview, route: Query) => Child} */
+function detailPage(overview, route) {
+  const topic = overview.topics.find(({ name }) => name === route.topic);
+  const group = topic?.groups.find(({ name }) => name === route.group);
+  if (!topic || (route.group && !group)) {
+    const missing = topic ? `group “${route.group}”` : `topic “${route.topic}”`;
+    return emptyState(`The ${visible(missing)} does not exist`, "It may have been deleted. ", html("a", { href: "#" }, "Show all topics"));
+  }
+  const problems = overview.problems.filter((problem) => problem.topic === topic.name && (!group || problem.group === group.name));
+  const crumbs = html(
+    "nav",
+    { class: "crumbs", "aria-label": "Breadcrumb" },
+    html("a", { href: "#" }, "All topics"),
+    group && [" / ", html("a", { href: address({ topic: topic.name }) }, topic.name)],
+  );
+  if (!group) {
+    const due = topic.next_due && [" · the next delayed record is due ", moment(topic.next_due)];
+    return [
+      crumbs,
+      html("h1", {}, topic.name),
+      html("p", { class: "totals" }, topicSummary(topic), ` · room for ${number(topic.capacity)} in each partition`, due),
+      problemCards(problems, true),
+      html("p", { class: "groups" }, html("a", { href: address({ search: topic.name }) }, `Show ${plural(topic.groups.length, "group")}`)),
+      html("h2", {}, "Retained records"),
+      html("section", { class: "list" }, waitingList(topic, route)),
+    ];
+  }
+  return [
+    crumbs,
+    html("h1", {}, group.name),
+    html("p", { class: "totals" }, `ordered by ${group.order} · ${number(group.acknowledged)} acknowledged · ${plural(group.failed, "failed attempt")}`),
+    problemCards(problems, false),
+    figures(topic, group),
+    problems.length === 0 && group.failed_at && facts({ "Last failure": moment(group.failed_at), Reason: reasonOf(group.reason) }),
+    groupLists(topic, group, route),
+  ];
+}

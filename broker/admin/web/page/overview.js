@@ -1,0 +1,173 @@
+// Shows the problems, and the topics with their groups.
+
+const FEW_PROBLEMS = 4; // until the reader asks for more
+const ROWS = 50; // groups on one page; a topic without groups counts as one
+
+/** @type {Record<string, {word: string, tone: string, tab?: string}>} maps a kind of problem to its look */
+const KINDS = {
+  stuck: { word: "Stuck", tone: "bad", tab: "pending" },
+  failing: { word: "Failing", tone: "bad", tab: "pending" },
+  no_members: { word: "No worker", tone: "bad", tab: "waiting" },
+  full: { word: "Full", tone: "bad", tab: "waiting" },
+  dead_letters: { word: "Dead letters", tone: "warning", tab: "letters" },
+  no_groups: { word: "No group", tone: "warning" },
+  behind: { word: "Behind", tone: "warning", tab: "waiting" },
+};
+
+/** @param {Problem} problem */
+const kindOf = ({ kind }) => KINDS[kind] ?? { word: kind, tone: "warning" };
+
+/** @type {(problem: Problem, linked: boolean) => HTMLElement} */
+function problemCard(problem, linked) {
+  const { kind, topic, group, text, advice, reason, record } = problem;
+  const { word, tone, tab } = kindOf(problem);
+  const name = group ? `${topic} / ${group}` : topic;
+  const all = record && recordFacts(record, record.reason || reason);
+  const details = all
+    ? facts({
+        Record: [placeOf(record), record.key && [", key ", html("code", {}, visible(record.key))]].flat(),
+        ...all,
+        Key: null,
+        Headers: null,
+        Sent: null,
+      })
+    : reason && facts({ Reason: reasonOf(reason) });
+  const buttons = kind === "dead_letters" && linked && group && mendButtons({ topic, group });
+  return html(
+    "article",
+    { class: "card", "data-tone": tone, "data-key": `${kind} ${name}` },
+    html("h3", {}, chip(tone, word), linked && html("a", { href: address({ topic, group, tab }) }, name)),
+    html("p", { class: "text" }, text),
+    details,
+    html("footer", {}, html("p", { class: "advice" }, advice), buttons),
+  );
+}
+
+/** @type {(problems: Problem[], linked: boolean) => Child} */
+function problemCards(problems, linked) {
+  const shown = problems.slice(0, state.problems);
+  const rest = problems.length - shown.length;
+  const more = () => {
+    state.problems += ROWS;
+    render();
+  };
+  return html(
+    "section",
+    { class: "problems", "aria-label": "Problems" },
+    shown.map((problem) => problemCard(problem, linked)),
+    rest > 0 && button(rest > ROWS ? `Show ${ROWS} of ${number(rest)} more problems` : `Show ${plural(rest, "more problem")}`, more),
+  );
+}
+
+/** @param {Topic} topic */
+const topicSummary = ({ partitions, retained, sent, delayed, full }) =>
+  [
+    plural(partitions, "partition"),
+    full > 0 && `${number(full)} full`,
+    `${number(retained)} retained`,
+    delayed > 0 && `${number(delayed)} delayed`,
+    `${number(sent)} sent`,
+  ]
+    .filter(Boolean)
+    .join(" · ");
+
+/**
+ * oldestOf returns the age of the group's oldest waiting record. A record from publish has no time.
+ * @param {Group} group
+ */
+const oldestOf = ({ oldest, lag }) => (oldest ? duration(age(oldest)) : lag > 0 ? "unknown" : "–");
+
+const COLUMNS = ["Lag", "Rate", "Oldest", "Members", "In flight", "Dead letters"];
+
+/** @type {(topic: Topic, group: Group, problems: Problem[]) => HTMLElement} */
+function groupRow(topic, group, problems) {
+  const list = samplesOf(topic, group);
+  const route = { topic: topic.name, group: group.name };
+  const worst = problems.find((problem) => problem.topic === topic.name && problem.group === group.name);
+  const dead = html("a", { href: address({ ...route, tab: "letters" }), "data-tone": "warning" }, number(group.dead_letters));
+  const cells = [
+    html("div", { class: "trend" }, html("span", {}, number(group.lag)), lagChart(list).picture),
+    html("div", { class: "trend" }, html("span", {}, currentRate(list, "acknowledged")), rateChart(list).picture),
+    oldestOf(group),
+    number(group.members.length),
+    number(group.in_flight),
+    group.dead_letters > 0 ? dead : "0",
+  ];
+  return html(
+    "tr",
+    { class: "group", "data-key": group.name },
+    html("th", { scope: "row" }, html("a", { href: address(route) }, group.name), worst && chip(kindOf(worst).tone, kindOf(worst).word)),
+    cells.map((cell, i) => html("td", { "data-label": COLUMNS[i] }, cell)),
+  );
+}
+
+/**
+ * groupTable shows a page of the groups whose names match the route's search.
+ * @type {(topics: Topic[], problems: Problem[], route: Query) => Child}
+ */
+function groupTable(topics, problems, route) {
+  const words = (route.search ?? "").toLowerCase().split(/[ /]/);
+  const rows = topics
+    .flatMap((topic) => (topic.groups.length > 0 ? topic.groups : [null]).map((group) => ({ topic, group })))
+    .filter(({ topic, group }) => words.every((word) => `${topic.name} ${group?.name ?? ""}`.toLowerCase().includes(word)));
+  if (rows.length === 0) return emptyState("No topic or group matches", "Search for a part of a name.");
+  const first = Number(route.pages?.split(",").at(-1)) || 0;
+  const page = rows.slice(first, first + ROWS);
+  const wide = { colspan: COLUMNS.length + 1 };
+  const body = (/** @type {Topic} */ topic) =>
+    html(
+      "tbody",
+      { "data-key": topic.name },
+      html(
+        "tr",
+        { class: "topic" },
+        html("th", { ...wide, scope: "rowgroup" }, html("a", { href: address({ topic: topic.name }) }, topic.name), html("span", { class: "faint" }, topicSummary(topic))),
+      ),
+      page
+        .filter((row) => row.topic === topic)
+        .map(({ group }) => (group ? groupRow(topic, group, problems) : html("tr", {}, html("td", { ...wide, class: "none faint" }, "No group reads this topic.")))),
+    );
+  const head = html("thead", {}, html("tr", {}, ["Topic and group", ...COLUMNS].map((name) => html("th", { scope: "col" }, name))));
+  return [
+    html("table", {}, head, [...new Set(page.map((row) => row.topic))].map(body)),
+    pager(route, first + ROWS < rows.length ? String(first + ROWS) : ""),
+  ];
+}
+
+/**
+ * searchField edits the part of the route that has this name.
+ * @type {(route: Query, name: string, label: string) => HTMLElement}
+ */
+const searchField = (route, name, label) =>
+  html("input", { type: "search", name, value: route[name] ?? "", placeholder: label, "aria-label": label, maxlength: 256, autocomplete: "off" });
+
+/** @type {(overview: Overview, route: Query) => Child} */
+function overviewPage({ topics, problems }, route) {
+  if (topics.length === 0) {
+    return [
+      html("h1", {}, "No topics yet"),
+      emptyState("This broker is empty", "A topic appears here as soon as a program or ", code("eventbroker create"), " creates it."),
+    ];
+  }
+  const groups = topics.flatMap((topic) => topic.groups);
+  const sum = (/** @type {"lag" | "in_flight" | "dead_letters"} */ field) => groups.reduce((total, group) => total + group[field], 0);
+  const tone = problems.length === 0 ? "good" : problems.some((problem) => kindOf(problem).tone === "bad") ? "bad" : "warning";
+  const totals = [
+    plural(topics.length, "topic"),
+    plural(groups.length, "group"),
+    `${number(sum("lag"))} waiting`,
+    `${number(sum("in_flight"))} in flight`,
+    plural(sum("dead_letters"), "dead letter"),
+  ];
+  return [
+    html("h1", { "data-tone": tone }, problems.length === 0 ? "Nothing is stuck" : plural(problems.length, "problem")),
+    html("p", { class: "totals" }, totals.join(" · ")),
+    problemCards(problems, true),
+    html(
+      "section",
+      { class: "topics" },
+      html("div", { class: "tools" }, html("h2", {}, "Topics and groups"), searchField(route, "search", "Search topics and groups")),
+      groupTable(topics, problems, route),
+    ),
+  ];
+}

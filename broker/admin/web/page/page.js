@@ -1,0 +1,158 @@
+// Keeps the page up to date. The route is in the address, for example #topic=orders&group=billing&tab=letters.
+
+const INTERVAL = 2000; // milliseconds from an answer to the next request
+const SLOW_INTERVAL = 10_000; // for a hidden tab, and for a search through dead letters
+const TYPING_PAUSE = 250;
+
+const state = {
+  /** @type {Overview | null} the last one that has arrived */
+  overview: null,
+  /** @type {RequestError | null} why the last request for the overview has failed */
+  error: null,
+  /** @type {List | RequestError | null} the records of the route; null while they load */
+  list: null,
+  listTime: 0, // when the list has arrived
+  problems: FEW_PROBLEMS, // how many are shown
+  paused: false,
+  turn: 0, // counts refreshes, so that a late answer is dropped
+  timer: 0,
+};
+
+/** @param {Query} route */
+const address = (route) => `#${encode(route)}`;
+
+/** @type {() => Query} */
+const currentRoute = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
+
+/**
+ * listQuery returns the request for the records of the current route, or null if it shows none.
+ * @returns {Query | null}
+ */
+function listQuery() {
+  const { topic, group, tab, reason, pages, partition } = currentRoute();
+  const api = group ? tab : "waiting";
+  if (!topic || !api || api === "members") return null;
+  return { api, topic, group, reason, from: pages?.split(",").at(-1) ?? partition };
+}
+
+/** @param {RequestError} error */
+function trouble({ status, message }) {
+  const old = state.overview ? ` The page shows the state at ${new Date(state.overview.time).toLocaleTimeString("sv")}.` : "";
+  const [heading, text] =
+    status === 0
+      ? ["The program does not answer", `Check that the program that serves this page still runs. The page keeps trying.${old}`]
+      : status === 401
+        ? ["This page needs its token", `Open the whole address that the program has printed. It ends with #token=…, and by default it changes with each start.${old}`]
+        : status >= 500
+          ? ["The broker does not answer", `The program runs, but reports: ${message}. The page keeps trying.${old}`]
+          : ["The program refuses this page", message];
+  return html("div", { class: "card", "data-tone": "bad" }, html("strong", {}, heading), html("p", {}, visible(text)));
+}
+
+function togglePause() {
+  state.paused = !state.paused;
+  state.turn++;
+  render();
+  if (!state.paused) refresh();
+}
+
+function render() {
+  const { overview, error, paused } = state;
+  const route = currentRoute();
+  if (overview && route.group && route.tab !== tabOf(overview, route)) {
+    route.tab = tabOf(overview, route); // stays when the problem goes away
+    history.replaceState(null, "", address(route));
+  }
+  const title = visible(overview?.title ?? "Event broker");
+  const [tone, word] = error ? ["bad", "Not live"] : paused ? ["warning", "Paused"] : overview ? ["good", "Live"] : ["plain", "Connecting"];
+  const count = overview?.problems.length;
+  document.title = `${error ? "(not live) " : count ? `(${count}) ` : ""}${title}`;
+  show(
+    byId("bar"),
+    html("a", { class: "name", href: "#" }, title),
+    overview?.read_only && chip("plain", "read-only"),
+    html("span", { class: "live", "data-tone": tone }, word),
+    overview && button(paused ? "Resume" : "Pause", togglePause),
+  );
+  show(byId("alert"), error && trouble(error));
+  byId("main").classList.toggle("stale", error !== null);
+  const page = overview && (route.topic ? detailPage(overview, route) : overviewPage(overview, route));
+  show(byId("main"), html("div", { "data-key": `${route.topic}/${route.group}` }, page));
+}
+
+/**
+ * load gets the overview, and then the records of the route.
+ * @param {number} turn
+ * @param {boolean} routine whether only time has passed
+ */
+async function load(turn, routine) {
+  const overview = await request("GET", { api: "overview" }).catch(asRequestError);
+  if (turn !== state.turn) return;
+  state.error = overview instanceof RequestError ? overview : null;
+  if (!state.error) {
+    state.overview = overview;
+    remember(overview);
+  }
+  render();
+  const query = listQuery();
+  if (!query || state.error) return;
+  // A search may read every dead letter, so it is repeated less often.
+  if (routine && query.reason && state.list && Date.now() - state.listTime < SLOW_INTERVAL) return;
+  const list = await request("GET", query).catch(asRequestError);
+  if (turn !== state.turn) return;
+  state.list = list;
+  state.listTime = Date.now();
+  render();
+}
+
+// refresh loads the data now, and again after the interval.
+async function refresh(routine = false) {
+  if (routine && state.paused) return;
+  clearTimeout(state.timer);
+  const turn = ++state.turn;
+  try {
+    await load(turn, routine);
+  } finally {
+    if (turn === state.turn) state.timer = setTimeout(() => refresh(true), document.hidden ? SLOW_INTERVAL : INTERVAL);
+  }
+}
+
+/** @param {HashChangeEvent} event */
+function navigate({ oldURL }) {
+  takeToken();
+  const [old, route] = [new URLSearchParams(new URL(oldURL).hash.slice(1)), currentRoute()];
+  const changed = (/** @type {string} */ name) => (old.get(name) ?? "") !== (route[name] ?? "");
+  const otherPage = changed("topic") || changed("group");
+  // While another page of the same list loads, the old one stays, and with it the pager and its focus.
+  if (otherPage || changed("tab")) state.list = null;
+  if (otherPage) state.problems = FEW_PROBLEMS;
+  render();
+  if (otherPage) {
+    byId("main").focus({ preventScroll: true });
+    scrollTo(0, 0);
+  } else if (changed("pages")) {
+    const list = document.querySelector(".list, .topics");
+    if (list && list.getBoundingClientRect().top < 0) list.scrollIntoView();
+  }
+  refresh();
+}
+
+/** @param {Event} event */
+function search({ target }) {
+  if (!(target instanceof HTMLInputElement)) return;
+  history.replaceState(null, "", address({ ...currentRoute(), pages: "", [target.name]: target.value }));
+  render();
+  if (!listQuery()) return;
+  clearTimeout(state.timer);
+  state.turn++;
+  state.timer = setTimeout(refresh, TYPING_PAUSE);
+}
+
+addEventListener("click", ({ target }) => target && actions.get(target)?.());
+addEventListener("input", search);
+addEventListener("hashchange", navigate);
+addEventListener("storage", takeToken); // another tab has got a new token
+document.addEventListener("visibilitychange", () => document.hidden || refresh(true));
+takeToken();
+render();
+refresh();

@@ -1,0 +1,95 @@
+// Shows records, and lists of them.
+
+/** @param {BrokerRecord} record */
+const placeOf = ({ partition, offset }) => `partition ${partition}, offset ${offset}`;
+
+/** @param {BrokerRecord} record */
+function payloadOf({ payload, encoding, cut, size }) {
+  const remarks = [
+    encoding === "base64" && "not UTF-8, shown as base64",
+    cut && `long texts are cut; the payload has ${plural(size, "byte")}`,
+  ].filter(Boolean);
+  return [
+    payload ? html("pre", {}, visible(payload)) : html("span", { class: "faint" }, "empty"),
+    remarks.length > 0 && html("span", { class: "remark faint" }, remarks.join(" · ")),
+  ];
+}
+
+/** @type {(text: string | undefined) => Child} */
+const code = (text) => text && html("code", {}, visible(text));
+
+/** @type {(text: string | undefined) => Child} */
+const reasonOf = (text) => text && html("code", { class: "reason" }, visible(text));
+
+/**
+ * recordFacts returns what is known about a record, for facts.
+ * @param {BrokerRecord} record
+ * @param {string} [reason]
+ */
+const recordFacts = (record, reason = record.reason) => ({
+  Worker: code(record.member),
+  Taken: record.since && moment(record.since),
+  Failed: record.failed_at && moment(record.failed_at),
+  Reason: reasonOf(reason),
+  Attempt: record.attempt ? number(record.attempt) : null,
+  "Next attempt": record.rests_until && (age(record.rests_until) < 0 ? moment(record.rests_until) : "when a worker takes it"),
+  Sent: record.time ? moment(record.time) : "unknown",
+  Key: code(record.key),
+  Headers: code(record.headers?.map(({ name, value }) => `${name}: ${value}`).join("\n")),
+  Payload: payloadOf(record),
+});
+
+/**
+ * recordRow shows a record in one line, which opens.
+ * @param {BrokerRecord} record
+ * @param {Child} status
+ * @param {Child} buttons
+ */
+function recordRow(record, status, buttons) {
+  const gist = visible(record.payload.slice(0, 200));
+  const summary = html(
+    "summary",
+    {},
+    html("span", { class: "place", title: placeOf(record) }, `${record.partition}:${record.offset}`),
+    html("span", { class: "gist" }, record.key && html("b", {}, visible(record.key.slice(0, 100)), " "), gist),
+    html("span", { class: "status" }, status),
+  );
+  // A record can be a dead letter twice, after a seek.
+  const key = `${placeOf(record)} ${record.failed_at ? record.delivery : ""}`;
+  const details = html("details", {}, summary, facts({ Record: placeOf(record), ...recordFacts(record) }));
+  return html("li", { "data-key": key }, details, buttons);
+}
+
+/**
+ * pager returns the links to other pages of a list. The route's "pages" has the start of each page so far.
+ * @type {(route: Query, next: string) => Child}
+ */
+function pager(route, next) {
+  const starts = route.pages?.split(",") ?? [];
+  /** @type {(text: string, enabled: boolean, pages: string[]) => HTMLElement} */
+  const link = (text, enabled, pages) =>
+    html("a", { class: "button", href: address({ ...route, pages: (enabled ? pages : starts).join(",") }), "aria-disabled": !enabled && "true" }, text);
+  return (
+    (starts.length > 0 || next !== "") &&
+    html(
+      "nav",
+      { class: "pager", "aria-label": "Pages" },
+      link("First", starts.length > 0, []),
+      link("Previous", starts.length > 0, starts.slice(0, -1)),
+      html("span", {}, `Page ${starts.length + 1}`),
+      link("Next", next !== "", [...starts, next]),
+    )
+  );
+}
+
+/**
+ * recordList shows the list that was loaded for the route.
+ * @type {(route: Query, row: (record: BrokerRecord) => HTMLElement, empty: HTMLElement) => Child}
+ */
+function recordList(route, row, empty) {
+  const { list } = state;
+  if (!list) return emptyState("Loading…");
+  if (list instanceof RequestError) return emptyState("The list cannot be shown", visible(list.message));
+  const nothing = route.pages ? emptyState("No records are left on this page") : empty;
+  return [list.records.length > 0 ? html("ul", { class: "records" }, list.records.map(row)) : nothing, pager(route, list.next)];
+}
