@@ -62,7 +62,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 
 	// Move and copy.
 
-	// Serve.
+	root.AddCommand(a.webCommand())
 
 	return root
 }

@@ -1,0 +1,114 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin/metrics"
+	"github.com/eventbroker/eventbroker/broker/admin/web"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// tokenVariable is no flag, because other users of the machine can read the arguments of a process.
+const tokenVariable = "EVENTBROKER_WEB_TOKEN"
+
+func (a *app) webCommand() *cobra.Command {
+	var address, metricsAddress string
+	var options web.Options
+	cmd := &cobra.Command{
+		Use:   "web BROKER",
+		Short: "serve a live page that shows what is stuck",
+		Long: `web serves a page with the problems, topics, groups and dead letters, until
+SIGTERM or Ctrl-C. The page has buttons to redeliver and discard dead letters.
+
+Open the address that web prints. Its token gives access to the records, so keep
+it secret. The token is random, unless $` + tokenVariable + ` sets it.
+/metrics and /healthz need no token.
+
+The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS.`,
+		Example: `  eventbroker web orders.db
+  eventbroker web orders.db --read-only
+  eventbroker web orders.db --listen 127.0.0.1:8080 --host ops.example.com
+  eventbroker web orders.db --metrics-listen :9464`,
+		GroupID:           groupLook,
+		Args:              arguments,
+		ValidArgsFunction: a.complete,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			for _, flag := range []string{"listen", "metrics-listen"} {
+				if _, _, err := net.SplitHostPort(cmd.Flag(flag).Value.String()); err != nil && cmd.Flag(flag).Changed {
+					return usagef("--%s must look like HOST:PORT or :PORT", flag)
+				}
+			}
+			return a.withBroker(cmd.Context(), args[0], func(b *event.Broker, h home) error {
+				options.Title, options.Token = h.String(), os.Getenv(tokenVariable)
+				return a.serveWeb(cmd.Context(), b, options, address, metricsAddress)
+			})
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&address, "listen", "127.0.0.1:0", "listen on this `HOST:PORT`; port 0 is any free port")
+	flags.BoolVar(&options.ReadOnly, "read-only", false, "forbid all changes")
+	flags.StringSliceVar(&options.Hosts, "host", nil, "also answer browsers that ask for this `NAME`")
+	flags.StringVar(&metricsAddress, "metrics-listen", "", "serve /metrics and /healthz on this `HOST:PORT` instead")
+	return cmd
+}
+
+// serveWeb serves the page and the metrics until ctx ends or a listener fails.
+func (a *app) serveWeb(ctx context.Context, b *event.Broker, options web.Options, address, metricsAddress string) error {
+	listener, err := net.Listen("tcp", address)
+	if err != nil {
+		return err
+	}
+	defer listener.Close() //nolint:errcheck // serve may have closed it
+	host := browserHost(address, listener)
+	options.Hosts = append(options.Hosts, host)
+	page, err := web.NewHandler(b, options)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	mux, monitor, metricsHost := http.NewServeMux(), metrics.Handler(b.InspectAll, nil), host
+	mux.Handle("/{$}", page)
+	metricsEnd := make(chan error, 1)
+	if metricsAddress == "" {
+		mux.Handle("/metrics", page.Guard(monitor))
+		mux.Handle("/healthz", page.Guard(monitor))
+		metricsEnd <- nil
+	} else {
+		own, err := net.Listen("tcp", metricsAddress)
+		if err != nil {
+			return err
+		}
+		metricsHost = browserHost(metricsAddress, own)
+		go func() {
+			defer cancel()
+			metricsEnd <- a.serve(ctx, own, monitor)
+		}()
+	}
+	if !listener.Addr().(*net.TCPAddr).IP.IsLoopback() {
+		fmt.Fprintln(a.err, "Warning: other machines can reach this page, and it has no TLS. It refuses names that --host does not list.")
+	}
+	link, monitorURL := page.Link("http://"+host+"/"), "http://"+metricsHost
+	a.report(map[string]string{"page": link, "metrics": monitorURL + "/metrics", "health": monitorURL + "/healthz"},
+		"Open %s\nServing %s/metrics and %[2]s/healthz. Ctrl-C stops.", link, monitorURL)
+	err = a.serve(ctx, listener, mux)
+	cancel()
+	return cmp.Or(err, <-metricsEnd)
+}
+
+// browserHost returns HOST:PORT under which a browser on this machine reaches the listener.
+func browserHost(address string, listener net.Listener) string {
+	host, _, _ := net.SplitHostPort(address)
+	_, port, _ := net.SplitHostPort(listener.Addr().String())
+	if host == "" || net.ParseIP(host).IsUnspecified() {
+		host = "localhost"
+	}
+	return net.JoinHostPort(host, port)
+}
