@@ -1,0 +1,285 @@
+"""Tests the page in Chromium: ci/prove 'Command: page*'."""
+
+# ruff: noqa: D103
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
+
+ROOT = Path(__file__).parents[4]
+SCREENSHOTS = ROOT / "build/screenshots"
+PATIENCE = 60_000  # milliseconds, for a busy machine
+OFFLINE = [
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-quic",
+    "--disable-sync",
+    "--no-first-run",
+]
+LEDGER = "&topic=payments&group=ledger"
+
+expect.set_options(timeout=PATIENCE)
+
+
+class Shop:
+    """A process of testdata/shop.go."""
+
+    def __init__(self, program: Path, *flags: str) -> None:
+        """Starts the process, and waits until it serves."""
+        pipe = subprocess.PIPE
+        self.process = subprocess.Popen([program, *flags], stdin=pipe, stdout=pipe, text=True)
+        self.link = self.process.stdout.readline().strip()
+        self.address, self.token = self.link.split("#token=")
+
+    def do(self, *commands: str) -> "Shop":
+        """Returns when the commands are done."""
+        for command in commands:
+            print(command, file=self.process.stdin, flush=True)
+            assert self.process.stdout.readline().strip() == command
+        return self
+
+    def stop(self) -> None:
+        """Ends the process, if it still runs."""
+        if self.process.returncode is None:
+            self.process.communicate()
+
+
+@pytest.fixture(scope="session")
+def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    path = tmp_path_factory.mktemp("shop") / "shop"
+    source = Path(__file__).parent / "testdata/shop.go"
+    subprocess.run(["go", "build", "-o", path, source], cwd=ROOT, check=True)
+    return path
+
+
+@pytest.fixture
+def shop(program: Path, request: pytest.FixtureRequest) -> Iterator[Shop]:
+    shop = Shop(program, *getattr(request, "param", []))
+    yield shop
+    shop.stop()
+
+
+@pytest.fixture(scope="session")
+def browser() -> Iterator[Browser]:
+    with sync_playwright() as playwright:
+        yield playwright.chromium.launch(executable_path=shutil.which("chromium"), args=OFFLINE)
+
+
+@pytest.fixture
+def page(browser: Browser, shop: Shop) -> Iterator[Page]:
+    """A tab. The test fails on an error, another address, or the token in an address."""
+    with browser.new_context(viewport={"width": 1200, "height": 900}) as context:
+        context.set_default_timeout(PATIENCE)
+        page, problems, addresses = context.new_page(), [], []
+        page.on("pageerror", lambda error: problems.append(error.stack))
+        page.on("console", lambda m: m.type == "error" and problems.append(m.text))
+        page.on("request", lambda r: addresses.extend([r.url, r.headers.get("referer")]))
+        yield page
+    assert [text for text in problems if not text.startswith("Failed to load resource")] == []
+    for address in filter(None, addresses):
+        assert address.startswith(shop.address)
+        assert shop.token not in address
+
+
+def click(page: Page, name: str, role: str = "button") -> None:
+    page.get_by_role(role, name=name, exact=True).click()
+
+
+def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
+    page.goto(shop.link)
+    expect(page.locator("h1")).to_have_text("No topics yet")
+    shop.do("traffic")
+    expect(page.locator("h1")).to_have_text("Nothing is stuck")
+    counter = page.get_by_role("row", name="counter")
+    expect(counter.locator("[data-label=Rate] span")).to_have_text(re.compile(r"^[1-9]\d+/s"))
+    expect(counter.locator("[data-label=Rate] polyline")).to_be_attached()
+
+    shop.do("trouble")
+    cards = page.locator("article")
+    expect(cards.locator(".chip")).to_have_text(["Stuck", "Failing", "No worker", "Dead letters"])
+    expect(cards.nth(0)).to_contain_text(re.compile("web-2-4312-9f3a.*12 min ago.*yacht"))
+    expect(cards.nth(1)).to_contain_text("smtp: 550 no such domain")
+    expect(page).to_have_title("(4) orders.db")
+    click(page, "orders / billing", "link")
+    expect(page.locator(".status")).to_have_text(["web-2-4312-9f3a · for 12 min"])
+    click(page, "Members 1", "link")
+    expect(page.locator(".members li")).to_have_text(["web-2-4312-9f3a"])
+    click(page, "Waiting 120", "link")
+    click(page, "3", "link")
+    expect(page.locator(".place").first).to_have_text("3:0")
+    click(page, "orders", "link")
+    expect(page.locator(".place").first).to_have_text("0:0")
+
+
+def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("trouble").link + LEDGER)
+    page.get_by_label("Filter by reason").press_sequentially("declined")
+    expect(page.locator(".status .reason")).to_have_text(["card declined"] * 25)
+    click(page, "Next", "link")
+    expect(page.locator(".records li")).to_have_count(15)
+    click(page, "Discard matching…")
+    expect(page.locator("dialog h2")).to_have_text("Discard 40 dead letters?")
+    page.keyboard.press("Enter")  # on Cancel
+    expect(page.get_by_role("button", name="Discard matching…")).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("button", name="Discard 40")).to_be_visible()
+    shop.do("reject")
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("status")).to_have_text("Discarded 40 dead letters.")
+    expect(page.locator(".gist")).to_have_text(["late"])
+
+    click(page, "Dead letters 21", "link")
+    click(page, "Discard partition 0, offset 2")
+    click(page, "Discard 1")
+    expect(page.get_by_role("status")).to_have_text("Discarded 1 dead letter.")
+    click(page, "Redeliver partition 0, offset 5")
+    expect(page.locator(".place").first).to_have_text("0:8")
+    click(page, "Redeliver all…")
+    click(page, "Redeliver 19")
+    expect(page.locator(".empty b")).to_have_text("No dead letters")
+    expect(page.get_by_role("link", name="Waiting 20")).to_be_visible()
+
+
+def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("trouble").link + LEDGER)
+    row = page.locator(".records li").nth(20)
+    row.locator("summary").press("Enter")
+    row.locator("pre").evaluate("pre => getSelection().selectAllChildren(pre)")
+    look = "[document.activeElement.textContent, String(getSelection()), scrollY]"
+    before = page.evaluate(look)
+    assert all(before)
+    shop.do("reject")
+    expect(page.get_by_role("link", name="Dead letters 61")).to_be_attached()
+    assert page.evaluate(look) == before
+    expect(row.locator("pre")).to_be_visible()
+
+
+def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
+    def reverse(route: Route) -> None:
+        overview = route.fetch().json()
+        overview["problems"].reverse()
+        route.fulfill(json=overview)
+
+    page.goto(shop.do("trouble").link)
+    button = page.get_by_role("button", name="Discard all…")
+    button.focus()
+    page.route("**/*api=overview", reverse)
+    chips = page.locator("article .chip")
+    expect(chips).to_have_text(["Dead letters", "No worker", "Failing", "Stuck"])
+    expect(button).to_be_focused()
+    page.unroute_all(behavior="wait")
+
+
+def test_pause_stops_the_requests(page: Page, shop: Shop) -> None:
+    page.clock.install()
+    page.goto(shop.link)
+    click(page, "Pause")
+    page.evaluate("() => { window.realFetch = fetch; fetch = () => (window.asked = true) }")
+    page.clock.run_for(60_000)
+    assert page.evaluate("() => { fetch = realFetch; return window.asked }") is None
+    shop.do("trouble")
+    click(page, "Resume")
+    expect(page.locator("h1")).to_have_text("4 problems")
+
+
+def test_users_text_stays_text(page: Page, shop: Shop) -> None:
+    text = r"<img src=x onerror=alert(1)></script>\u001b[2J\u202etxet"
+    page.goto(shop.do("hostile").link + "&topic=inbox&group=reader")
+    rows = page.locator(".records li")
+    expect(rows.first.locator("code, pre")).to_contain_text([text, text, f"{text}: {text}", text])
+    expect(rows.first).not_to_contain_text("not UTF-8")
+    expect(rows.nth(1)).to_contain_text("//4=not UTF-8, shown as base64")
+    expect(rows.nth(2)).to_contain_text("100,000 bytes")
+    expect(page.locator("img")).to_have_count(0)
+
+
+@pytest.mark.parametrize("shop", [["-read-only"]], indirect=True)
+def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("trouble").link + LEDGER)
+    expect(page.locator(".records li")).to_have_count(25)
+    expect(page.get_by_role("button")).to_have_text(["Pause"])
+
+
+def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
+    alert = page.get_by_role("alert")
+    page.goto(shop.do("trouble").address)
+    expect(alert).to_contain_text("This page needs its token")
+    page.goto(shop.link + LEDGER)
+    expect(page).to_have_url(shop.address + "#topic=payments&group=ledger&tab=letters")
+    page.reload()
+    expect(page.locator("h1")).to_have_text("ledger")
+    shop.do("delete")
+    expect(page.locator(".empty b")).to_have_text("The topic “payments” does not exist")
+    click(page, "Show all topics", "link")
+
+    page.context.set_offline(True)
+    expect(alert).to_contain_text("The program does not answer")
+    page.context.set_offline(False)
+    expect(alert).to_be_empty()
+    shop.do("close")
+    expect(alert).to_contain_text(re.compile("The broker does not answer.*broker is closed"))
+    page.screenshot(path=SCREENSHOTS / "web-closed.png")
+    shop.stop()
+    expect(alert).to_contain_text("The program does not answer")
+    expect(page.locator("h1")).to_have_text("3 problems")
+
+
+def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("many").link)
+    expect(page.locator("article")).to_have_count(4)
+    page.screenshot(path=SCREENSHOTS / "web-many.png")
+    click(page, "Show 50 of 596 more problems")
+    expect(page.locator("article")).to_have_count(54)
+    groups = page.locator(".group th a")
+    expect(groups).to_have_count(50)
+    click(page, "Next", "link")
+    expect(groups.first).to_have_text("group-050")
+    page.get_by_label("Search topics").press_sequentially("topic-29 group-599")
+    expect(groups).to_have_text(["group-599"])
+
+
+def test_a_million_records_and_100000_dead_letters(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("huge").link + "&topic=big&group=slow&tab=letters")
+    expect(page.locator(".records li")).to_have_count(25)
+    click(page, "Discard all…")
+    click(page, "Discard 100,000")
+    expect(page.locator(".empty b")).to_have_text("No dead letters")
+    click(page, "Waiting 1,000,000", "link")
+    expect(page.locator(".place").first).to_have_text("0:100000")
+
+
+def test_screens(page: Page, shop: Shop) -> None:
+    def shoot(name: str) -> None:
+        for device, width, scheme, paper in [
+            ("phone", 360, "light", "rgb(255, 255, 255)"),
+            ("dark", 1200, "dark", "rgb(13, 17, 23)"),
+            ("desktop", 1200, "light", "rgb(255, 255, 255)"),
+        ]:
+            page.set_viewport_size({"width": width, "height": 900})
+            page.emulate_media(color_scheme=scheme)
+            expect(page.locator("body")).to_have_css("background-color", paper)
+            assert page.evaluate("document.documentElement.scrollWidth") <= width
+            page.screenshot(path=SCREENSHOTS / f"web-{name}-{device}.png", full_page=True)
+
+    page.goto(shop.do("trouble", "traffic").link)
+    line = page.get_by_role("row", name="ranking").locator("polyline").first
+    expect(line).to_have_attribute("points", re.compile(r"(\S+ ){14}"))
+    shoot("overview")
+    if os.environ.get("UPDATE_PICTURES"):
+        page.screenshot(path=ROOT / "broker/docs/pictures/page.png")
+    click(page, "ranking", "link")
+    shoot("group")
+    page.goto(shop.link + LEDGER)
+    page.get_by_label("Filter by reason").fill("bank")
+    expect(page.locator(".records li")).to_have_count(20)
+    page.locator("summary").nth(1).click()
+    shoot("letters")
+    click(page, "Discard matching…")
+    expect(page.locator("dialog")).to_be_visible()
+    shoot("question")

@@ -1,0 +1,144 @@
+// Shop serves the page of a broker in memory, for test_page.py. It prints the link, and then
+// carries out and echoes the commands on standard input, until that ends.
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"math"
+	"net"
+	"net/http"
+	"os"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/admin/web"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// hostile would run a script, hide text or turn it around, if it were not shown as text.
+const hostile = "<img src=x onerror=alert(1)></script>\x1b[2J\u202etxet"
+
+var b = must(event.New(1_000_000, event.Options{KafkaLimits: true, Binary: true, MaxPayload: 1 << 20}))
+
+var commands = map[string]func(){
+	"trouble": trouble,
+	"traffic": traffic,
+	"close":   func() { _ = b.Close() },
+	"reject":  func() { reject("payments", "ledger", 1, "card declined", event.SendOptions{}, "late") },
+	"delete":  func() { must(b.DeleteTopic("payments")) },
+	"hostile": func() {
+		options := event.SendOptions{Key: hostile, Headers: []event.Header{{Name: hostile, Value: hostile}}}
+		reject("inbox", "reader", 1, hostile, options, hostile)
+		reject("inbox", "reader", 1, "binary", event.SendOptions{}, "\xff\xfe")
+		reject("inbox", "reader", 1, "long", event.SendOptions{}, fmt.Sprintf("%0100000d", 0))
+	},
+	"many": func() {
+		for i := range 600 {
+			topic := fmt.Sprintf("topic-%02d", i/20)
+			group(topic, fmt.Sprintf("group-%03d", i), 1)
+			send(topic, "x", event.SendOptions{Time: time.Now().Add(-time.Hour)})
+		}
+	},
+	"huge": func() {
+		reject("big", "slow", 100_000, "timeout", event.SendOptions{}, "x")
+		for range 1_000_000 {
+			send("big", "x", event.SendOptions{})
+		}
+	},
+}
+
+func main() {
+	readOnly := flag.Bool("read-only", false, "")
+	flag.Parse()
+	page := must(web.NewHandler(b, web.Options{Title: "orders.db", ReadOnly: *readOnly}))
+	listener := must(net.Listen("tcp", "127.0.0.1:0"))
+	http.Handle("/ops/broker", page)
+	go func() { panic(http.Serve(listener, nil)) }()
+	fmt.Println(page.Link("http://" + listener.Addr().String() + "/ops/broker"))
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); fmt.Println(lines.Text()) {
+		commands[lines.Text()]()
+	}
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func send(topic, payload string, o event.SendOptions) {
+	must(b.Send(context.Background(), topic, payload, o))
+}
+
+func group(topic, name string, partitions int) {
+	must(b.Create(topic, partitions))
+	must(b.CreateGroup(topic, name))
+}
+
+func join(topic, group, member string) *event.Consumer {
+	consumer := must(must(b.Topic(topic)).Consumer(group, member))
+	must(consumer.Join())
+	return consumer
+}
+
+// settle lets the member take a record at the time, and settle it.
+func settle(topic, group, member string, outcome event.Outcome, reason string, at time.Time) {
+	record := must(join(topic, group, member).NextAt(nil, 1, at)).Records[0]
+	must(b.SettleWith(topic, group, member, record.Settle(outcome), reason, at))
+}
+
+func reject(topic, name string, n int, reason string, o event.SendOptions, payload string) {
+	group(topic, name, 1)
+	for range n {
+		send(topic, payload, o)
+		settle(topic, name, "web-1-977-c41d", event.Reject, reason, time.Now().Add(-40*time.Minute))
+	}
+}
+
+// trouble makes a hung handler, a record that always fails, a group that nobody runs, and dead letters.
+func trouble() {
+	ago := func(minutes time.Duration) time.Time { return time.Now().Add(-minutes * time.Minute) }
+	group("orders", "billing", 4)
+	group("orders", "archive", 4)
+	group("emails", "sender", 1)
+	for i := range 120 {
+		payload := fmt.Sprintf(`{"order": %d, "item": "yacht", "cents": 120000}`, 1041+i)
+		send("orders", payload, event.SendOptions{Key: fmt.Sprint("customer-", 7+i), Time: ago(14)})
+		send("emails", `{"to": "ada@example", "template": "welcome"}`, event.SendOptions{Time: ago(9)})
+	}
+	must(join("orders", "billing", "web-2-4312-9f3a").NextAt(nil, 1, ago(12)))
+	for range 17 {
+		settle("emails", "sender", "mail-1-208-77be", event.Retry, "smtp: 550 no such domain", time.Now())
+	}
+	for i := range 60 {
+		reason := []string{"card declined", "card declined", "bank: connection refused"}[i%3]
+		options := event.SendOptions{Key: fmt.Sprint("customer-", i), Headers: []event.Header{{Name: "source", Value: "checkout"}}, Time: ago(41)}
+		reject("payments", "ledger", 1, reason, options, fmt.Sprintf(`{"payment": %d, "cents": %d}`, 500+i, 990+i*250))
+	}
+}
+
+// traffic sends records in waves, to a fast and a slow group.
+func traffic() {
+	must(b.Create("clicks", 8))
+	for name, pause := range map[string]time.Duration{"counter": 0, "ranking": 12 * time.Millisecond} {
+		must(b.Serve("clicks", name, func(_ context.Context, record *event.HeldRecord) error {
+			time.Sleep(pause)
+			if pause > 0 && record.Offset%9 == 0 && record.Attempt == 1 {
+				return errors.New("cache: timeout")
+			}
+			return nil
+		}, event.ServeOptions{OnError: func(*event.HeldRecord, error) {}}))
+	}
+	go func() {
+		start := time.Now()
+		for range time.Tick(100 * time.Millisecond) {
+			for range int(8 + 6*math.Sin(time.Since(start).Seconds()/3)) {
+				send("clicks", "click", event.SendOptions{})
+			}
+		}
+	}()
+}
