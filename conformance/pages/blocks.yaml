@@ -42,6 +42,11 @@ broker/docs/workers.md:
   - starts: import signal
     stop: attempt 2
 
+broker/docs/page.md:
+  - starts: page, err := web.NewHandler
+    wrap: page.go
+    prints: 200 text/html; charset=utf-8
+
 broker/docs/assign.md:
   - starts: $ go run ./broker/assign/cmd/rangeassign
     run:
