@@ -39,21 +39,7 @@ func TestBrokerAgreesWithTheModelAtTheLimits(t *testing.T) {
 		"due bytes":         {records: 12, bytes: 65_536 - 56, notBefore: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			args := []any{int64(2000), map[string]any{"kafka_limits": true, "max_payload": int64(1 << 16)}}
-			made, err := gocall.Prepare(New, args)()
-			require.NoError(t, err)
-			methods := gocall.Methods("event", made.Interface())
-			m, err := model.New("event", args[:1], args[1].(map[string]any))
-			require.NoError(t, err)
-			both := func(op string, args ...any) {
-				want, err := m.Call(op, args)
-				require.NoError(t, err)
-				got, err := gocall.Call(methods[op], args)
-				require.NoError(t, err)
-				if !wire.Equal(want, got) {
-					t.Fatalf("%s returns %.500s\ninstead of %.500s", op, wire.Format(got), wire.Format(want))
-				}
-			}
+			both := brokerAndModel(t)
 			both("create", "t", int64(1))
 			both("join_with", "t", "g", "m", map[string]any{"order": "key"})
 			for range load.records {
@@ -64,6 +50,60 @@ func TestBrokerAgreesWithTheModelAtTheLimits(t *testing.T) {
 				both("describe", "t")
 				both("details", "t")
 			}
+			both("inspect", "t")
+			both("pending", "t", "g", int64(MaxPage))
+			both("peek", "t", "g", int64(0), int64(1), int64(MaxPage))
 		})
+	}
+}
+
+// A case would carry too many bytes to reach the size at which a list of EX-30 to EX-32 ends.
+func TestBrokerAgreesWithTheModelAtTheEndOfAPage(t *testing.T) {
+	for name, missing := range map[string]int{"four records reach the size": 0, "they lack a byte": 1} {
+		t.Run(name, func(t *testing.T) {
+			both := brokerAndModel(t)
+			both("create", "t", int64(1))
+			both("create_group", "t", "h")
+			both("join_with", "t", "g", "m", map[string]any{"order": "key"})
+			both("send", "t", strings.Repeat("x", 1<<20-96-missing), map[string]any{"time": int64(1), "key": "k", "headers": []any{[]any{"h", "v"}}})
+			for _, bytes := range []int{1<<20 - 32, 1<<20 - 32, 1<<20 - 32, 0, 0} {
+				both("publish", "t", int64(0), strings.Repeat("x", bytes))
+			}
+			settle := func(outcome string, deliveries ...int64) {
+				for _, delivery := range deliveries {
+					both("settle_with", "t", "g", "m", []any{int64(0), delivery, outcome, int64(0)}, "reasons count nothing", int64(1))
+				}
+			}
+			both("next_at", "t", "g", "m", []any{}, int64(3), int64(1))
+			lists := []any{both("peek", "t", "", int64(0), int64(0), int64(9)), both("peek", "t", "g", int64(0), int64(0), int64(9))}
+			both("next_at", "t", "g", "m", []any{}, int64(3), int64(1))
+			settle("retry", 4, 5, 6)
+			lists = append(lists, both("pending", "t", "g", int64(9)))
+			both("next_at", "t", "g", "m", []any{}, int64(3), int64(1))
+			settle("reject", 9, 8, 7, 3, 2, 1)
+			for i, list := range append(lists, both("failures_after", "t", "g", int64(0), int64(9))) {
+				require.Equal(t, 4+missing, len(list.([]any)), "list %d", i) //nolint:testifylint // Len would print the payloads
+			}
+		})
+	}
+}
+
+// brokerAndModel returns a function that makes a call on a new broker and on the model, and returns the common result.
+func brokerAndModel(t *testing.T) func(op string, args ...any) any {
+	options := map[string]any{"kafka_limits": true, "max_payload": int64(1 << 20)}
+	made, err := gocall.Prepare(New, []any{int64(2000), options})()
+	require.NoError(t, err)
+	methods := gocall.Methods("event", made.Interface())
+	m, err := model.New("event", []any{int64(2000)}, options)
+	require.NoError(t, err)
+	return func(op string, args ...any) any {
+		want, err := m.Call(op, args)
+		require.NoError(t, err)
+		got, err := gocall.Call(methods[op], args)
+		require.NoError(t, err)
+		if !wire.Equal(want, got) {
+			t.Fatalf("%s returns %.500s\ninstead of %.500s", op, wire.Format(got), wire.Format(want))
+		}
+		return got
 	}
 }

@@ -122,6 +122,15 @@ var byPartition = []string{
 	"describe result.partitions", "describe result.groups.*.partitions",
 }
 
+// toFill has the features that a case may use to fill the list of an operation. Only a settlement makes a dead
+// letter, and only a group ordered by key has many records in flight.
+var toFill = map[string][]string{
+	"failures":       {surface.Next},
+	"failures_after": {surface.Batch, surface.Next},
+	"pending":        {surface.Batch, surface.Next, surface.JoinWith, surface.Order},
+	"peek":           {surface.Batch},
+}
+
 // ShortLists returns brokers that return only the last items of a list, at most this number.
 // There is a broker for each list and each map in each result.
 func ShortLists(most int) (all []ListFault) {
@@ -140,9 +149,7 @@ func ShortLists(most int) (all []ListFault) {
 				if slices.Contains(at.path, "attributes") {
 					fault.features = append(fault.features, "send")
 				}
-				if op.Feature == surface.Failures { // only a settlement makes a dead letter
-					fault.features = append(fault.features, surface.Next)
-				}
+				fault.features = append(fault.features, toFill[op.Name]...)
 				all = append(all, fault)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/conformance/corpus"
 	"github.com/eventbroker/eventbroker/conformance/history"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 	"github.com/eventbroker/eventbroker/conformance/wire"
 	"github.com/stretchr/testify/require"
 )
@@ -23,6 +24,8 @@ func (r *rig) checkHistory(meanwhile func()) []history.Op {
 	system := []string{"event", "event", "message", "event", "event"}[r.seed%5]
 	script, err := history.Generate(system, r.seed, clients, history.MaxCalls/clients)
 	require.NoError(r.t, err)
+	// Each client has its own connection, so the calls for watching need not be linearizable.
+	script = script.For(slices.DeleteFunc(slices.Clone(surface.Features), func(f string) bool { return slices.Contains(surface.Watching, f) }))
 	for _, call := range slices.Concat(script.Before, slices.Concat(script.Threads...)) {
 		if call.Op == "join_with" { // an outage moves the deadline of a hand-over (CL-06), but the model has no outages
 			delete(call.Args[3].(map[string]any), "hand_over")

@@ -94,10 +94,10 @@ func Write(c *corpus.Case, name string) (string, error) {
 }
 
 // unsupported are features that no program can use.
-var unsupported = append([]string{
+var unsupported = slices.Concat([]string{
 	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Delay, surface.NotBefore, surface.Details,
-	surface.Inspect, surface.Pending, surface.Peek, surface.FailuresAfter, surface.Binary, surface.KafkaLimits, surface.MaxBytes,
-}, surface.UnmodelledFeatures...)
+	surface.Binary, surface.KafkaLimits, surface.MaxBytes,
+}, surface.Watching, surface.UnmodelledFeatures)
 
 // writable returns an error if the case cannot be a program.
 func writable(c *corpus.Case, self surface.Surface) error {

@@ -75,7 +75,7 @@ type connections struct {
 // ownerless lists the operations after which the connection owns no member and no delivery.
 var ownerless = []string{
 	"create", "publish", "publish_many", "create_group", "delete_group", "delete_topic", "seek", "redeliver", "discard",
-	"topics", "groups", "describe", "dead_letters", "failures", "backup",
+	"topics", "groups", "describe", "dead_letters", "failures", "inspect", "pending", "peek", "failures_after", "backup",
 }
 
 // oneVisitIn says how rarely an ownerless call gets a connection of its own.
