@@ -112,6 +112,19 @@ cases:
       - {call: [next_at, t, g, m, [[1, 1, ack, 0]], 0, 40], returns: {settled: [1], records: []}}
       - {call: [inspect, t], returns: {partitions: 3, capacity: 9, full: 0, retained: 2, sent: 3, delayed: 0, next_due: 0, groups: [{name: g, order: partition, members: [m, o], lag: 2, in_flight: 2, retrying: 0, dead_letters: 0, oldest: 0, since: 30, acknowledged: 1, failed: 0, reason: "", failed_at: 0}]}}
 
+  - id: inspect-takes-the-time-0-for-a-time
+    spec: [EX-29]
+    why: it is the earliest time, and not a missing one
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [send, t, a, {time: 0, partition: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {time: 5, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 0, key: "", headers: []}}]}}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: []}}]}}
+      - {call: [inspect, t], returns: {partitions: 2, capacity: 9, full: 0, retained: 2, sent: 2, delayed: 0, next_due: 0, groups: [{name: g, order: partition, members: [m], lag: 2, in_flight: 2, retrying: 0, dead_letters: 0, oldest: 0, since: 0, acknowledged: 0, failed: 0, reason: "", failed_at: 0}]}}
+
   - id: inspect-counts-every-way-to-acknowledge
     spec: [EX-29, EB-13]
     why: a late answer, a release and a seek acknowledge nothing, but a dead letter that is offered again counts

@@ -36,6 +36,18 @@ cases:
       - {call: [pending, t, g, 4], returns: [{record: {topic: t, partition: 3, offset: 0, payload: d, attempt: 1, delivery: 0}, member: o, since: 0, rests_until: 0}, {record: {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 3}, member: o, since: 20, rests_until: 0}, {record: {topic: t, partition: 2, offset: 0, payload: c, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: [[h, v]]}}, member: m, since: 20, rests_until: 0}, {record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, member: m, since: 30, rests_until: 0}]}
       - {call: [pending, t, g, 2], returns: [{record: {topic: t, partition: 3, offset: 0, payload: d, attempt: 1, delivery: 0}, member: o, since: 0, rests_until: 0}, {record: {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 3}, member: o, since: 20, rests_until: 0}]}
 
+  - id: pending-puts-a-missing-time-before-the-time-0
+    spec: [EX-30]
+    why: a delivery of poll comes first, whatever its partition is
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [publish_many, t, [[0, a], [1, b]]], returns: [0, 0]}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 1, offset: 0, payload: b}]}
+      - {call: [pending, t, g, 1], returns: [{record: {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 0}, member: m, since: 0, rests_until: 0}]}
+
   - id: pending-shows-the-highest-attempts-first
     spec: [EX-30, EX-06]
     why: a record that is not in flight has its next attempt and the end of its rest, and ties go by partition
@@ -154,6 +166,26 @@ cases:
       - {call: [pending, t, g, 1], returns: [{record: {topic: t, partition: 0, offset: 4, payload: d, attempt: 1, delivery: 4}, member: o, since: 10, rests_until: 0}, {record: {topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 0, attributes: {time: 5, key: a, headers: []}}, member: "", since: 0, rests_until: 220}]}
       - {call: [leave, t, g, o], returns: true}
       - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 0, attributes: {time: 5, key: a, headers: []}}, member: "", since: 0, rests_until: 220}, {record: {topic: t, partition: 0, offset: 2, payload: b, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 0}, {record: {topic: t, partition: 0, offset: 3, payload: c, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 130}]}
+
+  - id: pending-ties-of-two-dead-letters
+    spec: [EX-30, EX-24]
+    why: of two dead letters with one offset, the first to enter the window comes first
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [create_group, t, h], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 10], returns: {settled: [1], records: []}}
+      - {call: [seek, t, g, 0, 0], returns: true}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 0, 10], returns: {settled: [1], records: []}}
+      - {call: [redeliver, t, g, [1, 2]], returns: 2}
+      - {call: [next_at, t, g, m, [], 2, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 3}, {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 4}]}}
+      - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 3}, member: m, since: 10, rests_until: 0}, {record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 4}, member: m, since: 10, rests_until: 0}]}
+      - {call: [next_at, t, g, m, [[0, 4, retry, 100], [0, 3, retry, 200]], 0, 20], returns: {settled: [1, 1], records: []}}
+      - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 220}, {record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 120}]}
 
   - id: pending-ties-in-windows
     spec: [EX-30, EX-24]

@@ -50,10 +50,11 @@ func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
 	var lag int64
 	var times, since []int64
 	for p := range g.Cursors {
-		described := g.describe(topic, p)
-		lag += described["lag"].(int64)
-		if time := described["since"].(int64); time != 0 {
-			since = append(since, time)
+		lag += g.describe(topic, p)["lag"].(int64)
+		for _, entry := range g.begun(topic, p) {
+			if entry.hasSince() {
+				since = append(since, entry.Since)
+			}
 		}
 		if records := g.unsettled(topic, p); len(records) > 0 && records[0].Attributes != "" {
 			times = append(times, records[0].Time)

@@ -78,7 +78,12 @@ func (e *Event) pending(c eventCall) any {
 			}
 		}
 	}
-	first, others := choosePending(records, c.maxRecords, EventEntry.InFlight, func(r pendingRecord) int64 { return r.Since })
+	first, others := choosePending(records, c.maxRecords, EventEntry.InFlight, func(r pendingRecord) int64 {
+		if !r.hasSince() {
+			return -1
+		}
+		return r.Since
+	})
 	second, _ := choosePending(others, c.maxRecords, EventEntry.hasFailed, func(r pendingRecord) int64 { return -r.Attempts })
 	return page(slices.Concat(first, second), 2*c.maxRecords, func(r pendingRecord) map[string]any {
 		if r.InFlight() {
@@ -87,6 +92,9 @@ func (e *Event) pending(c eventCall) any {
 		return map[string]any{"record": letterValue(c.topic, r.letter(r.partition)), "member": r.Holder, "since": r.Since, "rests_until": r.Rest}
 	})
 }
+
+// hasSince is false for a delivery of poll, and true for one that next_at has begun at the time 0.
+func (e EventEntry) hasSince() bool { return e.Delivery > 0 }
 
 // choosePending chooses up to limit of the records for which is returns true, those of the lowest rank first.
 func choosePending(records []pendingRecord, limit int64, is func(EventEntry) bool, rank func(pendingRecord) int64) (chosen, others []pendingRecord) {
