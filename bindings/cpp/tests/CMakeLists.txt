@@ -41,7 +41,8 @@ if(EVENTBROKER_SANITIZE MATCHES "thread") # the other tests use only one thread
 endif()
 add_executable(cpp_test ${threads} ${others})
 target_link_libraries(cpp_test PRIVATE hidden)
-target_precompile_headers(cpp_test PRIVATE <gtest/gtest.h> <eventbroker/event.hpp> <eventbroker/pubsub.hpp>)
+# Each unit takes seconds to instantiate the same templates. So the files are joined, and their global names must differ.
+set_target_properties(cpp_test PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 10)
 add_executable(memory_test memory_test.cpp)
 add_executable(refused_thread_test refused_thread_test.cpp)
 target_link_libraries(refused_thread_test PRIVATE ${CMAKE_DL_LIBS})

@@ -15,7 +15,7 @@ using eventbroker::PubSub;
 using eventbroker::PubSubOptions;
 
 /// Runs each test with each dispatcher.
-class Handler : public testing::TestWithParam<Dispatcher> {
+class Handlers : public testing::TestWithParam<Dispatcher> {
   protected:
     static PubSub with_topic(std::int64_t max_attempts = 3) {
         PubSubOptions options = with(GetParam());
@@ -29,7 +29,7 @@ class Handler : public testing::TestWithParam<Dispatcher> {
     static std::int64_t drain(PubSub &broker) { return GetParam() == Dispatcher::synchronous ? broker.drain() : 0; }
 };
 
-INSTANTIATE_TEST_SUITE_P(On, Handler, testing::Values(Dispatcher::synchronous, Dispatcher::lanes, Dispatcher::pool),
+INSTANTIATE_TEST_SUITE_P(On, Handlers, testing::Values(Dispatcher::synchronous, Dispatcher::lanes, Dispatcher::pool),
                          name_of);
 
 /// Returns whether the broker is closed.
@@ -71,7 +71,7 @@ std::string error_of(PubSub broker, bool synchronous, Throw throws) {
     return letters.empty() ? "" : letters[0].error;
 }
 
-TEST_P(Handler, ErrorIsInTheDeadLetter) { // PS-03, PS-07
+TEST_P(Handlers, ErrorIsInTheDeadLetter) { // PS-03, PS-07
     const bool synchronous = GetParam() == Dispatcher::synchronous;
     const auto error = [&](auto throws) { return error_of(with_topic(1), synchronous, throws); };
     EXPECT_EQ(error([] { throw std::runtime_error("no such order"); }), "no such order");
@@ -83,7 +83,7 @@ TEST_P(Handler, ErrorIsInTheDeadLetter) { // PS-03, PS-07
     EXPECT_EQ(error([] { throw std::runtime_error(std::string(5000, 'x')); }), std::string(1024, 'x'));
 }
 
-TEST_P(Handler, MayCallTheBroker) { // PS-03
+TEST_P(Handlers, MayCallTheBroker) { // PS-03
     Event done;
     PubSub broker = with_topic();
     broker.subscribe("t", "n", [&](const Message &m) {
@@ -106,7 +106,7 @@ TEST_P(Handler, MayCallTheBroker) { // PS-03
     done.wait();
 }
 
-TEST_P(Handler, MayUnsubscribeItself) { // PS-08
+TEST_P(Handlers, MayUnsubscribeItself) { // PS-08
     Event done;
     PubSub broker = with_topic();
     const auto alive = std::make_shared<int>(7);
@@ -124,7 +124,7 @@ TEST_P(Handler, MayUnsubscribeItself) { // PS-08
     EXPECT_EQ(alive.use_count(), 1) << "the handler still exists";
 }
 
-TEST_P(Handler, IsDestroyedAfterUnsubscribe) {
+TEST_P(Handlers, IsDestroyedAfterUnsubscribe) {
     PubSub broker = with_topic();
     const auto alive = std::make_shared<int>();
     const auto subscribe = [&] { broker.subscribe("t", "n", [kept = alive](const Message &) { return true; }); };
@@ -138,7 +138,7 @@ TEST_P(Handler, IsDestroyedAfterUnsubscribe) {
     EXPECT_EQ(alive.use_count(), 1) << "the handler of a closed broker still exists";
 }
 
-TEST_P(Handler, IsDestroyedAfterDisconnect) { // PS-13
+TEST_P(Handlers, IsDestroyedAfterDisconnect) { // PS-13
     eventbroker::SubscribeOptions leaves;
     leaves.policy = eventbroker::Policy::disconnect;
     PubSub broker(with(GetParam()));
@@ -165,7 +165,7 @@ TEST_P(Handler, IsDestroyedAfterDisconnect) { // PS-13
     broker.close();
 }
 
-TEST_P(Handler, MayCloseTheBroker) { // PS-08
+TEST_P(Handlers, MayCloseTheBroker) { // PS-08
     Seen seen;
     Event published;
     Event closed;
@@ -187,7 +187,7 @@ TEST_P(Handler, MayCloseTheBroker) { // PS-08
     EXPECT_EQ(seen.payloads(), Payloads{"a"});
 }
 
-TEST_P(Handler, MayDestroyTheBroker) {
+TEST_P(Handlers, MayDestroyTheBroker) {
     Seen seen;
     Event published;
     Event gone;
@@ -207,7 +207,7 @@ TEST_P(Handler, MayDestroyTheBroker) {
     EXPECT_EQ(seen.payloads(), Payloads{"a"});
 }
 
-TEST_P(Handler, MayOwnTheBroker) {
+TEST_P(Handlers, MayOwnTheBroker) {
     auto broker = std::make_shared<PubSub>(with_topic());
     const std::uint64_t handle = broker->handle();
     Event called;
@@ -223,7 +223,7 @@ TEST_P(Handler, MayOwnTheBroker) {
     EXPECT_TRUE(eventually([&] { return is_closed(handle); }));
 }
 
-TEST_P(Handler, MovesWithTheBroker) {
+TEST_P(Handlers, MovesWithTheBroker) {
     Seen seen;
     PubSub first = with_topic();
     first.subscribe("t", "n", seen.handler());
@@ -239,7 +239,7 @@ TEST_P(Handler, MovesWithTheBroker) {
     EXPECT_EQ(seen.payloads(), (Payloads{"a", "b"}));
 }
 
-TEST_P(Handler, MayEndItsThread) { // PS-03
+TEST_P(Handlers, MayEndItsThread) { // PS-03
     Seen after;
     PubSub broker = with_topic(1);
     broker.subscribe("t", "n", [&](const Message &m) {
@@ -260,7 +260,7 @@ TEST_P(Handler, MayEndItsThread) { // PS-03
               (std::vector<eventbroker::DeadLetter>{{"t", 0, "exit", 1, "the handler ended its thread"}}));
 }
 
-TEST_P(Handler, MayBeCancelled) { // PS-03
+TEST_P(Handlers, MayBeCancelled) { // PS-03
     Seen after;
     PubSub broker = with_topic(1);
     broker.subscribe("t", "n", [&](const Message &m) {

@@ -224,17 +224,17 @@ struct Watched {
 
 TEST_P(Workers, DeliverEveryMessageOnceInOrder) { // PS-10
     constexpr int subscribers = 8;
-    constexpr int publishers = 4;
-    constexpr int each = 500;
+    constexpr int senders = 4;
+    constexpr int per_sender = 500;
     Watched watched[subscribers];
     PubSub broker = with_topic();
     for (int i = 0; i < subscribers; ++i) {
         broker.subscribe("t", "n" + std::to_string(i), [&watched, i](const Message &m) { return watched[i].call(m); });
     }
     std::vector<std::thread> threads;
-    for (int i = 0; i < publishers; ++i) {
+    for (int i = 0; i < senders; ++i) {
         threads.emplace_back([&] {
-            for (int n = 0; n < each; ++n) {
+            for (int n = 0; n < per_sender; ++n) {
                 broker.publish("t", "x");
                 broker.drain();
             }
@@ -246,7 +246,7 @@ TEST_P(Workers, DeliverEveryMessageOnceInOrder) { // PS-10
     broker.wait_idle(hang_limit);
     broker.close();
     for (const Watched &one : watched) {
-        EXPECT_EQ(one.calls, publishers * each);
+        EXPECT_EQ(one.calls, senders * per_sender);
     }
 }
 
