@@ -31,18 +31,20 @@ json hello(const std::string &surface, const Systems &systems) {
         names.push_back(name);
     }
     const std::int64_t version = eb_abi_version();
-    return {{"protocol", 1},
-            {"surface", surface},
-            {"implementation",
-             "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
-            {"runtime", "C++17, compiler " __VERSION__},
-            {"systems", names},
-            {"features",
-             {"null_strings", "long_integers", "raw_bytes",    "send",     "delete_group",  "batch",        "next",
-              "wait_idle",    "seek",          "delete_topic", "describe", "redeliver",     "status",       "binary",
-              "kafka_limits", "block_timeout", "join_with",    "services", "close_warning", "create_group", "failures",
-              "settle_with",  "max_bytes",     "order",        "delay",    "not_before",    "details",      "batches"}},
-            {"errors", error_names}};
+    return {
+        {"protocol", 1},
+        {"surface", surface},
+        {"implementation",
+         "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
+        {"runtime", "C++17, compiler " __VERSION__},
+        {"systems", names},
+        {"features",
+         {"null_strings", "long_integers", "raw_bytes",      "send",     "delete_group",  "batch",        "next",
+          "wait_idle",    "seek",          "delete_topic",   "describe", "redeliver",     "status",       "binary",
+          "kafka_limits", "block_timeout", "join_with",      "services", "close_warning", "create_group", "failures",
+          "settle_with",  "max_bytes",     "order",          "delay",    "not_before",    "details",      "inspect",
+          "pending",      "peek",          "failures_after", "batches"}},
+        {"errors", error_names}};
 }
 
 json result(const System &system, const json &call, bool concurrently) {
