@@ -374,8 +374,8 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// Returns the totals of the topic and of each group at one instant.
     ///
     /// inspect(), pending(), peek() and failures_after() change nothing and add no group. On a cluster they may miss
-    /// the latest calls of other connections. max_records is from 1 through 1,000. A list also ends with the record
-    /// with which its payloads, keys and headers reach 4 MiB. A group that does not exist has no records.
+    /// the latest calls of other connections. max_records is from 1 through 1,000. A list also ends when its records
+    /// reach 4 MiB. A group that does not exist has no records.
     [[nodiscard]] TopicStatus inspect(Text topic) {
         return detail::with_buffer<std::int64_t>(
             [&](std::int64_t *frame, std::int64_t size) {

@@ -37,7 +37,7 @@ struct ConsumeOptions {
     /// wait then, for example for the end of their back-off, the loop prints their number to std::cerr.
     std::optional<std::chrono::milliseconds> timeout = std::nullopt;
 
-    /// The name of the member, which must be new in the group. By default it is random.
+    /// The name of the member, which must be new in the group. By default it is HOST-PID-RANDOM.
     std::optional<std::string> member = std::nullopt;
 
     /// How long the body may run, up to 24 h. After that, the attempt has failed and the record is revoked. The loop

@@ -31,7 +31,7 @@ struct ServeOptions {
     /// max_backoff.
     std::chrono::milliseconds backoff{100};
 
-    /// The name of the member, which must be new in the group. By default it is random.
+    /// The name of the member, which must be new in the group. By default it is HOST-PID-RANDOM.
     std::optional<std::string> member = std::nullopt;
 
     /// Called after each failed attempt, on a thread of the service: that of the handler, unless the handler has ended

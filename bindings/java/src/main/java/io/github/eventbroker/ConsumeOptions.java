@@ -56,7 +56,7 @@ public final class ConsumeOptions {
         return this;
     }
 
-    /** Sets the name of the member, which must be new in the group. By default it is random. */
+    /** Sets the name of the member, which must be new in the group. By default it is HOST-PID-RANDOM. */
     public ConsumeOptions member(String member) {
         service.member(member);
         return this;

@@ -605,8 +605,7 @@ public final class EventBroker implements AutoCloseable {
      *
      * <p>This method, {@link #pending}, {@link #peek} and {@link #failuresAfter} change nothing and add no group. On a
      * cluster they may miss the latest calls of other connections. {@code maxRecords} is from 1 through 1,000. A list
-     * also ends with the record with which its payloads, keys and headers reach 4 MiB. A group that does not exist has
-     * no records.
+     * also ends when its records reach 4 MiB. A group that does not exist has no records.
      */
     public TopicStatus inspect(String topic) {
         return handle.call(c -> {

@@ -19,6 +19,6 @@ public sealed interface PendingRecord permits Watching.PendingRecord {
     /** Returns when the record in flight was delivered, or null. {@code poll} sets no time. */
     Instant since();
 
-    /** Returns when the last rest ends or has ended, or null if the record is in flight or had no rest. */
+    /** Returns when the rest ends or has ended, or null if the record is in flight or has no rest. */
     Instant restsUntil();
 }

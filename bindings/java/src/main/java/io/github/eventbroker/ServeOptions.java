@@ -80,7 +80,7 @@ public final class ServeOptions {
         return this;
     }
 
-    /** Sets the name of the member, which must be new in the group. By default it is random. */
+    /** Sets the name of the member, which must be new in the group. By default it is HOST-PID-RANDOM. */
     public ServeOptions member(String member) {
         this.member = Check.notNull("member", member);
         return this;
