@@ -11,6 +11,7 @@ import (
 //
 // A method that needs the shelf may panic with a [ShelfError]. The machine is then unusable.
 type FileMachine interface {
+	Mover
 	// Try is [Machine.Apply], but a call without an effect leaves no trace, so it needs no entry.
 	Try(e Entry) (Result, Effect)
 	// Replay carries out a call that has had an effect.

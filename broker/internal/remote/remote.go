@@ -71,6 +71,7 @@ type Session = uint64
 // A Machine is the broker of a replica. Its results depend only on the calls of its methods: it
 // reads no clock, and the order of maps never shows. It is not safe for concurrent use.
 type Machine interface {
+	Mover
 	// Apply carries out a call at the log's time. The call may be malformed. The call and the
 	// result have the level of the client.
 	Apply(from Session, now time.Time, level codec.Level, call []byte) Result
