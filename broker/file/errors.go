@@ -45,6 +45,10 @@ func invalidPath(path, reason string) error {
 	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
 }
 
+func networkError(path, system string) error {
+	return invalidPath(path, "is on a network file system ("+system+"); use a local disk, or a cluster")
+}
+
 func newerError(path, what string, has, known int) error {
 	return finalError{invalidPath(path, fmt.Sprintf("was written by a newer version of the library: it has the %s %d, and this version knows %d", what, has, known))}
 }

@@ -21,9 +21,11 @@ import (
 // errReplaced means that another file is at the path now, so the open must begin again.
 var errReplaced = errors.New("replaced")
 
+var errUnsupported = fmt.Errorf("%w: on %s an event broker cannot be in a file", errors.ErrUnsupported, runtime.GOOS)
+
 func open(path string, o Options, t tuning) (*client, error) {
 	if !isSupported {
-		return nil, fmt.Errorf("%w: on %s an event broker cannot be in a file", errors.ErrUnsupported, runtime.GOOS)
+		return nil, errUnsupported
 	}
 	if err := o.check(); err != nil {
 		return nil, err
@@ -108,7 +110,7 @@ func (c *client) openFile() (created bool, err error) {
 		flags, place = flags|os.O_CREATE, filepath.Dir(c.path)
 	}
 	if name := networkFileSystem(place); name != "" {
-		return false, invalidPath(c.path, "is on a network file system ("+name+"); use a local disk, or a cluster")
+		return false, networkError(c.path, name)
 	}
 	if c.file, err = os.OpenFile(c.path, flags, 0o600); err != nil {
 		return false, openError(c.path, err)
@@ -140,11 +142,11 @@ func (c *client) takeLock(number int64, shared bool, cause string) error {
 // lock of the whole file. The caller holds the gate.
 func (c *client) attach(created bool) (first bool, err error) {
 	for began := time.Now(); ; time.Sleep(retryInterval / 8) { // a process may be closing the file just now
-		if named, err := os.Stat(c.absolute); err != nil || !os.SameFile(named, c.info) {
-			return false, errReplaced
-		}
 		if first, err = lockFile(c.file, false); err != nil {
 			return false, systemError(c.path, err)
+		}
+		if named, err := os.Stat(c.absolute); err != nil || !os.SameFile(named, c.info) { // with the lock, nothing replaces it
+			return false, errReplaced
 		}
 		if first {
 			if err = c.recover(created); err != nil && created {
@@ -244,7 +246,7 @@ func (c *client) create() (a anchor, size int64, err error) {
 	if err != nil {
 		return a, 0, err
 	}
-	if a, size, err = writeNew(c.store, v, &c.tuning); err != nil {
+	if a, size, err = writeNew(c.store, v, &c.tuning, false); err != nil {
 		return a, 0, err
 	}
 	return a, size, syncFolder(c.absolute)

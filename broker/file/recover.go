@@ -9,7 +9,7 @@ import (
 
 // writeNew writes a file with the state of the view, over whatever the store has. It returns the anchor and the
 // size. Until the end, the file counts as empty.
-func writeNew(s *store, v *view, t *tuning) (a anchor, size int64, err error) {
+func writeNew(s *store, v *view, t *tuning, isBackup bool) (a anchor, size int64, err error) {
 	to := &saver{store: s, tuning: t, copyFrom: v.store}
 	err = runSteps(
 		func() error { return s.writeAnchor(0, anchor{}) },
@@ -21,7 +21,7 @@ func writeNew(s *store, v *view, t *tuning) (a anchor, size int64, err error) {
 	if err != nil {
 		return a, 0, err
 	}
-	a.ID, a.End, a.IsBackup = rand.Uint64()|1, a.Base.Start, v.store != s
+	a.ID, a.End, a.IsBackup = rand.Uint64()|1, a.Base.Start, isBackup
 	return a, to.size, s.setAnchor(a)
 }
 

@@ -44,3 +44,12 @@ func copyOwner(path string, like fs.FileInfo) {
 		_ = os.Lchown(path, -1, int(owner.Gid))
 	}
 }
+
+// freeBytes returns how many bytes the folder's file system has left, or -1 if that is unknown.
+func freeBytes(folder string) int64 {
+	var s syscall.Statfs_t
+	if syscall.Statfs(folder, &s) != nil || s.Blocks == 0 {
+		return -1
+	}
+	return int64(s.Bavail) * int64(s.Bsize) //nolint:unconvert // the types depend on the system
+}

@@ -28,3 +28,5 @@ func inodeOf(fs.FileInfo) uint64 { return 0 }
 func copyOwner(string, fs.FileInfo) {}
 
 func networkFileSystem(string) string { return "" }
+
+func freeBytes(string) int64 { return -1 }

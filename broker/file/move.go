@@ -1,0 +1,142 @@
+package file
+
+import (
+	"bytes"
+	"context"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// An Instant is for package transfer. It is the state of a file at one instant, without members.
+type Instant struct {
+	Machine  remote.Mover // its methods read the file
+	Settings remote.Settings
+	Size     int64     // about the bytes of its records in the file
+	Time     time.Time // zero for a backup
+	Clients  int       // that were connected, and had made a change
+
+	view *view
+	info fs.FileInfo // of the file; nil if the state comes from an image
+}
+
+func (v *view) settings() remote.Settings {
+	return remote.Settings{Limit: v.saved.Settings.Capacity, Limits: v.saved.Settings.Limits}
+}
+
+func (v *view) instant(info fs.FileInfo) *Instant {
+	return &Instant{Machine: v.machine, Settings: v.settings(), Size: v.saved.Used.size() + v.machine.Unsaved(), view: v, info: info}
+}
+
+// ReadInstant is for package transfer. It calls use with the current state of a file, which may be in use. The state is
+// valid until use returns. If the machine cannot read a block, use ends there, and ReadInstant returns the error.
+//
+// It only reads an unchanged backup, and so that may be read-only. Otherwise it fails like [Open].
+func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) error) error {
+	if isBackup, err := readBackup(path, read, use); isBackup {
+		return err
+	}
+	o.NoCreate = true
+	c, err := open(path, o, newTuning())
+	if err != nil {
+		return err
+	}
+	defer c.Close(context.Background())
+	if err := c.beginBackup(); err != nil {
+		return err
+	}
+	defer c.users.Done()
+	now := time.Now()
+	return c.holdInstant(&store{&meteredDevice{device: c.store.device, read: read}, path}, func(v *view, sessions int) error {
+		i := v.instant(c.info)
+		i.Time, i.Clients = now, sessions
+		return use(i)
+	})
+}
+
+// readBackup takes no lock. If a connection changes the backup meanwhile, the checksums of the blocks show that.
+func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBackup bool, err error) {
+	if exists, _ := checkPath(path); !exists {
+		return false, nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return false, nil
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	s := &store{dataFile{file}, path}
+	anchors, err := s.readAnchors()
+	if err != nil {
+		return true, err
+	}
+	info, err := file.Stat()
+	mark, _ := s.read(make([]byte, 4), anchors[0].Base.offset(anchors[0].End)) // short if the file is cut off, which scan reports
+	if err != nil || !anchors[0].IsBackup || !bytes.HasPrefix(zeros[:], mark) {
+		return false, nil
+	}
+	s.device = &meteredDevice{device: s.device, read: read}
+	return true, readClosed(s, anchors[0], info.Size(), func(v *view) error { return use(v.instant(info)) })
+}
+
+// NewInstant is for package transfer. It returns the state of an image, and fails like [remote.Mover.Import]. size
+// becomes its Size.
+func NewInstant(s remote.Settings, image any, size int64) (*Instant, error) {
+	v, err := newView(&cache{store: &store{}}, base{Start: 1}, checkpoint{Settings: settings{s.Limit, s.Limits}}, codec.Latest)
+	if err != nil {
+		return nil, err
+	}
+	return &Instant{Machine: v.machine, Settings: s, Size: size, view: v}, v.machine.Import(image)
+}
+
+// CheckTarget is for package transfer. It returns the error that [Instant.Write] would return because of the file
+// that is at the path now.
+func CheckTarget(path string, s remote.Settings, isBackup bool) error {
+	if !isSupported {
+		return errUnsupported
+	}
+	if name := networkFileSystem(filepath.Dir(path)); name != "" && !isBackup {
+		return networkError(path, name)
+	}
+	_, err := (&target{path: path, isBackup: isBackup, wanted: s}).check()
+	return err
+}
+
+// Write writes a new file with these settings, for which Machine.Fit must have succeeded. A backup may replace an
+// earlier backup. Any other file may replace a broker that has no topics and the same settings. Write fails with
+// [broker.ErrInUse] if the file at the path is open, and with [broker.ErrDiskFull] before it writes if the disk is too small.
+func (i *Instant) Write(path string, s remote.Settings, isBackup bool, written remote.Meter) error {
+	t := newTuning()
+	t.wrap = func(d device) device { return &meteredDevice{device: d, written: written} }
+	to := target{path: path, tuning: &t, like: i.info, isBackup: isBackup, wanted: s, size: i.Size}
+	i.view.saved.Settings = settings{s.Limit, s.Limits}
+	return to.write(func(to *store) error { _, _, err := writeNew(to, i.view, &t, isBackup); return err })
+}
+
+// A meteredDevice tells a meter how much it reads, or how much it grows.
+type meteredDevice struct {
+	device
+	read, written remote.Meter // only one is set
+	size          int64
+}
+
+func (d *meteredDevice) ReadAt(p []byte, offset int64) (int, error) {
+	if d.read != nil {
+		if err := d.read(int64(len(p))); err != nil {
+			return 0, err
+		}
+	}
+	return d.device.ReadAt(p, offset)
+}
+
+func (d *meteredDevice) WriteAt(p []byte, offset int64) (int, error) {
+	before := d.size
+	d.size = max(d.size, offset+int64(len(p)))
+	if err := d.written(d.size - before); err != nil {
+		return 0, err
+	}
+	return d.device.WriteAt(p, offset)
+}

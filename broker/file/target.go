@@ -1,0 +1,133 @@
+package file
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// maxName leaves room for a suffix in the name of a file.
+const maxName = 200
+
+// A target is where a backup or a moved broker goes. The new file gets its name only when it is complete.
+type target struct {
+	path   string
+	tuning *tuning
+	like   fs.FileInfo // has the owner and the mode for the new file; may be nil
+
+	isBackup bool            // it may replace an earlier backup; otherwise it may replace a broker without topics
+	wanted   remote.Settings // that such a broker must have
+	size     int64           // that the disk must have free
+}
+
+// write calls fill with the store of a new file, and then puts the file at the path.
+func (t *target) write(fill func(*store) error) error {
+	resolved, err := t.check()
+	if err != nil {
+		return err
+	}
+	folder, name := filepath.Dir(resolved), filepath.Base(resolved)
+	if free := freeBytes(folder); 0 <= free && free < t.size {
+		return fmt.Errorf("%w: %q needs about %d bytes, but only %d are free", broker.ErrDiskFull, t.path, t.size, free)
+	}
+	file, err := os.CreateTemp(folder, strings.ToValidUTF8(name[:min(len(name), maxName)], "")+".making-*")
+	if err != nil {
+		return openError(t.path, err)
+	}
+	if t.like != nil {
+		if copyAccess(file, t.like); !t.isBackup { // the source may be a read-only backup
+			_ = file.Chmod(t.like.Mode().Perm() | 0o600)
+		}
+	}
+	to := newStore(file, t.path, t.tuning)
+	err = cmp.Or(runSteps(func() error { return fill(to) }, to.sync), systemError(t.path, file.Close()))
+	if err == nil && os.Link(file.Name(), resolved) != nil { // unlike a rename, a link replaces no file that has appeared meanwhile
+		err = t.replace(file.Name())
+	}
+	_ = os.Remove(file.Name())
+	if err != nil {
+		return err
+	}
+	return syncFolder(resolved)
+}
+
+// check returns an error unless the path is free, or may be replaced. It returns the path without links.
+func (t *target) check() (string, error) {
+	if exists, err := checkPath(t.path); err != nil || !exists {
+		return t.path, err
+	}
+	return t.withOld(0, func(string) error { return nil })
+}
+
+// replace renames a file to the path. It creates the path to lock it, because some file systems have no links.
+func (t *target) replace(made string) error {
+	_, err := t.withOld(os.O_CREATE, func(resolved string) error { return openError(t.path, os.Rename(made, resolved)) })
+	return err
+}
+
+// withOld locks the file at the path, and calls do if that file may be replaced. It returns the path without links.
+func (t *target) withOld(flags int, do func(resolved string) error) (resolved string, err error) {
+	old, err := os.OpenFile(t.path, os.O_RDWR|flags, 0o600)
+	if err != nil {
+		return "", openError(t.path, err)
+	}
+	OnLock(old.Fd(), true)
+	defer closeLocked(old)
+	got, err := lockFile(old, false)
+	if err != nil {
+		return "", systemError(t.path, err)
+	}
+	info, err := old.Stat()
+	if err == nil {
+		resolved, err = realPath(t.path)
+	}
+	if err != nil {
+		return "", openError(t.path, err)
+	}
+	if named, err := os.Stat(resolved); !got || err != nil || !os.SameFile(named, info) {
+		return "", fmt.Errorf("%w: %q is open, so a backup cannot replace it", broker.ErrInUse, t.path)
+	}
+	if err := t.checkOld(&store{dataFile{old}, t.path}, info.Size()); err != nil {
+		return "", err
+	}
+	return resolved, do(resolved)
+}
+
+func (t *target) checkOld(old *store, size int64) error {
+	anchors, err := old.readAnchors()
+	switch {
+	case errors.Is(err, broker.ErrDamaged):
+		return invalidPath(t.path, "is not the file of an event broker, or it is damaged; it is never overwritten")
+	case err != nil || anchors[0].ID == 0:
+		return err
+	case !t.isBackup:
+		return readClosed(old, anchors[0], size, func(v *view) error {
+			return (&remote.Occupant{Settings: v.settings(), HasTopics: v.machine.HasTopics()}).Admit("event", t.wanted)
+		})
+	case !anchors[0].IsBackup || !old.endsAt(anchors[0]):
+		return invalidPath(t.path, "has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
+	}
+	return nil
+}
+
+// readClosed calls use with the state of a file that no connection writes to. It changes nothing.
+func readClosed(s *store, a anchor, size int64, use func(*view) error) error {
+	return (&client{path: s.path}).catching(func() error {
+		found, err := scan(s, a, size)
+		if err != nil {
+			return err
+		}
+		v, err := viewAt(s, found.base, found.at)
+		if err != nil {
+			return err
+		}
+		return use(v)
+	})
+}
