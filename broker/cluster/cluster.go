@@ -23,6 +23,7 @@ package cluster
 //	settings.go  creates a broker, or compares its arguments with a client's
 //	state.go     applies entries: sessions, leases, brokers
 //	snapshot.go  saves and loads the state
+//	move.go      exports the brokers, and imports them through the log
 //
 // A call happens exactly once because a client has one request under way, the state applies only
 // the next number of a session, and it keeps the results of the last number. A session that has

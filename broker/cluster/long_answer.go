@@ -60,6 +60,10 @@ func (r *Replica) handleLook(p pending) {
 }
 
 func (r *Replica) startLook(p pending, l look) {
+	if l.Occupants {
+		p.answer(&answer{Data: p.level.Append(nil, r.state.occupants())})
+		return
+	}
 	if l.System == "" {
 		r.startAnswer(p, l.ID, streamWeight, func() func(io.Writer) error { return r.state.snapshot().write })
 		return

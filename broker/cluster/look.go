@@ -23,10 +23,11 @@ var (
 // A look reads the state of one replica, without an entry. The replica answers only if it is healthy,
 // and has applied all calls for which the client has got an answer.
 type look struct {
-	ID       uint64 // random; the same in all requests of one look
-	Position uint64 // that the replica must have reached
-	System   string // whose machine gets Call; empty for a snapshot of the whole state
-	Call     []byte // for [remote.Machine.Look]
+	ID        uint64 // random; the same in all requests of one look
+	Position  uint64 // that the replica must have reached
+	System    string // whose machine gets Call; empty for a snapshot of the whole state
+	Call      []byte // for [remote.Machine.Look]
+	Occupants bool   // asks only which brokers exist
 
 	Source uint64 // from the first part of a long answer
 	Skip   int64  // bytes of the answer that the client already has

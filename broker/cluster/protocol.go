@@ -55,13 +55,14 @@ const (
 type kind int
 
 const (
-	openRequest  kind = iota // Data is a hello
-	partRequest              // Data is continued by the next request
-	callsRequest             // Data ends a list of calls; an empty list only renews the lease
-	closeRequest             // ends the session
-	resetRequest             // ends all sessions and deletes the brokers
-	watchRequest             // Data is a condition; gets no entry
-	lookRequest              // Data is a look; gets no entry
+	openRequest   kind = iota // Data is a hello
+	partRequest               // Data is continued by the next request
+	callsRequest              // Data ends a list of calls; an empty list only renews the lease
+	closeRequest              // ends the session
+	resetRequest              // ends all sessions and deletes the brokers
+	watchRequest              // Data is a condition; gets no entry
+	lookRequest               // Data is a look; gets no entry
+	importRequest             // Data ends an archive; the results are one remote.Result
 )
 
 type request struct {

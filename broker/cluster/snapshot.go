@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
@@ -55,7 +56,7 @@ func (s snapshot) write(w io.Writer) error {
 // readState reads a snapshot. It fails with the reader's error, [ErrFormat] or
 // [broker.ErrDamaged].
 func readState(latest codec.Level, from io.Reader) (*state, error) {
-	sum, watched := crc32.NewIEEE(), &source{Reader: from}
+	sum, watched := crc32.NewIEEE(), &archive.Source{Reader: from}
 	r, s := bufio.NewReader(io.TeeReader(watched, sum)), newState()
 	if found, err := r.ReadByte(); err == nil {
 		s.level = codec.Level(found)
@@ -65,8 +66,8 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 	}
 	images, err := s.readParts(r)
 	rest, _ := io.Copy(io.Discard, r)
-	if watched.err != nil {
-		return nil, watched.err
+	if watched.Err != nil {
+		return nil, watched.Err
 	}
 	if err != nil || rest != crc32.Size || sum.Sum32() != residue {
 		return nil, fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
@@ -93,23 +94,6 @@ func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
 		}
 	}
 	return images, nil
-}
-
-// A source keeps the first error of a reader, to tell a broken connection from a broken snapshot.
-type source struct {
-	io.Reader
-	err error
-}
-
-func (s *source) Read(p []byte) (int, error) {
-	if s.err != nil {
-		return 0, s.err
-	}
-	n, err := s.Reader.Read(p)
-	if err != io.EOF {
-		s.err = err
-	}
-	return n, err
 }
 
 // A byteCount counts the bytes that are written to it.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -166,6 +167,10 @@ func (s *state) advance(c *session, level codec.Level, r *request) {
 		c.Parts = append(c.Parts, r.Data...)
 	case callsRequest:
 		c.Results, c.Parts = s.call(c, level, append(c.Parts, r.Data...)), nil
+	case importRequest:
+		if level >= archive.FirstLevel {
+			c.Results, c.Parts = level.Append(nil, remote.NewResult(level, true, s.importArchive(level, append(c.Parts, r.Data...)))), nil
+		}
 	case closeRequest:
 		s.setPresence(r.Client, remote.Gone)
 	case resetRequest:
@@ -196,7 +201,8 @@ func (s *state) call(c *session, level codec.Level, data []byte) []byte {
 func (s *state) checkLeases() {
 	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
 		c := s.Sessions[client]
-		if overdue := s.Clock - c.Renewed - c.Lease; overdue > retention {
+		isImport := c.System == "" && len(c.Parts) > 0 && s.level >= archive.FirstLevel // its parts may be as large as a broker
+		if overdue := s.Clock - c.Renewed - c.Lease; overdue > retention || overdue > 0 && isImport {
 			s.forget(c.ID)
 			s.setPresence(client, remote.Gone)
 		} else if overdue > 0 && !c.Absent {

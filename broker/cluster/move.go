@@ -1,0 +1,193 @@
+package cluster
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const (
+	// moveLease is how long the replicas keep the parts of an import whose client is silent.
+	moveLease = time.Minute
+	// importRate is the bytes per second at which even a slow replica applies an import.
+	importRate = 4 << 20
+)
+
+// A Move is for package transfer. It is a session that has no broker, and so creates none. It is not safe for concurrent use.
+type Move struct {
+	courier *courier
+	timeout time.Duration // for each request
+}
+
+// WithMove is for package transfer. It calls use with a new session, and then closes the transport.
+func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(*Move) error) error {
+	defer t.Close()
+	if timeout == 0 {
+		timeout = defaultTimeout
+	}
+	if err := checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour); err != nil {
+		return err
+	}
+	c := &courier{transport: t, level: clientLevel, hello: hello{Lease: moveLease}}
+	opening, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	if err := c.open(opening); err != nil {
+		return err
+	}
+	defer func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), remote.Grace)
+		defer cancel()
+		_ = c.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+	}()
+	return use(&Move{c, timeout})
+}
+
+// Occupants returns the brokers of the cluster, by name.
+func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.Occupant, err error) {
+	var data bytes.Buffer
+	if err := m.courier.look(ctx, look{Occupants: true}, m.timeout, &data); err != nil {
+		return nil, err
+	}
+	return found, m.courier.level.Decode(data.Bytes(), &found)
+}
+
+func (s *state) occupants() map[string]*remote.Occupant {
+	found := map[string]*remote.Occupant{}
+	for name, m := range s.machines {
+		found[name] = &remote.Occupant{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
+	}
+	return found
+}
+
+// Export returns the brokers at one instant, and the number of clients that they had. It starts again if
+// the replica is lost.
+func (m *Move) Export(ctx context.Context, read remote.Meter) (a *archive.Archive, clients int, err error) {
+	s, err := m.fetchState(ctx, read)
+	for errors.Is(err, errAnswerLost) {
+		s, err = m.fetchState(ctx, read)
+	}
+	if err != nil {
+		return nil, 0, err
+	}
+	a = &archive.Archive{Head: archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}}, Images: map[string]any{}}
+	for name, machine := range s.machines {
+		a.Settings[name], a.Images[name] = remote.Settings(s.Settings[name]), machine.Export()
+	}
+	for _, c := range s.Sessions {
+		if c.System != "" && !c.Absent {
+			clients++
+		}
+	}
+	return a, clients, nil
+}
+
+func (m *Move) fetchState(ctx context.Context, read remote.Meter) (*state, error) {
+	from, to := io.Pipe()
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		to.CloseWithError(m.courier.look(ctx, look{}, m.timeout, read.Writer(to)))
+	}()
+	s, err := readState(codec.Latest, from)
+	_ = from.Close()
+	<-ended
+	return s, err
+}
+
+// Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if
+// [remote.Occupant.Admit] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have happened.
+func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Meter) error {
+	to := &partSender{Move: m, ctx: ctx}
+	parts := bufio.NewWriterSize(written.Writer(to), maxPart)
+	if err := a.Write(parts, m.courier.level); err != nil {
+		return err
+	} else if err := parts.Flush(); err != nil {
+		return err
+	} else if err := ctx.Err(); err != nil {
+		return err
+	}
+	// The end of ctx would only hide the outcome now.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), m.timeout+time.Duration(to.sent/importRate)*time.Second)
+	defer cancel()
+	answered, err := m.courier.repeat(ctx, m.courier.next(importRequest, nil), false)
+	var result remote.Result
+	if err == nil {
+		m.courier.countAnswer()
+		err = m.courier.level.Decode(answered.Data, &result)
+	}
+	switch {
+	case err != nil:
+		return fmt.Errorf("%w: the cluster has not confirmed the last part, so it has either everything or nothing (%s)", broker.ErrUnknownOutcome, err.Error())
+	case result.Error != nil:
+		return result.Error
+	}
+	return nil
+}
+
+// A partSender sends what it gets as parts.
+type partSender struct {
+	*Move
+	ctx  context.Context
+	sent int64
+}
+
+func (p *partSender) Write(data []byte) (n int, err error) {
+	for n < len(data) {
+		part := data[n:min(n+maxPart, len(data))]
+		if err := p.send(part); err != nil {
+			return n, err
+		}
+		n, p.sent = n+len(part), p.sent+int64(len(part))
+	}
+	return n, nil
+}
+
+func (p *partSender) send(part []byte) error {
+	ctx, cancel := context.WithTimeout(p.ctx, p.timeout)
+	defer cancel()
+	c := p.courier
+	switch _, err := c.repeat(ctx, c.next(partRequest, part), false); {
+	case err == nil:
+		c.countAnswer()
+		return nil
+	case ctx.Err() != nil:
+		return withCancel(ctx, c.timeoutError())
+	default: // only the text, because without the last part the outcome is known
+		return fmt.Errorf("the cluster has dropped the copy (%s)", err.Error())
+	}
+}
+
+// importArchive gives the state all brokers of an archive, or none. The data may be malformed.
+func (s *state) importArchive(level codec.Level, data []byte) error {
+	a, err := archive.Read(bytes.NewReader(data), level)
+	if err != nil {
+		return refusal(err)
+	}
+	found := s.occupants()
+	for _, name := range a.Names() {
+		if err := found[name].Admit(name, a.Settings[name]); err != nil {
+			return err
+		} else if _, err := a.Check(name); err != nil {
+			return refusal(err)
+		}
+	}
+	for _, name := range a.Names() { // Check has done the same with machines of its own
+		_ = s.ensureMachine(name, settings(a.Settings[name]))
+		_ = s.machines[name].Import(a.Images[name])
+	}
+	return nil
+}
+
+// refusal returns an error that tells the client that nothing has happened.
+func refusal(err error) error {
+	return &broker.ArgumentError{Argument: "backup", Reason: "was refused by the cluster: " + err.Error()}
+}

@@ -1,0 +1,146 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+var largePayloads = Options{Options: broker.Options{MaxPayload: 1 << 20}, Timeout: time.Hour}
+
+func unmetered(int64) error { return nil }
+
+func (w *world) move(c *cable, use func(*Move) error) error {
+	return WithMove(w.t.Context(), c, time.Hour, use)
+}
+
+func (w *world) export() (a *archive.Archive) {
+	require.NoError(w.t, w.move(&cable{world: w}, func(m *Move) (err error) { a, _, err = m.Export(w.t.Context(), unmetered); return err }))
+	return a
+}
+
+func (w *world) importArchive(a *archive.Archive, written remote.Meter) error {
+	return w.move(&cable{world: w}, func(m *Move) error { return m.Import(w.t.Context(), a, written) })
+}
+
+// emptied returns an archive of several parts with both brokers, and leaves the cluster without brokers.
+func (w *world) emptied() *archive.Archive {
+	events, _ := w.connect(largePayloads)
+	must(events.Publish("t", 0, strings.Repeat("x", 3*maxPart)))
+	messages := must(ConnectMessage(w.t.Context(), &cable{world: w}, 3, largePayloads))
+	must(messages.CreateTopic("m"))
+	must(messages.Publish("m", "message"))
+	_, _, err := messages.Poll("m", "g")
+	require.NoError(w.t, err)
+	a := w.export()
+	_, _ = events.Close(), messages.Close()
+	require.NoError(w.t, Reset(w.t.Context(), &cable{world: w}))
+	return a
+}
+
+func imagesOf(a *archive.Archive) (images []any) {
+	for _, name := range a.Names() {
+		must(a.Check(name))
+		images = append(images, name, a.Settings[name], codec.Latest.Append(nil, a.Images[name]))
+	}
+	return images
+}
+
+func TestImport_SurvivesSnapshotsAndRestarts(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		a := w.emptied()
+		require.NoError(t, w.importArchive(a, func(int64) error { return w.reload() }))
+		w.restart(0)
+		w.restart(1)
+		assert.Equal(t, imagesOf(a), imagesOf(w.export()))
+	})
+}
+
+// MV-03
+func TestImport_LosesTheRaceWithANewClient(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		a := w.emptied()
+		messages := must(ConnectMessage(t.Context(), &cable{world: w}, 3, largePayloads))
+		defer messages.Close() //nolint:errcheck // always nil
+		err := w.importArchive(a, func(int64) error { return errorOf(messages.CreateTopic("new")) })
+		require.ErrorIs(t, err, broker.ErrInvalidArgument)
+		require.ErrorContains(t, err, "already has topics in its message broker")
+		assert.Equal(t, []string{"message"}, w.export().Names(), "the event broker is refused, too")
+	})
+}
+
+func TestImport_ServesAClientThatWasConnected(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		a := w.emptied()
+		b, _ := w.connect(largePayloads)
+		member := join(b, "m")
+		must(b.Publish("t", 0, "of a deleted topic"))
+		old := must(member.NextAt(nil, 1, time.Now())).Records[0]
+		must(b.DeleteTopic("t"))
+		require.NoError(t, w.importArchive(a, unmetered))
+		r := must(join(b, "m").NextAt(nil, 1, time.Now())).Records[0]
+		assert.Len(t, r.Payload, 3*maxPart)
+		assert.Greater(t, r.Delivery, old.Delivery)
+	})
+}
+
+// MV-02
+func TestImport_OfADeadClientLeavesNothing(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		a, c, parts := w.emptied(), &cable{world: w}, 0
+		ctx, kill := context.WithCancel(t.Context())
+		err := w.move(c, func(m *Move) error {
+			return m.Import(ctx, a, func(int64) error {
+				if parts++; parts == 3 {
+					c.cut.Store(true)
+					kill()
+				}
+				return nil
+			})
+		})
+		require.ErrorIs(t, err, context.Canceled)
+		held := func() int {
+			synctest.Wait()
+			r := w.replicas[0].Load()
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			return len(written(t, r.state.snapshot()))
+		}
+		require.Greater(t, held(), maxPart)
+		time.Sleep(2 * moveLease)
+		assert.Less(t, held(), 1000)
+		assert.Empty(t, w.export().Names())
+	})
+}
+
+// A client that does not check its archive must not harm the replicas (MV-04).
+func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		a := w.emptied()
+		var intact bytes.Buffer
+		require.NoError(t, a.Write(&intact, codec.Latest))
+		tooSmall, fewAttempts := must(archive.Read(bytes.NewReader(intact.Bytes()), codec.Latest)), a
+		tooSmall.Settings["event"] = remote.Settings{Limit: 2, Limits: broker.Limits{MaxPayload: 10}}
+		require.NoError(t, codec.Latest.Decode(bytes.Replace(codec.Latest.Append(nil, a.Images["message"]), []byte("g\x00\x02"), []byte("g\x00\x08"), 1), a.Images["message"]))
+		for text, data := range map[string]*archive.Archive{"max_payload is 10": tooSmall, "wrong offset or attempt": fewAttempts} {
+			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
+		}
+		require.NoError(t, w.move(&cable{world: w}, func(m *Move) error {
+			answered, err := m.courier.repeat(t.Context(), m.courier.next(importRequest, intact.Bytes()[:100]), false)
+			assert.Contains(t, string(answered.Data), "the backup is cut off")
+			return err
+		}))
+		assert.Empty(t, w.export().Names())
+	})
+}

@@ -1,0 +1,162 @@
+// Package archive has the format of the backup of a cluster. A cluster imports the same bytes.
+//
+//	"eventbroker backup\n"
+//	one byte for the [codec.Level] of the rest
+//	the head: the time, and the settings of each broker by its name
+//	the image of each broker, in the order of the names
+//	the CRC-32 of everything before, little-endian
+//
+// The format is a promise: every level stays readable.
+package archive
+
+import (
+	"bufio"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/message"
+)
+
+// Magic is the first line of an archive.
+const Magic = "eventbroker backup\n"
+
+// FirstLevel is the level from which archives exist.
+const FirstLevel codec.Level = 4
+
+// The names of the brokers.
+const (
+	Event   = "event"
+	Message = "message"
+)
+
+// residue is the CRC-32 of any data that ends with its own CRC-32.
+const residue = 0x2144df1c
+
+// An Archive has the brokers of one instant.
+type Archive struct {
+	Head
+	Images map[string]any // by name
+}
+
+// A Head is an archive without the images.
+type Head struct {
+	Time     time.Time
+	Settings map[string]remote.Settings // by name
+}
+
+// Names returns the names of the brokers, sorted.
+func (h *Head) Names() []string { return slices.Sorted(maps.Keys(h.Settings)) }
+
+// NewMachine returns a machine without topics for the broker of this name.
+func NewMachine(name string, s remote.Settings) (remote.Machine, error) {
+	switch name {
+	case Event:
+		return event.NewMachine(s.Limit, broker.Options(s.Limits))
+	case Message:
+		return message.NewMachine(s.Limit, broker.Options(s.Limits))
+	}
+	return nil, fmt.Errorf("%.64q is not the name of a broker", name)
+}
+
+// Check validates the image of a broker, and returns its census if it fits the settings. It fails
+// like Import and Fit of [remote.Mover].
+func (a *Archive) Check(name string) (remote.Census, error) {
+	m, err := NewMachine(name, a.Settings[name])
+	if err == nil {
+		err = m.Import(a.Images[name])
+	}
+	if err != nil {
+		return remote.Census{}, err
+	}
+	return m.Fit(a.Settings[name])
+}
+
+func (a *Archive) Write(w io.Writer, level codec.Level) error {
+	sum := crc32.NewIEEE()
+	w = io.MultiWriter(w, sum)
+	if _, err := w.Write(append([]byte(Magic), byte(level))); err != nil {
+		return err
+	}
+	if err := level.Write(w, &a.Head); err != nil {
+		return err
+	}
+	for _, name := range a.Names() {
+		if err := level.Write(w, a.Images[name]); err != nil {
+			return err
+		}
+	}
+	return binary.Write(w, binary.LittleEndian, sum.Sum32())
+}
+
+// Read reads an archive. It fails with the reader's error, with [broker.ErrDamaged], or with
+// [broker.ErrInvalidArgument] if the level is above latest. It does not validate the images; see [Archive.Check].
+func Read(from io.Reader, latest codec.Level) (*Archive, error) {
+	sum, watched := crc32.NewIEEE(), &Source{Reader: from}
+	r, first := bufio.NewReaderSize(io.TeeReader(watched, sum), 64<<10), make([]byte, len(Magic)+1)
+	_, err := io.ReadFull(r, first)
+	a, level := &Archive{Images: map[string]any{}}, codec.Level(first[len(Magic)])
+	if err == nil && FirstLevel <= level && level <= latest {
+		err = a.read(r, level)
+	}
+	rest, _ := io.Copy(io.Discard, r)
+	switch isIntact := sum.Sum32() == residue; {
+	case watched.Err != nil:
+		return nil, watched.Err
+	case !isIntact && (errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || rest < crc32.Size):
+		return nil, fmt.Errorf("%w: the backup is cut off", broker.ErrDamaged)
+	case !isIntact:
+		return nil, fmt.Errorf("%w: the backup has a wrong checksum", broker.ErrDamaged)
+	case level > latest:
+		return nil, &broker.ArgumentError{Argument: "backup", Reason: fmt.Sprintf("was written by a newer version: it has the level %d, and this version knows %d", level, latest)}
+	case err != nil || rest != crc32.Size || level < FirstLevel || string(first[:len(Magic)]) != Magic:
+		return nil, fmt.Errorf("%w: the backup is malformed", broker.ErrDamaged)
+	}
+	return a, nil
+}
+
+func (a *Archive) read(r *bufio.Reader, level codec.Level) error {
+	if err := level.Read(r, &a.Head); err != nil {
+		return err
+	}
+	for _, name := range a.Names() {
+		m, err := NewMachine(name, a.Settings[name])
+		if err != nil {
+			return err
+		}
+		if a.Settings[name].Limits.MaxPayload == 0 { // a client would never ask for these settings
+			return errors.New("max_payload is missing")
+		}
+		a.Images[name] = m.Image()
+		if err := level.Read(r, a.Images[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// A Source keeps the first error of a reader, to tell a broken connection or disk from broken content.
+type Source struct {
+	io.Reader
+	Err error
+}
+
+func (s *Source) Read(p []byte) (int, error) {
+	if s.Err != nil {
+		return 0, s.Err
+	}
+	n, err := s.Reader.Read(p)
+	if err != io.EOF {
+		s.Err = err
+	}
+	return n, err
+}
