@@ -1,0 +1,101 @@
+package transfer
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// maxName leaves room for a suffix in the name of a file.
+const maxName = 200
+
+// isArchive reports whether the path has the backup of a cluster. If the path cannot be read, package file tells why.
+func isArchive(path string) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer f.Close() //nolint:errcheck // it was only read
+	first, _ := io.ReadAll(io.LimitReader(f, int64(len(archive.Magic))))
+	return string(first) == archive.Magic
+}
+
+func (j *job) readArchiveFile() (*archive.Archive, error) {
+	f, err := os.Open(j.from.Path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close() //nolint:errcheck // it was only read
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	a, err := archive.Read(io.TeeReader(f, j.begin(Reading, info.Size()).Writer(io.Discard)), codec.Latest)
+	if err != nil {
+		return nil, fmt.Errorf("%q: %w", j.from.Path, err)
+	}
+	return a, nil
+}
+
+// checkArchivePath returns an error unless the path is free, or has an empty file or an earlier backup of a cluster.
+func checkArchivePath(path string) error {
+	reason := "exists, and a backup of a cluster replaces only an earlier one"
+	switch info, err := os.Stat(path); {
+	case path == "":
+		reason = "is empty"
+	case errors.Is(err, fs.ErrNotExist):
+		if _, err := os.Stat(filepath.Dir(path)); err == nil {
+			return nil
+		}
+		reason = "is in a folder that does not exist"
+	case err != nil:
+		return err
+	case info.IsDir():
+		reason = "is a folder"
+	case info.Mode().IsRegular() && info.Size() == 0, isArchive(path):
+		return nil
+	}
+	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
+}
+
+// writeArchiveFile gives the file its name only when it is complete.
+func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) error {
+	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+		path = resolved
+	}
+	name := filepath.Base(path)
+	f, err := os.CreateTemp(filepath.Dir(path), strings.ToValidUTF8(name[:min(len(name), maxName)], "")+".making-*")
+	if err != nil {
+		return err
+	}
+	if err = a.Write(written.Writer(f), codec.Latest); err == nil {
+		err = f.Sync()
+	}
+	if err = errors.Join(err, f.Close()); err == nil && os.Link(f.Name(), path) != nil { // a link replaces no file
+		if err = checkArchivePath(path); err == nil {
+			err = os.Rename(f.Name(), path)
+		}
+	}
+	if _ = os.Remove(f.Name()); err != nil || runtime.GOOS == "windows" { // which cannot sync a folder
+		return err
+	}
+	folder, err := os.Open(filepath.Dir(path))
+	if err != nil {
+		return err
+	}
+	return errors.Join(folder.Sync(), folder.Close())
+}

@@ -1,0 +1,236 @@
+package transfer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A job is one backup or copy. It refuses as early as it can: it plans with the settings of the source, then reads and
+// checks all records, and only then writes.
+type job struct {
+	ctx      context.Context
+	options  Options
+	from, to Home
+	changes  Changes
+	isBackup bool
+
+	isArchive bool // the source is a cluster or its backup
+	progress  Progress
+	summary   Summary
+}
+
+func (j *job) run() (Summary, error) {
+	var err error
+	if j.isArchive = j.from.URL != "" || isArchive(j.from.Path); j.isArchive {
+		err = j.copyArchive()
+	} else {
+		err = j.copyFile()
+	}
+	switch {
+	case err == nil:
+		return j.summary, nil
+	case j.ctx.Err() != nil && !errors.Is(err, broker.ErrUnknownOutcome):
+		return Summary{}, fmt.Errorf("%w; the target is unchanged", j.ctx.Err())
+	}
+	return Summary{}, err
+}
+
+// begin begins a step, and returns its meter.
+func (j *job) begin(step Step, total int64) remote.Meter {
+	j.progress = Progress{Step: step, Total: total}
+	return j.meter
+}
+
+func (j *job) meter(bytes int64) error {
+	p := &j.progress
+	if p.Done += bytes; p.Total != 0 {
+		p.Done = min(p.Done, p.Total)
+	}
+	if j.options.Progress != nil {
+		j.options.Progress(*p)
+	}
+	return j.ctx.Err()
+}
+
+func (j *job) withCluster(h Home, use func(context.Context, *cluster.Move) error) error {
+	o := &j.options
+	return natscluster.WithMove(j.ctx, h.URL, h.Name, natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}, use)
+}
+
+// ofTarget returns nil for nil. Damage is found in the source, also while the target is written.
+func ofTarget(err error) error {
+	if err == nil || errors.Is(err, broker.ErrDamaged) {
+		return err
+	}
+	return &TargetError{err}
+}
+
+// plan returns the settings of the target's brokers, or the reason why the target cannot take the source's.
+func (j *job) plan(source map[string]*remote.Occupant) (map[string]remote.Settings, error) {
+	wanted := map[string]remote.Settings{}
+	if found := source[archive.Event]; found != nil {
+		wanted[archive.Event] = j.changes.apply(found.Settings)
+		if _, err := archive.NewMachine(archive.Event, wanted[archive.Event]); err != nil {
+			return nil, ofTarget(err)
+		}
+	}
+	switch found := source[archive.Message]; {
+	case found == nil || j.changes.WithoutMessages:
+	case j.isBackup || j.to.URL != "":
+		wanted[archive.Message] = found.Settings
+	case found.HasTopics:
+		return nil, ofTarget(&broker.ArgumentError{Argument: "target", Reason: "is a file, which cannot hold the message broker of the source; " +
+			"copy to a cluster, or choose without_messages"})
+	}
+	if len(wanted) == 0 {
+		return nil, &broker.ArgumentError{Argument: "source", Reason: "has no broker that could be copied"}
+	}
+	return wanted, ofTarget(j.checkTarget(wanted))
+}
+
+// checkTarget only saves work, because each target checks again at the instant at which it gets the data.
+func (j *job) checkTarget(wanted map[string]remote.Settings) error {
+	switch {
+	case j.isBackup && j.isArchive:
+		return checkArchivePath(j.to.Path)
+	case j.to.URL == "":
+		return file.CheckTarget(j.to.Path, wanted[archive.Event], j.isBackup)
+	}
+	return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error {
+		found, err := m.Occupants(ctx)
+		for _, name := range (&archive.Head{Settings: wanted}).Names() {
+			if err == nil {
+				err = found[name].Admit(name, wanted[name])
+			}
+		}
+		return err
+	})
+}
+
+// count adds a broker to the summary. It fails if a new limit of bytes is too low; the old one may be exceeded in the source, too.
+func (j *job) count(name string, c remote.Census, had, wanted remote.Settings) error {
+	if most := wanted.Limits.MaxBytes; most != 0 && most != had.Limits.MaxBytes && c.Bytes > most {
+		return ofTarget(&broker.ArgumentError{Argument: "max_bytes", Reason: fmt.Sprintf("is %d, but the source stores %d bytes", most, c.Bytes)})
+	}
+	if name == archive.Event {
+		j.summary.Event = new(Contents(c))
+	} else {
+		j.summary.Message = new(Contents(c))
+	}
+	return nil
+}
+
+// copyFile copies a broker's file, or the backup of one.
+func (j *job) copyFile() error {
+	var exported *archive.Archive
+	read := func(bytes int64) error {
+		if j.progress.Step == Writing || j.progress.Step == "" {
+			return j.ctx.Err()
+		}
+		return j.meter(bytes)
+	}
+	err := file.ReadInstant(j.from.Path, file.Options{Timeout: j.options.Timeout, Logger: j.options.Logger}, read, func(source *file.Instant) error {
+		j.summary.Time, j.summary.Clients = source.Time, source.Clients
+		all, err := j.plan(map[string]*remote.Occupant{archive.Event: {Settings: source.Settings}})
+		if err != nil {
+			return err
+		}
+		j.begin(Checking, source.Size)
+		wanted := all[archive.Event]
+		census, err := source.Machine.Fit(wanted)
+		if err != nil {
+			return ofTarget(err)
+		} else if err := j.count(archive.Event, census, source.Settings, wanted); err != nil {
+			return err
+		} else if j.to.URL == "" {
+			return ofTarget(source.Write(j.to.Path, wanted, j.isBackup, j.begin(Writing, source.Size)))
+		}
+		j.begin(Reading, source.Size)
+		exported = &archive.Archive{Head: archive.Head{Time: source.Time, Settings: all}, Images: map[string]any{archive.Event: source.Machine.Export()}}
+		return nil
+	})
+	if err != nil || exported == nil {
+		return err
+	}
+	return ofTarget(j.write(exported))
+}
+
+// copyArchive copies a cluster, or the backup of one.
+func (j *job) copyArchive() error {
+	a, err := j.readArchive()
+	if err != nil {
+		return err
+	}
+	source, machines := map[string]*remote.Occupant{}, map[string]remote.Machine{}
+	for _, name := range a.Names() {
+		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
+		if err := m.Import(a.Images[name]); err != nil {
+			return err
+		}
+		source[name], machines[name] = &remote.Occupant{Settings: a.Settings[name], HasTopics: m.HasTopics()}, m
+	}
+	if a.Settings, err = j.plan(source); err != nil {
+		return err
+	}
+	j.summary.Time = a.Time
+	for _, name := range a.Names() {
+		census, err := machines[name].Fit(a.Settings[name])
+		if err != nil {
+			return ofTarget(err)
+		} else if err := j.count(name, census, source[name].Settings, a.Settings[name]); err != nil {
+			return err
+		}
+	}
+	return ofTarget(j.write(a))
+}
+
+func (j *job) readArchive() (a *archive.Archive, err error) {
+	if j.from.URL == "" {
+		return j.readArchiveFile()
+	}
+	err = j.withCluster(j.from, func(ctx context.Context, m *cluster.Move) error {
+		source, err := m.Occupants(ctx)
+		if err == nil {
+			_, err = j.plan(source)
+		}
+		if err == nil {
+			a, j.summary.Clients, err = m.Export(ctx, j.begin(Reading, 0))
+		}
+		return err
+	})
+	return a, err
+}
+
+// write writes an archive that fits its settings.
+func (j *job) write(a *archive.Archive) error {
+	size := j.summary.Event.size() + j.summary.Message.size()
+	switch written := j.begin(Writing, size); {
+	case j.isBackup:
+		return writeArchiveFile(j.to.Path, a, written)
+	case j.to.URL != "":
+		return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error { return m.Import(ctx, a, written) })
+	default:
+		state, err := file.NewInstant(a.Settings[archive.Event], a.Images[archive.Event], size)
+		if err != nil {
+			return err
+		}
+		return state.Write(j.to.Path, state.Settings, false, written)
+	}
+}
+
+// size returns about the bytes that the broker takes when it is stored. c may be nil.
+func (c *Contents) size() int64 {
+	if c == nil {
+		return 0
+	}
+	const storedRecordBytes = 4
+	return max(c.Bytes-(broker.RecordBytes-storedRecordBytes)*(c.Records+c.Delayed), 0)
+}

@@ -1,0 +1,124 @@
+// Package transfer backs up, restores and copies brokers between files and clusters, while they are in use.
+//
+// A copy has the state of one instant: the records with their offsets, delayed records, the progress, attempts and
+// counters of the groups, and their dead letters. It has no members and no deliveries in flight, and no attempt
+// has counted for them. What happens in the source later is not in the copy, so stop senders and workers
+// before you move a broker.
+//
+// The target gets everything or nothing. A broker that has topics is never overwritten.
+package transfer
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Home is a file, or a cluster with the arguments of [natscluster.Connect].
+type Home struct {
+	Path      string
+	URL, Name string // if URL is not empty, Path is ignored
+}
+
+// Options are the options of [Backup] and [Copy]. The zero value has the defaults.
+type Options struct {
+	// Timeout is how long one request may take, or a wait for the lock of a file. The default is 30 seconds.
+	Timeout time.Duration
+	// Security is for the source and the target.
+	Security natscluster.Security
+	// Logger gets the warnings of the connections. The default is [slog.Default].
+	Logger *slog.Logger
+	// Progress is called often, one call at a time, and must not block. The default is nil.
+	Progress func(Progress)
+}
+
+// Changes say how a copy differs from its source. The settings are those of the event broker; see [broker.Options].
+// If a setting is nil, the copy has the value of the source.
+type Changes struct {
+	Capacity, MaxPayload *int
+	Binary, KafkaLimits  *bool
+	MaxBytes             *int64 // 0 means no limit
+
+	// WithoutMessages leaves out the message broker of a cluster. Otherwise a copy to a file fails if that broker has topics.
+	WithoutMessages bool
+}
+
+// A Step is a part of the work.
+type Step string
+
+// The steps, in their order.
+const (
+	Reading  Step = "reading"
+	Checking Step = "checking"
+	Writing  Step = "writing"
+)
+
+// Progress says how many bytes of a step are done. Total is an estimate, or 0 if it is unknown.
+type Progress struct {
+	Step        Step
+	Done, Total int64
+}
+
+// A Summary says what a backup or a copy has.
+type Summary struct {
+	// Time is the instant. It is zero if the source is the backup of a file, which does not record it.
+	Time time.Time `json:"time,omitzero"`
+	// Clients is the number of connections that were using the source at that instant.
+	Clients int       `json:"clients"`
+	Event   *Contents `json:"event"`   // nil if there is no event broker
+	Message *Contents `json:"message"` // nil if there is no message broker
+}
+
+// Contents are the numbers of one broker.
+type Contents struct {
+	Topics int `json:"topics"`
+	Groups int `json:"groups"`
+	// Records are retained, or in the window of a group ordered by key. A record that is only in windows counts once for each.
+	Records     int64 `json:"records"`
+	Delayed     int64 `json:"delayed"`
+	DeadLetters int64 `json:"dead_letters"` // including those that are offered again
+	Bytes       int64 `json:"bytes"`        // that count for the option MaxBytes
+}
+
+// A TargetError is an error of the target, or of its settings. All other errors are those of the source.
+type TargetError struct{ Err error }
+
+func (e *TargetError) Error() string { return e.Err.Error() }
+
+// Unwrap returns Err.
+func (e *TargetError) Unwrap() error { return e.Err }
+
+// Backup writes the state of one instant to a file, and returns when that is on the disk. The backup of a file is a
+// broker's file, as from Broker.Backup of package event. The backup of a cluster has both its brokers, and only [Copy] reads it.
+// An earlier backup of the same kind at the path is replaced when the new one is complete. It fails like Copy.
+func Backup(ctx context.Context, from Home, path string, o Options) (Summary, error) {
+	return (&job{ctx: ctx, options: o, from: from, to: Home{Path: path}, isBackup: true}).run()
+}
+
+// Copy gives the target the state of the source. To restore a backup, pass its path as the source; Copy does not change it.
+// Between two files, Copy holds only a few blocks in memory; otherwise it holds all records.
+//
+// Beside the errors of the connections and of ctx, it fails with
+//   - [broker.ErrInvalidArgument] if the target has topics, if it has an empty broker with other settings, if the data
+//     does not fit the settings, or if a file would have to hold messages;
+//   - [broker.ErrInUse] if the target is a file that is open;
+//   - [broker.ErrDiskFull] if the disk of the target is too small;
+//   - [broker.ErrDamaged] if the source is damaged.
+//
+// After an error the target is unchanged, except that after [broker.ErrUnknownOutcome] it may have everything.
+func Copy(ctx context.Context, from, to Home, changes Changes, o Options) (Summary, error) {
+	return (&job{ctx: ctx, options: o, from: from, to: to, changes: changes}).run()
+}
+
+// apply returns the settings of the copy of an event broker.
+func (c *Changes) apply(s remote.Settings) remote.Settings {
+	l := &s.Limits
+	return remote.Settings{Limit: *cmp.Or(c.Capacity, &s.Limit), Limits: broker.Limits{
+		MaxPayload: cmp.Or(*cmp.Or(c.MaxPayload, &l.MaxPayload), broker.DefaultMaxPayload), Binary: *cmp.Or(c.Binary, &l.Binary),
+		KafkaLimits: *cmp.Or(c.KafkaLimits, &l.KafkaLimits), MaxBytes: *cmp.Or(c.MaxBytes, &l.MaxBytes)}}
+}

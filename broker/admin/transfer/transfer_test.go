@@ -1,0 +1,320 @@
+package transfer
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+func TestMain(m *testing.M) {
+	if runtime.GOOS != "windows" { // which has no broker in a file
+		os.Exit(m.Run())
+	}
+}
+
+// worked returns a file that is in use.
+func worked(t *testing.T) Home {
+	h, b := create(t, file.Options{Capacity: capacity})
+	work(b, 1, 0, 200)
+	return h
+}
+
+// filesOf returns the content of the files in the folder of a home, but not of lock files.
+func filesOf(h Home) map[string]string {
+	files := map[string]string{}
+	for _, path := range must(filepath.Glob(filepath.Join(filepath.Dir(h.Path), "*"))) {
+		if !strings.Contains(path, "-lock") {
+			files[filepath.Base(path)] = string(must(os.ReadFile(path)))
+		}
+	}
+	return files
+}
+
+func copyError(t *testing.T, from, to Home, changes Changes) error {
+	_, err := Copy(t.Context(), from, to, changes, Options{})
+	return err
+}
+
+// The source loses its members, too, so all calls after that must have the same results (MV-01).
+func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
+	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
+	const steps = 300
+	for seed := range 4 + 100*rounds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			source, b := create(t, file.Options{Capacity: capacity, MaxBytes: int64(seed % 2 * 12_000)})
+			work(b, seed, 0, steps)
+			backup, limited := newFile(t), Changes{Capacity: new(10 * capacity)}
+			require.Equal(t, 1, must(Backup(t.Context(), source, backup.Path, Options{})).Clients)
+			flat := asArchive(t, source)
+			require.NoError(t, b.Close())
+			wanted := future(t, source, seed, steps)
+			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), Changes{}), seed, steps), "the backup of a file")
+			requireSame(t, wanted, future(t, copyTo(t, flat, newFile(t), Changes{}), seed, steps), "an archive")
+
+			// Only a new limit makes a file count its bytes anew, and only a full broker tells the count.
+			limited.MaxBytes = new(must(Copy(t.Context(), flat, newFile(t), Changes{}, Options{})).Event.Bytes + 1)
+			wanted = future(t, copyTo(t, flat, newFile(t), limited), seed, steps)
+			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), limited), seed, steps), "other settings")
+		})
+	}
+}
+
+// requireOneInstant takes backups while a sender fills two topics in turn and a worker empties the first. each is
+// called between the two, and check gets each restored backup with the number of records in the second topic.
+func requireOneInstant(t *testing.T, source Home, each func(), check func(backup Home, sent int64)) {
+	b := open(t, source)
+	must(b.Create("first", 1))
+	must(b.Create("second", 1))
+	must(b.JoinWith("first", "g", "m", event.Rules{}))
+	payloadAt := func(offset int64) string { return fmt.Sprint(offset, strings.Repeat(".", 500)) }
+	ctx, stop := context.WithCancel(t.Context())
+	var load sync.WaitGroup
+	var sent, allowed atomic.Int64
+	defer load.Wait()
+	defer stop()
+	load.Go(func() {
+		for ctx.Err() == nil {
+			if sent.Load() >= allowed.Load() { // otherwise a slow backup would make the next one slower
+				time.Sleep(time.Millisecond)
+				continue
+			}
+			must(b.Publish("first", 0, payloadAt(sent.Load())))
+			each()
+			must(b.Publish("second", 0, payloadAt(sent.Load())))
+			sent.Add(1)
+		}
+	})
+	load.Go(func() {
+		for worker := must(must(b.Topic("first")).Consumer("g", "m")); ctx.Err() == nil; {
+			taken, _ := worker.AppendNext(ctx, event.Taken{}, nil, 1, &event.NextOptions{Timeout: time.Second})
+			for _, r := range taken.Records {
+				must(b.SettleWith("first", "g", "m", r.Settle([]event.Outcome{event.Ack, event.Reject}[r.Offset%2]), "", time.Time{}))
+			}
+		}
+	})
+	backup := newFile(t)
+	for range 3 + 10*rounds {
+		before := sent.Load() + 10
+		allowed.Store(before + 2000)
+		require.Eventually(t, func() bool { return sent.Load() >= before }, patience, time.Millisecond)
+		must(Backup(t.Context(), source, backup.Path, Options{Timeout: patience}))
+		allowed.Store(0)
+		restored := open(t, copyTo(t, backup, newFile(t), Changes{WithoutMessages: true}))
+		first, second := must(restored.Inspect("first")), must(restored.Inspect("second"))
+		g := first.Groups[0]
+		require.GreaterOrEqual(t, second.Sent, before)
+		require.Contains(t, []int64{0, 1}, first.Sent-second.Sent)
+		settled := first.Sent - int64(g.Lag)
+		require.Equal(t, []int64{(settled + 1) / 2, settled / 2, settled / 2}, []int64{g.Acknowledged, g.Failed, int64(g.DeadLetters)})
+		require.Equal(t, []int{0, 0, 0}, []int{len(g.Members), g.InFlight, g.Retrying})
+		for offset := int64(0); offset < second.Sent; offset += event.MaxPage {
+			for i, r := range must(restored.Peek("second", "", 0, offset, event.MaxPage)) {
+				require.Equal(t, payloadAt(offset+int64(i)), r.Payload)
+			}
+		}
+		check(backup, second.Sent)
+		require.NoError(t, restored.Close())
+	}
+}
+
+func TestBackup_OfAFileUnderLoadHasOneInstant(t *testing.T) {
+	source, _ := create(t, file.Options{})
+	requireOneInstant(t, source, func() {}, func(Home, int64) {})
+}
+
+// MV-03
+func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
+	send := func(b *event.Broker, n int, payload string, o event.SendOptions) {
+		for range n {
+			must(b.Send(t.Context(), "t", payload, o))
+		}
+	}
+	take := func(b *event.Broker, order event.Order, outcome event.Outcome) {
+		must(b.JoinWith("t", "g", "m", event.Rules{Order: order}))
+		send(b, 3, "x", event.SendOptions{})
+		for range 3 {
+			r := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+			must(b.SettleWith("t", "g", "m", r.Settle(outcome), "", time.Time{}))
+		}
+	}
+	two := Changes{Capacity: new(2)}
+	for text, c := range map[string]struct {
+		fill    func(*event.Broker)
+		changes Changes
+	}{
+		`is 2, but partition 0 of topic "t" has 3 records`: {func(b *event.Broker) { send(b, 3, "x", event.SendOptions{}) }, two},
+		"3 delayed records":                  {func(b *event.Broker) { send(b, 3, "x", event.SendOptions{Delay: time.Hour}) }, two},
+		"3 dead letters of group g":          {func(b *event.Broker) { take(b, event.ByPartition, event.Reject) }, two},
+		"3 records in the window of group g": {func(b *event.Broker) { take(b, event.ByKey, event.Keep) }, two},
+		"max_payload is 9":                   {func(b *event.Broker) { send(b, 1, "xx", event.SendOptions{Key: "k"}) }, Changes{MaxPayload: new(9)}},
+		"not valid UTF-8":                    {func(b *event.Broker) { send(b, 1, "\xff", event.SendOptions{}) }, Changes{Binary: new(false)}},
+		"wrong character":                    {func(b *event.Broker) { must(b.CreateGroup("t", "a.b")) }, Changes{KafkaLimits: new(false)}},
+		"is 56, but the source stores 57":    {func(b *event.Broker) { send(b, 1, "x", event.SendOptions{}) }, Changes{MaxBytes: new(int64(56))}},
+		"0 is outside 1":                     {func(*event.Broker) {}, Changes{Capacity: new(0)}},
+	} {
+		source, b := create(t, file.Options{Capacity: 10, Binary: new(true)})
+		must(b.Create("t", 1))
+		c.fill(b)
+		for _, from := range []Home{source, asArchive(t, source)} {
+			to := newFile(t)
+			_, err := Copy(t.Context(), from, to, c.changes, Options{Progress: func(p Progress) { assert.NotEqual(t, Writing, p.Step, text) }})
+			require.ErrorIs(t, err, broker.ErrInvalidArgument, text)
+			require.ErrorAs(t, err, new(*TargetError), text)
+			require.ErrorContains(t, err, text)
+			require.Empty(t, filesOf(to), text)
+		}
+	}
+}
+
+// MV-03
+func TestCopy_NeverOverwritesABroker(t *testing.T) {
+	source := worked(t)
+	occupy := func(o file.Options, topics ...string) func(string) {
+		return func(path string) {
+			b := must(file.Open(path, o))
+			for _, topic := range topics {
+				must(b.Create(topic, 1))
+			}
+			require.NoError(t, b.Close())
+		}
+	}
+	for text, prepare := range map[string]func(path string){
+		"already has topics": occupy(file.Options{Capacity: capacity}, "new"),
+		"has an empty event broker with capacity_per_partition 7, but the copy has capacity_per_partition 24": occupy(file.Options{Capacity: 7}),
+		"is not the file of an event broker": func(path string) { require.NoError(t, os.WriteFile(path, []byte("notes"), 0o600)) },
+		"is open": func(path string) {
+			b := must(file.Open(path, file.Options{Capacity: capacity}))
+			t.Cleanup(func() { _ = b.Close() })
+		},
+	} {
+		for _, isRace := range []bool{false, true} {
+			to, before := newFile(t), ""
+			appear := sync.OnceFunc(func() { prepare(to.Path); before = filesOf(to)["orders.db"] })
+			if !isRace {
+				appear()
+			}
+			_, err := Copy(t.Context(), source, to, Changes{}, Options{Progress: func(p Progress) {
+				if assert.True(t, isRace, "the work has begun"); p.Step == Writing {
+					appear()
+				}
+			}})
+			require.ErrorContains(t, err, text)
+			require.Equal(t, map[string]string{"orders.db": before}, filesOf(to), text)
+		}
+	}
+	to := newFile(t)
+	occupy(file.Options{Capacity: capacity})(to.Path)
+	copyTo(t, source, to, Changes{})
+	_, err := Backup(t.Context(), source, to.Path, Options{})
+	require.ErrorContains(t, err, "replaces only an earlier backup", "a copy is no backup")
+	_, err = Backup(t.Context(), asArchive(t, source), to.Path, Options{})
+	require.ErrorContains(t, err, "replaces only an earlier one")
+	assert.Equal(t, []string{"t"}, must(open(t, to).Topics()))
+}
+
+// The target has no name before the end, so a kill at the same points leaves none either (MV-02).
+func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
+	source := worked(t)
+	flat := asArchive(t, source)
+	for _, run := range []func(ctx context.Context, to Home, o Options) (Summary, error){
+		func(ctx context.Context, to Home, o Options) (Summary, error) {
+			return Copy(ctx, source, to, Changes{}, o)
+		},
+		func(ctx context.Context, to Home, o Options) (Summary, error) {
+			return Copy(ctx, flat, to, Changes{}, o)
+		},
+		func(ctx context.Context, to Home, o Options) (Summary, error) { return Backup(ctx, flat, to.Path, o) },
+	} {
+		for at := 1; ; at += 1 + at/4 {
+			to, steps := newFile(t), 0
+			ctx, interrupt := context.WithCancel(t.Context())
+			_, err := run(ctx, to, Options{Progress: func(Progress) {
+				if assert.NoFileExists(t, to.Path); steps+1 == at {
+					interrupt()
+				}
+				steps++
+			}})
+			if interrupt(); steps < at {
+				require.NoError(t, err)
+				require.Greater(t, at, 2)
+				break
+			}
+			require.ErrorIs(t, err, context.Canceled)
+			require.Empty(t, filesOf(to))
+		}
+	}
+}
+
+// MV-04
+func TestCopy_RefusesADamagedBackup(t *testing.T) {
+	source, backup := worked(t), newFile(t)
+	must(Backup(t.Context(), source, backup.Path, Options{}))
+	for _, from := range []Home{backup, asArchive(t, source)} {
+		intact, wanted := must(os.ReadFile(from.Path)), must(os.ReadFile(asArchive(t, copyTo(t, from, newFile(t), Changes{})).Path))
+		used := len(strings.TrimRight(string(intact), "\x00"))
+		for at := 1; at < used; at += 1 + used/(40+2000*rounds) {
+			flipped := []byte(string(intact))
+			flipped[at] ^= 1 << (at % 8)
+			for i, data := range [][]byte{intact[:at], flipped} {
+				require.NoError(t, os.WriteFile(from.Path, data, 0o600))
+				to := newFile(t)
+				if err := copyError(t, from, to, Changes{}); err != nil {
+					require.ErrorIs(t, err, broker.ErrDamaged, at)
+					require.Empty(t, filesOf(to))
+					continue
+				}
+				require.Equal(t, []any{1, backup}, []any{i, from}, "only the backup of a file has bytes that it does not need")
+				require.Equal(t, wanted, must(os.ReadFile(asArchive(t, to).Path)), at)
+			}
+		}
+	}
+}
+
+func TestCopy_OnlyReadsABackup(t *testing.T) {
+	backup := newFile(t)
+	must(Backup(t.Context(), worked(t), backup.Path, Options{}))
+	require.NoError(t, os.Chmod(backup.Path, 0o440))
+	before := filesOf(backup)
+	restored := copyTo(t, backup, newFile(t), Changes{})
+	assert.Equal(t, os.FileMode(0o640), must(os.Stat(restored.Path)).Mode())
+	assert.Equal(t, before, filesOf(backup))
+	assert.Len(t, must(os.ReadDir(filepath.Dir(backup.Path))), 1, "it has no lock file")
+}
+
+func TestCopy_BetweenFilesHoldsFewRecordsInMemory(t *testing.T) {
+	source, b := create(t, file.Options{})
+	must(b.Create("t", 1))
+	const megabytes = 40
+	for range 10 * megabytes {
+		must(b.Publish("t", 0, strings.Repeat("x", 100_000)))
+	}
+	require.NoError(t, b.Close())
+	heap := func() int {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int(m.HeapAlloc)
+	}
+	before, measured := heap(), map[Step]int{}
+	must(Copy(t.Context(), source, newFile(t), Changes{MaxBytes: new(int64(1e9))}, Options{Progress: func(p Progress) {
+		if measured[p.Step] == 0 && p.Done > p.Total*9/10 {
+			measured[p.Step] = heap()
+		}
+	}}))
+	require.Len(t, measured, 2)
+	assert.Less(t, max(measured[Checking], measured[Writing])-before, megabytes*1_000_000/2)
+}

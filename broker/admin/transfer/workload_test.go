@@ -1,0 +1,172 @@
+package transfer
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const (
+	capacity   = 24 // so that partitions and dead letters get full
+	partitions = 2
+	patience   = 2 * time.Minute
+)
+
+// rounds multiplies the work of the random tests.
+var rounds, _ = strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
+
+var orders = map[string]event.Order{"plain": event.ByPartition, "keyed": event.ByKey, "slow": event.ByKey}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func newFile(t *testing.T) Home { return Home{Path: filepath.Join(t.TempDir(), "orders.db")} }
+
+// open connects to a broker that exists.
+func open(t *testing.T, h Home) (b *event.Broker) {
+	if h.URL == "" {
+		b = must(file.Open(h.Path, file.Options{NoCreate: true}))
+	} else {
+		b = must(natscluster.ConnectExisting(t.Context(), h.URL, h.Name, natscluster.Options{Timeout: patience, Lease: patience}))
+	}
+	t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+func create(t *testing.T, o file.Options) (Home, *event.Broker) {
+	h := newFile(t)
+	b := must(file.Open(h.Path, o))
+	t.Cleanup(func() { _ = b.Close() })
+	return h, b
+}
+
+func copyTo(t *testing.T, from, to Home, changes Changes) Home {
+	t.Helper()
+	_, err := Copy(t.Context(), from, to, changes, Options{Timeout: patience})
+	require.NoError(t, err)
+	return to
+}
+
+// asArchive returns the backup that a cluster with the broker of this file would have.
+func asArchive(t *testing.T, from Home) Home {
+	to := newFile(t)
+	require.NoError(t, file.ReadInstant(from.Path, file.Options{}, nil, func(i *file.Instant) error {
+		a := &archive.Archive{Images: map[string]any{archive.Event: i.Machine.Export()}}
+		a.Settings = map[string]remote.Settings{archive.Event: i.Settings}
+		f := must(os.Create(to.Path))
+		require.NoError(t, a.Write(f, codec.Latest))
+		return f.Close()
+	}))
+	return to
+}
+
+// A workload makes random calls. Their results depend only on the seed and on the broker's state.
+type workload struct {
+	*event.Broker
+	*rand.Rand
+	now     time.Time
+	held    map[string][]event.ConsumerRecord // by group
+	results []string
+}
+
+// work makes the calls of a phase, and returns their results. It leaves members with records in flight.
+func work(b *event.Broker, seed, phase, steps int) []string {
+	w := &workload{b, rand.New(rand.NewPCG(uint64(seed), uint64(phase))), time.UnixMilli(int64(1e6 + phase*steps*5)), map[string][]event.ConsumerRecord{}, nil}
+	w.note(b.Create("t", partitions))
+	for _, group := range []string{"plain", "keyed", "slow"} {
+		w.describe(group)
+		w.note(b.JoinWith("t", group, "m", event.Rules{MaxAttempts: 3, Backoff: 200 * time.Millisecond, Order: orders[group]}))
+	}
+	for range steps {
+		w.now = w.now.Add(5 * time.Millisecond)
+		w.step([]string{"plain", "plain", "keyed", "keyed", "slow"}[w.IntN(5)])
+	}
+	return w.results
+}
+
+func (w *workload) note(results ...any) { w.results = append(w.results, fmt.Sprintf("%+v", results)) }
+
+func (w *workload) describe(group string) {
+	w.note(w.Inspect("t"))
+	w.note(w.Pending("t", group, event.MaxPage))
+	failures, _ := w.Failures("t", group)
+	for _, f := range failures {
+		w.note(f.Record.String(), f.Record.Attributes, f.Record.Attempt, f.Record.Delivery, f.Reason, f.Member, f.Time)
+	}
+}
+
+func (w *workload) step(group string) {
+	payload := fmt.Sprint(len(w.results), strings.Repeat(".", w.IntN(150)))
+	switch n := w.IntN(100); {
+	case n < 3:
+		w.note(w.Publish("t", w.IntN(partitions), payload))
+	case n < 38:
+		o := event.SendOptions{Key: []string{"", "a", "a", "b", "c"}[w.IntN(5)], Time: w.now, Headers: []event.Header{{Name: "h", Value: group}}}
+		if n < 12 {
+			o.NotBefore = w.now.Add(time.Duration(w.IntN(1000)) * time.Millisecond)
+		}
+		w.note(w.Send(context.Background(), "t", payload, o))
+	case n < 63:
+		for _, r := range must(w.NextAt("t", group, "m", nil, 1+w.IntN(3), w.now)).Records {
+			w.held[group] = append(w.held[group], r)
+			w.note(r.Partition, r.Offset, r.Payload, r.Attributes, r.Attempt, r.Delivery)
+		}
+	case n < 95:
+		if held := w.held[group]; len(held) > 0 {
+			outcome := []event.Outcome{event.Ack, event.Ack, event.Fail, event.Fail, event.Reject, event.Reject, event.Release}[w.IntN(7)]
+			w.note(w.SettleWith("t", group, "m", held[0].Settle(outcome), fmt.Sprint("reason ", n), w.now))
+			w.held[group] = held[1:]
+		}
+	case n < 98:
+		w.note(w.Redeliver("t", group, event.Deliveries(must(w.DeadLetters("t", group)))))
+	case n < 99:
+		letters := event.Deliveries(must(w.DeadLetters("t", group)))
+		w.note(w.Discard("t", group, letters[:len(letters)/2]))
+	default:
+		w.note(w.Seek("t", group, 0, must(w.Describe("t")).Partitions[0].Next))
+	}
+}
+
+// future returns what the next phase gets from a broker, and what is left after it.
+func future(t *testing.T, h Home, seed, steps int) []string {
+	b := open(t, h)
+	defer b.Close() //nolint:errcheck // always nil
+	w := &workload{Broker: b, results: work(b, seed, 1, steps)}
+	for _, group := range []string{"plain", "keyed", "slow"} {
+		w.describe(group)
+		for partition := range partitions {
+			for _, r := range must(b.Peek("t", group, partition, 0, event.MaxPage)) {
+				w.note(r.Offset, r.Payload, r.Attributes)
+			}
+		}
+	}
+	return w.results
+}
+
+// requireSame names the first difference, because the lists are long.
+func requireSame(t *testing.T, wanted, got []string, what string) {
+	t.Helper()
+	for i := range min(len(wanted), len(got)) {
+		require.Equal(t, wanted[i], got[i], "%s: result %d", what, i)
+	}
+	require.Len(t, got, len(wanted), what)
+}
