@@ -60,7 +60,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(), a.deleteCommand())
 	root.AddCommand(a.versionCommand())
 
-	// Move and copy.
+	root.AddCommand(a.backupCommand(), a.restoreCommand(), a.copyCommand())
 
 	root.AddCommand(a.webCommand())
 

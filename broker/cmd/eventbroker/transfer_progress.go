@@ -1,0 +1,61 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+)
+
+// A progressLine shows the progress of long work. On a terminal it is one line that changes; in a log it is
+// a new line every few seconds. Short work shows nothing.
+type progressLine struct {
+	latest atomic.Pointer[transfer.Progress]
+	done   chan struct{}
+	shown  sync.WaitGroup
+}
+
+func startProgress(to io.Writer, isTerminal bool) *progressLine {
+	const eraseLine = "\r\x1b[K"
+	interval, format := 2*time.Second, "%s\n"
+	if isTerminal {
+		interval, format = 250*time.Millisecond, eraseLine+"%s"
+	}
+	p := &progressLine{done: make(chan struct{})}
+	p.shown.Go(func() {
+		for hasLine := false; ; hasLine = true {
+			select {
+			case <-time.After(interval):
+				fmt.Fprintf(to, format, describeProgress(p.latest.Load()))
+			case <-p.done:
+				if hasLine && isTerminal {
+					fmt.Fprint(to, eraseLine)
+				}
+				return
+			}
+		}
+	})
+	return p
+}
+
+func (p *progressLine) set(now transfer.Progress) { p.latest.Store(&now) }
+
+// stop returns when the line is gone.
+func (p *progressLine) stop() {
+	close(p.done)
+	p.shown.Wait()
+}
+
+func describeProgress(p *transfer.Progress) string {
+	const megabyte = 1_000_000
+	switch {
+	case p == nil:
+		return "connecting"
+	case p.Total == 0:
+		return fmt.Sprintf("%s: %s MB", p.Step, number(p.Done/megabyte))
+	}
+	return fmt.Sprintf("%s: %s of %s MB (%d%%)", p.Step, number(p.Done/megabyte), number(p.Total/megabyte), min(100*p.Done/p.Total, 99))
+}
