@@ -45,7 +45,7 @@ func filesOf(h Home) map[string]string {
 }
 
 func copyError(t *testing.T, from, to Home, changes Changes) error {
-	_, err := Copy(t.Context(), from, to, changes, Options{})
+	_, err := Copy(t.Context(), from, to, changes, Options{Timeout: patience})
 	return err
 }
 
@@ -74,8 +74,8 @@ func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 }
 
 // requireOneInstant takes backups while a sender fills two topics in turn and a worker empties the first. each is
-// called between the two, and check gets each restored backup with the number of records in the second topic.
-func requireOneInstant(t *testing.T, source Home, each func(), check func(backup Home, sent int64)) {
+// called between the two, and check gets each restored backup with the numbers of records in the topics.
+func requireOneInstant(t *testing.T, source Home, each func(), check func(backup Home, first, second int64)) {
 	b := open(t, source)
 	must(b.Create("first", 1))
 	must(b.Create("second", 1))
@@ -126,14 +126,14 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 				require.Equal(t, payloadAt(offset+int64(i)), r.Payload)
 			}
 		}
-		check(backup, second.Sent)
+		check(backup, first.Sent, second.Sent)
 		require.NoError(t, restored.Close())
 	}
 }
 
 func TestBackup_OfAFileUnderLoadHasOneInstant(t *testing.T) {
 	source, _ := create(t, file.Options{})
-	requireOneInstant(t, source, func() {}, func(Home, int64) {})
+	requireOneInstant(t, source, func() {}, func(Home, int64, int64) {})
 }
 
 // MV-03

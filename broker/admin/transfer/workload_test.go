@@ -46,7 +46,7 @@ func open(t *testing.T, h Home) (b *event.Broker) {
 	if h.URL == "" {
 		b = must(file.Open(h.Path, file.Options{NoCreate: true}))
 	} else {
-		b = must(natscluster.ConnectExisting(t.Context(), h.URL, h.Name, natscluster.Options{Timeout: patience, Lease: patience}))
+		b = must(natscluster.ConnectExisting(t.Context(), h.URL, h.Name, patient))
 	}
 	t.Cleanup(func() { _ = b.Close() })
 	return b

@@ -1,0 +1,151 @@
+package transfer
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/message"
+	"github.com/eventbroker/eventbroker/conformance/natstest"
+)
+
+var patient = natscluster.Options{Timeout: patience, Lease: patience}
+
+// servers also makes the test parallel, because most of its time is waiting.
+func servers(t *testing.T, n int) *natstest.Cluster {
+	t.Parallel()
+	return natstest.New(t, n, natstest.Options{})
+}
+
+func startReplica(t *testing.T, c *natstest.Cluster, name string) (Home, *natscluster.Replica) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	r := must(natscluster.StartReplica(ctx, c.URL(), name, natscluster.ReplicaOptions{Copies: len(c.Servers),
+		Logger: slog.New(slog.NewTextHandler(t.Output(), nil))}))
+	t.Cleanup(func() { _ = r.Close() })
+	return Home{URL: c.URL(), Name: name}, r
+}
+
+func connectMessages(t *testing.T, h Home) *message.Broker {
+	b := must(natscluster.ConnectMessage(t.Context(), h.URL, h.Name, 2, patient))
+	t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+func poll(t *testing.T, b *message.Broker, group string) message.Delivery {
+	d, _, err := b.Poll("m", group)
+	require.NoError(t, err)
+	return d
+}
+
+// fillMessages leaves a dead letter, a message in flight at its second attempt, and a message that waits.
+func fillMessages(t *testing.T, b *message.Broker) {
+	must(b.CreateTopic("m"))
+	for _, payload := range []string{"dead", "failed once", "waits"} {
+		must(b.Publish("m", payload))
+	}
+	for range 3 {
+		d := poll(t, b, "g")
+		must(b.Nack("m", "g", d.Offset, d.Attempt))
+	}
+	poll(t, b, "g")
+}
+
+func requireMessages(t *testing.T, b *message.Broker) {
+	letters := must(b.DeadLetters("m", "g"))
+	require.Len(t, letters, 1)
+	require.Equal(t, "dead", letters[0].Payload)
+	require.Equal(t, message.Delivery{Topic: "m", Offset: 1, Payload: "failed once", Attempt: 2}, poll(t, b, "g"))
+	require.True(t, must(b.Ack("m", "g", 1, 2)))
+	require.Equal(t, message.Delivery{Topic: "m", Offset: 2, Payload: "waits", Attempt: 1}, poll(t, b, "g"))
+}
+
+// The last file must behave like the first. A new replica serves each export, so the import must be in the log (MV-01).
+func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
+	large, small := servers(t, 3), natstest.New(t, 1, natstest.Options{})
+	const steps = 300
+	for seed := range 1 + rounds {
+		source, b := create(t, file.Options{Capacity: capacity})
+		work(b, seed, 0, steps)
+		must(b.Create("large", 1))
+		payload := strings.Repeat("several parts", 70_000)
+		must(b.Publish("large", 0, payload))
+		name := fmt.Sprint("orders", seed)
+		one, first := startReplica(t, small, name)
+		three, second := startReplica(t, large, name)
+
+		wanted := must(Copy(t.Context(), source, one, Changes{}, Options{Timeout: patience})).Event
+		require.Positive(t, min(wanted.Records, wanted.Delayed, wanted.DeadLetters))
+		require.NoError(t, b.Close())
+		fillMessages(t, connectMessages(t, one))
+		copyTo(t, one, three, Changes{})
+		require.NoError(t, first.Close())
+		require.NoError(t, second.Close())
+		_, third := startReplica(t, large, name)
+
+		back := newFile(t)
+		require.ErrorContains(t, copyError(t, three, back, Changes{}), "cannot hold the message broker")
+		require.Equal(t, wanted, must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: patience})).Event)
+		requireSame(t, future(t, source, seed, steps), future(t, back, seed, steps), "the last file")
+		require.Equal(t, payload, must(open(t, back).Peek("large", "", 0, 0, 1))[0].Payload)
+		requireMessages(t, connectMessages(t, three))
+		require.NoError(t, third.Close())
+	}
+}
+
+// The sender also publishes a message between its two records, so both brokers must be of the same instant (MV-01).
+func TestCluster_ABackupUnderLoadHasOneInstant(t *testing.T) {
+	t.Parallel()
+	for _, n := range []int{1, 3}[:min(1+rounds, 2)] {
+		t.Run(fmt.Sprint(n, " servers"), func(t *testing.T) {
+			c := servers(t, n)
+			source, _ := startReplica(t, c, "orders")
+			require.NoError(t, must(natscluster.Connect(t.Context(), source.URL, source.Name, 1_000_000,
+				natscluster.Options{KafkaLimits: true, Timeout: patience})).Close())
+			messages := connectMessages(t, source)
+			must(messages.CreateTopic("m"))
+			requireOneInstant(t, source, func() { must(messages.Publish("m", "x")) }, func(backup Home, first, second int64) {
+				target, replica := startReplica(t, c, fmt.Sprint("restored", second))
+				b := connectMessages(t, copyTo(t, backup, target, Changes{}))
+				require.Contains(t, []int64{first, second}, must(b.Publish("m", "next")))
+				require.NoError(t, b.Close())
+				require.NoError(t, replica.Close())
+			})
+		})
+	}
+}
+
+// MV-02, MV-03
+func TestCluster_GetsEverythingOrNothing(t *testing.T) {
+	target, _ := startReplica(t, servers(t, 1), "orders")
+	source, b := create(t, file.Options{})
+	must(b.Create("t", 1))
+	for range 4 {
+		must(b.Publish("t", 0, strings.Repeat("x", 500_000)))
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	_, err := Copy(ctx, source, target, Changes{}, Options{Timeout: patience, Progress: func(p Progress) {
+		if p.Step == Writing && p.Done > p.Total/2 {
+			interrupt()
+		}
+	}})
+	require.ErrorIs(t, err, context.Canceled)
+	_, err = natscluster.ConnectExisting(t.Context(), target.URL, target.Name, patient)
+	require.ErrorIs(t, err, broker.ErrInvalidArgument, "it has no broker")
+
+	copyTo(t, source, target, Changes{})
+	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: patience, Progress: func(p Progress) { assert.Fail(t, "the work has begun") }})
+	require.ErrorAs(t, err, new(*TargetError))
+	require.ErrorContains(t, err, "already has topics in its event broker")
+	assert.Len(t, must(open(t, target).Peek("t", "", 0, 0, event.MaxPage)), 4)
+}
