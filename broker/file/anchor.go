@@ -6,6 +6,7 @@ import (
 	"hash/crc32"
 	"slices"
 
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -64,6 +65,9 @@ func (s *store) readAnchors() (intact []anchor, err error) {
 	}
 	if len(header) <= anchorSize && bytes.Equal(header, zeros[:len(header)]) { // also after a loss of power
 		return []anchor{{}}, nil
+	}
+	if bytes.HasPrefix(header, []byte(archive.Magic)) {
+		return nil, invalidPath(s.path, "is the backup of a cluster, which only `eventbroker restore` reads")
 	}
 	isOurs := false
 	for page := range slices.Chunk(header, pageSize) {

@@ -92,6 +92,9 @@ func (t *target) withOld(flags int, do func(resolved string) error) (resolved st
 		return "", openError(t.path, err)
 	}
 	if named, err := os.Stat(resolved); !got || err != nil || !os.SameFile(named, info) {
+		if !t.isBackup {
+			return "", fmt.Errorf("%w: %q is open, so a copy cannot replace it; choose a new path", broker.ErrInUse, t.path)
+		}
 		return "", fmt.Errorf("%w: %q is open, so a backup cannot replace it", broker.ErrInUse, t.path)
 	}
 	if err := t.checkOld(&store{dataFile{old}, t.path}, info.Size()); err != nil {
