@@ -41,8 +41,8 @@ func connectMessages(t *testing.T, h Home) *message.Broker {
 	return b
 }
 
-func poll(t *testing.T, b *message.Broker, group string) message.Delivery {
-	d, _, err := b.Poll("m", group)
+func poll(t *testing.T, b *message.Broker) message.Delivery {
+	d, _, err := b.Poll("m", "g")
 	require.NoError(t, err)
 	return d
 }
@@ -54,28 +54,27 @@ func fillMessages(t *testing.T, b *message.Broker) {
 		must(b.Publish("m", payload))
 	}
 	for range 3 {
-		d := poll(t, b, "g")
+		d := poll(t, b)
 		must(b.Nack("m", "g", d.Offset, d.Attempt))
 	}
-	poll(t, b, "g")
+	poll(t, b)
 }
 
 func requireMessages(t *testing.T, b *message.Broker) {
 	letters := must(b.DeadLetters("m", "g"))
 	require.Len(t, letters, 1)
 	require.Equal(t, "dead", letters[0].Payload)
-	require.Equal(t, message.Delivery{Topic: "m", Offset: 1, Payload: "failed once", Attempt: 2}, poll(t, b, "g"))
+	require.Equal(t, message.Delivery{Topic: "m", Offset: 1, Payload: "failed once", Attempt: 2}, poll(t, b))
 	require.True(t, must(b.Ack("m", "g", 1, 2)))
-	require.Equal(t, message.Delivery{Topic: "m", Offset: 2, Payload: "waits", Attempt: 1}, poll(t, b, "g"))
+	require.Equal(t, message.Delivery{Topic: "m", Offset: 2, Payload: "waits", Attempt: 1}, poll(t, b))
 }
 
 // The last file must behave like the first. A new replica serves each export, so the import must be in the log (MV-01).
 func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 	large, small := servers(t, 3), natstest.New(t, 1, natstest.Options{})
-	const steps = 300
 	for seed := range 1 + rounds {
 		source, b := create(t, file.Options{Capacity: capacity})
-		work(b, seed, 0, steps)
+		work(b, seed, 0)
 		must(b.Create("large", 1))
 		payload := strings.Repeat("several parts", 70_000)
 		must(b.Publish("large", 0, payload))
@@ -95,7 +94,7 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 		back := newFile(t)
 		require.ErrorContains(t, copyError(t, three, back, Changes{}), "cannot hold the message broker")
 		require.Equal(t, wanted, must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: patience})).Event)
-		requireSame(t, future(t, source, seed, steps), future(t, back, seed, steps), "the last file")
+		requireSame(t, future(t, source, seed), future(t, back, seed), "the last file")
 		require.Equal(t, payload, must(open(t, back).Peek("large", "", 0, 0, 1))[0].Payload)
 		requireMessages(t, connectMessages(t, three))
 		require.NoError(t, third.Close())
@@ -144,8 +143,14 @@ func TestCluster_GetsEverythingOrNothing(t *testing.T) {
 	require.ErrorIs(t, err, broker.ErrInvalidArgument, "it has no broker")
 
 	copyTo(t, source, target, Changes{})
-	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: patience, Progress: func(p Progress) { assert.Fail(t, "the work has begun") }})
+	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: patience, Progress: func(Progress) { assert.Fail(t, "the work has begun") }})
 	require.ErrorAs(t, err, new(*TargetError))
 	require.ErrorContains(t, err, "already has topics in its event broker")
 	assert.Len(t, must(open(t, target).Peek("t", "", 0, 0, event.MaxPage)), 4)
+}
+
+// MV-05
+func TestCluster_GetsTheMessagesOfASample(t *testing.T) {
+	target, _ := startReplica(t, servers(t, 1), "orders")
+	requireMessages(t, connectMessages(t, copyTo(t, firstSample, target, Changes{})))
 }

@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 // worked returns a file that is in use.
 func worked(t *testing.T) Home {
 	h, b := create(t, file.Options{Capacity: capacity})
-	work(b, 1, 0, 200)
+	work(b, 1, 0)
 	return h
 }
 
@@ -52,23 +52,22 @@ func copyError(t *testing.T, from, to Home, changes Changes) error {
 // The source loses its members, too, so all calls after that must have the same results (MV-01).
 func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
-	const steps = 300
 	for seed := range 4 + 100*rounds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			source, b := create(t, file.Options{Capacity: capacity, MaxBytes: int64(seed % 2 * 12_000)})
-			work(b, seed, 0, steps)
+			work(b, seed, 0)
 			backup, limited := newFile(t), Changes{Capacity: new(10 * capacity)}
 			require.Equal(t, 1, must(Backup(t.Context(), source, backup.Path, Options{})).Clients)
 			flat := asArchive(t, source)
 			require.NoError(t, b.Close())
-			wanted := future(t, source, seed, steps)
-			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), Changes{}), seed, steps), "the backup of a file")
-			requireSame(t, wanted, future(t, copyTo(t, flat, newFile(t), Changes{}), seed, steps), "an archive")
+			wanted := future(t, source, seed)
+			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), Changes{}), seed), "the backup of a file")
+			requireSame(t, wanted, future(t, copyTo(t, flat, newFile(t), Changes{}), seed), "an archive")
 
 			// Only a new limit makes a file count its bytes anew, and only a full broker tells the count.
 			limited.MaxBytes = new(must(Copy(t.Context(), flat, newFile(t), Changes{}, Options{})).Event.Bytes + 1)
-			wanted = future(t, copyTo(t, flat, newFile(t), limited), seed, steps)
-			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), limited), seed, steps), "other settings")
+			wanted = future(t, copyTo(t, flat, newFile(t), limited), seed)
+			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), limited), seed), "other settings")
 		})
 	}
 }
@@ -196,7 +195,7 @@ func TestCopy_NeverOverwritesABroker(t *testing.T) {
 		"already has topics": occupy(file.Options{Capacity: capacity}, "new"),
 		"has an empty event broker with capacity_per_partition 7, but the copy has capacity_per_partition 24": occupy(file.Options{Capacity: 7}),
 		"is not the file of an event broker": func(path string) { require.NoError(t, os.WriteFile(path, []byte("notes"), 0o600)) },
-		"is open": func(path string) {
+		"is open, so a copy": func(path string) {
 			b := must(file.Open(path, file.Options{Capacity: capacity}))
 			t.Cleanup(func() { _ = b.Close() })
 		},
@@ -240,15 +239,15 @@ func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
 		func(ctx context.Context, to Home, o Options) (Summary, error) { return Backup(ctx, flat, to.Path, o) },
 	} {
 		for at := 1; ; at += 1 + at/4 {
-			to, steps := newFile(t), 0
+			to, calls := newFile(t), 0
 			ctx, interrupt := context.WithCancel(t.Context())
 			_, err := run(ctx, to, Options{Progress: func(Progress) {
-				if assert.NoFileExists(t, to.Path); steps+1 == at {
+				if assert.NoFileExists(t, to.Path); calls+1 == at {
 					interrupt()
 				}
-				steps++
+				calls++
 			}})
-			if interrupt(); steps < at {
+			if interrupt(); calls < at {
 				require.NoError(t, err)
 				require.Greater(t, at, 2)
 				break

@@ -24,6 +24,7 @@ import (
 const (
 	capacity   = 24 // so that partitions and dead letters get full
 	partitions = 2
+	steps      = 300 // of a phase
 	patience   = 2 * time.Minute
 )
 
@@ -89,7 +90,7 @@ type workload struct {
 }
 
 // work makes the calls of a phase, and returns their results. It leaves members with records in flight.
-func work(b *event.Broker, seed, phase, steps int) []string {
+func work(b *event.Broker, seed, phase int) []string {
 	w := &workload{b, rand.New(rand.NewPCG(uint64(seed), uint64(phase))), time.UnixMilli(int64(1e6 + phase*steps*5)), map[string][]event.ConsumerRecord{}, nil}
 	w.note(b.Create("t", partitions))
 	for _, group := range []string{"plain", "keyed", "slow"} {
@@ -147,10 +148,10 @@ func (w *workload) step(group string) {
 }
 
 // future returns what the next phase gets from a broker, and what is left after it.
-func future(t *testing.T, h Home, seed, steps int) []string {
+func future(t *testing.T, h Home, seed int) []string {
 	b := open(t, h)
 	defer b.Close() //nolint:errcheck // always nil
-	w := &workload{Broker: b, results: work(b, seed, 1, steps)}
+	w := &workload{Broker: b, results: work(b, seed, 1)}
 	for _, group := range []string{"plain", "keyed", "slow"} {
 		w.describe(group)
 		for partition := range partitions {
