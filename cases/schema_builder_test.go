@@ -213,7 +213,7 @@ var optionOf = map[string]string{
 	"times":           "How often the rule is used. Without it, there is no limit.",
 	"do":              "Calls that the handler makes, in order. Errors are ignored.",
 	"ret":             "The result of the handler: true, false (only in pubsub), throw, or break (only in a loop). Without it, the result is true.",
-	"member":          "The name of the member. Without it, the name is random.",
+	"member":          "The name of the member. Without it, the name is HOST-PID-RANDOM.",
 	"on_assigned":     "What the callback for new partitions does.",
 	"on_revoked":      "What the callback for lost partitions does.",
 	"on_error":        "What the callback for a failed handler does.",
