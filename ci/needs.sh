@@ -96,7 +96,7 @@ forget_another_place() {
 
 make_venv() {
     python3 -m venv --clear "$build/venv"
-    "$build/venv/bin/pip" install --disable-pip-version-check --no-compile -r "$root/ci/requirements.txt"
+    "$build/venv/bin/pip" install --disable-pip-version-check -r "$root/ci/requirements.txt"
     venv_contents >"$build/venv/contents"
 }
 
