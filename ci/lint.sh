@@ -37,6 +37,7 @@ go_lint() { # MODULE
     local lint
     lint=$(go_tool github.com/golangci/golangci-lint/v2/cmd/golangci-lint v2.12.2)
     cd "$1" || return
+    local -x GOGC=200 # more memory, less processor time
     # The shared cache is faster, but has the paths of other checkouts. If such a checkout is gone, its
     # nolint comments are, too. So only a run with a cache of this checkout can fail the step.
     "$lint" run --allow-parallel-runners ./... &>/dev/null ||
