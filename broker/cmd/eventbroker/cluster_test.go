@@ -1,0 +1,43 @@
+package main
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/conformance/natstest"
+)
+
+func TestCluster_Commands(t *testing.T) {
+	server := natstest.New(t, 1, natstest.Options{}).URL()
+	replica, err := natscluster.StartReplica(t.Context(), server, "shop", natscluster.ReplicaOptions{})
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
+	address := server + "/shop"
+	assert.NotZero(t, run(t, "status", address).code, "a look must not create the broker")
+	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--new-broker", "--partitions", "1", "--capacity", "10")
+
+	b, err := natscluster.ConnectExisting(t.Context(), server, "shop", natscluster.Options{})
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, b.Close()) })
+	f := &fixture{b, t, address, time.Now().Add(-3 * time.Hour)}
+	f.makeTrouble()
+	f.checkTrouble(troubleText(t))
+
+	withPassword := ok(t, "status", strings.Replace(address, "://", "://me:secret@", 1))
+	assert.Contains(t, withPassword, "eventbroker peek 'nats://***@")
+	assert.NotContains(t, withPassword, "secret")
+
+	t.Setenv("NATS_URL", server)
+	f.home = "nats:///shop"
+	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, "redeliver", f.home, "orders", "shipping"))
+	ok(t, "seek", f.home, "orders", "mail", "--to", "end", "--yes")
+	ok(t, "delete", f.home, "orders", "report", "--yes")
+	assert.Zero(t, f.pipe(strings.NewReader("a\nb\n")).code)
+	assert.Equal(t, []string{"a", "b"}, f.payloads("mail"))
+	assert.Equal(t, []string{"billing", "mail", "shipping"}, groupNames(f.status()))
+}

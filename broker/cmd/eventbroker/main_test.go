@@ -1,0 +1,181 @@
+package main
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/internal/version"
+)
+
+type result struct {
+	code     int
+	out, err string
+}
+
+func runWith(ctx context.Context, a *app, args ...string) result {
+	var out, err strings.Builder
+	if a.err = &err; a.out == nil {
+		a.out = &out
+	}
+	code := a.execute(ctx, append([]string{}, args...))
+	return result{code, out.String(), err.String()}
+}
+
+// run runs the program without a terminal and with an empty input.
+func run(t *testing.T, args ...string) result {
+	return runWith(t.Context(), &app{in: strings.NewReader("")}, args...)
+}
+
+// ok returns the output of a run that must succeed.
+func ok(t *testing.T, args ...string) string {
+	t.Helper()
+	r := run(t, args...)
+	require.Zero(t, r.code, r.err)
+	return r.out
+}
+
+// typed runs the program on a terminal. When the program asks, typed calls meanwhile, unless that is nil, and then answers.
+func typed(t *testing.T, answer string, meanwhile func(), args ...string) result {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	return runWith(ctx, &app{interactive: true, in: readerFunc(func(p []byte) (int, error) {
+		defer func() {
+			if t.Failed() { // require has perhaps ended this goroutine, so no answer comes
+				interrupt()
+			}
+		}()
+		if meanwhile != nil {
+			meanwhile()
+		}
+		return copy(p, answer), io.EOF
+	})}, args...)
+}
+
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
+
+type failingWriter struct{ error }
+
+func (w failingWriter) Write([]byte) (int, error) { return 0, w.error }
+
+func TestWrongCommandLines(t *testing.T) {
+	f := newFixture(t, 2, "billing")
+	f.deadLetters("billing", "declined")
+	before := f.status()
+	t.Setenv("NATS_URL", "")
+	for line, message := range map[string]string{
+		"":                                                  "a command is missing",
+		"stats DB":                                          "Did you mean this?\n  status",
+		"status":                                            "BROKER is missing",
+		"status DB orders billing more":                     "too many arguments",
+		"status DB.typo":                                    "does not exist",
+		"status DB order":                                   `no topic "order"; its topics are: orders`,
+		"status DB --timeout soon":                          "--timeout",
+		"status http://host/shop":                           "BROKER starts with http://",
+		"status nats://host":                                "lacks the name of the cluster",
+		"status nats:///shop":                               "NATS_URL is not set",
+		"status DB nats://me:secret@host/shop":              "nats://***@host/shop",
+		"peek DB orders biling":                             `no group "biling"; its groups are: billing`,
+		"peek DB orders --pending":                          "needs a GROUP",
+		"peek DB orders --partition 2":                      "only 0 through 1",
+		"peek DB orders --limit -1":                         "--limit must be at least 0",
+		"dead-letters DB orders":                            "GROUP is missing",
+		"discard DB orders billing -y --reason=":            "--reason is empty",
+		"discard DB orders billing -y 1 99":                 `no dead letter with the number "99"`,
+		"send DB orders x --header a":                       "NAME=VALUE",
+		"send DB orders x --whole":                          "exclude a PAYLOAD",
+		"send DB orders x --partition 2":                    "partition",
+		"seek DB orders billing":                            "--to must be",
+		"seek DB orders billing --to 0":                     "needs --partition",
+		"seek DB orders billing --partition 1 --to 5":       "allows 0 (earliest) through 0 (end)",
+		"create DB other":                                   "add --partitions",
+		"create DB orders --partitions 3":                   "exists with 2 partitions",
+		"create DB orders good b/ad":                        "b/ad",
+		"create DB orders mail --order time":                "--order must be",
+		"create DB orders --capacity 5":                     "needs --new-broker",
+		"create DB.typo orders --partitions 1":              "add --new-broker",
+		"create DB.typo orders --partitions 0 --new-broker": "partitions",
+		"metrics DB --listen 9464":                          "HOST:PORT",
+	} {
+		args := strings.Fields(line)
+		for i := range args {
+			args[i] = strings.Replace(args[i], "DB", f.home, 1)
+		}
+		r := run(t, args...)
+		assert.Equal(t, exitUsage, r.code, line)
+		assert.Contains(t, r.err, message, line)
+		assert.Empty(t, r.out, line)
+	}
+	assert.Equal(t, before, f.status())
+	assert.NoFileExists(t, f.home+".typo")
+}
+
+func TestAFileThatIsNoBrokerStaysAsItIs(t *testing.T) {
+	const text = "These are my notes, and they are not a broker.\n"
+	path := filepath.Join(t.TempDir(), "notes.txt")
+	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+	r := run(t, "create", path, "orders", "--partitions", "1", "--new-broker")
+	assert.NotZero(t, r.code)
+	assert.Contains(t, r.err, "notes.txt")
+	content, err := os.ReadFile(path)
+	require.NoError(t, err)
+	assert.Equal(t, text, string(content))
+}
+
+func TestAFailedOutputIsAFailure(t *testing.T) {
+	assert.Equal(t, result{code: exitClosedPipe}, runWith(t.Context(), &app{out: failingWriter{syscall.EPIPE}}, "version"))
+	r := runWith(t.Context(), &app{out: failingWriter{syscall.ENOSPC}}, "version")
+	assert.Equal(t, exitFailed, r.code)
+	assert.Contains(t, r.err, syscall.ENOSPC.Error())
+}
+
+func TestVersion(t *testing.T) {
+	assert.Equal(t, ok(t, "--version"), ok(t, "version"))
+	assert.JSONEq(t, `{"version": "`+version.Number+`"}`, ok(t, "version", "--json"))
+}
+
+func TestExamplesUseFlagsThatExist(t *testing.T) {
+	root := (&app{}).rootCommand()
+	for _, cmd := range root.Commands() {
+		assert.True(t, cmd.GroupID == "" || cmd.Example != "", "%s has no example", cmd.Name())
+		for line := range strings.Lines(cmd.Example) {
+			if !strings.Contains(line, "eventbroker "+cmd.Name()) {
+				continue
+			}
+			for word := range strings.FieldsSeq(line) {
+				if name, isFlag := strings.CutPrefix(word, "--"); isFlag {
+					name, _, _ = strings.Cut(name, "=")
+					assert.NotNil(t, cmd.Flag(name), line)
+				}
+			}
+		}
+	}
+}
+
+func TestCompletion(t *testing.T) {
+	f := newFixture(t, 1, "billing", "mail")
+	assert.Contains(t, ok(t, "completion", "bash"), "__complete")
+	assert.Equal(t, "orders\n:4\n", ok(t, "__complete", "peek", f.home, ""))
+	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "peek", f.home, "orders", "m"))
+	assert.Equal(t, ":4\n", ok(t, "__complete", "send", f.home, "orders", ""))
+	assert.Equal(t, ":4\n", ok(t, "__complete", "peek", f.home+".typo", ""))
+}
+
+func TestCommandLine(t *testing.T) {
+	a := &app{}
+	a.security.CA = "my ca.pem"
+	h, err := parseHome("tls://me:se,cret@one,two/shop")
+	require.NoError(t, err)
+	assert.Equal(t, `eventbroker peek 'tls://***,***@one,two/shop' orders --ca 'my ca.pem'`, a.commandLine("peek", h, []string{"orders"}))
+	assert.Equal(t, `eventbroker peek --reason $'\033$(x)\047' -- 'it'\''s.db' -orders`,
+		(&app{}).commandLine("peek", home{shown: "it's.db"}, []string{"-orders"}, "--reason", "\x1b$(x)'"))
+}
