@@ -81,6 +81,10 @@ broker/docs/file.md:
       202 Accepted
       a pen
 
+broker/docs/command.md:
+  - starts: 4 problems
+    source: broker/cmd/eventbroker/testdata/status.txt
+
 broker/docs/install.md:
   - starts: load("@com_github
     source: conformance/bazel/testdata/WORKSPACE

@@ -63,11 +63,11 @@ func (f *fixture) settle(group string, outcome event.Outcome, reason string) {
 	require.NoError(f.t, err)
 }
 
-// deadLetters makes a dead letter for each reason.
-func (f *fixture) deadLetters(group string, reasons ...string) {
+// deadLetters makes a dead letter of the group billing for each reason.
+func (f *fixture) deadLetters(reasons ...string) {
 	for _, reason := range reasons {
 		f.send("", "a book")
-		f.settle(group, event.Reject, reason)
+		f.settle("billing", event.Reject, reason)
 	}
 }
 
@@ -101,9 +101,9 @@ func (f *fixture) payloads(args ...string) (payloads []string) {
 	return payloads
 }
 
-// reasons returns those of the group's dead letters.
-func (f *fixture) reasons(group string, flags ...string) (reasons []string) {
-	for _, r := range f.records(append([]string{"dead-letters", f.home, "orders", group}, flags...)...) {
+// reasons returns the reasons of billing's dead letters.
+func (f *fixture) reasons(flags ...string) (reasons []string) {
+	for _, r := range f.records(append([]string{"dead-letters", f.home, "orders", "billing"}, flags...)...) {
 		reasons = append(reasons, r.Reason)
 	}
 	return reasons

@@ -118,10 +118,10 @@ func TestPeek_LongListsAndPayloads(t *testing.T) {
 
 func TestDeadLetters(t *testing.T) {
 	f := newFixture(t, 1, "billing")
-	f.deadLetters("billing", "timed out", "declined", "timed out again", "timed out")
-	assert.Equal(t, []string{"timed out", "timed out again"}, f.reasons("billing", "--reason", "time", "--limit", "2"))
+	f.deadLetters("timed out", "declined", "timed out again", "timed out")
+	assert.Equal(t, []string{"timed out", "timed out again"}, f.reasons("--reason", "time", "--limit", "2"))
 	assert.Contains(t, run(t, "dead-letters", f.home, "orders", "billing", "--reason", "time", "--limit", "2").err, " --after 3 --reason time\n")
-	assert.Equal(t, []string{"timed out"}, f.reasons("billing", "--after", "3"))
+	assert.Equal(t, []string{"timed out"}, f.reasons("--after", "3"))
 	assert.Equal(t, "        2  timed out\n        1  declined\n", ok(t, "dead-letters", f.home, "orders", "billing", "--count", "--limit", "2"))
 }
 

@@ -69,7 +69,7 @@ func (w failingWriter) Write([]byte) (int, error) { return 0, w.error }
 
 func TestWrongCommandLines(t *testing.T) {
 	f := newFixture(t, 2, "billing")
-	f.deadLetters("billing", "declined")
+	f.deadLetters("declined")
 	before := f.status()
 	t.Setenv("NATS_URL", "")
 	for line, message := range map[string]string{

@@ -16,7 +16,7 @@ import (
 
 func TestDestroyingNeedsAYes(t *testing.T) {
 	f := newFixture(t, 1, "billing")
-	f.deadLetters("billing", "declined", "declined")
+	f.deadLetters("declined", "declined")
 	f.send("", "a", "b", "c")
 	before := f.status()
 	for consequence, args := range map[string][]string{
@@ -51,20 +51,20 @@ func TestCtrlCEndsAWaitForInput(t *testing.T) {
 
 func TestRedeliver(t *testing.T) {
 	f := newFixture(t, 1, "billing")
-	f.deadLetters("billing", "timed out", "declined", "timed out", "lost", "late")
+	f.deadLetters("timed out", "declined", "timed out", "lost", "late")
 	assert.Equal(t, "2 dead letters redelivered.\n", ok(t, "redeliver", f.home, "orders", "billing", "--reason", "timed"))
 	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, "redeliver", f.home, "orders", "billing", "4", "4"))
-	assert.Equal(t, []string{"declined", "late"}, f.reasons("billing"))
+	assert.Equal(t, []string{"declined", "late"}, f.reasons())
 	assert.JSONEq(t, `{"redelivered": 2}`, ok(t, "redeliver", f.home, "orders", "billing", "--json"))
 	assert.Equal(t, 5, f.group("billing").Lag)
 }
 
 func TestDiscard_KeepsWhatArrivesAfterTheCount(t *testing.T) {
 	f := newFixture(t, 1, "billing")
-	f.deadLetters("billing", "timed out", "declined")
-	r := typed(t, "y\n", func() { f.deadLetters("billing", "timed out later") }, "discard", f.home, "orders", "billing", "--reason", "timed")
+	f.deadLetters("timed out", "declined")
+	r := typed(t, "y\n", func() { f.deadLetters("timed out later") }, "discard", f.home, "orders", "billing", "--reason", "timed")
 	assert.Equal(t, "1 dead letter discarded.\n", r.out, r.err)
-	assert.Equal(t, []string{"declined", "timed out later"}, f.reasons("billing"))
+	assert.Equal(t, []string{"declined", "timed out later"}, f.reasons())
 	assert.Zero(t, f.group("billing").Lag)
 }
 
