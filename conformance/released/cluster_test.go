@@ -32,14 +32,7 @@ func buildCluster(t *testing.T, tr tree, flags ...string) clusterPrograms {
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	releases := releaseTrees(t)
-	overlay := "-overlay=" + nextLevel(t)
-	today, next := buildCluster(t, todaysTree(t)), buildCluster(t, todaysTree(t), overlay)
-	// Code that uses the latest level instead of the client's level fails only if the two differ in fields.
-	t.Run("stored logs at the next level", func(t *testing.T) {
-		t.Parallel()
-		output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleasedLog$", "./broker/cluster")
-		assert.Contains(t, output, "--- PASS: TestReleasedLog")
-	})
+	today := buildCluster(t, todaysTree(t))
 	for _, release := range releases {
 		if !release.has("broker/cluster") {
 			continue
@@ -49,17 +42,38 @@ func TestCluster(t *testing.T) {
 		}
 		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > levelOf(t, release)
 		for name, test := range map[string]func(*clusterRig){
-			"store without snapshots":   func(r *clusterRig) { r.openStore(old, today, false) },
-			"store with snapshots":      func(r *clusterRig) { r.openStore(old, today, true) },
-			"upgrade":                   func(r *clusterRig) { r.upgrade(old, today, raised) },
-			"upgrade to the next level": func(r *clusterRig) { r.upgrade(old, next, true) },
+			"store without snapshots": func(r *clusterRig) { r.openStore(old, today, false) },
+			"store with snapshots":    func(r *clusterRig) { r.openStore(old, today, true) },
+			"upgrade":                 func(r *clusterRig) { r.upgrade(old, today, raised) },
 		} {
 			t.Run(release.name+"/"+name, func(t *testing.T) {
 				t.Parallel()
-				test(&clusterRig{t: t, servers: natstest.New(t, 1, natstest.Options{}), snapshotBytes: "4096"})
+				test(newClusterRig(t))
 			})
 		}
 	}
+}
+
+// Code that uses the latest level instead of the client's level fails only if the two differ in fields.
+func TestCluster_NextLevel(t *testing.T) {
+	t.Parallel()
+	releases := releaseTrees(t)
+	if !everyWay() {
+		t.Skip("only with ci/released --all, because it compiles the cluster and its tests again")
+	}
+	overlay := "-overlay=" + nextLevel(t)
+	output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleasedLog$", "./broker/cluster")
+	assert.Contains(t, output, "--- PASS: TestReleasedLog")
+	next := buildCluster(t, todaysTree(t), overlay)
+	for _, release := range releases {
+		if release.has("broker/cluster") {
+			t.Run(release.name, func(t *testing.T) { newClusterRig(t).upgrade(buildCluster(t, release), next, true) })
+		}
+	}
+}
+
+func newClusterRig(t *testing.T) *clusterRig {
+	return &clusterRig{t: t, servers: natstest.New(t, 1, natstest.Options{}), snapshotBytes: "4096"}
 }
 
 // openStore kills the server and the old replica, and starts a new replica on their files.
