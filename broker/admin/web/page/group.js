@@ -79,12 +79,9 @@ const figure = (name, value, { picture, caption }) =>
 function figures(topic, group) {
   const list = samplesOf(topic, group);
   const lag = [html("b", {}, number(group.lag)), group.lag > 0 && (group.oldest ? `the oldest is ${oldestOf(group)} old` : "age unknown")];
-  const rate = [
-    html("b", { "data-tone": "good" }, currentRate(list, "acknowledged")),
-    "acknowledged",
-    html("b", { "data-tone": "bad" }, currentRate(list, "failed")),
-    "failed",
-  ];
+  /** @type {(counter: "acknowledged" | "failed", tone: string) => Leaf[]} */
+  const rateOf = (counter, tone) => [html("b", { "data-tone": rates(list, counter).at(-1)?.value ? tone : "plain" }, currentRate(list, counter)), counter];
+  const rate = [rateOf("acknowledged", "good"), rateOf("failed", "bad")];
   return html("div", { class: "figures" }, figure("Lag", lag, lagChart(list)), figure("Rate", rate, rateChart(list)));
 }
 

@@ -17,38 +17,52 @@ const KINDS = {
 /** @param {Problem} problem */
 const kindOf = ({ kind }) => KINDS[kind] ?? { word: kind, tone: "warning" };
 
+/**
+ * problemFacts shows the record of a problem. Without a record, it shows what is known about the group.
+ * @param {Problem} problem
+ */
+function problemFacts({ kind, topic, group, reason, record }) {
+  if (record) {
+    const place = [placeOf(record), record.key && [", key ", code(record.key)]];
+    const known = recordFacts(record, record.reason || reason);
+    return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, ...known, Key: null, Headers: null, Sent: null });
+  }
+  const status = state.overview?.topics.find(({ name }) => name === topic)?.groups.find(({ name }) => name === group);
+  return facts({
+    Reason: reasonOf(reason),
+    Oldest: status?.oldest && moment(status.oldest),
+    "So far": status && `${number(status.acknowledged)} acknowledged, ${plural(status.failed, "failed attempt")}`,
+  });
+}
+
 /** @type {(problem: Problem, linked: boolean) => HTMLElement} */
 function problemCard(problem, linked) {
-  const { kind, topic, group, text, advice, reason, record } = problem;
+  const { kind, topic, group, text, advice } = problem;
   const { word, tone, tab } = kindOf(problem);
   const name = group ? `${topic} / ${group}` : topic;
-  const all = record && recordFacts(record, record.reason || reason);
-  const details = all
-    ? facts({
-        Record: [placeOf(record), record.key && [", key ", html("code", {}, visible(record.key))]].flat(),
-        ...all,
-        Key: null,
-        Headers: null,
-        Sent: null,
-      })
-    : reason && facts({ Reason: reasonOf(reason) });
+  const listed = kind === "dead_letters" && !linked && currentRoute().tab === "letters"; // the list below has the record
   const buttons = kind === "dead_letters" && linked && group && mendButtons({ topic, group });
   return html(
     "article",
     { class: "card", "data-tone": tone, "data-key": `${kind} ${name}` },
     html("h3", {}, chip(tone, word), linked && html("a", { href: address({ topic, group, tab }) }, name)),
     html("p", { class: "text" }, text),
-    details,
+    !listed && problemFacts(problem),
     html("footer", {}, html("p", { class: "advice" }, advice), buttons),
   );
 }
 
-/** @type {(problems: Problem[], linked: boolean) => Child} */
+/**
+ * problemCards always shows the first problem of each kind, so that many of one kind hide no other kind.
+ * @type {(problems: Problem[], linked: boolean) => Child}
+ */
 function problemCards(problems, linked) {
-  const shown = problems.slice(0, state.problems);
+  const firsts = problems.filter(({ kind }, i) => kind !== problems[i - 1]?.kind); // they are sorted by kind
+  const chosen = new Set([...new Set([...firsts, ...problems])].slice(0, Math.max(state.problems, firsts.length)));
+  const shown = problems.filter((problem) => chosen.has(problem));
   const rest = problems.length - shown.length;
   const more = () => {
-    state.problems += ROWS;
+    state.problems = shown.length + ROWS;
     render();
   };
   return html(

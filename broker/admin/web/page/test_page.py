@@ -67,7 +67,8 @@ def shop(program: Path, request: pytest.FixtureRequest) -> Iterator[Shop]:
 @pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=shutil.which("chromium"), args=OFFLINE)
+        flags = [*OFFLINE, "--disable-lcd-text"]  # grey edges make smaller pictures
+        yield playwright.chromium.launch(executable_path=shutil.which("chromium"), args=flags)
 
 
 @pytest.fixture
@@ -104,6 +105,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
     expect(cards.locator(".chip")).to_have_text(["Stuck", "Failing", "No worker", "Dead letters"])
     expect(cards.nth(0)).to_contain_text(re.compile("web-2-4312-9f3a.*12 min ago.*yacht"))
     expect(cards.nth(1)).to_contain_text("smtp: 550 no such domain")
+    expect(cards.nth(2)).to_contain_text(re.compile("orders / archive.*14 min ago"))
     expect(page).to_have_title("(4) orders.db")
     click(page, "orders / billing", "link")
     expect(page.locator(".status")).to_have_text(["web-2-4312-9f3a · for 12 min"])
@@ -231,15 +233,15 @@ def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
 
 
 def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
-    page.goto(shop.do("many").link)
-    expect(page.locator("article")).to_have_count(4)
+    page.goto(shop.do("many", "reject").link)
+    expect(page.locator("article .chip")).to_have_text(["No worker"] * 3 + ["Dead letters"])
     page.screenshot(path=SCREENSHOTS / "web-many.png")
-    click(page, "Show 50 of 596 more problems")
+    click(page, "Show 50 of 597 more problems")
     expect(page.locator("article")).to_have_count(54)
     groups = page.locator(".group th a")
     expect(groups).to_have_count(50)
     click(page, "Next", "link")
-    expect(groups.first).to_have_text("group-050")
+    expect(groups.first).to_have_text("group-049")
     page.get_by_label("Search topics").press_sequentially("topic-29 group-599")
     expect(groups).to_have_text(["group-599"])
 
@@ -272,7 +274,8 @@ def test_screens(page: Page, shop: Shop) -> None:
     expect(line).to_have_attribute("points", re.compile(r"(\S+ ){14}"))
     shoot("overview")
     if os.environ.get("UPDATE_PICTURES"):
-        page.screenshot(path=ROOT / "broker/docs/pictures/page.png")
+        top = {"x": 0, "y": 0, "width": 1200, "height": 878}
+        page.screenshot(path=ROOT / "broker/docs/pictures/page.png", clip=top)
     click(page, "ranking", "link")
     shoot("group")
     page.goto(shop.link + LEDGER)
