@@ -112,6 +112,17 @@ cases:
       - {call: [next_at, t, g, m, [[1, 1, ack, 0]], 0, 40], returns: {settled: [1], records: []}}
       - {call: [inspect, t], returns: {partitions: 3, capacity: 9, full: 0, retained: 2, sent: 3, delayed: 0, next_due: 0, groups: [{name: g, order: partition, members: [m, o], lag: 2, in_flight: 2, retrying: 0, dead_letters: 0, oldest: 0, since: 30, acknowledged: 1, failed: 0, reason: "", failed_at: 0}]}}
 
+  - id: inspect-skips-partitions-without-a-time
+    spec: [EX-29]
+    why: an empty partition hides the times of no other, whether it comes before or after it
+    new: [9]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2]}
+      - {call: [send, t, a, {time: 5, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 10], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
+      - {call: [inspect, t], returns: {partitions: 3, capacity: 9, full: 0, retained: 1, sent: 1, delayed: 0, next_due: 0, groups: [{name: g, order: partition, members: [m], lag: 1, in_flight: 1, retrying: 0, dead_letters: 0, oldest: 5, since: 10, acknowledged: 0, failed: 0, reason: "", failed_at: 0}]}}
+
   - id: inspect-takes-the-time-0-for-a-time
     spec: [EX-29]
     why: it is the earliest time, and not a missing one

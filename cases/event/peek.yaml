@@ -70,6 +70,22 @@ cases:
       - {call: [peek, t, g, 0, 6, 10], returns: [{topic: t, partition: 0, offset: 6, payload: f, attempt: 0, delivery: 0}]}
       - {call: [peek, t, "", 0, 0, 10], returns: [{topic: t, partition: 0, offset: 5, payload: e, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 6, payload: f, attempt: 0, delivery: 0}]}
 
+  - id: peek-merges-the-records-that-keys-hold-back
+    spec: [EX-31, EX-23]
+    why: the list can begin at a record that is held back, and has all that follow it
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 2}}
+      - {call: [send, t, b2, {time: 5, key: b}], returns: {partition: 0, offset: 3}}
+      - {call: [send, t, a3, {time: 5, key: a}], returns: {partition: 0, offset: 4}}
+      - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 5}}
+      - {call: [next_at, t, g, m, [], 3, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 1, payload: b1, attempt: 1, delivery: 2, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 5, payload: c1, attempt: 1, delivery: 3, attributes: {time: 5, key: c, headers: []}}]}}
+      - {call: [peek, t, g, 0, 2, 10], returns: [{topic: t, partition: 0, offset: 2, payload: a2, attempt: 0, delivery: 0, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 3, payload: b2, attempt: 0, delivery: 0, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 4, payload: a3, attempt: 0, delivery: 0, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 5, payload: c1, attempt: 0, delivery: 0, attributes: {time: 5, key: c, headers: []}}]}
+
   - id: peek-does-not-repeat-a-window-that-is-retained
     spec: [EX-31, EX-23]
     why: another group keeps the records of the window in the log
