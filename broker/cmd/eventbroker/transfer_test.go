@@ -1,0 +1,81 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+func TestBackupRestoreAndCopy(t *testing.T) {
+	f, folder := newFixture(t, 1, "billing"), t.TempDir()
+	f.deadLetters("declined")
+	f.send("", "a pen", "a yacht")
+	backup, restored, larger := filepath.Join(folder, "orders.backup"), filepath.Join(folder, "restored.db"), filepath.Join(folder, "larger.db")
+	const contents = "event broker:   1 topic, 1 group, 2 records, 0 delayed, 1 dead letter\n"
+	assert.Contains(t, ok(t, "backup", f.home, backup), contents)
+
+	var summary transfer.Summary
+	require.NoError(t, json.Unmarshal([]byte(ok(t, "restore", backup, restored, "--json")), &summary))
+	assert.EqualValues(t, 2, summary.Event.Records)
+	assert.Equal(t, ok(t, "peek", f.home, "orders", "--json"), ok(t, "peek", restored, "orders", "--json"))
+
+	r := run(t, "copy", f.home, larger, "--capacity", "5000000", "--max-payload", "99", "--max-bytes", "9999", "--binary=false")
+	assert.Contains(t, r.out, contents)
+	assert.Contains(t, r.err, "the source was in use by 1 connection")
+	b, err := file.Open(larger, file.Options{NoCreate: true, Capacity: 5_000_000, MaxPayload: 99, MaxBytes: 9999, Binary: new(false)})
+	require.NoError(t, err, "it has the new settings")
+	require.NoError(t, b.Close())
+
+	missing, cut := filepath.Join(folder, "missing.db"), filepath.Join(folder, "cut.backup")
+	require.NoError(t, os.WriteFile(cut, []byte("eventbroker backup\n\x04"), 0o600))
+	for message, c := range map[string]struct {
+		code int
+		args []string
+	}{
+		"--capacity: is 1, but partition 0": {exitUsage, []string{"restore", backup, missing, "--capacity", "1"}},
+		"already has topics":                {exitUsage, []string{"restore", backup, restored}},
+		"to fill a cluster":                 {exitUsage, []string{"backup", f.home, "nats://127.0.0.1:1/shop"}},
+		"to read a cluster":                 {exitUsage, []string{"restore", "nats://127.0.0.1:1/shop", missing}},
+		"the backup is cut off":             {exitFailed, []string{"restore", cut, missing}},
+	} {
+		r := run(t, c.args...)
+		assert.Equal(t, c.code, r.code, message)
+		assert.Contains(t, r.err, message)
+	}
+	interrupted, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	r = runWith(interrupted, &app{}, "restore", backup, missing)
+	assert.Equal(t, exitInterrupted, r.code)
+	assert.Contains(t, r.err, "the target is unchanged")
+	assert.NoFileExists(t, missing)
+}
+
+func TestProgressLine(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		show := func(isTerminal bool, each time.Duration) string {
+			var text strings.Builder
+			line := startProgress(&text, isTerminal)
+			time.Sleep(time.Millisecond)
+			for _, p := range []transfer.Progress{{Step: transfer.Reading, Done: 3e6}, {Step: transfer.Writing, Done: 1e6, Total: 4e6}} {
+				line.set(p)
+				time.Sleep(each)
+			}
+			line.stop()
+			return text.String()
+		}
+		assert.Empty(t, show(true, time.Millisecond))
+		assert.Equal(t, "reading: 3 MB\nwriting: 1 of 4 MB (25%)\n", show(false, 2*time.Second))
+		assert.Equal(t, "\r\x1b[Kreading: 3 MB\r\x1b[Kwriting: 1 of 4 MB (25%)\r\x1b[K", show(true, 250*time.Millisecond))
+	})
+}
