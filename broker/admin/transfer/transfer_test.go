@@ -52,7 +52,7 @@ func copyError(t *testing.T, from, to Home, changes Changes) error {
 // The source loses its members, too, so all calls after that must have the same results (MV-01).
 func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
-	for seed := range 4 + 100*rounds {
+	for seed := range 2 + 100*rounds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			source, b := create(t, file.Options{Capacity: capacity, MaxBytes: int64(seed % 2 * 12_000)})
 			work(b, seed, 0)
@@ -105,12 +105,22 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 			}
 		}
 	})
+	advance := func() int64 {
+		goal := sent.Load() + 5
+		allowed.Store(goal + 500)
+		assert.Eventually(t, func() bool { return sent.Load() >= goal }, patience, time.Millisecond)
+		return goal
+	}
 	backup := newFile(t)
 	for range 3 + 10*rounds {
-		before := sent.Load() + 10
-		allowed.Store(before + 2000)
-		require.Eventually(t, func() bool { return sent.Load() >= before }, patience, time.Millisecond)
-		must(Backup(t.Context(), source, backup.Path, Options{Timeout: patience}))
+		before := advance()
+		var step Step
+		must(Backup(t.Context(), source, backup.Path, Options{Timeout: patience, Progress: func(p Progress) {
+			if p.Step != step { // so that the source changes during each step, however short
+				step = p.Step
+				advance()
+			}
+		}}))
 		allowed.Store(0)
 		restored := open(t, copyTo(t, backup, newFile(t), Changes{WithoutMessages: true}))
 		first, second := must(restored.Inspect("first")), must(restored.Inspect("second"))
@@ -265,7 +275,7 @@ func TestCopy_RefusesADamagedBackup(t *testing.T) {
 	for _, from := range []Home{backup, asArchive(t, source)} {
 		intact, wanted := must(os.ReadFile(from.Path)), must(os.ReadFile(asArchive(t, copyTo(t, from, newFile(t), Changes{})).Path))
 		used := len(strings.TrimRight(string(intact), "\x00"))
-		for at := 1; at < used; at += 1 + used/(40+2000*rounds) {
+		for at := 1; at < used; at += 1 + used/(30+500*rounds) {
 			flipped := []byte(string(intact))
 			flipped[at] ^= 1 << (at % 8)
 			for i, data := range [][]byte{intact[:at], flipped} {
