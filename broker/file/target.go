@@ -107,7 +107,7 @@ func (t *target) checkOld(old *store, size int64) error {
 	anchors, err := old.readAnchors()
 	switch {
 	case errors.Is(err, broker.ErrDamaged):
-		return invalidPath(t.path, "is not the file of an event broker, or it is damaged; it is never overwritten")
+		return invalidPath(t.path, "is not the file of an event broker, or it is damaged")
 	case err != nil || anchors[0].ID == 0:
 		return err
 	case !t.isBackup:
