@@ -40,7 +40,7 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 	if g.work.shelved == nil { // mutation: the cases for mutants have no files
 		return listed, nil
 	}
-	both := append(listed, first(g.work.shelved.after(after))...)                                              // mutation: as above
+	both := slices.Concat(listed, first(g.work.shelved.after(after)))                                          // mutation: as above
 	slices.SortFunc(both, func(a, b Failure) int { return cmp.Compare(a.Record.Delivery, b.Record.Delivery) }) // mutation: as above
 	return first(slices.Values(both)), nil
 }

@@ -24,5 +24,6 @@ func TestMemberName(t *testing.T) {
 		assert.NoError(t, new(broker.Limits).CheckName("member", name))
 	}
 	assert.Contains(t, defaultMemberName(), "-"+strconv.Itoa(os.Getpid())+"-")
-	assert.NotEqual(t, defaultMemberName(), defaultMemberName())
+	first := defaultMemberName()
+	assert.NotEqual(t, first, defaultMemberName())
 }
