@@ -131,6 +131,10 @@ func TestLook_SkipsAReplicaThatIsBehind(t *testing.T) {
 		right := w.replicas[0].Swap(behind)
 		defer w.replicas[0].Store(right)
 		assert.Equal(t, 1, must(b.Inspect("t")).Retained)
+
+		between := &courier{transport: &cable{world: frozen}, level: clientLevel, position: right.position()} // between two sessions
+		behind.healthy.Store(true)
+		require.ErrorIs(t, between.look(t.Context(), look{}, retryPause, io.Discard), broker.ErrTimedOut)
 	})
 }
 
@@ -213,6 +217,7 @@ func TestLook_NeverMixesTwoAnswers(t *testing.T) {
 		c := &cable{world: w}
 		courier := w.courier(c)
 		first := must(courier.fetch(t.Context(), look{ID: 1}, time.Minute))
+		require.ErrorIs(t, errorOf(courier.fetch(t.Context(), look{ID: 1, Source: first.Source, Skip: 1}, time.Second)), broker.ErrTimedOut, "no part begins there")
 		c.chosen.Store(1)
 		must(courier.fetch(t.Context(), look{ID: 1}, time.Minute))
 		require.ErrorIs(t, errorOf(courier.fetch(t.Context(), look{ID: 1, Source: first.Source, Skip: smallPart}, time.Minute)), errAnswerLost)
