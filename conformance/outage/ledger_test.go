@@ -4,6 +4,7 @@ package outage
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 	"sync"
@@ -59,7 +60,26 @@ func startLedger(r *rig) *ledger {
 		l.brokers = append(l.brokers, b)
 		l.senders.Go(func() { l.send(b, p) })
 	}
+	b := r.connect()
+	l.brokers = append(l.brokers, b)
+	_, err := b.Create("watched", 1)
+	require.NoError(r.t, err)
+	l.senders.Go(func() { l.watch(b) })
 	return l
+}
+
+// watch requires that each look is answered, and shows the last call of its own connection.
+func (l *ledger) watch(b *event.Broker) {
+	for n := 0; !l.stopping.Load() && !l.t.Failed(); n++ {
+		member := strconv.Itoa(n)
+		_, joining := b.Join("watched", "g", member)
+		status, looking := b.Inspect("watched")
+		_, leaving := b.Leave("watched", "g", member)
+		if !l.t.Failed() && assert.NoError(l.t, errors.Join(joining, looking, leaving)) && assert.Len(l.t, status.Groups, 1) {
+			assert.Equal(l.t, []string{member}, status.Groups[0].Members, "a look has missed a call of its connection")
+		}
+		time.Sleep(20 * time.Millisecond) // leaves the processors to the others
+	}
 }
 
 func (l *ledger) send(b *event.Broker, partition int) {
