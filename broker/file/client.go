@@ -126,6 +126,7 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 		if len(c.pending) > 0 {
 			_ = c.locked(func() error { return c.prepare(e.Time) }) // looking must also work while the file is busy
 		}
+		failures := c.blocks.failures // inspect goes on without a block that it cannot read
 		err := c.recovering(func() error {
 			if err := c.refresh(e.Time); err != nil {
 				return err
@@ -133,7 +134,7 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 			result, _ = c.view.apply(&e)
 			return nil
 		})
-		if err == nil { // otherwise the space may have been reused meanwhile, which the lock prevents
+		if err == nil && c.blocks.failures == failures { // otherwise the space may have been reused meanwhile, which the lock prevents
 			return result, remote.Nothing, nil
 		}
 	}

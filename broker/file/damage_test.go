@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -150,4 +151,39 @@ func TestOpen_WarnsOfAnEarlierFile(t *testing.T) {
 	assert.Contains(t, reopen("a"), "the file is empty although it has had a broker")
 	require.NoError(t, os.Remove(path))
 	assert.Empty(t, reopen("a"))
+}
+
+// A spoiledDevice calls spoil with the data of each read.
+type spoiledDevice struct {
+	device
+	spoil func(data []byte)
+}
+
+func (d spoiledDevice) ReadAt(data []byte, offset int64) (int, error) {
+	defer d.spoil(data)
+	return d.device.ReadAt(data, offset)
+}
+
+// A look takes no lock, so another connection may reuse the space of a block that it is about to read.
+func TestInspect_DoesNotTakeReusedSpaceForDamage(t *testing.T) {
+	path, tuned, sent := tempPath(t), small(&fakeDisk{}), time.UnixMilli(7)
+	b := openTuned(t, path, Options{}, tuned)
+	must(b.Create("t", 1))
+	must(b.CreateGroup("t", "g"))
+	for i := range 100 {
+		must(b.Send(t.Context(), "t", fmt.Sprint("record ", i, "."), event.SendOptions{Time: sent}))
+	}
+	require.NoError(t, b.Close())
+	var reused atomic.Bool
+	tuned.wrap = func(d device) device {
+		return spoiledDevice{d, func(data []byte) {
+			if bytes.Contains(data, []byte("record 0.")) && reused.Swap(false) {
+				clear(data)
+			}
+		}}
+	}
+	b = openTuned(t, path, Options{}, tuned)
+	reused.Store(true)
+	assert.Equal(t, sent, must(b.Inspect("t")).Groups[0].Oldest)
+	assert.False(t, reused.Load())
 }

@@ -103,6 +103,7 @@ type cache struct {
 	store      *store
 	young, old map[remote.Block]string
 	size       int64 // of young
+	failures   int   // counts the blocks that could not be read
 }
 
 const cacheBytes = 5 << 20
@@ -115,6 +116,7 @@ func (c *cache) Get(b remote.Block) (string, error) {
 	if text, found = c.old[b]; !found {
 		data, err := c.store.readBlock(b)
 		if err != nil {
+			c.failures++
 			return "", err
 		}
 		text = unsafe.String(unsafe.SliceData(data), len(data))
