@@ -39,11 +39,18 @@ func isLoopback(host string) bool {
 	return err == nil && address.IsLoopback() || strings.EqualFold(hostName(host), "localhost")
 }
 
-// lists reports whether Options.Hosts has the host, with its port or without any.
+// lists reports whether Options.Hosts has the host, with its port or without any. Browsers leave out the ports 80 and 443.
 func (h *Handler) lists(host string) bool {
 	return slices.ContainsFunc(h.options.Hosts, func(allowed string) bool {
-		return strings.EqualFold(allowed, host) || strings.EqualFold(strings.Trim(allowed, "[]"), hostName(host))
+		return isHost(allowed, host, "http") || isHost(allowed, host, "https") || strings.EqualFold(strings.Trim(allowed, "[]"), hostName(host))
 	})
+}
+
+var defaultPorts = map[string]string{"http": ":80", "https": ":443"}
+
+// isHost reports whether a browser writes the name as this host in an address with this scheme.
+func isHost(name, host, scheme string) bool {
+	return strings.EqualFold(name, host) || strings.EqualFold(name, host+defaultPorts[scheme])
 }
 
 // allowsOrigin reports whether the request comes from the page itself, from a link, or from no browser.
@@ -52,7 +59,7 @@ func (h *Handler) allowsOrigin(r *http.Request) bool {
 	if (site == "cross-site" || site == "same-site") && r.Header.Get("Sec-Fetch-Mode") != "navigate" {
 		return false
 	}
-	if r.Header.Get("Origin") == "" {
+	if site == "same-origin" || r.Header.Get("Origin") == "" { // the browser knows best: a proxy may drop the port of the Host
 		return true
 	}
 	origin, err := url.Parse(r.Header.Get("Origin"))
@@ -60,7 +67,7 @@ func (h *Handler) allowsOrigin(r *http.Request) bool {
 		return false
 	}
 	// A proxy may have replaced the Host, so an origin that is listed in full counts, too.
-	same := func(host string) bool { return strings.EqualFold(host, origin.Host) }
+	same := func(host string) bool { return isHost(host, origin.Host, origin.Scheme) }
 	return same(r.Host) || slices.ContainsFunc(h.options.Hosts, same)
 }
 

@@ -174,13 +174,20 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 }
 
 func TestGuard(t *testing.T) {
-	s := newSite(t, 1, web.Options{Hosts: []string{"ops.test", "one.test:81", "[2001:db8::7]"}})
+	s := newSite(t, 1, web.Options{Hosts: []string{"ops.test", "one.test:81", "plain.test:80", "tls.test:443", "[2001:db8::7]"}})
 	for headers, allowed := range map[string]bool{
-		"Host localhost:9":                                  true,
-		"Host [::1]:9":                                      true,
-		"Host OPS.test:9":                                   true,
-		"Host one.test:81":                                  true,
-		"Host [2001:db8::7]:9":                              true,
+		"Host localhost:9":                         true,
+		"Host [::1]:9":                             true,
+		"Host OPS.test:9":                          true,
+		"Host one.test:81":                         true,
+		"Host [2001:db8::7]:9":                     true,
+		"Host plain.test Origin http://plain.test": true,
+		"Host tls.test":                            true,
+		"Origin https://tls.test":                  true,
+		"Origin http://tls.test":                   false,
+		"Host one.test":                            false,
+		"Host ops.test Origin https://ops.test:9 Sec-Fetch-Site same-origin": true,
+		"Host other.test Sec-Fetch-Site same-origin":                         false,
 		"Host one.test:82":                                  false,
 		"Host other.test":                                   false,
 		"Host 192.0.2.1:8080":                               false,

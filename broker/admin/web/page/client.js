@@ -116,7 +116,7 @@ async function request(method, query) {
   } catch {
     throw new RequestError(0, "the program does not answer");
   }
-  if (response.headers.get("Content-Type") !== "application/json") {
+  if (!response.headers.get("Content-Type")?.startsWith("application/json")) {
     // The answer is from the check of the host, or from a proxy.
     throw response.status === 403 ? new RequestError(403, text.slice(0, 300)) : new RequestError(0, `status ${response.status}`);
   }
