@@ -78,21 +78,41 @@ func (g *group) asSlot(partition int, letter bool) *slot {
 	return s
 }
 
-// choosePending returns the two lists of EX-30. It reorders the slots.
+// choosePending returns the two lists of EX-30.
 func choosePending(slots []*slot, limit int) []*slot {
-	ties := func(a, b *slot) int {
-		return cmp.Or(cmp.Compare(a.partition, b.partition), cmp.Compare(a.Offset, b.Offset), trueFirst(a.Letter, b.Letter), cmp.Compare(a.Number, b.Number))
+	var held, failed []*slot
+	for _, s := range slots {
+		if s.holder != nil {
+			held = keepFirst(held, s, limit, longestHeld)
+		}
 	}
-	slices.SortFunc(slots, func(a, b *slot) int {
-		return cmp.Or(trueFirst(a.holder != nil, b.holder != nil), trueFirst(a.Delivery == 0, b.Delivery == 0), cmp.Compare(a.Since, b.Since), ties(a, b))
-	})
-	n := 0
-	for n < min(limit, len(slots)) && slots[n].holder != nil {
-		n++
+	for _, s := range slots {
+		if s.Failures > 0 && (s.holder == nil || longestHeld(s, held[len(held)-1]) > 0) {
+			failed = keepFirst(failed, s, limit, mostFailed)
+		}
 	}
-	failed := slices.DeleteFunc(slots[n:], func(s *slot) bool { return s.Failures == 0 })
-	slices.SortFunc(failed, func(a, b *slot) int { return cmp.Or(cmp.Compare(b.Failures, a.Failures), ties(a, b)) })
-	return slots[:n+min(limit, len(failed))]
+	return append(held, failed...)
+}
+
+// keepFirst adds the slot to a sorted list, and cuts that at the limit. To sort full windows would hold the lock for long.
+func keepFirst(list []*slot, s *slot, limit int, compare func(a, b *slot) int) []*slot {
+	if len(list) == limit && compare(s, list[limit-1]) > 0 { // mutation: only saves time
+		return list // mutation: as above
+	}
+	i, _ := slices.BinarySearchFunc(list, s, compare)
+	return slices.Insert(list, i, s)[:min(len(list)+1, limit)]
+}
+
+func longestHeld(a, b *slot) int {
+	return cmp.Or(trueFirst(a.Delivery == 0, b.Delivery == 0), cmp.Compare(a.Since, b.Since), comparePlaces(a, b))
+}
+
+func mostFailed(a, b *slot) int {
+	return cmp.Or(cmp.Compare(b.Failures, a.Failures), comparePlaces(a, b))
+}
+
+func comparePlaces(a, b *slot) int {
+	return cmp.Or(cmp.Compare(a.partition, b.partition), cmp.Compare(a.Offset, b.Offset), trueFirst(a.Letter, b.Letter), cmp.Compare(a.Number, b.Number))
 }
 
 func trueFirst(a, b bool) int {
