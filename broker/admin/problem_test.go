@@ -78,6 +78,14 @@ func TestLook_FindsAHungHandler(t *testing.T) {
 	})
 }
 
+func TestLook_NamesTheProcessOfAHungHandler(t *testing.T) {
+	s, member := newShop(t, 10), "web-2-4711-vvuqw6ascwty"
+	must(s.JoinWith("t", "g", member, event.Rules{}))
+	s.send("yacht")
+	must(s.NextAt("t", "g", member, nil, 1, time.Now().Add(-time.Hour)))
+	assert.Contains(t, s.problems()[0], "it is process 4711 on the host web-2.")
+}
+
 func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)

@@ -21,14 +21,17 @@ func (a *app) confirm(ctx context.Context, consequence string) error {
 	answers := make(chan string, 1)
 	go func() { // a read from a terminal cannot be cancelled
 		answer, _ := bufio.NewReader(a.in).ReadString('\n')
-		answers <- strings.ToLower(strings.TrimSpace(answer))
+		answers <- answer
 	}()
 	select {
 	case <-ctx.Done():
 		fmt.Fprintln(a.err)
 		return fmt.Errorf("%w; nothing was changed", ctx.Err())
 	case answer := <-answers:
-		if answer != "y" && answer != "yes" {
+		if !strings.HasSuffix(answer, "\n") { // Ctrl-D
+			fmt.Fprintln(a.err)
+		}
+		if answer = strings.ToLower(strings.TrimSpace(answer)); answer != "y" && answer != "yes" {
 			return errors.New("not confirmed; nothing was changed")
 		}
 		return nil

@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -140,7 +138,7 @@ func checkNames(limits broker.Limits, topic string, groups []string) error {
 func (a *app) openForCreate(ctx context.Context, h home, f *createFlags, topic string, groups []string) (*event.Broker, error) {
 	if !f.newBroker {
 		b, err := a.open(ctx, h)
-		if _, statErr := os.Stat(h.path); errors.Is(err, broker.ErrInvalidArgument) && errors.Is(statErr, fs.ErrNotExist) {
+		if errors.Is(err, errNoBroker) || errors.Is(err, broker.ErrInvalidArgument) && h.isMissing() {
 			err = fmt.Errorf("%w\nTo create a broker, add --new-broker", err)
 		}
 		return b, err

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
@@ -36,6 +38,9 @@ func parseHome(argument string) (home, error) {
 		return home{path: argument, shown: argument}, nil
 	case !slices.Contains([]string{"nats", "tls", "ws", "wss"}, strings.ToLower(scheme[1])):
 		return home{}, usagef("BROKER starts with %s; give a path, or an address with nats:// or tls://", scheme[0])
+	}
+	if strings.Contains(argument, "://***@") { // pasted from our own output
+		return home{}, usagef("BROKER has *** for the login; put the login back, or set NATS_URL and write nats:///NAME")
 	}
 	slash := strings.LastIndex(argument, "/")
 	h := home{servers: argument[:slash], name: argument[slash+1:]}
@@ -101,23 +106,51 @@ func (a *app) open(ctx context.Context, h home) (b *event.Broker, err error) {
 	} else {
 		b, err = file.Open(h.path, a.fileOptions())
 	}
+	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && h.isCluster() && invalid.Argument == "capacity_per_partition" {
+		err = errNoBroker
+	}
 	return b, h.explain(err)
 }
 
-// explain adds the cluster and some advice to the error of a connection. It returns nil for nil.
+var errNoBroker = usagef("the cluster runs, but has no event broker yet")
+
+// explain adds the cluster, and some advice, to the error of a connection or a file. It returns nil for nil.
 func (h home) explain(err error) error {
-	if err == nil || !h.isCluster() {
-		return err
+	if err == nil {
+		return nil
+	}
+	if !h.isCluster() {
+		return h.explainPath(err)
 	}
 	advice := ""
 	if unreachable := new(broker.UnreachableError); errors.As(err, &unreachable) {
 		advice = map[broker.Cause]string{
-			broker.NoServer:  "\nCheck the address, and that the NATS servers run.",
-			broker.Denied:    "\nCheck the password in the address, and --credentials, --ca and --certificate.",
-			broker.NoReplica: "\nCheck the name after the last slash, and that eventbroker-replica runs with this --name.",
+			broker.NoServer: "\nCheck the address, and that the NATS servers run.",
+			broker.Denied:   "\nCheck the password in the address, and --credentials, --ca and --certificate.",
 		}[unreachable.Cause]
 	}
 	return fmt.Errorf("%s: %w%s", h, err, advice)
+}
+
+// addressPattern matches the beginning of an address without its scheme, or with a broken one.
+var addressPattern = regexp.MustCompile(`^[^/]+:[0-9]+(/|,|$)|^(nats|tls):`)
+
+func (h home) explainPath(err error) error {
+	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "path" {
+		if strings.HasSuffix(invalid.Reason, syscall.EACCES.Error()) {
+			return fmt.Errorf("%w\nRun the command as the user of the workers. Even a look needs to write, because it takes the file's lock", err)
+		}
+		if h.isMissing() && addressPattern.MatchString(h.path) {
+			return fmt.Errorf("%w\nFor a cluster, write nats://HOST:PORT/NAME", err)
+		}
+	}
+	return err
+}
+
+// isMissing reports whether the home is a file that does not exist.
+func (h home) isMissing() bool {
+	_, err := os.Stat(h.path)
+	return !h.isCluster() && errors.Is(err, fs.ErrNotExist)
 }
 
 // withBroker calls use with the broker that the argument names, and closes it afterwards.

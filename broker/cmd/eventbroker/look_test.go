@@ -71,6 +71,21 @@ func TestStatus_NamesTheCauses(t *testing.T) {
 	assert.NotContains(t, printed, "mail")
 }
 
+func TestStatus_SuggestsNoSeekThatAffectsOtherRecords(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	ok(t, "create", f.home, "orders", "mail", "--order", "key")
+	f.deadLetters("declined")
+	f.send("", "next")
+	ok(t, "redeliver", f.home, "orders", "billing")
+	for range 3 {
+		f.settle("billing", event.Retry, "")
+		f.settle("mail", event.Retry, "")
+	}
+	printed := ok(t, "status", f.home)
+	assert.Equal(t, 2, strings.Count(printed, "FAILING"))
+	assert.NotContains(t, printed, "seek")
+}
+
 func TestStatus_ManyProblems(t *testing.T) {
 	var groups []string
 	for i := range shownProblems + 2 {
@@ -84,6 +99,19 @@ func TestStatus_ManyProblems(t *testing.T) {
 	assert.Contains(t, printed, "To see the other 2, add --all.")
 	assert.Equal(t, len(groups), strings.Count(printed, " unknown "))
 	assert.Equal(t, len(groups), strings.Count(ok(t, "status", f.home, "--all"), "NO MEMBERS"))
+
+	for i := range shownTopics {
+		_, err = f.Create(fmt.Sprintf("t%02d", i), 1)
+		require.NoError(t, err)
+	}
+	ok(t, "create", f.home, "unread", "--partitions", "1")
+	ok(t, "send", f.home, "unread", "x")
+	printed = ok(t, "status", f.home)
+	assert.Contains(t, printed, "NO GROUPS: topic unread", "each kind of problem is shown")
+	assert.Contains(t, printed, "\nunread ")
+	assert.Contains(t, printed, "To see all 32 topics")
+	assert.NotContains(t, printed, "t29")
+	assert.Contains(t, ok(t, "status", f.home, "--all"), "t29")
 }
 
 func TestPeek(t *testing.T) {

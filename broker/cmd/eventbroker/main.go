@@ -71,10 +71,14 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	out := &checkedWriter{Writer: a.out}
 	a.out = out
 	root, started := a.rootCommand(), false
-	root.PersistentPreRun = func(*cobra.Command, []string) { started = true }
+	root.PersistentPreRunE = func(*cobra.Command, []string) error {
+		started = true
+		return a.checkFlags()
+	}
 	root.SetArgs(args)
 	root.SetOut(a.out)
 	root.SetErr(a.err)
+	addStrictHelp(root)
 	cmd, err := root.ExecuteContextC(ctx)
 	if err == nil || errors.As(err, new(exit)) && out.err != nil {
 		err = out.err

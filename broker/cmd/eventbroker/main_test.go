@@ -79,7 +79,18 @@ func TestWrongCommandLines(t *testing.T) {
 		"status DB orders billing more":                     "too many arguments",
 		"status DB.typo":                                    "does not exist",
 		"status DB order":                                   `no topic "order"; its topics are: orders`,
-		"status DB --timeout soon":                          "--timeout",
+		"status DB --timeout 5":                             "must be a time such as",
+		"status DB --timeout 0":                             "more than 0",
+		"status DB --certificate my.pem":                    "--certificate-key",
+		"status host:4222/shop":                             "For a cluster, write nats://",
+		"status nats://***@/shop":                           "put the login back",
+		"help stats":                                        "Did you mean this?",
+		"completion bsh":                                    "needs a shell",
+		"peek DB orders --limit 1,000":                      "must be a whole number",
+		"send DB orders -5":                                 "put -- before it",
+		"send DB orders -":                                  "leave out the -",
+		"send DB orders DB":                                 "is a file",
+		"send DB orders --from-line 2":                      "the input has only 0 lines",
 		"status http://host/shop":                           "BROKER starts with http://",
 		"status nats://host":                                "lacks the name of the cluster",
 		"status nats:///shop":                               "NATS_URL is not set",
@@ -129,6 +140,16 @@ func TestAFileThatIsNoBrokerStaysAsItIs(t *testing.T) {
 	content, err := os.ReadFile(path)
 	require.NoError(t, err)
 	assert.Equal(t, text, string(content))
+}
+
+func TestAFileOfAnotherUser(t *testing.T) {
+	if os.Geteuid() == 0 {
+		t.Skip("root may write every file")
+	}
+	path := filepath.Join(t.TempDir(), "orders.db")
+	ok(t, "create", path, "orders", "--partitions", "1", "--new-broker")
+	require.NoError(t, os.Chmod(path, 0o400))
+	assert.Contains(t, run(t, "status", path).err, "as the user of the workers")
 }
 
 func TestAFailedOutputIsAFailure(t *testing.T) {

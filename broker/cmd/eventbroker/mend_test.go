@@ -130,9 +130,11 @@ func TestSend(t *testing.T) {
 	f := newFixture(t, 2)
 	assert.Equal(t, "Sent 1 record to orders: partition 1, offset 0.\n", ok(t, "send", f.home, "orders", "x", "--key", "k", "--header", "a=b=c", "--partition", "1"))
 	assert.Contains(t, ok(t, "peek", f.home, "orders", "--json"), `"key":"k","headers":[{"name":"a","value":"b=c"}],"payload":"x"`)
-	assert.Equal(t, "Sent 4 records to orders; skipped 1 empty line.\n", f.pipe(strings.NewReader("\ufeffa\r\nb\r\n\nc\r d"), "--partition", "0").out)
+	assert.Equal(t, "Sent 4 records to orders; skipped 2 empty lines.\n", f.pipe(strings.NewReader("\ufeffa\r\nb\r\n\n \t\nc\r d"), "--partition", "0").out)
 	f.pipe(strings.NewReader("e\r\nf\n"), "--whole", "--partition", "0")
 	assert.Equal(t, []string{"a", "b", "c", " d", "e\r\nf\n"}, f.payloads("--partition", "0"))
+	ok(t, "send", f.home, "orders", "--partition", "1", "--", "-", f.home)
+	assert.Equal(t, []string{"x", "-", f.home}, f.payloads("--partition", "1"))
 	ok(t, "send", f.home, "orders", "later", "--delay", "150m")
 	assert.Contains(t, ok(t, "status", f.home), "1 (next in 2 h)")
 }

@@ -63,6 +63,14 @@ func printableLines(text string) string {
 	}, text)
 }
 
+// someOf lists the first names, and counts the others.
+func someOf(names []string, shown int) string {
+	if len(names) <= shown {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s, and %s more", strings.Join(names[:shown], ", "), number(len(names)-shown))
+}
+
 // count returns for example "1 record" or "12,000 records".
 func count[N int | int64](n N, noun string) string {
 	if n != 1 {

@@ -90,7 +90,7 @@ func attempt(r *admin.Record, now time.Time) string {
 		return fmt.Sprintf("%d, failed %s ago, at %s", r.Attempt, admin.Age(now.Sub(*r.FailedAt)), r.FailedAt.Format(time.RFC3339))
 	case r.Since != nil:
 		return fmt.Sprintf("%d, in flight for %s", r.Attempt, admin.Age(now.Sub(*r.Since)))
-	case r.RestsUntil != nil && r.RestsUntil.After(now):
+	case r.RestsUntil != nil && r.RestsUntil.Sub(now) >= time.Second:
 		return fmt.Sprintf("%d, begins in %s", r.Attempt, admin.Age(r.RestsUntil.Sub(now)))
 	}
 	return number(r.Attempt)

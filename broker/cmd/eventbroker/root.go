@@ -1,11 +1,13 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
@@ -64,7 +66,57 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 
 	root.AddCommand(a.webCommand())
 
+	root.SetFlagErrorFunc(explainFlag)
 	return root
+}
+
+// checkFlags validates the global flags.
+func (a *app) checkFlags() error {
+	switch {
+	case a.timeout <= 0:
+		return usagef("--timeout must be more than 0")
+	case (a.security.Certificate == "") != (a.security.Key == ""):
+		return usagef("--certificate and --certificate-key need each other")
+	}
+	return nil
+}
+
+// explainFlag says what to type instead of a flag that cannot be parsed.
+func explainFlag(_ *cobra.Command, err error) error {
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		flag := invalid.GetFlag()
+		switch flag.Value.Type() {
+		case "duration":
+			return fmt.Errorf("--%s %q must be a time such as 500ms, 90s, 5m or 48h", flag.Name, invalid.GetValue())
+		case "int", "int64":
+			return fmt.Errorf("--%s %q must be a whole number of at most 18 digits", flag.Name, invalid.GetValue())
+		}
+	}
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() != "" {
+		return fmt.Errorf("%w\nIf this is a name or a payload, put -- before it", err)
+	}
+	return err
+}
+
+// addStrictHelp adds cobra's commands help and completion, and makes them refuse unknown words. Otherwise
+// "completion bsh > FILE" would succeed, and save the help as a script. Call it after SetOut.
+func addStrictHelp(root *cobra.Command) {
+	root.InitDefaultHelpCmd()
+	root.InitDefaultCompletionCmd()
+	for _, cmd := range root.Commands() {
+		switch cmd.Name() {
+		case "help":
+			cmd.Args = func(_ *cobra.Command, args []string) error {
+				_, _, err := root.Find(args)
+				return err
+			}
+		case "completion":
+			cmd.Args = cobra.ArbitraryArgs
+			cmd.RunE = func(*cobra.Command, []string) error {
+				return usagef("completion needs a shell: bash, zsh, fish or powershell")
+			}
+		}
+	}
 }
 
 func (a *app) versionCommand() *cobra.Command {

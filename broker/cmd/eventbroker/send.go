@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -38,8 +39,9 @@ func (a *app) sendCommand() *cobra.Command {
 		Use:   "send BROKER TOPIC [PAYLOAD...]",
 		Short: "send records from arguments or standard input",
 		Long: `send makes a record of each PAYLOAD. Without one, it makes a record of each
-line of standard input, and skips empty lines. At the first record that fails, it
-stops and says how many it has sent and where to continue.`,
+line of standard input, and skips blank lines. At the first record that fails, it
+stops and says how many it has sent and where to continue. Put -- before a PAYLOAD
+that begins with - or is the name of a file.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import < orders.jsonl
   eventbroker send orders.db reminders 'call back' --delay 2h
@@ -50,6 +52,11 @@ stops and says how many it has sent and where to continue.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := f.check(cmd, len(args) > 2); err != nil {
 				return err
+			}
+			if cmd.ArgsLenAtDash() < 0 {
+				if err := refuseFileNames(args[2:]); err != nil {
+					return err
+				}
 			}
 			return a.withTarget(cmd.Context(), args[:2], func(t *target) error { return a.send(cmd.Context(), t, &f, args[2:]) })
 		},
@@ -63,6 +70,19 @@ stops and says how many it has sent and where to continue.`,
 	flags.IntVar(&f.fromLine, "from-line", 1, "begin at line `N` of standard input")
 	flags.BoolVar(&f.whole, "whole", false, "send all of standard input as one record, unchanged")
 	return cmd
+}
+
+// refuseFileNames refuses payloads that probably stand for their content, because a sent record cannot be taken back.
+func refuseFileNames(payloads []string) error {
+	for _, payload := range payloads {
+		if payload == "-" {
+			return usagef("to send standard input, leave out the -; to send a dash, put -- before it")
+		}
+		if info, err := os.Stat(payload); err == nil && !info.IsDir() && strings.ContainsAny(payload, "./") {
+			return usagef("%s is a file; to send its lines, write < %[1]s; to send its name, put -- before it", shellWord(payload))
+		}
+	}
+	return nil
 }
 
 // check validates the flags, and completes the options.
@@ -116,7 +136,7 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		if n++; n < f.fromLine && (err == nil || errors.As(err, new(longLineError))) {
 			continue
 		}
-		if err == nil && payload == "" && unit == "line" {
+		if err == nil && unit == "line" && strings.Trim(payload, " \t") == "" {
 			result.EmptyLines++
 			continue
 		}
@@ -131,6 +151,9 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		if at.Offset != event.Delayed {
 			result.Offset = &at.Offset
 		}
+	}
+	if n < f.fromLine-1 {
+		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine, count(n, "line"))
 	}
 	text := fmt.Sprintf("Sent %s to %s", count(result.Sent, "record"), t.topic)
 	if result.Sent > 0 && f.options.Delay > 0 {
@@ -158,6 +181,9 @@ func (a *app) sendFailed(result sendResult, unit string, n, next int, cause erro
 	}
 	if unit == "line" && next > 1 {
 		progress += fmt.Sprintf("\nTo continue with the same input, add --from-line %d", next)
+		if result.Uncertain {
+			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
+		}
 	}
 	if errors.Is(cause, broker.ErrFull) {
 		progress += "\nTo wait for room, add for example --wait 1m"

@@ -11,15 +11,20 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// shownProblems is how many problems status prints without --all.
-const shownProblems = 10
+// Without --all, status prints only this much, so that the problems stay on the screen.
+const (
+	shownProblems = 10 // and the first of each other kind
+	shownTopics   = 30 // and those of the printed problems
+)
 
 // A problem is an [admin.Problem] with the commands that show more or mend it.
 type problem struct {
 	admin.Problem
 	Commands []suggestion `json:"commands"`
+	members  []string     // of the group
 }
 
 // A suggestion is a command line that a user can paste.
@@ -36,7 +41,9 @@ func (a *app) statusCommand() *cobra.Command {
 		Long: `status lists the problems, the worst first, each with the commands that show more
 or mend it. The topics and groups follow; with a TOPIC, so do the members' names.
 
-  LAG        records that the group has not settled
+  KEPT       records in the topic; each stays until every group has settled it
+  MEMBERS    workers that run the group; by default they are named HOST-PID-RANDOM
+  LAG        records that the group has not settled (acknowledged or given up)
   OLDEST     age of the oldest of them; unknown for a record from publish
   IN FLIGHT  records that members have now, and the longest time that one has
   RETRYING   records that have failed, and get another attempt
@@ -63,7 +70,7 @@ or mend it. The topics and groups follow; with a TOPIC, so do the members' names
 		},
 	}
 	cmd.Flags().BoolVar(&check, "check", false, "exit with 3 if there is a problem")
-	cmd.Flags().BoolVar(&all, "all", false, fmt.Sprintf("print all problems, not only the worst %d", shownProblems))
+	cmd.Flags().BoolVar(&all, "all", false, fmt.Sprintf("print all problems and topics, not only about %d and %d", shownProblems, shownTopics))
 	return cmd
 }
 
@@ -83,7 +90,8 @@ func (t *target) overview() (admin.Overview, error) {
 func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	problems := []problem{}
 	for _, p := range o.Problems {
-		problems = append(problems, problem{p, a.suggest(t.home, p)})
+		g := groupOf(o, p)
+		problems = append(problems, problem{p, a.suggest(t, p, g.Order), g.Members})
 	}
 	if a.json {
 		_ = a.printJSON(map[string]any{"time": o.Time, "problems": problems, "topics": o.Topics}) // execute reports it
@@ -98,34 +106,71 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	default:
 		fmt.Fprintf(a.out, "%s:\n", count(len(problems), "problem"))
 	}
+	printed, troubled := 0, map[string]bool{} // the topics of the printed problems
 	for i, p := range problems {
-		if i == shownProblems && !all {
-			fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", number(len(problems)-i))
-			break
+		if all || i < shownProblems || p.Kind != problems[i-1].Kind {
+			a.printProblem(p, o.Time)
+			printed, troubled[p.Topic] = printed+1, true
 		}
-		a.printProblem(p, o.Time)
 	}
-	a.printTables(o)
+	if printed < len(problems) {
+		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", number(len(problems)-printed))
+	}
+	var topics []admin.Topic
+	for i, topic := range o.Topics {
+		if all || i < shownTopics || troubled[topic.Name] {
+			topics = append(topics, topic)
+		}
+	}
+	a.printTables(topics, o.Time)
+	if len(topics) < len(o.Topics) {
+		fmt.Fprintf(a.out, "\nTo see all %s, add --all. To see one, add its name.\n", count(len(o.Topics), "topic"))
+	}
 	if t.topic != "" {
 		a.printMembers(o.Topics[0])
 	}
 }
 
+// groupOf returns the group of a problem, or an empty group if the problem belongs to its topic.
+func groupOf(o admin.Overview, p admin.Problem) admin.Group {
+	i, _ := slices.BinarySearchFunc(o.Topics, p.Topic, func(t admin.Topic, name string) int { return strings.Compare(t.Name, name) })
+	for _, g := range o.Topics[i].Groups {
+		if g.Name == p.Group {
+			return g
+		}
+	}
+	return admin.Group{}
+}
+
 // suggest returns the commands for a problem. The first one changes nothing.
-func (a *app) suggest(h home, p admin.Problem) []suggestion {
+func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestion {
 	names := (&target{topic: p.Topic, group: p.Group}).names()
 	line := func(purpose, command string, flags ...string) suggestion {
-		return suggestion{purpose, a.commandLine(command, h, names, flags...)}
+		return suggestion{purpose, a.commandLine(command, t.home, names, flags...)}
 	}
 	switch p.Kind {
 	case admin.Stuck, admin.Failing:
-		return []suggestion{line("see more", "peek", "--pending")}
+		commands := []suggestion{line("see more", "peek", "--pending")}
+		if r := p.Record; p.Kind == admin.Failing && r != nil && t.seekSkipsOnly(p, order) {
+			commands = append(commands, line("skip it", "seek", "--partition", strconv.Itoa(r.Partition), "--to", strconv.FormatInt(r.Offset+1, 10)))
+		}
+		return commands
 	case admin.NoMembers:
 		return []suggestion{line("see more", "peek"), line("delete", "delete")}
 	case admin.DeadLetters:
 		return []suggestion{line("see more", "dead-letters"), line("try again", "redeliver"), line("delete", "discard")}
 	}
 	return []suggestion{line("see more", "peek")}
+}
+
+// seekSkipsOnly reports whether a seek past the problem's record affects that record and no other. In a group that is ordered
+// by key, it would skip or repeat the records of other keys. A redelivered dead letter lies behind the group's offset.
+func (t *target) seekSkipsOnly(p admin.Problem, order event.Order) bool {
+	if order != event.ByPartition {
+		return false
+	}
+	next, err := t.Peek(p.Topic, p.Group, p.Record.Partition, 0, 1)
+	return err == nil && len(next) == 1 && next[0].Offset == p.Record.Offset
 }
 
 func (a *app) printProblem(p problem, now time.Time) {
@@ -141,6 +186,9 @@ func (a *app) printProblem(p problem, now time.Time) {
 	}
 	if p.Record == nil || p.Record.Reason == "" {
 		a.printField("reason", p.Reason)
+	}
+	if p.Kind == admin.Failing && (p.Record == nil || p.Record.Member == "") { // a resting record has no member
+		a.printField("members", someOf(p.members, 3))
 	}
 	a.printWrapped(p.Advice)
 	for _, s := range p.Commands {
@@ -162,24 +210,24 @@ func (a *app) printWrapped(text string) {
 	fmt.Fprintln(a.out, line)
 }
 
-func (a *app) printTables(o admin.Overview) {
+func (a *app) printTables(shown []admin.Topic, now time.Time) {
 	topics := []string{"TOPIC\tPARTITIONS\tKEPT\tDELAYED\tSENT"}
 	groups := []string{"TOPIC\tGROUP\tMEMBERS\tLAG\tOLDEST\tIN FLIGHT\tRETRYING\tDEAD\tACKED\tFAILED"}
-	for _, t := range o.Topics {
+	for _, t := range shown {
 		delayed := number(t.Delayed)
 		if t.NextDue != nil {
-			delayed += " (next in " + admin.Age(t.NextDue.Sub(o.Time)) + ")"
+			delayed += " (next in " + admin.Age(t.NextDue.Sub(now)) + ")"
 		}
 		topics = append(topics, strings.Join([]string{t.Name, strconv.Itoa(t.Partitions), number(t.Retained), delayed, number(t.Sent)}, "\t"))
 		for _, g := range t.Groups {
 			oldest, inFlight := "-", number(g.InFlight)
 			if g.Oldest != nil {
-				oldest = admin.Age(o.Time.Sub(*g.Oldest))
+				oldest = admin.Age(now.Sub(*g.Oldest))
 			} else if g.Lag > 0 {
 				oldest = "unknown"
 			}
 			if g.Since != nil {
-				inFlight += " (" + admin.Age(o.Time.Sub(*g.Since)) + ")"
+				inFlight += " (" + admin.Age(now.Sub(*g.Since)) + ")"
 			}
 			groups = append(groups, strings.Join([]string{t.Name, g.Name, number(len(g.Members)), number(g.Lag), oldest, inFlight,
 				number(g.Retrying), number(g.DeadLetters), number(g.Acknowledged), number(g.Failed)}, "\t"))

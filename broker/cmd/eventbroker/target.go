@@ -136,10 +136,7 @@ func (e *nameError) Error() string {
 	}
 	names := slices.Clone(e.existing) // the most similar first, because a long list is cut
 	slices.SortStableFunc(names, func(x, y string) int { return sharedPrefix(y, e.name) - sharedPrefix(x, e.name) })
-	if shown := 20; len(names) > shown {
-		names = append(names[:shown], fmt.Sprintf("and %s more", number(len(names)-shown)))
-	}
-	return fmt.Sprintf("%s; its %ss are: %s", text, e.noun, strings.Join(names, ", "))
+	return fmt.Sprintf("%s; its %ss are: %s", text, e.noun, someOf(names, 20))
 }
 
 func sharedPrefix(x, y string) (n int) {
