@@ -22,12 +22,14 @@ const kindOf = ({ kind }) => KINDS[kind] ?? { word: kind, tone: "warning" };
  * @param {Problem} problem
  */
 function problemFacts({ kind, topic, group, reason, record }) {
+  const status = state.overview?.topics.find(({ name }) => name === topic)?.groups.find(({ name }) => name === group);
   if (record) {
     const place = [placeOf(record), record.key && [", key ", code(record.key)]];
     const known = recordFacts(record, record.reason || reason);
-    return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, ...known, Key: null, Headers: null, Sent: null });
+    const members = record.member ? [] : (status?.members ?? []); // nobody has a record that rests
+    const Workers = code(members.slice(0, 3).join(", ") + (members.length > 3 ? ", …" : ""));
+    return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, Workers, ...known, Key: null, Headers: null, Sent: null });
   }
-  const status = state.overview?.topics.find(({ name }) => name === topic)?.groups.find(({ name }) => name === group);
   return facts({
     Reason: reasonOf(reason),
     Oldest: status?.oldest && moment(status.oldest),

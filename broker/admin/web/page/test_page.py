@@ -104,7 +104,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
     cards = page.locator("article")
     expect(cards.locator(".chip")).to_have_text(["Stuck", "Failing", "No worker", "Dead letters"])
     expect(cards.nth(0)).to_contain_text(re.compile("web-2-4312-9f3a.*12 min ago.*yacht"))
-    expect(cards.nth(1)).to_contain_text("smtp: 550 no such domain")
+    expect(cards.nth(1)).to_contain_text(re.compile("mail-1-208-77be.*smtp: 550 no such domain"))
     expect(cards.nth(2)).to_contain_text(re.compile("orders / archive.*14 min ago"))
     expect(page).to_have_title("(4) orders.db")
     click(page, "orders / billing", "link")
