@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
@@ -73,7 +74,9 @@ func checkArchivePath(path string) error {
 }
 
 // writeArchiveFile gives the file its name only when it is complete.
-func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) error {
+func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) (err error) {
+	given := path
+	defer func() { err = explainFullDisk(given, err) }()
 	if resolved, err := filepath.EvalSymlinks(path); err == nil {
 		path = resolved
 	}
@@ -98,4 +101,14 @@ func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) err
 		return err
 	}
 	return errors.Join(folder.Sync(), folder.Close())
+}
+
+// explainFullDisk gives a full disk the error that it has for a broker's file.
+func explainFullDisk(path string, err error) error {
+	for _, number := range []syscall.Errno{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG} {
+		if errors.Is(err, number) {
+			return fmt.Errorf("%w: %q: %w", broker.ErrDiskFull, path, number)
+		}
+	}
+	return err
 }

@@ -92,7 +92,7 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 		_, third := startReplica(t, large, name)
 
 		back := newFile(t)
-		require.ErrorContains(t, copyError(t, three, back, Changes{}), "cannot hold the message broker")
+		require.ErrorContains(t, copyError(t, three, back), "cannot hold the message broker")
 		require.Equal(t, wanted, must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: patience})).Event)
 		requireSame(t, future(t, source, seed), future(t, back, seed), "the last file")
 		require.Equal(t, payload, must(open(t, back).Peek("large", "", 0, 0, 1))[0].Payload)

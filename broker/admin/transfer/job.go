@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
@@ -28,6 +29,9 @@ type job struct {
 }
 
 func (j *job) run() (Summary, error) {
+	if j.from.URL == "" && j.to.URL == "" && isSameFile(j.from.Path, j.to.Path) {
+		return Summary{}, ofTarget(&broker.ArgumentError{Argument: "path", Reason: fmt.Sprintf("%q is the source; choose a new path", j.to.Path)})
+	}
 	var err error
 	if j.isArchive = j.from.URL != "" || isArchive(j.from.Path); j.isArchive {
 		err = j.copyArchive()
@@ -41,6 +45,12 @@ func (j *job) run() (Summary, error) {
 		return Summary{}, fmt.Errorf("%w; the target is unchanged", j.ctx.Err())
 	}
 	return Summary{}, err
+}
+
+func isSameFile(a, b string) bool {
+	first, errA := os.Stat(a)
+	second, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(first, second)
 }
 
 // begin begins a step, and returns its meter.
@@ -167,6 +177,9 @@ func (j *job) copyFile() error {
 func (j *job) copyArchive() error {
 	a, err := j.readArchive()
 	if err != nil {
+		return err
+	}
+	if err := j.begin(Checking, 0)(0); err != nil { // which includes the wait for the target
 		return err
 	}
 	source, machines := map[string]*remote.Occupant{}, map[string]remote.Machine{}

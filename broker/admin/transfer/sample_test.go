@@ -98,7 +98,7 @@ func TestCopy_RefusesABackupOfANewerVersion(t *testing.T) {
 	data = data[:len(data)-crc32.Size]
 	data[len(archive.Magic)] = byte(codec.Latest + 1)
 	require.NoError(t, os.WriteFile(from.Path, binary.LittleEndian.AppendUint32(data, crc32.ChecksumIEEE(data)), 0o600))
-	err := copyError(t, from, newFile(t), Changes{})
+	err := copyError(t, from, newFile(t))
 	require.ErrorIs(t, err, broker.ErrInvalidArgument)
 	require.ErrorContains(t, err, "was written by a newer version")
 }

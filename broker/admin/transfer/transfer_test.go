@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
 )
 
 func TestMain(m *testing.M) {
@@ -44,8 +46,8 @@ func filesOf(h Home) map[string]string {
 	return files
 }
 
-func copyError(t *testing.T, from, to Home, changes Changes) error {
-	_, err := Copy(t.Context(), from, to, changes, Options{Timeout: patience})
+func copyError(t *testing.T, from, to Home) error {
+	_, err := Copy(t.Context(), from, to, Changes{}, Options{Timeout: patience})
 	return err
 }
 
@@ -235,6 +237,24 @@ func TestCopy_NeverOverwritesABroker(t *testing.T) {
 	assert.Equal(t, []string{"t"}, must(open(t, to).Topics()))
 }
 
+func TestCopy_RefusesItsSourceAsTheTarget(t *testing.T) {
+	source, link := worked(t), newFile(t)
+	require.NoError(t, os.Symlink(source.Path, link.Path))
+	for _, to := range []Home{source, link} {
+		require.ErrorContains(t, copyError(t, source, to), "is the source")
+		_, err := Backup(t.Context(), source, to.Path, Options{})
+		require.ErrorContains(t, err, "is the source")
+	}
+}
+
+func TestBackup_OfAClusterKeepsTheEarlierOneOnAFullDisk(t *testing.T) {
+	to := asArchive(t, worked(t))
+	before := filesOf(to)
+	err := writeArchiveFile(to.Path, &archive.Archive{}, func(int64) error { return syscall.ENOSPC })
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	assert.Equal(t, before, filesOf(to))
+}
+
 // The target has no name before the end, so a kill at the same points leaves none either (MV-02).
 func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
 	source := worked(t)
@@ -281,7 +301,7 @@ func TestCopy_RefusesADamagedBackup(t *testing.T) {
 			for i, data := range [][]byte{intact[:at], flipped} {
 				require.NoError(t, os.WriteFile(from.Path, data, 0o600))
 				to := newFile(t)
-				if err := copyError(t, from, to, Changes{}); err != nil {
+				if err := copyError(t, from, to); err != nil {
 					require.ErrorIs(t, err, broker.ErrDamaged, at)
 					require.Empty(t, filesOf(to))
 					continue

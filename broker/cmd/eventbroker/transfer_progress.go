@@ -54,6 +54,8 @@ func describeProgress(p *transfer.Progress) string {
 	switch {
 	case p == nil:
 		return "connecting"
+	case p.Total == 0 && p.Done == 0:
+		return string(p.Step)
 	case p.Total == 0:
 		return fmt.Sprintf("%s: %s MB", p.Step, number(p.Done/megabyte))
 	}

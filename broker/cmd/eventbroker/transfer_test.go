@@ -67,7 +67,7 @@ func TestProgressLine(t *testing.T) {
 			var text strings.Builder
 			line := startProgress(&text, isTerminal)
 			time.Sleep(time.Millisecond)
-			for _, p := range []transfer.Progress{{Step: transfer.Reading, Done: 3e6}, {Step: transfer.Writing, Done: 1e6, Total: 4e6}} {
+			for _, p := range []transfer.Progress{{Step: transfer.Reading, Done: 3e6}, {Step: transfer.Checking}, {Step: transfer.Writing, Done: 1e6, Total: 4e6}} {
 				line.set(p)
 				time.Sleep(each)
 			}
@@ -75,7 +75,7 @@ func TestProgressLine(t *testing.T) {
 			return text.String()
 		}
 		assert.Empty(t, show(true, time.Millisecond))
-		assert.Equal(t, "reading: 3 MB\nwriting: 1 of 4 MB (25%)\n", show(false, 2*time.Second))
-		assert.Equal(t, "\r\x1b[Kreading: 3 MB\r\x1b[Kwriting: 1 of 4 MB (25%)\r\x1b[K", show(true, 250*time.Millisecond))
+		assert.Equal(t, "reading: 3 MB\nchecking\nwriting: 1 of 4 MB (25%)\n", show(false, 2*time.Second))
+		assert.Equal(t, "\r\x1b[Kreading: 3 MB\r\x1b[Kchecking\r\x1b[Kwriting: 1 of 4 MB (25%)\r\x1b[K", show(true, 250*time.Millisecond))
 	})
 }
