@@ -53,6 +53,9 @@ func (l *letterItem) appendItem(dst []byte, level codec.Level) []byte {
 func readLetter(item string) Failure {
 	var l letterItem
 	err := codec.Level(item[deliveryBytes]).Decode([]byte(item[deliveryBytes+1:]), &l)
+	if l.Cause.Member == "" { // it was copied from a cluster, where a client of version 0.1.0 had rejected it
+		return must(Failure{Record: l.Record}, err)
+	}
 	return must(Failure{l.Record, l.Cause.Reason, l.Cause.Member, time.UnixMilli(l.Cause.Time)}, err)
 }
 

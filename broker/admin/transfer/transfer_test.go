@@ -1,6 +1,7 @@
 package transfer
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"os"
@@ -20,6 +21,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 func TestMain(m *testing.M) {
@@ -253,6 +255,26 @@ func TestBackup_OfAClusterKeepsTheEarlierOneOnAFullDisk(t *testing.T) {
 	err := writeArchiveFile(to.Path, &archive.Archive{}, func(int64) error { return syscall.ENOSPC })
 	require.ErrorIs(t, err, broker.ErrDiskFull)
 	assert.Equal(t, before, filesOf(to))
+}
+
+// A file would not have such a dead letter by itself (MV-01).
+func TestCopy_GivesADeadLetterOfTheFirstReleaseNoTime(t *testing.T) {
+	source, b := create(t, file.Options{})
+	must(b.Create("t", 1))
+	must(b.JoinWith("t", "g", "m", event.Rules{}))
+	must(b.Publish("t", 0, "x"))
+	r := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+	must(b.SettleWith("t", "g", "m", r.Settle(event.Reject), "", time.Time{}))
+	old := asArchive(t, source)
+	a := must(archive.Read(bytes.NewReader(must(os.ReadFile(old.Path))), codec.Latest))
+	image := must(archive.NewMachine(archive.Event, a.Settings[archive.Event])).Image()
+	require.NoError(t, codec.First.Decode(codec.First.Append(nil, a.Images[archive.Event]), image))
+	a.Images[archive.Event] = image
+	require.NoError(t, writeArchiveFile(old.Path, a, func(int64) error { return nil }))
+
+	failures := must(open(t, copyTo(t, old, newFile(t), Changes{})).Failures("t", "g"))
+	require.Len(t, failures, 1)
+	assert.True(t, failures[0].Time.IsZero(), failures[0].Time)
 }
 
 // The target has no name before the end, so a kill at the same points leaves none either (MV-02).
