@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // A Problem is something that an operator should look at.
@@ -83,13 +84,13 @@ func (f *finder) checkTopic(t *Topic) {
 	p := Problem{Topic: t.Name}
 	switch {
 	case t.Full > 0:
-		p.Kind, p.Text = Full, fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.", count(t.Full, "partition"), t.Partitions, count(t.Capacity, "record"))
+		p.Kind, p.Text = Full, fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.", figure.Count(t.Full, "partition"), t.Partitions, figure.Count(t.Capacity, "record"))
 		if p.Advice = "No group reads the topic. Start a worker."; len(t.Groups) > 0 {
 			slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
 			p.Advice = fmt.Sprintf("A record stays until every group has settled it, and %s has the highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name)
 		}
 	case len(t.Groups) == 0 && t.Retained > 0:
-		p.Kind, p.Text = NoGroups, fmt.Sprintf("The topic has %s, but no group.", count(t.Retained, "record"))
+		p.Kind, p.Text = NoGroups, fmt.Sprintf("The topic has %s, but no group.", figure.Count(t.Retained, "record"))
 		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
 	default:
 		return
@@ -116,14 +117,14 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 	}
 	switch {
 	case len(g.Members) == 0 && g.Lag > 0:
-		add(Problem{Kind: NoMembers, Text: fmt.Sprintf("Nobody runs this group, and it has %s waiting.", count(g.Lag, "record")),
+		add(Problem{Kind: NoMembers, Text: fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record")),
 			Advice: "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records."})
 	case len(f.problems) == before && g.Lag > g.InFlight && g.Oldest != nil && f.now.Sub(*g.Oldest) >= behindAfter:
-		add(Problem{Kind: Behind, Text: fmt.Sprintf("The lag is %s, and the oldest was sent %s ago.", count(g.Lag, "record"), Age(f.now.Sub(*g.Oldest))),
+		add(Problem{Kind: Behind, Text: fmt.Sprintf("The lag is %s, and the oldest was sent %s ago.", figure.Count(g.Lag, "record"), Age(f.now.Sub(*g.Oldest))),
 			Advice: "If the lag does not fall, check that the members take records, or add workers."})
 	}
 	if g.DeadLetters > 0 {
-		add(Problem{Kind: DeadLetters, Text: fmt.Sprintf("The group has %s.", count(g.DeadLetters, "dead letter")),
+		add(Problem{Kind: DeadLetters, Text: fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
 			Advice: "Mend the cause, and then redeliver them. Or discard them."})
 	}
 }
@@ -150,7 +151,7 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
 	}
 	if pending == nil { // the record is unknown, and may be harmless
-		p.Text = fmt.Sprintf("The group is retrying %s.", count(g.Retrying, "record"))
+		p.Text = fmt.Sprintf("The group is retrying %s.", figure.Count(g.Retrying, "record"))
 		return p, g.Retrying > 0 && f.reads > maxReads
 	}
 	pending = slices.DeleteFunc(slices.Clone(pending), func(r event.PendingRecord) bool {
@@ -164,7 +165,7 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 	if g.Order == event.ByKey {
 		behind = "later records of its key"
 	}
-	p.Text, p.Record = fmt.Sprintf("A record has had %s, and %s wait for it.", count(worst.Record.Attempt-1, "failed attempt"), behind), new(NewPending(worst, shownBytes))
+	p.Text, p.Record = fmt.Sprintf("A record has had %s, and %s wait for it.", figure.Count(worst.Record.Attempt-1, "failed attempt"), behind), new(NewPending(worst, shownBytes))
 	return p, true
 }
 

@@ -39,16 +39,3 @@ func Age(d time.Duration) string {
 	}
 	return fmt.Sprintf("%d s", max(d, 0)/time.Second)
 }
-
-// count returns, for example, "1 record" or "1,200 records".
-func count(n int, noun string) string {
-	const group = 3
-	digits := strconv.Itoa(n)
-	for i := len(digits) - group; i > 0; i -= group {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	if n != 1 {
-		noun += "s"
-	}
-	return digits + " " + noun
-}

@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // createFlags are the flags of create.
@@ -95,7 +96,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	case err != nil:
 		return err
 	case f.given("partitions") && f.partitions != t.status.Partitions:
-		return usagef("%s exists with %s, and that cannot change", topic, count(t.status.Partitions, "partition"))
+		return usagef("%s exists with %s, and that cannot change", topic, figure.Count(t.status.Partitions, "partition"))
 	}
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 func (a *app) deadLettersCommand() *cobra.Command {
@@ -42,7 +43,7 @@ for each dead letter, and the number is called delivery.`,
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
 			err := show(cmd.Context(), t, list, *reason, *after)
 			if err == nil && list.printed == 0 {
-				fmt.Fprintf(a.err, "Nothing to show. The group has %s.\n", count(t.groupStatus.DeadLetters, "dead letter"))
+				fmt.Fprintf(a.err, "Nothing to show. The group has %s.\n", figure.Count(t.groupStatus.DeadLetters, "dead letter"))
 			}
 			return err
 		})
@@ -60,7 +61,7 @@ func (a *app) listLetters(ctx context.Context, t *target, list *listing, reason 
 			if reason != "" {
 				flags = append(flags, "--reason", reason)
 			}
-			fmt.Fprintf(a.err, "The group has %s. More: %s\n", count(t.groupStatus.DeadLetters, "dead letter"),
+			fmt.Fprintf(a.err, "The group has %s. More: %s\n", figure.Count(t.groupStatus.DeadLetters, "dead letter"),
 				a.commandLine("dead-letters", t.home, t.names(), flags...))
 			break
 		}
@@ -82,11 +83,11 @@ func (a *app) countLetters(ctx context.Context, t *target, list *listing, reason
 	}
 	for _, reason := range slices.SortedFunc(maps.Keys(counts), func(x, y string) int { return cmp.Or(counts[y]-counts[x], cmp.Compare(x, y)) }) {
 		if list.limit > 0 && list.printed == list.limit {
-			fmt.Fprintf(a.err, "To see all %s, add --limit 0.\n", count(len(counts), "reason"))
+			fmt.Fprintf(a.err, "To see all %s, add --limit 0.\n", figure.Count(len(counts), "reason"))
 			break
 		}
 		list.printed++
-		a.report(map[string]any{"count": counts[reason], "reason": reason}, "%9s  %s", number(counts[reason]), cmp.Or(admin.Printable(reason), "(no reason)"))
+		a.report(map[string]any{"count": counts[reason], "reason": reason}, "%9s  %s", figure.Number(counts[reason]), cmp.Or(admin.Printable(reason), "(no reason)"))
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // A loss is what the deletion of a topic or a group destroys.
@@ -92,11 +93,11 @@ func (l loss) exceeds(counted loss) bool {
 }
 
 func (l loss) String() string {
-	work := fmt.Sprintf("%s, %s and %s", count(l.Lag, "waiting record"), count(l.DeadLetters, "dead letter"), count(l.Members, "member"))
+	work := fmt.Sprintf("%s, %s and %s", figure.Count(l.Lag, "waiting record"), figure.Count(l.DeadLetters, "dead letter"), figure.Count(l.Members, "member"))
 	if l.Group != "" {
 		return fmt.Sprintf("the group %s of %s, with %s.", l.Group, l.Topic, work)
 	}
-	text := fmt.Sprintf("the topic %s, with %s, %s and %s", l.Topic, count(l.Records, "record"), count(l.Delayed, "delayed record"), count(l.Groups, "group"))
+	text := fmt.Sprintf("the topic %s, with %s, %s and %s", l.Topic, figure.Count(l.Records, "record"), figure.Count(l.Delayed, "delayed record"), figure.Count(l.Groups, "group"))
 	if l.Groups > 0 {
 		text += "\n(in the groups: " + work + ")"
 	}

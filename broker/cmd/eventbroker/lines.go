@@ -7,6 +7,8 @@ import (
 	"io"
 	"iter"
 	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 var errUTF16 = errors.New("the input is UTF-16 or binary; convert it, for example with iconv -f UTF-16 -t UTF-8, or add --whole")
@@ -90,7 +92,7 @@ func whole(in io.Reader, limit int) iter.Seq2[string, error] {
 type longLineError int
 
 func (e longLineError) Error() string {
-	return "it is longer than the broker's max_payload of " + count(int(e), "byte")
+	return "it is longer than the broker's max_payload of " + figure.Count(int(e), "byte")
 }
 
 // interruptible ends a sequence with the error of ctx, even while the sequence waits for its input.

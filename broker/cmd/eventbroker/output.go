@@ -4,10 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf16"
+
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // A checkedWriter remembers its first error, and writes nothing after it.
@@ -68,22 +69,5 @@ func someOf(names []string, shown int) string {
 	if len(names) <= shown {
 		return strings.Join(names, ", ")
 	}
-	return fmt.Sprintf("%s, and %s more", strings.Join(names[:shown], ", "), number(len(names)-shown))
-}
-
-// count returns for example "1 record" or "12,000 records".
-func count[N int | int64](n N, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return number(n) + " " + noun
-}
-
-// number returns for example "12,000". n must not be negative.
-func number[N int | int64](n N) string {
-	digits := strconv.FormatInt(int64(n), 10)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
+	return fmt.Sprintf("%s, and %s more", strings.Join(names[:shown], ", "), figure.Number(len(names)-shown))
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 func (a *app) peekCommand() *cobra.Command {
@@ -98,7 +99,7 @@ func (a *app) peekPending(t *target, list *listing) error {
 		}
 	}
 	g := t.groupStatus
-	fmt.Fprintf(a.err, "The group has %s in flight, and is retrying %s.\n", count(g.InFlight, "record"), number(g.Retrying))
+	fmt.Fprintf(a.err, "The group has %s in flight, and is retrying %s.\n", figure.Count(g.InFlight, "record"), figure.Number(g.Retrying))
 	if g.Retrying > 0 && g.Reason != "" {
 		fmt.Fprintf(a.err, "The reason of its last failed attempt: %s\n", admin.Printable(g.Reason))
 	}

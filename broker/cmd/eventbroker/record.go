@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // shownBytes is how much of a payload, a key or the headers is printed without --full or --json.
@@ -77,7 +78,7 @@ func (a *app) printDetails(r *admin.Record, now time.Time) {
 		a.printField("encoding", "the key, the values of headers and the payload are in base64")
 	}
 	if r.Cut {
-		a.printField("cut", "the whole payload has "+count(r.Size, "byte")+"; peek and dead-letters show all with --full")
+		a.printField("cut", "the whole payload has "+figure.Count(r.Size, "byte")+"; peek and dead-letters show all with --full")
 	}
 }
 
@@ -93,7 +94,7 @@ func attempt(r *admin.Record, now time.Time) string {
 	case r.RestsUntil != nil && r.RestsUntil.Sub(now) >= time.Second:
 		return fmt.Sprintf("%d, begins in %s", r.Attempt, admin.Age(r.RestsUntil.Sub(now)))
 	}
-	return number(r.Attempt)
+	return figure.Number(r.Attempt)
 }
 
 // printField prints a label and any text on one line, unless the text is empty.

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 func (a *app) redeliverCommand() *cobra.Command {
@@ -41,7 +42,7 @@ arrive after the count stay.`,
   eventbroker discard orders.db orders billing 17 --yes`,
 	}, func(ctx context.Context, t *target, numbers []int64, which string) error {
 		if len(numbers) > 0 {
-			err := a.confirm(ctx, fmt.Sprintf("This deletes %s of the group %s of %s%s.", count(len(numbers), "dead letter"), t.group, t.topic, which))
+			err := a.confirm(ctx, fmt.Sprintf("This deletes %s of the group %s of %s%s.", figure.Count(len(numbers), "dead letter"), t.group, t.topic, which))
 			if err != nil {
 				return err
 			}
@@ -71,7 +72,7 @@ func (a *app) withLetters(cmd *cobra.Command, act func(ctx context.Context, t *t
 				return err
 			}
 			if len(numbers) == 0 && t.groupStatus.DeadLetters > 0 && *reason != "" {
-				fmt.Fprintf(a.err, "The group has %s, but no reason contains %q.\n", count(t.groupStatus.DeadLetters, "dead letter"), *reason)
+				fmt.Fprintf(a.err, "The group has %s, but no reason contains %q.\n", figure.Count(t.groupStatus.DeadLetters, "dead letter"), *reason)
 			}
 			return act(cmd.Context(), t, numbers, which)
 		})
@@ -94,11 +95,11 @@ func chooseNumbers(existing []int64, args []string, which string) (chosen []int6
 
 func (a *app) reportLetters(verb string, done, counted int, err error) error {
 	if err != nil {
-		return fmt.Errorf("%w\nAt least %s of %s were %s; run the command again for the rest", err, number(done), count(counted, "dead letter"), verb)
+		return fmt.Errorf("%w\nAt least %s of %s were %s; run the command again for the rest", err, figure.Number(done), figure.Count(counted, "dead letter"), verb)
 	}
-	text := fmt.Sprintf("%s %s.", count(done, "dead letter"), verb)
+	text := fmt.Sprintf("%s %s.", figure.Count(done, "dead letter"), verb)
 	if done < counted {
-		text += fmt.Sprintf(" Another program has taken the other %s.", number(counted-done))
+		text += fmt.Sprintf(" Another program has taken the other %s.", figure.Number(counted-done))
 	}
 	a.report(map[string]int{verb: done}, "%s", text)
 	return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // A seekStep moves a group in one partition.
@@ -141,12 +142,12 @@ func (a *app) seek(ctx context.Context, t *target, steps []seekStep) error {
 			err = errors.New("the group was deleted")
 		}
 		if err != nil {
-			return fmt.Errorf("partition %d: %w\nThe group was moved in %s before that", s.Partition, err, count(i, "partition"))
+			return fmt.Errorf("partition %d: %w\nThe group was moved in %s before that", s.Partition, err, figure.Count(i, "partition"))
 		}
 	}
 	text := "Nothing to do: the group is already there."
 	if len(steps) > 0 {
-		text = fmt.Sprintf("Moved the group %s of %s in %s.", t.group, t.topic, count(len(steps), "partition"))
+		text = fmt.Sprintf("Moved the group %s of %s in %s.", t.group, t.topic, figure.Count(len(steps), "partition"))
 		text += fmt.Sprintf(" It will %s.", seekEffect(steps))
 	}
 	a.report(map[string]any{"moved": steps}, "%s", text)
@@ -160,10 +161,10 @@ func seekEffect(steps []seekStep) string {
 	}
 	var effects []string
 	if skipped > 0 {
-		effects = append(effects, "skip "+count(skipped, "record")+" for good")
+		effects = append(effects, "skip "+figure.Count(skipped, "record")+" for good")
 	}
 	if repeated > 0 {
-		effects = append(effects, "get "+count(repeated, "settled record")+" again")
+		effects = append(effects, "get "+figure.Count(repeated, "settled record")+" again")
 	}
 	return strings.Join(effects, ", and ")
 }

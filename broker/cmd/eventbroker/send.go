@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // sendFlags are the flags of send.
@@ -153,16 +154,16 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		}
 	}
 	if n < f.fromLine-1 {
-		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine, count(n, "line"))
+		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine, figure.Count(n, "line"))
 	}
-	text := fmt.Sprintf("Sent %s to %s", count(result.Sent, "record"), t.topic)
+	text := fmt.Sprintf("Sent %s to %s", figure.Count(result.Sent, "record"), t.topic)
 	if result.Sent > 0 && f.options.Delay > 0 {
 		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
 	} else if result.Sent == 1 {
 		text += fmt.Sprintf(": partition %d, offset %d", *result.Partition, *result.Offset)
 	}
 	if result.EmptyLines > 0 {
-		text += "; skipped " + count(result.EmptyLines, "empty line")
+		text += "; skipped " + figure.Count(result.EmptyLines, "empty line")
 	}
 	a.report(result, "%s.", text)
 	return nil
@@ -174,10 +175,10 @@ func (a *app) sendFailed(result sendResult, unit string, n, next int, cause erro
 	if a.json {
 		_ = a.printJSON(result) // the cause is more important
 	}
-	progress := fmt.Sprintf("Sent %s, and nothing from %s %d on.", count(result.Sent, "record"), unit, next)
+	progress := fmt.Sprintf("Sent %s, and nothing from %s %d on.", figure.Count(result.Sent, "record"), unit, next)
 	if result.Uncertain {
 		progress = fmt.Sprintf("Sent %s. Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
-			count(result.Sent, "record"), unit, n)
+			figure.Count(result.Sent, "record"), unit, n)
 	}
 	if unit == "line" && next > 1 {
 		progress += fmt.Sprintf("\nTo continue with the same input, add --from-line %d", next)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // Without --all, status prints only this much, so that the problems stay on the screen.
@@ -104,7 +105,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	case len(problems) == 0:
 		fmt.Fprintln(a.out, "No problems.")
 	default:
-		fmt.Fprintf(a.out, "%s:\n", count(len(problems), "problem"))
+		fmt.Fprintf(a.out, "%s:\n", figure.Count(len(problems), "problem"))
 	}
 	printed, troubled := 0, map[string]bool{} // the topics of the printed problems
 	for i, p := range problems {
@@ -114,7 +115,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 		}
 	}
 	if printed < len(problems) {
-		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", number(len(problems)-printed))
+		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", figure.Number(len(problems)-printed))
 	}
 	var topics []admin.Topic
 	for i, topic := range o.Topics {
@@ -124,7 +125,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	}
 	a.printTables(topics, o.Time)
 	if len(topics) < len(o.Topics) {
-		fmt.Fprintf(a.out, "\nTo see all %s, add --all. To see one, add its name.\n", count(len(o.Topics), "topic"))
+		fmt.Fprintf(a.out, "\nTo see all %s, add --all. To see one, add its name.\n", figure.Count(len(o.Topics), "topic"))
 	}
 	if t.topic != "" {
 		a.printMembers(o.Topics[0])
@@ -214,13 +215,13 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 	topics := []string{"TOPIC\tPARTITIONS\tKEPT\tDELAYED\tSENT"}
 	groups := []string{"TOPIC\tGROUP\tMEMBERS\tLAG\tOLDEST\tIN FLIGHT\tRETRYING\tDEAD\tACKED\tFAILED"}
 	for _, t := range shown {
-		delayed := number(t.Delayed)
+		delayed := figure.Number(t.Delayed)
 		if t.NextDue != nil {
 			delayed += " (next in " + admin.Age(t.NextDue.Sub(now)) + ")"
 		}
-		topics = append(topics, strings.Join([]string{t.Name, strconv.Itoa(t.Partitions), number(t.Retained), delayed, number(t.Sent)}, "\t"))
+		topics = append(topics, strings.Join([]string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent)}, "\t"))
 		for _, g := range t.Groups {
-			oldest, inFlight := "-", number(g.InFlight)
+			oldest, inFlight := "-", figure.Number(g.InFlight)
 			if g.Oldest != nil {
 				oldest = admin.Age(now.Sub(*g.Oldest))
 			} else if g.Lag > 0 {
@@ -229,8 +230,8 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 			if g.Since != nil {
 				inFlight += " (" + admin.Age(now.Sub(*g.Since)) + ")"
 			}
-			groups = append(groups, strings.Join([]string{t.Name, g.Name, number(len(g.Members)), number(g.Lag), oldest, inFlight,
-				number(g.Retrying), number(g.DeadLetters), number(g.Acknowledged), number(g.Failed)}, "\t"))
+			groups = append(groups, strings.Join([]string{t.Name, g.Name, figure.Number(len(g.Members)), figure.Number(g.Lag), oldest, inFlight,
+				figure.Number(g.Retrying), figure.Number(g.DeadLetters), figure.Number(g.Acknowledged), figure.Number(g.Failed)}, "\t"))
 		}
 	}
 	for _, rows := range [][]string{topics, groups} {

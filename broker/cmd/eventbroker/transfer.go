@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 const targetHelp = `TARGET is a path, or a cluster whose replicas run. It gets everything or nothing,
@@ -110,7 +111,7 @@ are handled after it are handled again.
 		a.report(s, "Copied %s%s to %s.%s\nThe copy has only that instant: what is sent or handled in the source later is not in it.", from, asOf(s), to, listContents(s))
 		if s.Clients > 0 {
 			fmt.Fprintf(a.err, "eventbroker: warning: the source was in use by %s. To move it, stop its senders and workers, and copy again to a new target.\n",
-				count(s.Clients, "connection"))
+				figure.Count(s.Clients, "connection"))
 		}
 		return nil
 	}
@@ -196,12 +197,12 @@ func asOf(s transfer.Summary) string {
 // listContents returns a line for each broker, each after a line feed.
 func listContents(s transfer.Summary) (lines string) {
 	if c := s.Event; c != nil {
-		lines += fmt.Sprintf("\n  event broker:   %s, %s, %s, %s delayed, %s", count(c.Topics, "topic"), count(c.Groups, "group"),
-			count(c.Records, "record"), number(c.Delayed), count(c.DeadLetters, "dead letter"))
+		lines += fmt.Sprintf("\n  event broker:   %s, %s, %s, %s delayed, %s", figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
+			figure.Count(c.Records, "record"), figure.Number(c.Delayed), figure.Count(c.DeadLetters, "dead letter"))
 	}
 	if c := s.Message; c != nil {
-		lines += fmt.Sprintf("\n  message broker: %s, %s, %s, %s", count(c.Topics, "topic"), count(c.Groups, "group"),
-			count(c.Records, "message"), count(c.DeadLetters, "dead letter"))
+		lines += fmt.Sprintf("\n  message broker: %s, %s, %s, %s", figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
+			figure.Count(c.Records, "message"), figure.Count(c.DeadLetters, "dead letter"))
 	}
 	return lines
 }

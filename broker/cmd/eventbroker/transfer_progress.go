@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 // A progressLine shows the progress of long work. On a terminal it is one line that changes; in a log it is
@@ -57,7 +58,7 @@ func describeProgress(p *transfer.Progress) string {
 	case p.Total == 0 && p.Done == 0:
 		return string(p.Step)
 	case p.Total == 0:
-		return fmt.Sprintf("%s: %s MB", p.Step, number(p.Done/megabyte))
+		return fmt.Sprintf("%s: %s MB", p.Step, figure.Number(p.Done/megabyte))
 	}
-	return fmt.Sprintf("%s: %s of %s MB (%d%%)", p.Step, number(p.Done/megabyte), number(p.Total/megabyte), min(100*p.Done/p.Total, 99))
+	return fmt.Sprintf("%s: %s of %s MB (%d%%)", p.Step, figure.Number(p.Done/megabyte), figure.Number(p.Total/megabyte), min(100*p.Done/p.Total, 99))
 }
