@@ -166,9 +166,7 @@ func (g *group) image() groupImage {
 		}
 	}
 	for _, f := range letters {
-		if f.Member != "" {
-			copied.Causes[f.Record.Delivery] = causeImage{f.Reason, f.Member, f.Time.UnixMilli()}
-		}
+		copied.keepCause(f.Failure)
 	}
 	for i, p := range w.places {
 		copied.Places = append(copied.Places, placeImage{g.committed[i], p.delivery, p.since, p.rests, p.failures, p.letters, slices.Clone(p.offered)})
@@ -208,11 +206,22 @@ func (saved groupImage) restore(name string) *group {
 
 func (saved groupImage) failures() (list letterList) {
 	for _, letter := range saved.Dead {
-		f := Failure{Record: letter}
-		if cause, found := saved.Causes[letter.Delivery]; found {
-			f.Reason, f.Member, f.Time = cause.Reason, cause.Member, time.UnixMilli(cause.Time)
-		}
-		list.add(f)
+		list.add(new(saved.Causes[letter.Delivery]).failure(letter))
 	}
 	return list
+}
+
+// keepCause stores the cause of a dead letter. A letter that a client of version 0.1.0 has rejected has no member, and no cause.
+func (saved groupImage) keepCause(f Failure) {
+	if f.Member != "" {
+		saved.Causes[f.Record.Delivery] = causeImage{f.Reason, f.Member, f.Time.UnixMilli()}
+	}
+}
+
+// failure returns the dead letter with this cause, which may be empty.
+func (c *causeImage) failure(letter ConsumerRecord) Failure {
+	if c.Member == "" {
+		return Failure{Record: letter}
+	}
+	return Failure{letter, c.Reason, c.Member, time.UnixMilli(c.Time)}
 }

@@ -8,7 +8,6 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -53,10 +52,7 @@ func (l *letterItem) appendItem(dst []byte, level codec.Level) []byte {
 func readLetter(item string) Failure {
 	var l letterItem
 	err := codec.Level(item[deliveryBytes]).Decode([]byte(item[deliveryBytes+1:]), &l)
-	if l.Cause.Member == "" { // it was copied from a cluster, where a client of version 0.1.0 had rejected it
-		return must(Failure{Record: l.Record}, err)
-	}
-	return must(Failure{l.Record, l.Cause.Reason, l.Cause.Member, time.UnixMilli(l.Cause.Time)}, err)
+	return must(l.Cause.failure(l.Record), err)
 }
 
 func letterError(err error) error {

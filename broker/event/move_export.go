@@ -36,9 +36,8 @@ func (m fileMachine) Export() any {
 func (t *topicState) exportGroup(g *group, copied groupImage) groupImage {
 	copied.Dead = nil
 	for f := range g.work.failures() {
-		if copied.Dead = append(copied.Dead, f.Record); f.Member != "" {
-			copied.Causes[f.Record.Delivery] = causeImage{f.Reason, f.Member, f.Time.UnixMilli()}
-		}
+		copied.Dead = append(copied.Dead, f.Record)
+		copied.keepCause(f)
 	}
 	for i := range copied.Places {
 		copied.Places[i].Offered = slices.Collect(g.work.offeredAgain(i))
