@@ -68,7 +68,8 @@ func (a *app) delete(ctx context.Context, t *target) (err error) {
 	if !found {
 		return errors.New("another program has deleted it just now")
 	}
-	a.report(lossOf(t), "Deleted %s", lossOf(t))
+	lost := lossOf(t)
+	a.report(lost, "Deleted %s", lost)
 	return nil
 }
 

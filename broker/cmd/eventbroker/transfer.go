@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -68,9 +69,7 @@ get again what they have handled since the backup, and later records are missing
 		} else if from.isCluster() {
 			return usagef("FILE is an address; to read a cluster, use: eventbroker copy")
 		}
-		s, err := a.move(from, to, func(o transfer.Options) (transfer.Summary, error) {
-			return transfer.Copy(cmd.Context(), from.forTransfer(), to.forTransfer(), changes(), o)
-		})
+		s, err := a.copy(cmd.Context(), from, to, changes())
 		if err == nil {
 			a.report(s, "Restored %s%s to %s.%s", from, asOf(s), to, listContents(s))
 		}
@@ -102,9 +101,7 @@ are handled after it are handled again.
 		if err != nil {
 			return err
 		}
-		s, err := a.move(from, to, func(o transfer.Options) (transfer.Summary, error) {
-			return transfer.Copy(cmd.Context(), from.forTransfer(), to.forTransfer(), changes(), o)
-		})
+		s, err := a.copy(cmd.Context(), from, to, changes())
 		if err != nil {
 			return err
 		}
@@ -168,6 +165,12 @@ func parseHomes(args []string) (from, to home, err error) {
 
 func (h home) forTransfer() transfer.Home {
 	return transfer.Home{Path: h.path, URL: h.servers, Name: h.name}
+}
+
+func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes) (transfer.Summary, error) {
+	return a.move(from, to, func(o transfer.Options) (transfer.Summary, error) {
+		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)
+	})
 }
 
 // move shows the progress of the work, and tells which broker an error is about.
