@@ -133,7 +133,7 @@ func TestMachine_AMemberReturnsWithItsRules(t *testing.T) {
 	assert.Equal(t, []int{DeadLettered}, taken.Settled)
 }
 
-// Replicas that have read the log and those that have read a snapshot of the old level must agree.
+// An old snapshot has no counters. So old entries must not count either, or the replicas would differ.
 func TestMachine_AnOldGroupCountsFromTheFirstNewMember(t *testing.T) {
 	b, m := directWithRecord(t)
 	old := func(c call) {

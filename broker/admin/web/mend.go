@@ -89,7 +89,7 @@ func (h *Handler) mend(ctx context.Context, query url.Values, change func(contex
 	return counted{Count: n}, err
 }
 
-// selected returns the dead letters of the parameter "ticket", or the one of the parameter "delivery".
+// selected returns the dead letters to change. The query names either a ticket, or one letter by its delivery number.
 func (h *Handler) selected(query url.Values) (ticket, error) {
 	if query.Has("ticket") {
 		return h.tickets.take(query.Get("ticket"))

@@ -17,8 +17,8 @@ import (
 
 // Without --all, status prints only this much, so that the problems stay on the screen.
 const (
-	shownProblems = 10 // and the first of each other kind
-	shownTopics   = 30 // and those of the printed problems
+	shownProblems = 10 // the first problem of each kind is printed, too
+	shownTopics   = 30 // the topic of each printed problem is printed, too
 )
 
 // A problem is an [admin.Problem] with the commands that show more or mend it.

@@ -88,8 +88,7 @@ func (t *target) describe() ([]event.PartitionDescription, []event.GroupPartitio
 	return nil, nil, fmt.Errorf("the group %s was deleted just now", t.group)
 }
 
-// records returns a partition's records from an offset on: those that the group has not settled, or
-// without a group those that the topic keeps. It reads them in pages of the given size.
+// records returns all that [event.Broker.Peek] finds from the offset on. It reads pages of the given size.
 func (t *target) records(ctx context.Context, partition int, offset int64, size int) iter.Seq2[event.ConsumerRecord, error] {
 	return func(yield func(event.ConsumerRecord, error) bool) {
 		for {
