@@ -6,7 +6,6 @@ import "C"
 import (
 	"context"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
@@ -18,11 +17,13 @@ func shim_go_event_send(handle C.uint64_t, topic string, partition C.int64_t, pa
 //export shim_go_event_send_later
 func shim_go_event_send_later(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t, offset *C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		options, err := readSendOptions(e, partition, attributes, delay, notBefore, timeout)
+		r, err := copyRecord(e, partition, payload, attributes)
 		if err != nil {
 			return 0, err
 		}
-		at, err := b.Send(context.Background(), topic, copyString(payload), options)
+		r.setTimes(delay, notBefore, timeout)
+		at, err := b.Send(context.Background(), topic, r.payload, r.options)
+		r.release(e)
 		return putPosition(offset, at, err)
 	})
 }
@@ -34,11 +35,12 @@ func shim_go_event_sender(handle C.uint64_t, topic string, partition C.int64_t, 
 		if err != nil {
 			return 0, err
 		}
-		options, err := readSendOptions(e, partition, attributes, 0, 0, 0)
+		r, err := copyRecord(e, partition, payload, attributes)
 		if err != nil {
 			return 0, err
 		}
-		s, err := t.StartSend(copyString(payload), options)
+		s, err := t.StartSend(r.payload, r.options)
+		r.release(e)
 		if err == nil {
 			*out = C.uint64_t(handles.addWaiter(e, s))
 		}
@@ -75,11 +77,13 @@ func shim_go_event_topic_send(handle C.uint64_t, partition C.int64_t, payload, a
 //export shim_go_event_topic_send_later
 func shim_go_event_topic_send_later(handle C.uint64_t, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t, offset *C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, t *event.Topic) (int64, error) {
-		options, err := readSendOptions(e, partition, attributes, delay, notBefore, timeout)
+		r, err := copyRecord(e, partition, payload, attributes)
 		if err != nil {
 			return 0, err
 		}
-		at, err := t.Send(context.Background(), copyString(payload), options)
+		r.setTimes(delay, notBefore, timeout)
+		at, err := t.Send(context.Background(), r.payload, r.options)
+		r.release(e)
 		return putPosition(offset, at, err)
 	})
 }
@@ -90,42 +94,4 @@ func putPosition(offset *C.int64_t, at event.Position, err error) (int64, error)
 		*offset = C.int64_t(at.Offset)
 	}
 	return int64(at.Partition), err
-}
-
-func readSendOptions(e *entry, partition C.int64_t, attributes string, delay, notBefore, timeout C.int64_t) (event.SendOptions, error) {
-	if err := e.checkOpen(); err != nil {
-		return event.SendOptions{}, err
-	}
-	options, err := readAttributes(attributes)
-	if err != nil {
-		return options, err
-	}
-	if partition != -1 {
-		options.Partition = new(int(partition))
-	}
-	if notBefore != 0 {
-		options.NotBefore = timeOf(int64(notBefore))
-	}
-	options.Delay, options.Timeout = duration(delay), readTimeout(timeout)
-	return options, nil
-}
-
-// readAttributes reads the frame that eb_event_send describes.
-func readAttributes(frame string) (event.SendOptions, error) {
-	var options event.SendOptions
-	if frame == "" {
-		return options, nil
-	}
-	if len(frame) > broker.MaxMaxPayload+C.EB_EVENT_MIN_ATTRIBUTES { // before the frame is copied
-		return options, &broker.ArgumentError{Argument: "attributes", Reason: "key and headers are longer than the option max_payload allows"}
-	}
-	r := &wordReader{name: "attributes", left: []byte(frame)}
-	if ms := r.readNumber(); ms != C.EB_EVENT_NOW {
-		options.Time = timeOf(ms)
-	}
-	options.Key = r.readText("key", "the key")
-	options.Headers = readList(r, 2*wordSize, func() event.Header {
-		return event.Header{Name: r.readText("headers", "a name"), Value: r.readText("headers", "a value")}
-	})
-	return options, r.end()
 }

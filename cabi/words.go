@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"fmt"
+	"strings"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -116,26 +117,39 @@ func (r *wordReader) readCount(size int) int {
 	return int(n)
 }
 
-func (r *wordReader) readNullable() *string {
+// readBytes returns the bytes of a string without copying them. ok is false for null, and after an error.
+func (r *wordReader) readBytes() (bytes []byte, ok bool) {
 	at, n := r.read, r.readNumber()
 	switch {
 	case n == -1 || r.err != nil:
-		return nil
+		return nil, false
 	case n < -1 || n > int64(len(r.left)):
 		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, at, len(r.left))
-		return nil
+		return nil, false
 	}
-	s := string(r.take(int(n)))
+	bytes = r.take(int(n))
 	r.take(padding(int(n)))
-	return &s
+	return bytes, true
+}
+
+func (r *wordReader) readNullable() *string {
+	if bytes, ok := r.readBytes(); ok {
+		return new(string(bytes))
+	}
+	return nil
 }
 
 func (r *wordReader) readText(argument, field string) string {
-	if s := r.readNullable(); s != nil {
-		return *s
+	return strings.Clone(r.readView(argument, field))
+}
+
+// readView is readText without a copy: the string shares the memory of the frame.
+func (r *wordReader) readView(argument, field string) string {
+	bytes, ok := r.readBytes()
+	if !ok {
+		r.fail(argument, "%s is null", field)
 	}
-	r.fail(argument, "%s is null", field)
-	return ""
+	return unsafe.String(unsafe.SliceData(bytes), len(bytes))
 }
 
 func (r *wordReader) readInt32s() []int32 {

@@ -39,6 +39,25 @@ static void attributes(void) {
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
+/* The library uses the memory of a call for later calls. That must change neither the earlier nor the later record. */
+static void independent(void) {
+    static const int64_t plain[] = {8, 0, 0};
+    int64_t buf[256];
+    int32_t partitions[2];
+    const eb_event_consumer_record *records = (const eb_event_consumer_record *)buf;
+    const char *text = (const char *)(records + 2);
+    const uint64_t broker = broker_with_topic(10, 2), consumer = consumer_of(topic_of(broker));
+    CHECK_EQ(eb_event_consumer_join(consumer, partitions, 2), 2);
+    CHECK_EQ(eb_event_send(broker, S("t"), 1, S("early"), ATTRIBUTES(frame), 0, &offset), 1);
+    CHECK_EQ(eb_event_send(broker, S("t"), -1, S("later"), ATTRIBUTES(plain), 0, &offset), 0);
+    CHECK_EQ(eb_event_consumer_next(consumer, NULL, 0, 2, 0, buf, sizeof buf), 2);
+    CHECK(records[0].partition == 0 && records[0].attributes_len == sizeof plain);
+    CHECK(memcmp(text, "later", 5) == 0 && memcmp(text + 5, plain, sizeof plain) == 0);
+    text += 5 + sizeof plain;
+    CHECK(memcmp(text, "early", 5) == 0 && memcmp(text + 5, frame, sizeof frame) == 0);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
 /* frames.c tests malformed frames. Nothing is published, and offset does not change. */
 static void arguments(void) {
     static const int64_t null_key[] = {7, -1, 0}, null_name[] = {7, 0, 1, -1, 0}, null_value[] = {7, 0, 1, 0, -1};
@@ -144,6 +163,7 @@ static void senders(void) {
 
 int main(void) {
     attributes();
+    independent();
     arguments();
     full();
     senders();
