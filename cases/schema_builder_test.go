@@ -187,6 +187,7 @@ var optionOf = map[string]string{
 	"max_bytes":       "The number of stored bytes from which the broker is full. 0 for no limit.",
 	"binary":          "Whether payloads may have any bytes.",
 	"kafka_limits":    "Whether names may be those of Kafka's topics, and partitions may have any capacity.",
+	"payload":         "The payload of the record.",
 	"time":            "The time of the record, in milliseconds since 1970.",
 	"key":             "The key, which decides the partition.",
 	"headers":         "The headers, each a name and a value.",

@@ -47,6 +47,8 @@ type call struct {
 	Batch        batchState `level:"4"`
 	Shared       bool       `level:"4"` // see cause
 	UntilDelayed bool       `level:"4"` // see Broker.waitIdle
+
+	Records []ProducerRecord `level:"4"`
 }
 
 // nextResult is the result of the call next. Without records, it says what the client should do instead of waiting.
@@ -72,10 +74,12 @@ type added struct {
 	Partitions int `level:"3"` // of the topic
 }
 
-// sent is the result of the calls send and start_send.
+// sent is the result of the calls send, send_many, start_send and start_send_many.
 type sent struct {
 	Position Position
 	Waiting  int64 // stamp of the sender if the record waits for room, otherwise 0
+
+	Positions []Position `level:"4"` // of a batch
 }
 
 // ownership is the result of the call of that name.
@@ -132,6 +136,12 @@ func (c *call) checkLengths(b *Broker) error {
 			return batchError(err, "messages", "message", i)
 		}
 	}
+	for i := 0; err == nil && i < len(c.Records); i++ {
+		o := c.Records[i].options()
+		if err := b.checkTexts(c.Records[i].Payload, &o); err != nil {
+			return batchError(err, "records", "record", i)
+		}
+	}
 	return err
 }
 
@@ -175,9 +185,9 @@ func (n *connection) waitIdle(ctx context.Context, topic, group string, untilDel
 	}
 }
 
-// A queuedRecord is the record of a [Sender] that waits for room in the cluster.
+// A queuedRecord is the record or batch of a [Sender] that waits for room in the cluster.
 type queuedRecord struct {
-	stop func() (Position, error)
+	stop func() (sent, error)
 }
 
 // startSend returns a sender. Without mayWait, it fails if the partition is full.
@@ -193,23 +203,45 @@ func (n *connection) startSend(ctx context.Context, topic, payload string, o Sen
 	if result.Waiting == 0 {
 		return &Sender{position: result.Position}, nil
 	}
-	return n.newSender(ctx, call{Op: "stop_send", Stamp: result.Waiting}), nil
+	return n.newSender(ctx, result.Waiting, nil), nil
 }
 
-func (n *connection) newSender(ctx context.Context, stop call) *Sender {
-	s := &Sender{done: make(chan struct{}), remote: &queuedRecord{}}
+// startSendMany is startSend for a batch.
+func (n *connection) startSendMany(ctx context.Context, topic string, records []ProducerRecord, mayWait bool) (*Sender, error) {
+	c := call{Op: "send_many", Topic: topic, Records: onHeap(records)}
+	if mayWait {
+		c.Op = "start_send_many"
+	}
+	result, err := askUntil[sent](ctx, n, c)
+	if err != nil {
+		return nil, err
+	}
+	if result.Waiting == 0 {
+		return &Sender{batch: &sendBatch{positions: result.Positions}}, nil
+	}
+	return n.newSender(ctx, result.Waiting, &sendBatch{}), nil
+}
+
+// newSender returns the sender that waits in the machine with this stamp. batch is nil for a single record, and otherwise empty.
+func (n *connection) newSender(ctx context.Context, stamp int64, batch *sendBatch) *Sender {
+	s := &Sender{done: make(chan struct{}), remote: &queuedRecord{}, batch: batch}
+	stop := call{Op: "stop_send", Stamp: stamp}
 	watching, cancel := context.WithCancel(context.Background())
-	s.remote.stop = sync.OnceValues(func() (Position, error) {
+	s.remote.stop = sync.OnceValues(func() (result sent, err error) {
 		defer n.senders.Delete(s.remote)
 		cancel()
 		<-s.done
-		position, err := remote.Call[Position](ctx, n.client, &stop, true)
+		if batch == nil {
+			result.Position, err = remote.Call[Position](ctx, n.client, &stop, true)
+		} else {
+			result.Positions, err = remote.Call[[]Position](ctx, n.client, &stop, true)
+		}
 		if errors.Is(err, broker.ErrClosed) {
 			err = fmt.Errorf("%w: the broker was closed while the record waited for room", broker.ErrUnknownOutcome)
 		} else if errors.Is(err, broker.ErrFull) {
 			err = cmp.Or(n.broker.topics.checkOpen(), err)
 		}
-		return position, err
+		return result, err
 	})
 	n.senders.Store(s.remote, nil)
 	go func() {

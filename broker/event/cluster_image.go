@@ -69,6 +69,14 @@ type senderImage struct {
 	Record             recordImage
 	Position           Position
 	Waiting, Published bool // neither, if the topic was deleted
+
+	Batch *batchImage `level:"4"`
+}
+
+type batchImage struct {
+	Records    []recordImage
+	Partitions []int
+	Positions  []Position
 }
 
 func (m *machine) Image() any {
@@ -77,7 +85,7 @@ func (m *machine) Image() any {
 		copied.Topics[t.name] = t.image()
 	}
 	for stamp, s := range m.senders {
-		copied.Senders[stamp] = senderImage{s.session, s.state.name, s.partition, s.record.image(), s.position, s.place != nil, s.published}
+		copied.Senders[stamp] = senderImage{s.session, s.state.name, s.partition, s.record.image(), s.position, s.place != nil, s.published, s.batch.image()}
 	}
 	return copied
 }
@@ -99,13 +107,37 @@ func (m *machine) Restore(from any) {
 
 func (saved senderImage) restore(b *Broker) *Sender {
 	s := &Sender{state: standIn(saved.Topic), record: saved.Record.restore(), partition: saved.Partition,
-		position: saved.Position, published: saved.Published, done: make(chan struct{})}
+		position: saved.Position, published: saved.Published, batch: saved.Batch.restore(), done: make(chan struct{})}
 	if saved.Waiting {
 		s.state, _ = b.topics.find(saved.Topic)
 		s.state.enqueue(s)
 	}
 	s.topic = Topic{b, s.state}
 	return s
+}
+
+// image shares the lists of numbers with the batch, because they never change. b may be nil.
+func (b *sendBatch) image() *batchImage {
+	if b == nil {
+		return nil
+	}
+	copied := &batchImage{Partitions: b.partitions, Positions: b.positions}
+	for i := range b.records {
+		copied.Records = append(copied.Records, b.records[i].image())
+	}
+	return copied
+}
+
+func (saved *batchImage) restore() *sendBatch {
+	if saved == nil {
+		return nil
+	}
+	b := &sendBatch{partitions: saved.Partitions, positions: saved.Positions}
+	for _, r := range saved.Records {
+		b.records = append(b.records, r.restore())
+	}
+	b.countShares()
+	return b
 }
 
 func (e *entry) image() recordImage { return recordImage{e.text, e.attributes} }

@@ -48,7 +48,7 @@ var operations = codec.Operations{
 		"send", "start_send", "stop_send", "ack", "retry", "leave", "poll", "next", "ownership"},
 	2: {"join_with"},
 	3: {"create_group", "failures", "paused"},
-	4: {"details", "progress", "inspect", "inspect_all", "pending", "peek", "failures_after"},
+	4: {"details", "progress", "inspect", "inspect_all", "pending", "peek", "failures_after", "send_many", "start_send_many"},
 }
 
 // handOverLevel is the level from which members with rules hand over, and dead letters have causes.
@@ -157,6 +157,8 @@ func (m *machine) apply(c *call) (any, error) {
 		return m.backlog(c)
 	case "send", "start_send":
 		return m.send(c)
+	case "send_many", "start_send_many":
+		return m.sendMany(c)
 	case "stop_send":
 		return m.stopSend(c.Stamp)
 	}
@@ -360,17 +362,48 @@ func (m *machine) send(c *call) (sent, error) {
 		position, err := s.Stop()
 		return sent{Position: position}, err
 	}
-	m.senders[m.stamp] = ownedSender{s, m.session}
-	m.undo = &call{Op: "stop_send", Stamp: m.stamp}
-	return sent{Waiting: m.stamp}, nil
+	return m.claimSender(s), nil
 }
 
-func (m *machine) stopSend(stamp int64) (Position, error) {
+func (m *machine) sendMany(c *call) (sent, error) {
+	t, err := m.broker.Topic(c.Topic)
+	if err != nil {
+		return sent{}, err
+	}
+	for i := range c.Records {
+		c.Records[i].Time = m.orNow(c.Records[i].Time)
+	}
+	timeout := Forever
+	if c.Op == "send_many" {
+		timeout = 0
+	}
+	s, err := t.startSendMany(context.Background(), c.Records, timeout)
+	if err != nil {
+		return sent{}, err
+	}
+	if s.done == nil {
+		return s.result(), nil
+	}
+	return m.claimSender(s), nil
+}
+
+// claimSender keeps a sender that waits, until its client stops it.
+func (m *machine) claimSender(s *Sender) sent {
+	m.senders[m.stamp] = ownedSender{s, m.session}
+	m.undo = &call{Op: "stop_send", Stamp: m.stamp}
+	return sent{Waiting: m.stamp}
+}
+
+// stopSend returns a position, or a list of them for a batch.
+func (m *machine) stopSend(stamp int64) (any, error) {
 	s, found := m.senders[stamp]
 	if !found || s.session != m.session {
 		return Position{}, fmt.Errorf("%w: the cluster has forgotten the record that waited for room", broker.ErrUnknownOutcome)
 	}
 	delete(m.senders, stamp)
+	if s.batch != nil {
+		return s.StopMany()
+	}
 	return s.Stop()
 }
 
@@ -427,12 +460,23 @@ func (m *machine) SetPresence(session remote.Session, presence remote.Presence, 
 		}
 	}
 	m.changes.stamp(m.stamp)
+	if presence == remote.Gone && m.dropSenders(session) {
+		for _, t := range topics {
+			t.sendWaiting()
+		}
+	}
+}
+
+// dropSenders forgets the senders of a client. It reports whether that has ended the reservation of a batch.
+func (m *machine) dropSenders(session remote.Session) (freed bool) {
 	for stamp, s := range m.senders {
-		if s.session == session && presence == remote.Gone {
+		if s.session == session {
+			freed = freed || s.batch != nil && s.place != nil
 			s.state.dequeue(s.Sender)
 			delete(m.senders, stamp)
 		}
 	}
+	return freed
 }
 
 func (m *machine) setPresence(g *group, session remote.Session, presence remote.Presence) {

@@ -33,7 +33,7 @@ func (m fileMachine) Rung() []remote.Bell { return m.rung }
 // call may have published those of other topics.
 func (m fileMachine) noteBells(c *call, hadSenders bool) {
 	switch c.Op {
-	case "publish", "publish_many", "send", "start_send", "next", "poll", "ack", "ack_many", "retry":
+	case "publish", "publish_many", "send", "start_send", "send_many", "start_send_many", "next", "poll", "ack", "ack_many", "retry":
 		if len(m.changes) > 0 || hadSenders && m.broker.budget != nil {
 			break
 		}

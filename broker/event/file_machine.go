@@ -116,6 +116,8 @@ func (m fileMachine) effect(c *call, value any, err error) remote.Effect {
 		return effectIf(slices.ContainsFunc(value.([]int64), func(offset int64) bool { return offset != Full }), remote.Added)
 	case "send", "start_send":
 		return remote.Added
+	case "send_many", "start_send_many":
+		return effectIf(len(c.Records) > 0, remote.Added)
 	case "redeliver":
 		return effectIf(value != 0, remote.Buried)
 	case "discard":
@@ -193,6 +195,10 @@ func (m fileMachine) countAdded(c *call, value any) {
 	}
 	for i := range c.Messages {
 		bytes += recordItemBytes + len(c.Messages[i].Payload)
+	}
+	for i := range c.Records {
+		r := &c.Records[i]
+		bytes += recordItemBytes + len(r.Payload) + attributesSize(r.Key, r.Headers) + 2*numberBytes // its position, if the batch waits
 	}
 	m.unsaved += int64(bytes)
 	if s, _ := value.(sent); s.Waiting != 0 {

@@ -14,13 +14,14 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// A Sender sends a record for programs that must not wait in a call; others call [Broker.Send].
-// The broker publishes the record as soon as there is room, unless the sender was stopped before.
+// A Sender sends a record or a batch for programs that must not wait in a call; others call [Broker.Send] or
+// [Broker.SendMany]. The broker publishes as soon as there is room, unless the sender was stopped before.
 type Sender struct {
 	topic     Topic
 	state     *topicState // of the topic when the record was sent
 	record    entry
-	partition int // in which the record must be, or anyPartition
+	partition int        // in which the record must be, or anyPartition, or manyPartitions
+	batch     *sendBatch // in place of record and position, or nil
 
 	position Position      // of the record, once it is published
 	done     chan struct{} // closed when the wait ends; nil if there was room at once
@@ -40,16 +41,25 @@ func (t *Topic) Send(ctx context.Context, payload string, o SendOptions) (Positi
 	}
 	position, s, err := t.startSend(ctx, payload, &o, o.Timeout != 0)
 	if s != nil {
-		position, err = s.stopAfter(ctx, o.Timeout)
+		s.waitAtMost(ctx, o.Timeout)
+		position, err = s.Stop()
 	}
-	if ended := ctx.Err(); err != nil && ended != nil && !errors.Is(err, broker.ErrUnknownOutcome) {
-		return Position{}, fmt.Errorf("%w: %w", ended, err)
+	if err != nil {
+		return Position{}, withEnd(ctx, err)
 	}
-	return position, err
+	return position, nil
 }
 
-// stopAfter waits for room, and then stops the sender.
-func (s *Sender) stopAfter(ctx context.Context, timeout time.Duration) (Position, error) {
+// withEnd adds the error of ctx to that of a call, if ctx has ended and nothing was published.
+func withEnd(ctx context.Context, err error) error {
+	if ended := ctx.Err(); ended != nil && !errors.Is(err, broker.ErrUnknownOutcome) {
+		return fmt.Errorf("%w: %w", ended, err)
+	}
+	return err
+}
+
+// waitAtMost waits for room.
+func (s *Sender) waitAtMost(ctx context.Context, timeout time.Duration) {
 	switch {
 	case s.done == nil || timeout == 0:
 	case timeout == Forever:
@@ -59,7 +69,6 @@ func (s *Sender) stopAfter(ctx context.Context, timeout time.Duration) (Position
 		_ = s.Wait(limit)
 		cancel()
 	}
-	return s.Stop()
 }
 
 // StartSend does the same as [Topic.Send], but does not wait: if there is no room, the record
@@ -91,7 +100,10 @@ func (t *Topic) startSend(ctx context.Context, payload string, o *SendOptions, m
 		return Position{}, nil, err
 	}
 	s := Sender{topic: *t, record: record}
-	if err := s.lock(o); err != nil {
+	if err := s.lock(func(state *topicState) (err error) {
+		s.partition, err = o.partition(state)
+		return err
+	}); err != nil {
 		return Position{}, nil, err
 	}
 	defer s.state.mu.Unlock()
@@ -107,14 +119,14 @@ func (t *Topic) startSend(ctx context.Context, payload string, o *SendOptions, m
 	return Position{}, queued, nil
 }
 
-// lock locks the topic and chooses the partition. If the topic was deleted just before it was
+// lock calls choose for the partitions, and locks the topic. If the topic was deleted just before it was
 // locked, lock looks up the name again, because a deleted topic gets no room.
-func (s *Sender) lock(o *SendOptions) (err error) {
+func (s *Sender) lock(choose func(*topicState) error) (err error) {
 	for {
 		if s.state, err = s.topic.current(); err != nil {
 			return err
 		}
-		if s.partition, err = o.partition(s.state); err != nil {
+		if err = choose(s.state); err != nil {
 			return err
 		}
 		s.state.mu.Lock()
@@ -125,8 +137,8 @@ func (s *Sender) lock(o *SendOptions) (err error) {
 	}
 }
 
-// Wait waits until the record is published, the sender stopped, the topic deleted or the broker
-// closed. It returns the error of ctx if ctx ends first; the record then keeps its place.
+// Wait waits until the record or batch is published, the sender stopped, the topic deleted or the broker
+// closed. It returns the error of ctx if ctx ends first; the sender then keeps its place.
 func (s *Sender) Wait(ctx context.Context) error {
 	if s.done == nil {
 		return nil
@@ -146,27 +158,55 @@ func (s *Sender) Wait(ctx context.Context) error {
 
 // Stop returns the position of the record if it was published. Otherwise it removes the record
 // from the queue and returns an error, which matches [broker.ErrFull] if the topic still exists.
+// For a batch, it returns the position of the first record.
 func (s *Sender) Stop() (Position, error) {
+	result, err := s.stop()
+	if len(result.Positions) > 0 {
+		return result.Positions[0], nil
+	}
+	return result.Position, err
+}
+
+// StopMany is [Sender.Stop], but returns the positions of all records.
+func (s *Sender) StopMany() ([]Position, error) {
+	result, err := s.stop()
+	if err == nil && s.batch == nil {
+		return []Position{result.Position}, nil
+	}
+	return result.Positions, err
+}
+
+func (s *Sender) result() sent {
+	if s.batch != nil {
+		return sent{Positions: s.batch.positions}
+	}
+	return sent{Position: s.position}
+}
+
+func (s *Sender) stop() (sent, error) {
 	if s.remote != nil {
 		return s.remote.stop()
 	}
 	if s.done == nil {
-		return s.position, nil
+		return s.result(), nil
 	}
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
+	if s.batch != nil && s.place != nil {
+		defer s.state.sendWaiting() // later senders get the room that the batch has reserved
+	}
 	s.state.dequeue(s)
 	if s.published {
-		return s.position, nil
+		return s.result(), nil
 	}
 	current, err := s.topic.current()
 	if err == nil && current != s.state {
 		err = &broker.ArgumentError{Argument: "topic", Reason: strconv.Quote(s.state.name) + " was deleted"}
 	}
 	if err == nil {
-		err = s.state.fullError(s.partition)
+		err = s.fullError()
 	}
-	return Position{}, err
+	return sent{}, err
 }
 
 // enqueue makes the sender wait for room.
@@ -179,6 +219,7 @@ func (t *topicState) enqueue(s *Sender) {
 		queue = list.New()
 		t.senders[s.partition] = queue
 	}
+	t.hasBatches = t.hasBatches || s.batch != nil
 	last := &t.lastSender
 	if b := t.budget; b != nil {
 		b.waiting[t], last = true, &b.lastSender
@@ -196,6 +237,7 @@ func (t *topicState) dequeue(s *Sender) {
 	queue.Remove(s.place)
 	if queue.Len() == 0 {
 		delete(t.senders, s.partition)
+		t.hasBatches = t.hasBatches && s.batch == nil
 	}
 	s.place = nil
 	close(s.done)
@@ -212,9 +254,15 @@ func (t *topicState) sendWaiting() {
 	}
 }
 
-// publish ends the wait of a sender whose record has room.
+// publish ends the wait of a sender that has room.
 func (s *Sender) publish() {
-	s.published = s.state.send(s)
+	if t := s.state; t.hasBatches {
+		r := t.roomFor(s)
+		t.place(s, &r)
+	} else {
+		t.send(s)
+	}
+	s.published = true
 	s.state.dequeue(s)
 }
 
@@ -226,8 +274,11 @@ func earlier(a, b *Sender) *Sender {
 	return a
 }
 
-// nextSender returns the earliest sender whose record has room, or nil.
+// nextSender returns the earliest sender that has room, or nil.
 func (t *topicState) nextSender() *Sender {
+	if t.hasBatches {
+		return t.nextAmongBatches()
+	}
 	var next *Sender
 	for partition, queue := range t.senders {
 		if _, found := t.findRoom(partition); found {
@@ -253,12 +304,11 @@ func partitionName(partition int) string {
 	return "partition " + strconv.Itoa(partition)
 }
 
-// fullError says which group is behind.
-func (t *topicState) fullError(partition int) error {
+// fullError says which group is behind in the partition. what begins the message.
+func (t *topicState) fullError(partition int, what string) error {
 	if b := t.budget; b != nil && b.stored.all >= b.max {
 		return b.fullError()
 	}
-	name := partitionName(partition)
 	partition = max(partition, 0)
 	behind := "no group has joined, so it keeps all records"
 	base := t.earliest(partition)
@@ -271,5 +321,5 @@ func (t *topicState) fullError(partition int) error {
 			break
 		}
 	}
-	return fmt.Errorf("%w: %s of topic %q: %s", broker.ErrFull, name, t.name, behind)
+	return fmt.Errorf("%w: %s of topic %q: %s", broker.ErrFull, what, t.name, behind)
 }

@@ -133,3 +133,30 @@ cases:
       - {call: [send, t, x, {time: 0, headers: [[a, b], [{hex: ff}, d], [e, f]]}], raises: invalid_argument}
       - {call: [send, t, x, {time: 0, headers: [[a, b], [c, {hex: ff}], [e, f]]}], raises: invalid_argument}
       - {call: [send, t, x, {time: 0, headers: [[a, b], [c, d], [e, f]]}], returns: {partition: 0, offset: 0}}
+
+  - id: wrong-item-between-good-ones-in-send-many
+    spec: [EX-33, EB-04]
+    why: a refused batch publishes no record
+    new: [2]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 3}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: -1}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: {repeat: x, times: 1025}, time: 0}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, key: {repeat: x, times: 1025}}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: -1}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [{repeat: x, times: 1025}, d], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [c, {repeat: x, times: 1025}], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [c, d], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: 0}]}
+
+  - id: wrong-bytes-between-good-ones-in-send-many
+    spec: [EX-33, EB-04]
+    why: the texts of every record must be UTF-8
+    new: [2]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: {hex: ff}, time: 0}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, key: {hex: ff}}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [{hex: ff}, d], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [c, {hex: ff}], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [c, d], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: 0}]}

@@ -140,6 +140,14 @@ var checks = []check{
 			"each with one call of the broker, or do not declare batch",
 	},
 	{
+		about: "send_many is a single call", feature: surface.SendMany, calls: map[string]string{
+			"event": `[[2], ["create","t",2], ["send_many","t",[],{"timeout":0}],
+				["send_many","t",[{"payload":"a","time":1,"partition":1},{"payload":"b","time":1,"key":"k","headers":[["h","v"]],"partition":0}],{"timeout":0}],
+				["send_many","t",[{"payload":"c","time":1,"partition":0},{"payload":"d","time":1,"partition":0}],{"timeout":1}]]`,
+		},
+		fix: "implement send_many, whose records are maps with a payload and the options of send, with one call of the broker, or do not declare it",
+	},
+	{
 		about: "handlers follow their rules", calls: map[string]string{
 			"pubsub": `[[], ["create_topic","t"], ["subscribe","t","a",[
 					{"match":"x","times":1,"do":[["create_topic",""],["publish","t","y"]],"ret":false},

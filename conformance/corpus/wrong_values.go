@@ -112,13 +112,16 @@ func wrongValues(t surface.Type, good any) (values []wrongValue) {
 		}
 	case *surface.Options:
 		for _, f := range t.Fields {
-			if value, given := fields[f.Name]; given && (t == surface.SendOptions || t == surface.MemberRules) { // adapters read the others themselves
+			if value, given := fields[f.Name]; given && slices.Contains(judgedOptions, t) { // adapters read the others themselves
 				addParts(f.Type, value, func(v any) any { return withField(fields, f.Name, v) })
 			}
 		}
 	}
 	return values
 }
+
+// judgedOptions are the options that the broker validates.
+var judgedOptions = []*surface.Options{surface.SendOptions, surface.ProducerRecord, surface.SendManyOptions, surface.MemberRules}
 
 // anywhere returns values that every surface can pass.
 func anywhere(values ...any) []wrongValue {

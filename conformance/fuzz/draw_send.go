@@ -1,6 +1,10 @@
 package fuzz
 
-import "github.com/eventbroker/eventbroker/conformance/model"
+import (
+	"maps"
+
+	"github.com/eventbroker/eventbroker/conformance/model"
+)
 
 // future is a time that neither the clock of a broker nor that of the model has reached. Other times in
 // traces are in the past for both. For the same reason, a trace has no valid delay but 0.
@@ -36,4 +40,30 @@ func (d drawer) sendOptions(e *model.Event, partitions int64) map[string]any {
 		options["timeout"] = int64(1)
 	}
 	return options
+}
+
+// records returns a few records for send_many, or rarely a batch of the greatest length.
+func (d drawer) records(e *model.Event, partitions int64) []any {
+	list := make([]any, pick(d, 0, 1, 2, 2, 2, 3, 3, 5))
+	if e.Capacity >= 1000 && d.oneIn(20) {
+		list = make([]any, longestBatch-d.IntN(2))
+	}
+	for i := range list {
+		record := map[string]any{"payload": "a", "time": int64(0)}
+		if len(list) <= 5 {
+			record = d.sendOptions(e, partitions)
+			record["payload"] = d.payload(e.Limits)
+			maps.DeleteFunc(record, func(name string, _ any) bool { return name == "timeout" || name == "delay" || name == "not_before" })
+		}
+		list[i] = record
+	}
+	return list
+}
+
+// sendManyOptions draws a timeout like sendOptions.
+func (d drawer) sendManyOptions() map[string]any {
+	if d.oneIn(16) {
+		return map[string]any{"timeout": int64(1)}
+	}
+	return map[string]any{"timeout": int64(0)}
 }

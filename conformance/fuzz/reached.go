@@ -134,7 +134,7 @@ func possible(system surface.System, op surface.Operation) []string {
 	switch {
 	case op.Name == "wait_idle":
 		outcomes = append(outcomes, timedOut)
-	case op.Name == "send", op.Name == "publish" && system.Name == "message":
+	case op.Name == "send", op.Name == "send_many", op.Name == "publish" && system.Name == "message":
 		outcomes = append(outcomes, full)
 	}
 	if op.Name == "calls_of" { // the adapter implements it
@@ -144,6 +144,8 @@ func possible(system surface.System, op surface.Operation) []string {
 	switch op.Name { // their errors name an option
 	case "send":
 		params = slices.Concat(params[:2], surface.SendOptions.Fields)
+	case "send_many":
+		params = slices.Concat(params[:2], surface.SendManyOptions.Fields)
 	case "join_with":
 		params = slices.Concat(params[:3], surface.MemberRules.Fields)
 	}

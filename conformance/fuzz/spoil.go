@@ -210,7 +210,7 @@ func (d drawer) wrongList(name string, of surface.Type, list []any, k known) any
 		list[i].(map[string]any)[field] = list[j].(map[string]any)[field]
 		return list
 	}
-	if _, is := of.(*surface.Tuple); is && d.oneIn(10) {
+	if _, is := of.(*surface.Tuple); (is || of == surface.ProducerRecord) && d.oneIn(10) {
 		for len(list) <= longestBatch {
 			list = append(list, list[0])
 		}

@@ -29,6 +29,8 @@ var eventMixes = [][]weight{
 	{{"send", 8}, {"next_at", 6}, {"poll", 3}, {"ack", 3}, {"details", 2}},                                                        // delayed records that wait for room
 	{{"publish_many", 4}, {"next_at", 8}, {"settle_with", 2}, {"inspect", 2}, {"pending", 2}, {"peek", 1}, {"failures_after", 1}}, // watching
 	{{"send", 6}, {"publish", 2}, {"next_at", 10}, {"details", 1}, {"inspect", 2}, {"pending", 2}, {"peek", 2}, {"redeliver", 1}}, // watching windows
+	{{"send_many", 5}, {"send", 2}, {"publish", 2}, {"poll", 5}, {"ack_many", 5}, {"describe", 1}},                                // batches that are whole or missing
+	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"ack", 2}},                                                                  // batches that wait for room
 }
 
 type eventGenerator struct {
@@ -40,6 +42,7 @@ type eventGenerator struct {
 	ruled      bool // all members have rules, so that partitions are handed over
 	byKey      bool // all groups are ordered by key
 	delays     bool // some records are delayed
+	reserves   bool // batches wait; then each record has a partition, because the model knows no reservations (EX-34)
 }
 
 func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
@@ -51,6 +54,7 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		members:    []string{"a", "b", "c"}[:1+d.IntN(3)],
 		byKey:      d.draws("details") && !d.draws("poll"),
 		delays:     d.draws("details"),
+		reserves:   d.draws("send_many") && !d.draws("publish"),
 	}
 	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey
 	if g.ruled {
@@ -131,6 +135,12 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		"deliveries":      g.recent(),
 		"rules":           g.rules(),
 	}
+	if op.Name == "send_many" {
+		values["records"], values["options"] = g.records(), map[string]any{"timeout": int64(0)}
+		if g.reserves {
+			values["options"] = map[string]any{"timeout": pick[int64](g.drawer, 0, 5, 20)}
+		}
+	}
 	if g.byKey {
 		values[surface.Order] = "key"
 	}
@@ -172,10 +182,22 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	}
 	if g.chance(30) {
 		options["partition"] = partition
-	} else if g.byKey || g.chance(50) {
+	} else if g.byKey || g.reserves || g.chance(50) {
 		options["key"] = pick(g.drawer, "a", "b", "c")
 	}
 	return options
+}
+
+// records returns a batch for send_many, which may exceed a small capacity.
+func (g *eventGenerator) records() []any {
+	list := make([]any, 1+g.IntN(3))
+	for i := range list {
+		record := g.sendOptions(g.Int64N(g.partitions))
+		delete(record, "timeout")
+		delete(record, surface.NotBefore)
+		record["payload"], list[i] = g.payload(), record
+	}
+	return list
 }
 
 // messages returns a batch for up to three partitions, sometimes with two messages for

@@ -49,7 +49,7 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 		return Judgement{Illegal, a, op.topic(), h.Ops[i : i+1], nil}, nil
 	}
 	verdict := Linearizable
-	for _, topic := range h.byTopic() {
+	for _, topic := range h.withoutRefusals().byTopic() {
 		switch topic.check(topic.Ops, nil, limit) {
 		case porcupine.Illegal:
 			return topic.blame(limit), nil

@@ -131,6 +131,8 @@ func (e *Event) Call(op string, args []any) (any, error) {
 		return nil, e.checkIdle(c)
 	case "send":
 		return e.send(c)
+	case "send_many":
+		return e.sendMany(c)
 	}
 	result := eventOperations[op](e, c)
 	if topic := e.Topics[c.topic]; topic != nil {

@@ -106,6 +106,8 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 		if topic.Groups[c.group] == nil {
 			return &InvalidArgument{"group", strconv.Quote(c.group) + " does not exist"}
 		}
+	case "send_many":
+		return e.judgeFit(c, topic)
 	case "seek":
 		log := topic.Partitions[c.partition]
 		if _, retained := log.At(c.offset); !retained && c.offset != log.Next {
@@ -139,7 +141,13 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 		c.wanted = value
 		_, err = integer(name, value, anyPartition)
 	case "options":
+		if c.op == "send_many" {
+			return e.judgeSendManyOptions(value)
+		}
 		err = e.judgeSend(c, value)
+	case "records":
+		c.listed = name
+		c.batch, err = e.judgeRecords(value)
 	case "messages":
 		c.listed = name
 		c.batch, err = e.judgeBatch(name, value, surface.Message)

@@ -23,14 +23,23 @@ func (e *Event) inTurn(c eventCall, perform func(eventCall) any) any {
 	return answers
 }
 
-// judgeBatch validates the items of a batch like arguments of single calls.
-func (e *Event) judgeBatch(name string, value any, of *surface.Tuple) ([]eventCall, error) {
+// judgeLength returns the items of a batch, unless they are too many.
+func (e *Event) judgeLength(name string, value any) ([]any, error) {
 	list, is := value.([]any)
 	if !is {
 		return nil, fmt.Errorf("%s: %T is not a list", name, value)
 	}
 	if n := int64(len(list)); !e.Rules.Batch.contains(n) {
 		return nil, &InvalidArgument{name, fmt.Sprintf("%d elements, outside %d through %d", n, e.Rules.Batch.Min, e.Rules.Batch.Max)}
+	}
+	return list, nil
+}
+
+// judgeBatch validates the items of a batch like arguments of single calls.
+func (e *Event) judgeBatch(name string, value any, of *surface.Tuple) ([]eventCall, error) {
+	list, err := e.judgeLength(name, value)
+	if err != nil {
+		return nil, err
 	}
 	batch := make([]eventCall, len(list))
 	for i, element := range list {
@@ -51,6 +60,9 @@ func (e *Event) judgeBatch(name string, value any, of *surface.Tuple) ([]eventCa
 // judgePartitions validates the partitions of a batch.
 func (e *Event) judgePartitions(name string, batch []eventCall, topic *EventTopic) error {
 	for i := range batch {
+		if batch[i].wanted == nil { // a record of send_many
+			continue
+		}
 		if err := e.judgePartition(&batch[i], topic); err != nil {
 			return ofElement(err, name, fmt.Sprint("element ", i))
 		}

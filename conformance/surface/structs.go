@@ -36,6 +36,11 @@ var (
 	SendOptions = &Options{"send options", []Param{
 		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
 	}}
+	// ProducerRecord is a record of send_many. It always has a payload, and a time like SendOptions.
+	ProducerRecord = &Options{"producer record", []Param{
+		payload, {"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32},
+	}}
+	SendManyOptions = &Options{"send many options", []Param{{"timeout", Time}}}
 	// Sent is the result of send.
 	Sent = &Struct{"sent record", []Param{{"partition", Int32}, {"offset", Int64}}}
 	// Taken is the result of next_at. Its field settled has a result for each settlement.
