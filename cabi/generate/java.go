@@ -10,7 +10,7 @@ import (
 const javaHead = `// Generated from eventbroker.h by cabi/generate; do not edit.
 package io.github.eventbroker;
 
-import java.lang.invoke.MethodHandle;
+import java.lang.foreign.MemorySegment;
 
 /** The constants and functions of eventbroker.h. {@link Call} explains how to use them. */
 abstract class Abi {
@@ -25,14 +25,17 @@ abstract class Abi {
 `
 
 const javaFunction = `
-    private static final MethodHandle %[1]s = Library.function("%[1]s", %[2]d);
-    final long %[3]s(%[4]s) throws Throwable {
+    private static final MemorySegment %[1]s = Library.function("%[1]s");
+    final long %[2]s(%[3]s) throws Throwable {
         long result;
-        do result = (long) %[1]s.invokeExact(%[5]s);
+        do result = Libc.call(%[1]s, %[4]s);
         while (needsLargerOutput(result));
         return result;
     }
 `
+
+// javaArguments is the number of arguments that Libc.call passes to every function.
+const javaArguments = 12
 
 var (
 	// withoutStatus are the functions that cannot fail. Java calls them directly.
@@ -55,7 +58,10 @@ func javaClass(code string, functions []function) string {
 	for _, f := range functions {
 		if !slices.Contains(withoutStatus, f.name) {
 			params, args := javaParams(f)
-			fmt.Fprintf(&out, javaFunction, f.name, len(f.params), camelCase(strings.TrimPrefix(f.name, "eb_")),
+			for range javaArguments - len(f.params) {
+				args = append(args, "0")
+			}
+			fmt.Fprintf(&out, javaFunction, f.name, camelCase(strings.TrimPrefix(f.name, "eb_")),
 				strings.Join(params, ", "), strings.Join(args, ", "))
 		}
 	}

@@ -1,7 +1,7 @@
 // Generated from eventbroker.h by cabi/generate; do not edit.
 package io.github.eventbroker;
 
-import java.lang.invoke.MethodHandle;
+import java.lang.foreign.MemorySegment;
 
 /** The constants and functions of eventbroker.h. {@link Call} explains how to use them. */
 abstract class Abi {
@@ -113,938 +113,938 @@ abstract class Abi {
     static final int PUBSUB_FAILED = 1;
     static final int PUBSUB_FILTERED = 2;
 
-    private static final MethodHandle eb_event_new = Library.function("eb_event_new", 3);
+    private static final MemorySegment eb_event_new = Library.function("eb_event_new");
     final long eventNew(long capacityPerPartition, long options, long broker) throws Throwable {
         long result;
-        do result = (long) eb_event_new.invokeExact(capacityPerPartition, options, broker);
+        do result = Libc.call(eb_event_new, capacityPerPartition, options, broker, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_connect = Library.function("eb_event_connect", 7);
+    private static final MemorySegment eb_event_connect = Library.function("eb_event_connect");
     final long eventConnect(String url, String name, long capacityPerPartition, long options, long broker) throws Throwable {
         long result;
-        do result = (long) eb_event_connect.invokeExact(copy("url", url), copiedLength(), copy("name", name), copiedLength(), capacityPerPartition, options, broker);
+        do result = Libc.call(eb_event_connect, copy("url", url), copiedLength(), copy("name", name), copiedLength(), capacityPerPartition, options, broker, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_connect_existing = Library.function("eb_event_connect_existing", 7);
+    private static final MemorySegment eb_event_connect_existing = Library.function("eb_event_connect_existing");
     final long eventConnectExisting(String url, String name, long options, long adopted, long broker) throws Throwable {
         long result;
-        do result = (long) eb_event_connect_existing.invokeExact(copy("url", url), copiedLength(), copy("name", name), copiedLength(), options, adopted, broker);
+        do result = Libc.call(eb_event_connect_existing, copy("url", url), copiedLength(), copy("name", name), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_open = Library.function("eb_event_open", 5);
+    private static final MemorySegment eb_event_open = Library.function("eb_event_open");
     final long eventOpen(String path, long options, long adopted, long broker) throws Throwable {
         long result;
-        do result = (long) eb_event_open.invokeExact(copy("path", path), copiedLength(), options, adopted, broker);
+        do result = Libc.call(eb_event_open, copy("path", path), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_backup = Library.function("eb_event_backup", 3);
+    private static final MemorySegment eb_event_backup = Library.function("eb_event_backup");
     final long eventBackup(String path) throws Throwable {
         long result;
-        do result = (long) eb_event_backup.invokeExact(handle(), copy("path", path), copiedLength());
+        do result = Libc.call(eb_event_backup, handle(), copy("path", path), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_close = Library.function("eb_event_close", 1);
+    private static final MemorySegment eb_event_close = Library.function("eb_event_close");
     final long eventClose() throws Throwable {
         long result;
-        do result = (long) eb_event_close.invokeExact(handle());
+        do result = Libc.call(eb_event_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_create = Library.function("eb_event_create", 4);
+    private static final MemorySegment eb_event_create = Library.function("eb_event_create");
     final long eventCreate(String topic, long partitionCount) throws Throwable {
         long result;
-        do result = (long) eb_event_create.invokeExact(handle(), copy("topic", topic), copiedLength(), partitionCount);
+        do result = Libc.call(eb_event_create, handle(), copy("topic", topic), copiedLength(), partitionCount, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_join = Library.function("eb_event_join", 9);
+    private static final MemorySegment eb_event_join = Library.function("eb_event_join");
     final long eventJoin(String topic, String group, String member, long partitions, long cap) throws Throwable {
         long result;
-        do result = (long) eb_event_join.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partitions, cap);
+        do result = Libc.call(eb_event_join, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partitions, cap, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_create_group = Library.function("eb_event_create_group", 6);
+    private static final MemorySegment eb_event_create_group = Library.function("eb_event_create_group");
     final long eventCreateGroup(String topic, String group, long order) throws Throwable {
         long result;
-        do result = (long) eb_event_create_group.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), order);
+        do result = Libc.call(eb_event_create_group, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), order, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_join_with = Library.function("eb_event_join_with", 9);
+    private static final MemorySegment eb_event_join_with = Library.function("eb_event_join_with");
     final long eventJoinWith(String topic, String group, String member, long rules, long partitions) throws Throwable {
         long result;
-        do result = (long) eb_event_join_with.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), rules, partitions);
+        do result = Libc.call(eb_event_join_with, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), rules, partitions, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_leave = Library.function("eb_event_leave", 7);
+    private static final MemorySegment eb_event_leave = Library.function("eb_event_leave");
     final long eventLeave(String topic, String group, String member) throws Throwable {
         long result;
-        do result = (long) eb_event_leave.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength());
+        do result = Libc.call(eb_event_leave, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_delete_group = Library.function("eb_event_delete_group", 5);
+    private static final MemorySegment eb_event_delete_group = Library.function("eb_event_delete_group");
     final long eventDeleteGroup(String topic, String group) throws Throwable {
         long result;
-        do result = (long) eb_event_delete_group.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength());
+        do result = Libc.call(eb_event_delete_group, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_delete_topic = Library.function("eb_event_delete_topic", 3);
+    private static final MemorySegment eb_event_delete_topic = Library.function("eb_event_delete_topic");
     final long eventDeleteTopic(String topic) throws Throwable {
         long result;
-        do result = (long) eb_event_delete_topic.invokeExact(handle(), copy("topic", topic), copiedLength());
+        do result = Libc.call(eb_event_delete_topic, handle(), copy("topic", topic), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_seek = Library.function("eb_event_seek", 7);
+    private static final MemorySegment eb_event_seek = Library.function("eb_event_seek");
     final long eventSeek(String topic, String group, long partition, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_seek.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset);
+        do result = Libc.call(eb_event_seek, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topics = Library.function("eb_event_topics", 3);
+    private static final MemorySegment eb_event_topics = Library.function("eb_event_topics");
     final long eventTopics() throws Throwable {
         long result;
-        do result = (long) eb_event_topics.invokeExact(handle(), output(), outputSize());
+        do result = Libc.call(eb_event_topics, handle(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_groups = Library.function("eb_event_groups", 5);
+    private static final MemorySegment eb_event_groups = Library.function("eb_event_groups");
     final long eventGroups(String topic) throws Throwable {
         long result;
-        do result = (long) eb_event_groups.invokeExact(handle(), copy("topic", topic), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_event_groups, handle(), copy("topic", topic), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_describe = Library.function("eb_event_describe", 5);
+    private static final MemorySegment eb_event_describe = Library.function("eb_event_describe");
     final long eventDescribe(String topic) throws Throwable {
         long result;
-        do result = (long) eb_event_describe.invokeExact(handle(), copy("topic", topic), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_event_describe, handle(), copy("topic", topic), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_details = Library.function("eb_event_details", 5);
+    private static final MemorySegment eb_event_details = Library.function("eb_event_details");
     final long eventDetails(String topic) throws Throwable {
         long result;
-        do result = (long) eb_event_details.invokeExact(handle(), copy("topic", topic), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_event_details, handle(), copy("topic", topic), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_publish = Library.function("eb_event_publish", 6);
+    private static final MemorySegment eb_event_publish = Library.function("eb_event_publish");
     final long eventPublish(String topic, long partition, String payload) throws Throwable {
         long result;
-        do result = (long) eb_event_publish.invokeExact(handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength());
+        do result = Libc.call(eb_event_publish, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_send = Library.function("eb_event_send", 10);
+    private static final MemorySegment eb_event_send = Library.function("eb_event_send");
     final long eventSend(String topic, long partition, String payload, byte[] attributes, long timeoutMs, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_send.invokeExact(handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, offset);
+        do result = Libc.call(eb_event_send, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, offset, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_send_later = Library.function("eb_event_send_later", 12);
+    private static final MemorySegment eb_event_send_later = Library.function("eb_event_send_later");
     final long eventSendLater(String topic, long partition, String payload, byte[] attributes, long delayMs, long notBeforeMs, long timeoutMs, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_send_later.invokeExact(handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset);
+        do result = Libc.call(eb_event_send_later, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_sender = Library.function("eb_event_sender", 9);
+    private static final MemorySegment eb_event_sender = Library.function("eb_event_sender");
     final long eventSender(String topic, long partition, String payload, byte[] attributes, long sender) throws Throwable {
         long result;
-        do result = (long) eb_event_sender.invokeExact(handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), sender);
+        do result = Libc.call(eb_event_sender, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), sender, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_sender_wait = Library.function("eb_event_sender_wait", 2);
+    private static final MemorySegment eb_event_sender_wait = Library.function("eb_event_sender_wait");
     final long eventSenderWait(long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_event_sender_wait.invokeExact(handle(), timeoutMs);
+        do result = Libc.call(eb_event_sender_wait, handle(), timeoutMs, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_sender_stop = Library.function("eb_event_sender_stop", 2);
+    private static final MemorySegment eb_event_sender_stop = Library.function("eb_event_sender_stop");
     final long eventSenderStop(long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_sender_stop.invokeExact(handle(), offset);
+        do result = Libc.call(eb_event_sender_stop, handle(), offset, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_poll = Library.function("eb_event_poll", 10);
+    private static final MemorySegment eb_event_poll = Library.function("eb_event_poll");
     final long eventPoll(String topic, String group, String member, long maxRecords) throws Throwable {
         long result;
-        do result = (long) eb_event_poll.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), maxRecords, output(), outputSize());
+        do result = Libc.call(eb_event_poll, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), maxRecords, output(), outputSize(), 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_ack = Library.function("eb_event_ack", 9);
+    private static final MemorySegment eb_event_ack = Library.function("eb_event_ack");
     final long eventAck(String topic, String group, String member, long partition, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_ack.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset);
+        do result = Libc.call(eb_event_ack, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_retry = Library.function("eb_event_retry", 9);
+    private static final MemorySegment eb_event_retry = Library.function("eb_event_retry");
     final long eventRetry(String topic, String group, String member, long partition, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_retry.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset);
+        do result = Libc.call(eb_event_retry, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_publish_many = Library.function("eb_event_publish_many", 7);
+    private static final MemorySegment eb_event_publish_many = Library.function("eb_event_publish_many");
     final long eventPublishMany(String topic, byte[] messages, long count, long offsets) throws Throwable {
         long result;
-        do result = (long) eb_event_publish_many.invokeExact(handle(), copy("topic", topic), copiedLength(), copy(messages), copiedLength(), count, offsets);
+        do result = Libc.call(eb_event_publish_many, handle(), copy("topic", topic), copiedLength(), copy(messages), copiedLength(), count, offsets, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_ack_many = Library.function("eb_event_ack_many", 10);
+    private static final MemorySegment eb_event_ack_many = Library.function("eb_event_ack_many");
     final long eventAckMany(String topic, String group, String member, long positions, long count, long acked) throws Throwable {
         long result;
-        do result = (long) eb_event_ack_many.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), positions, count, acked);
+        do result = Libc.call(eb_event_ack_many, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), positions, count, acked, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topic = Library.function("eb_event_topic", 4);
+    private static final MemorySegment eb_event_topic = Library.function("eb_event_topic");
     final long eventTopic(String topic, long handle) throws Throwable {
         long result;
-        do result = (long) eb_event_topic.invokeExact(handle(), copy("topic", topic), copiedLength(), handle);
+        do result = Libc.call(eb_event_topic, handle(), copy("topic", topic), copiedLength(), handle, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topic_close = Library.function("eb_event_topic_close", 1);
+    private static final MemorySegment eb_event_topic_close = Library.function("eb_event_topic_close");
     final long eventTopicClose() throws Throwable {
         long result;
-        do result = (long) eb_event_topic_close.invokeExact(handle());
+        do result = Libc.call(eb_event_topic_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topic_publish = Library.function("eb_event_topic_publish", 4);
+    private static final MemorySegment eb_event_topic_publish = Library.function("eb_event_topic_publish");
     final long eventTopicPublish(long partition, String payload) throws Throwable {
         long result;
-        do result = (long) eb_event_topic_publish.invokeExact(handle(), partition, copy("payload", payload), copiedLength());
+        do result = Libc.call(eb_event_topic_publish, handle(), partition, copy("payload", payload), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topic_send = Library.function("eb_event_topic_send", 8);
+    private static final MemorySegment eb_event_topic_send = Library.function("eb_event_topic_send");
     final long eventTopicSend(long partition, String payload, byte[] attributes, long timeoutMs, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_topic_send.invokeExact(handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, offset);
+        do result = Libc.call(eb_event_topic_send, handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, offset, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topic_send_later = Library.function("eb_event_topic_send_later", 10);
+    private static final MemorySegment eb_event_topic_send_later = Library.function("eb_event_topic_send_later");
     final long eventTopicSendLater(long partition, String payload, byte[] attributes, long delayMs, long notBeforeMs, long timeoutMs, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_topic_send_later.invokeExact(handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset);
+        do result = Libc.call(eb_event_topic_send_later, handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer = Library.function("eb_event_consumer", 6);
+    private static final MemorySegment eb_event_consumer = Library.function("eb_event_consumer");
     final long eventConsumer(String group, String member, long handle) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer.invokeExact(handle(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), handle);
+        do result = Libc.call(eb_event_consumer, handle(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), handle, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_topic_join_new = Library.function("eb_event_topic_join_new", 6);
+    private static final MemorySegment eb_event_topic_join_new = Library.function("eb_event_topic_join_new");
     final long eventTopicJoinNew(String group, String member, long handle) throws Throwable {
         long result;
-        do result = (long) eb_event_topic_join_new.invokeExact(handle(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), handle);
+        do result = Libc.call(eb_event_topic_join_new, handle(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), handle, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_clone = Library.function("eb_event_consumer_clone", 2);
+    private static final MemorySegment eb_event_consumer_clone = Library.function("eb_event_consumer_clone");
     final long eventConsumerClone(long handle) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_clone.invokeExact(handle(), handle);
+        do result = Libc.call(eb_event_consumer_clone, handle(), handle, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_hurry = Library.function("eb_event_consumer_hurry", 1);
+    private static final MemorySegment eb_event_consumer_hurry = Library.function("eb_event_consumer_hurry");
     final long eventConsumerHurry() throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_hurry.invokeExact(handle());
+        do result = Libc.call(eb_event_consumer_hurry, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_close = Library.function("eb_event_consumer_close", 1);
+    private static final MemorySegment eb_event_consumer_close = Library.function("eb_event_consumer_close");
     final long eventConsumerClose() throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_close.invokeExact(handle());
+        do result = Libc.call(eb_event_consumer_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_join = Library.function("eb_event_consumer_join", 3);
+    private static final MemorySegment eb_event_consumer_join = Library.function("eb_event_consumer_join");
     final long eventConsumerJoin(long partitions, long cap) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_join.invokeExact(handle(), partitions, cap);
+        do result = Libc.call(eb_event_consumer_join, handle(), partitions, cap, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_leave = Library.function("eb_event_consumer_leave", 1);
+    private static final MemorySegment eb_event_consumer_leave = Library.function("eb_event_consumer_leave");
     final long eventConsumerLeave() throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_leave.invokeExact(handle());
+        do result = Libc.call(eb_event_consumer_leave, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_poll = Library.function("eb_event_consumer_poll", 4);
+    private static final MemorySegment eb_event_consumer_poll = Library.function("eb_event_consumer_poll");
     final long eventConsumerPoll(long maxRecords) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_poll.invokeExact(handle(), maxRecords, output(), outputSize());
+        do result = Libc.call(eb_event_consumer_poll, handle(), maxRecords, output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_ack = Library.function("eb_event_consumer_ack", 3);
+    private static final MemorySegment eb_event_consumer_ack = Library.function("eb_event_consumer_ack");
     final long eventConsumerAck(long partition, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_ack.invokeExact(handle(), partition, offset);
+        do result = Libc.call(eb_event_consumer_ack, handle(), partition, offset, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_retry = Library.function("eb_event_consumer_retry", 3);
+    private static final MemorySegment eb_event_consumer_retry = Library.function("eb_event_consumer_retry");
     final long eventConsumerRetry(long partition, long offset) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_retry.invokeExact(handle(), partition, offset);
+        do result = Libc.call(eb_event_consumer_retry, handle(), partition, offset, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_next = Library.function("eb_event_consumer_next", 7);
+    private static final MemorySegment eb_event_consumer_next = Library.function("eb_event_consumer_next");
     final long eventConsumerNext(long settlements, long count, long maxRecords, long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_next.invokeExact(handle(), settlements, count, maxRecords, timeoutMs, output(), outputSize());
+        do result = Libc.call(eb_event_consumer_next, handle(), settlements, count, maxRecords, timeoutMs, output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_next_at = Library.function("eb_event_consumer_next_at", 7);
+    private static final MemorySegment eb_event_consumer_next_at = Library.function("eb_event_consumer_next_at");
     final long eventConsumerNextAt(long settlements, long count, long maxRecords, long nowMs) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_next_at.invokeExact(handle(), settlements, count, maxRecords, nowMs, output(), outputSize());
+        do result = Libc.call(eb_event_consumer_next_at, handle(), settlements, count, maxRecords, nowMs, output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_settle_with = Library.function("eb_event_settle_with", 11);
+    private static final MemorySegment eb_event_settle_with = Library.function("eb_event_settle_with");
     final long eventSettleWith(String topic, String group, String member, long settlement, String reason, long nowMs) throws Throwable {
         long result;
-        do result = (long) eb_event_settle_with.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), settlement, copy("reason", reason), copiedLength(), nowMs);
+        do result = Libc.call(eb_event_settle_with, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), settlement, copy("reason", reason), copiedLength(), nowMs, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_consumer_next_rebalance = Library.function("eb_event_consumer_next_rebalance", 4);
+    private static final MemorySegment eb_event_consumer_next_rebalance = Library.function("eb_event_consumer_next_rebalance");
     final long eventConsumerNextRebalance(long timeoutMs, long revoked, long assigned) throws Throwable {
         long result;
-        do result = (long) eb_event_consumer_next_rebalance.invokeExact(handle(), timeoutMs, revoked, assigned);
+        do result = Libc.call(eb_event_consumer_next_rebalance, handle(), timeoutMs, revoked, assigned, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_poller = Library.function("eb_event_poller", 2);
+    private static final MemorySegment eb_event_poller = Library.function("eb_event_poller");
     final long eventPoller(long fd, long poller) throws Throwable {
         long result;
-        do result = (long) eb_event_poller.invokeExact(fd, poller);
+        do result = Libc.call(eb_event_poller, fd, poller, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_poller_close = Library.function("eb_event_poller_close", 1);
+    private static final MemorySegment eb_event_poller_close = Library.function("eb_event_poller_close");
     final long eventPollerClose() throws Throwable {
         long result;
-        do result = (long) eb_event_poller_close.invokeExact(handle());
+        do result = Libc.call(eb_event_poller_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_poller_watch = Library.function("eb_event_poller_watch", 2);
+    private static final MemorySegment eb_event_poller_watch = Library.function("eb_event_poller_watch");
     final long eventPollerWatch(long handle) throws Throwable {
         long result;
-        do result = (long) eb_event_poller_watch.invokeExact(handle(), handle);
+        do result = Libc.call(eb_event_poller_watch, handle(), handle, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_poller_take = Library.function("eb_event_poller_take", 3);
+    private static final MemorySegment eb_event_poller_take = Library.function("eb_event_poller_take");
     final long eventPollerTake(long handles, long cap) throws Throwable {
         long result;
-        do result = (long) eb_event_poller_take.invokeExact(handle(), handles, cap);
+        do result = Libc.call(eb_event_poller_take, handle(), handles, cap, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_dead_letters = Library.function("eb_event_dead_letters", 7);
+    private static final MemorySegment eb_event_dead_letters = Library.function("eb_event_dead_letters");
     final long eventDeadLetters(String topic, String group) throws Throwable {
         long result;
-        do result = (long) eb_event_dead_letters.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_event_dead_letters, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_failures = Library.function("eb_event_failures", 7);
+    private static final MemorySegment eb_event_failures = Library.function("eb_event_failures");
     final long eventFailures(String topic, String group) throws Throwable {
         long result;
-        do result = (long) eb_event_failures.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_event_failures, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_inspect = Library.function("eb_event_inspect", 5);
+    private static final MemorySegment eb_event_inspect = Library.function("eb_event_inspect");
     final long eventInspect(String topic) throws Throwable {
         long result;
-        do result = (long) eb_event_inspect.invokeExact(handle(), copy("topic", topic), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_event_inspect, handle(), copy("topic", topic), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_pending = Library.function("eb_event_pending", 8);
+    private static final MemorySegment eb_event_pending = Library.function("eb_event_pending");
     final long eventPending(String topic, String group, long maxRecords) throws Throwable {
         long result;
-        do result = (long) eb_event_pending.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), maxRecords, output(), outputSize());
+        do result = Libc.call(eb_event_pending, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), maxRecords, output(), outputSize(), 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_peek = Library.function("eb_event_peek", 10);
+    private static final MemorySegment eb_event_peek = Library.function("eb_event_peek");
     final long eventPeek(String topic, String group, long partition, long offset, long maxRecords) throws Throwable {
         long result;
-        do result = (long) eb_event_peek.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, maxRecords, output(), outputSize());
+        do result = Libc.call(eb_event_peek, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, maxRecords, output(), outputSize(), 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_failures_after = Library.function("eb_event_failures_after", 9);
+    private static final MemorySegment eb_event_failures_after = Library.function("eb_event_failures_after");
     final long eventFailuresAfter(String topic, String group, long after, long maxRecords) throws Throwable {
         long result;
-        do result = (long) eb_event_failures_after.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), after, maxRecords, output(), outputSize());
+        do result = Libc.call(eb_event_failures_after, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), after, maxRecords, output(), outputSize(), 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_deliveries = Library.function("eb_event_deliveries", 4);
+    private static final MemorySegment eb_event_deliveries = Library.function("eb_event_deliveries");
     final long eventDeliveries(long headers, long size, long count, long deliveries) throws Throwable {
         long result;
-        do result = (long) eb_event_deliveries.invokeExact(headers, size, count, deliveries);
+        do result = Libc.call(eb_event_deliveries, headers, size, count, deliveries, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_redeliver = Library.function("eb_event_redeliver", 7);
+    private static final MemorySegment eb_event_redeliver = Library.function("eb_event_redeliver");
     final long eventRedeliver(String topic, String group, long deliveries, long count) throws Throwable {
         long result;
-        do result = (long) eb_event_redeliver.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), deliveries, count);
+        do result = Libc.call(eb_event_redeliver, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), deliveries, count, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_discard = Library.function("eb_event_discard", 7);
+    private static final MemorySegment eb_event_discard = Library.function("eb_event_discard");
     final long eventDiscard(String topic, String group, long deliveries, long count) throws Throwable {
         long result;
-        do result = (long) eb_event_discard.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), deliveries, count);
+        do result = Libc.call(eb_event_discard, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), deliveries, count, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_wait_idle = Library.function("eb_event_wait_idle", 6);
+    private static final MemorySegment eb_event_wait_idle = Library.function("eb_event_wait_idle");
     final long eventWaitIdle(String topic, String group, long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_event_wait_idle.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), timeoutMs);
+        do result = Libc.call(eb_event_wait_idle, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), timeoutMs, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service = Library.function("eb_event_service", 7);
+    private static final MemorySegment eb_event_service = Library.function("eb_event_service");
     final long eventService(String topic, String group, long options, long service) throws Throwable {
         long result;
-        do result = (long) eb_event_service.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), options, service);
+        do result = Libc.call(eb_event_service, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), options, service, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_join = Library.function("eb_event_service_join", 2);
+    private static final MemorySegment eb_event_service_join = Library.function("eb_event_service_join");
     final long eventServiceJoin(long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_join.invokeExact(handle(), log);
+        do result = Libc.call(eb_event_service_join, handle(), log, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_next = Library.function("eb_event_service_next", 8);
+    private static final MemorySegment eb_event_service_next = Library.function("eb_event_service_next");
     final long eventServiceNext(long thread, long last, long timeoutMs, long sliceMs, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_next.invokeExact(handle(), thread, last, timeoutMs, sliceMs, output(), outputSize(), log);
+        do result = Libc.call(eb_event_service_next, handle(), thread, last, timeoutMs, sliceMs, output(), outputSize(), log, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_next_batch = Library.function("eb_event_service_next_batch", 9);
+    private static final MemorySegment eb_event_service_next_batch = Library.function("eb_event_service_next_batch");
     final long eventServiceNextBatch(long thread, long last, long size, long waitMs, long timeoutMs, long sliceMs, long batch, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_next_batch.invokeExact(handle(), thread, last, size, waitMs, timeoutMs, sliceMs, batch, log);
+        do result = Libc.call(eb_event_service_next_batch, handle(), thread, last, size, waitMs, timeoutMs, sliceMs, batch, log, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_batch = Library.function("eb_event_service_batch", 4);
+    private static final MemorySegment eb_event_service_batch = Library.function("eb_event_service_batch");
     final long eventServiceBatch(long batch) throws Throwable {
         long result;
-        do result = (long) eb_event_service_batch.invokeExact(handle(), batch, output(), outputSize());
+        do result = Libc.call(eb_event_service_batch, handle(), batch, output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_finish = Library.function("eb_event_service_finish", 6);
+    private static final MemorySegment eb_event_service_finish = Library.function("eb_event_service_finish");
     final long eventServiceFinish(long delivery, long outcome, String reason, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_finish.invokeExact(handle(), delivery, outcome, copy("reason", reason), copiedLength(), log);
+        do result = Libc.call(eb_event_service_finish, handle(), delivery, outcome, copy("reason", reason), copiedLength(), log, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_settle = Library.function("eb_event_service_settle", 7);
+    private static final MemorySegment eb_event_service_settle = Library.function("eb_event_service_settle");
     final long eventServiceSettle(long delivery, long outcome, long restMs, String reason, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_settle.invokeExact(handle(), delivery, outcome, restMs, copy("reason", reason), copiedLength(), log);
+        do result = Libc.call(eb_event_service_settle, handle(), delivery, outcome, restMs, copy("reason", reason), copiedLength(), log, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_fail = Library.function("eb_event_service_fail", 6);
+    private static final MemorySegment eb_event_service_fail = Library.function("eb_event_service_fail");
     final long eventServiceFail(long source, long delivery, String error, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_fail.invokeExact(handle(), source, delivery, copy("error", error), copiedLength(), log);
+        do result = Libc.call(eb_event_service_fail, handle(), source, delivery, copy("error", error), copiedLength(), log, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_next_callback = Library.function("eb_event_service_next_callback", 3);
+    private static final MemorySegment eb_event_service_next_callback = Library.function("eb_event_service_next_callback");
     final long eventServiceNextCallback(long sliceMs, long partitions) throws Throwable {
         long result;
-        do result = (long) eb_event_service_next_callback.invokeExact(handle(), sliceMs, partitions);
+        do result = Libc.call(eb_event_service_next_callback, handle(), sliceMs, partitions, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_supervise = Library.function("eb_event_service_supervise", 4);
+    private static final MemorySegment eb_event_service_supervise = Library.function("eb_event_service_supervise");
     final long eventServiceSupervise(long sliceMs, long delivery, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_supervise.invokeExact(handle(), sliceMs, delivery, log);
+        do result = Libc.call(eb_event_service_supervise, handle(), sliceMs, delivery, log, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_stop = Library.function("eb_event_service_stop", 1);
+    private static final MemorySegment eb_event_service_stop = Library.function("eb_event_service_stop");
     final long eventServiceStop() throws Throwable {
         long result;
-        do result = (long) eb_event_service_stop.invokeExact(handle());
+        do result = Libc.call(eb_event_service_stop, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_running = Library.function("eb_event_service_running", 1);
+    private static final MemorySegment eb_event_service_running = Library.function("eb_event_service_running");
     final long eventServiceRunning() throws Throwable {
         long result;
-        do result = (long) eb_event_service_running.invokeExact(handle());
+        do result = Libc.call(eb_event_service_running, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_wait = Library.function("eb_event_service_wait", 7);
+    private static final MemorySegment eb_event_service_wait = Library.function("eb_event_service_wait");
     final long eventServiceWait(long thread, long until, long timeoutMs, long caller, long callerDelivery, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_service_wait.invokeExact(handle(), thread, until, timeoutMs, caller, callerDelivery, log);
+        do result = Libc.call(eb_event_service_wait, handle(), thread, until, timeoutMs, caller, callerDelivery, log, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_waiter = Library.function("eb_event_service_waiter", 7);
+    private static final MemorySegment eb_event_service_waiter = Library.function("eb_event_service_waiter");
     final long eventServiceWaiter(long thread, long until, long timeoutMs, long caller, long callerDelivery, long waiter) throws Throwable {
         long result;
-        do result = (long) eb_event_service_waiter.invokeExact(handle(), thread, until, timeoutMs, caller, callerDelivery, waiter);
+        do result = Libc.call(eb_event_service_waiter, handle(), thread, until, timeoutMs, caller, callerDelivery, waiter, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_waiter_wait = Library.function("eb_event_waiter_wait", 3);
+    private static final MemorySegment eb_event_waiter_wait = Library.function("eb_event_waiter_wait");
     final long eventWaiterWait(long sliceMs, long log) throws Throwable {
         long result;
-        do result = (long) eb_event_waiter_wait.invokeExact(handle(), sliceMs, log);
+        do result = Libc.call(eb_event_waiter_wait, handle(), sliceMs, log, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_waiter_late = Library.function("eb_event_waiter_late", 3);
+    private static final MemorySegment eb_event_waiter_late = Library.function("eb_event_waiter_late");
     final long eventWaiterLate() throws Throwable {
         long result;
-        do result = (long) eb_event_waiter_late.invokeExact(handle(), output(), outputSize());
+        do result = Libc.call(eb_event_waiter_late, handle(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_waiter_close = Library.function("eb_event_waiter_close", 1);
+    private static final MemorySegment eb_event_waiter_close = Library.function("eb_event_waiter_close");
     final long eventWaiterClose() throws Throwable {
         long result;
-        do result = (long) eb_event_waiter_close.invokeExact(handle());
+        do result = Libc.call(eb_event_waiter_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_event_service_close = Library.function("eb_event_service_close", 1);
+    private static final MemorySegment eb_event_service_close = Library.function("eb_event_service_close");
     final long eventServiceClose() throws Throwable {
         long result;
-        do result = (long) eb_event_service_close.invokeExact(handle());
+        do result = Libc.call(eb_event_service_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_report_unhandled = Library.function("eb_report_unhandled", 2);
+    private static final MemorySegment eb_report_unhandled = Library.function("eb_report_unhandled");
     final long reportUnhandled(long log) throws Throwable {
         long result;
-        do result = (long) eb_report_unhandled.invokeExact(handle(), log);
+        do result = Libc.call(eb_report_unhandled, handle(), log, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_report_unhandled_at_exit = Library.function("eb_report_unhandled_at_exit", 0);
+    private static final MemorySegment eb_report_unhandled_at_exit = Library.function("eb_report_unhandled_at_exit");
     final long reportUnhandledAtExit() throws Throwable {
         long result;
-        do result = (long) eb_report_unhandled_at_exit.invokeExact();
+        do result = Libc.call(eb_report_unhandled_at_exit, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_new = Library.function("eb_message_new", 3);
+    private static final MemorySegment eb_message_new = Library.function("eb_message_new");
     final long messageNew(long maxAttempts, long options, long broker) throws Throwable {
         long result;
-        do result = (long) eb_message_new.invokeExact(maxAttempts, options, broker);
+        do result = Libc.call(eb_message_new, maxAttempts, options, broker, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_connect = Library.function("eb_message_connect", 7);
+    private static final MemorySegment eb_message_connect = Library.function("eb_message_connect");
     final long messageConnect(String url, String name, long maxAttempts, long options, long broker) throws Throwable {
         long result;
-        do result = (long) eb_message_connect.invokeExact(copy("url", url), copiedLength(), copy("name", name), copiedLength(), maxAttempts, options, broker);
+        do result = Libc.call(eb_message_connect, copy("url", url), copiedLength(), copy("name", name), copiedLength(), maxAttempts, options, broker, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_connect_existing = Library.function("eb_message_connect_existing", 7);
+    private static final MemorySegment eb_message_connect_existing = Library.function("eb_message_connect_existing");
     final long messageConnectExisting(String url, String name, long options, long adopted, long broker) throws Throwable {
         long result;
-        do result = (long) eb_message_connect_existing.invokeExact(copy("url", url), copiedLength(), copy("name", name), copiedLength(), options, adopted, broker);
+        do result = Libc.call(eb_message_connect_existing, copy("url", url), copiedLength(), copy("name", name), copiedLength(), options, adopted, broker, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_close = Library.function("eb_message_close", 1);
+    private static final MemorySegment eb_message_close = Library.function("eb_message_close");
     final long messageClose() throws Throwable {
         long result;
-        do result = (long) eb_message_close.invokeExact(handle());
+        do result = Libc.call(eb_message_close, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_create_topic = Library.function("eb_message_create_topic", 3);
+    private static final MemorySegment eb_message_create_topic = Library.function("eb_message_create_topic");
     final long messageCreateTopic(String topic) throws Throwable {
         long result;
-        do result = (long) eb_message_create_topic.invokeExact(handle(), copy("topic", topic), copiedLength());
+        do result = Libc.call(eb_message_create_topic, handle(), copy("topic", topic), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_publish = Library.function("eb_message_publish", 5);
+    private static final MemorySegment eb_message_publish = Library.function("eb_message_publish");
     final long messagePublish(String topic, String payload) throws Throwable {
         long result;
-        do result = (long) eb_message_publish.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("payload", payload), copiedLength());
+        do result = Libc.call(eb_message_publish, handle(), copy("topic", topic), copiedLength(), copy("payload", payload), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_poll = Library.function("eb_message_poll", 7);
+    private static final MemorySegment eb_message_poll = Library.function("eb_message_poll");
     final long messagePoll(String topic, String group) throws Throwable {
         long result;
-        do result = (long) eb_message_poll.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_message_poll, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_ack = Library.function("eb_message_ack", 7);
+    private static final MemorySegment eb_message_ack = Library.function("eb_message_ack");
     final long messageAck(String topic, String group, long offset, long attempt) throws Throwable {
         long result;
-        do result = (long) eb_message_ack.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), offset, attempt);
+        do result = Libc.call(eb_message_ack, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), offset, attempt, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_nack = Library.function("eb_message_nack", 7);
+    private static final MemorySegment eb_message_nack = Library.function("eb_message_nack");
     final long messageNack(String topic, String group, long offset, long attempt) throws Throwable {
         long result;
-        do result = (long) eb_message_nack.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), offset, attempt);
+        do result = Libc.call(eb_message_nack, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), offset, attempt, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_message_dead_letters = Library.function("eb_message_dead_letters", 7);
+    private static final MemorySegment eb_message_dead_letters = Library.function("eb_message_dead_letters");
     final long messageDeadLetters(String topic, String group) throws Throwable {
         long result;
-        do result = (long) eb_message_dead_letters.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_message_dead_letters, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_new = Library.function("eb_pubsub_new", 2);
+    private static final MemorySegment eb_pubsub_new = Library.function("eb_pubsub_new");
     final long pubsubNew(long options, long broker) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_new.invokeExact(options, broker);
+        do result = Libc.call(eb_pubsub_new, options, broker, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_close = Library.function("eb_pubsub_close", 2);
+    private static final MemorySegment eb_pubsub_close = Library.function("eb_pubsub_close");
     final long pubsubClose(long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_close.invokeExact(handle(), timeoutMs);
+        do result = Libc.call(eb_pubsub_close, handle(), timeoutMs, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_create_topic = Library.function("eb_pubsub_create_topic", 4);
+    private static final MemorySegment eb_pubsub_create_topic = Library.function("eb_pubsub_create_topic");
     final long pubsubCreateTopic(String topic, long retain) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_create_topic.invokeExact(handle(), copy("topic", topic), copiedLength(), retain);
+        do result = Libc.call(eb_pubsub_create_topic, handle(), copy("topic", topic), copiedLength(), retain, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_subscribe = Library.function("eb_pubsub_subscribe", 8);
+    private static final MemorySegment eb_pubsub_subscribe = Library.function("eb_pubsub_subscribe");
     final long pubsubSubscribe(String topic, String name, long cookie, long options, long worker) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_subscribe.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), cookie, options, worker);
+        do result = Libc.call(eb_pubsub_subscribe, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), cookie, options, worker, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_unsubscribe = Library.function("eb_pubsub_unsubscribe", 5);
+    private static final MemorySegment eb_pubsub_unsubscribe = Library.function("eb_pubsub_unsubscribe");
     final long pubsubUnsubscribe(String topic, String name) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_unsubscribe.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength());
+        do result = Libc.call(eb_pubsub_unsubscribe, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_publish = Library.function("eb_pubsub_publish", 5);
+    private static final MemorySegment eb_pubsub_publish = Library.function("eb_pubsub_publish");
     final long pubsubPublish(String topic, String payload) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_publish.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("payload", payload), copiedLength());
+        do result = Libc.call(eb_pubsub_publish, handle(), copy("topic", topic), copiedLength(), copy("payload", payload), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_publish_wait = Library.function("eb_pubsub_publish_wait", 6);
+    private static final MemorySegment eb_pubsub_publish_wait = Library.function("eb_pubsub_publish_wait");
     final long pubsubPublishWait(String topic, String payload, long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_publish_wait.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("payload", payload), copiedLength(), timeoutMs);
+        do result = Libc.call(eb_pubsub_publish_wait, handle(), copy("topic", topic), copiedLength(), copy("payload", payload), copiedLength(), timeoutMs, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_drain = Library.function("eb_pubsub_drain", 2);
+    private static final MemorySegment eb_pubsub_drain = Library.function("eb_pubsub_drain");
     final long pubsubDrain(long walk) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_drain.invokeExact(handle(), walk);
+        do result = Libc.call(eb_pubsub_drain, handle(), walk, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_wait_idle = Library.function("eb_pubsub_wait_idle", 2);
+    private static final MemorySegment eb_pubsub_wait_idle = Library.function("eb_pubsub_wait_idle");
     final long pubsubWaitIdle(long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_wait_idle.invokeExact(handle(), timeoutMs);
+        do result = Libc.call(eb_pubsub_wait_idle, handle(), timeoutMs, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_next = Library.function("eb_pubsub_next", 3);
+    private static final MemorySegment eb_pubsub_next = Library.function("eb_pubsub_next");
     final long pubsubNext() throws Throwable {
         long result;
-        do result = (long) eb_pubsub_next.invokeExact(handle(), output(), outputSize());
+        do result = Libc.call(eb_pubsub_next, handle(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_pool = Library.function("eb_pubsub_pool", 2);
+    private static final MemorySegment eb_pubsub_pool = Library.function("eb_pubsub_pool");
     final long pubsubPool(long worker) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_pool.invokeExact(handle(), worker);
+        do result = Libc.call(eb_pubsub_pool, handle(), worker, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_wait = Library.function("eb_pubsub_wait", 4);
+    private static final MemorySegment eb_pubsub_wait = Library.function("eb_pubsub_wait");
     final long pubsubWait(long timeoutMs) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_wait.invokeExact(handle(), timeoutMs, output(), outputSize());
+        do result = Libc.call(eb_pubsub_wait, handle(), timeoutMs, output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_settle = Library.function("eb_pubsub_settle", 4);
+    private static final MemorySegment eb_pubsub_settle = Library.function("eb_pubsub_settle");
     final long pubsubSettle(long outcome, String text) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_settle.invokeExact(handle(), outcome, copy("text", text), copiedLength());
+        do result = Libc.call(eb_pubsub_settle, handle(), outcome, copy("text", text), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_end = Library.function("eb_pubsub_end", 1);
+    private static final MemorySegment eb_pubsub_end = Library.function("eb_pubsub_end");
     final long pubsubEnd() throws Throwable {
         long result;
-        do result = (long) eb_pubsub_end.invokeExact(handle());
+        do result = Libc.call(eb_pubsub_end, handle(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_seek = Library.function("eb_pubsub_seek", 6);
+    private static final MemorySegment eb_pubsub_seek = Library.function("eb_pubsub_seek");
     final long pubsubSeek(String topic, String name, long offset) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_seek.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), offset);
+        do result = Libc.call(eb_pubsub_seek, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), offset, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_offset = Library.function("eb_pubsub_offset", 5);
+    private static final MemorySegment eb_pubsub_offset = Library.function("eb_pubsub_offset");
     final long pubsubOffset(String topic, String name) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_offset.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength());
+        do result = Libc.call(eb_pubsub_offset, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_dead_letters = Library.function("eb_pubsub_dead_letters", 7);
+    private static final MemorySegment eb_pubsub_dead_letters = Library.function("eb_pubsub_dead_letters");
     final long pubsubDeadLetters(String topic, String name) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_dead_letters.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_pubsub_dead_letters, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_redeliver = Library.function("eb_pubsub_redeliver", 5);
+    private static final MemorySegment eb_pubsub_redeliver = Library.function("eb_pubsub_redeliver");
     final long pubsubRedeliver(String topic, String name) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_redeliver.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength());
+        do result = Libc.call(eb_pubsub_redeliver, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_backup = Library.function("eb_pubsub_backup", 3);
+    private static final MemorySegment eb_pubsub_backup = Library.function("eb_pubsub_backup");
     final long pubsubBackup(String path) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_backup.invokeExact(handle(), copy("path", path), copiedLength());
+        do result = Libc.call(eb_pubsub_backup, handle(), copy("path", path), copiedLength(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_pubsub_status = Library.function("eb_pubsub_status", 7);
+    private static final MemorySegment eb_pubsub_status = Library.function("eb_pubsub_status");
     final long pubsubStatus(String topic, String name) throws Throwable {
         long result;
-        do result = (long) eb_pubsub_status.invokeExact(handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_pubsub_status, handle(), copy("topic", topic), copiedLength(), copy("name", name), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_assign_decode_subscription = Library.function("eb_assign_decode_subscription", 4);
+    private static final MemorySegment eb_assign_decode_subscription = Library.function("eb_assign_decode_subscription");
     final long assignDecodeSubscription(byte[] bytes) throws Throwable {
         long result;
-        do result = (long) eb_assign_decode_subscription.invokeExact(copy(bytes), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_assign_decode_subscription, copy(bytes), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_assign_encode_subscription = Library.function("eb_assign_encode_subscription", 4);
+    private static final MemorySegment eb_assign_encode_subscription = Library.function("eb_assign_encode_subscription");
     final long assignEncodeSubscription(byte[] frame) throws Throwable {
         long result;
-        do result = (long) eb_assign_encode_subscription.invokeExact(copy(frame), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_assign_encode_subscription, copy(frame), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_assign_decode_assignment = Library.function("eb_assign_decode_assignment", 4);
+    private static final MemorySegment eb_assign_decode_assignment = Library.function("eb_assign_decode_assignment");
     final long assignDecodeAssignment(byte[] bytes) throws Throwable {
         long result;
-        do result = (long) eb_assign_decode_assignment.invokeExact(copy(bytes), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_assign_decode_assignment, copy(bytes), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_assign_encode_assignment = Library.function("eb_assign_encode_assignment", 4);
+    private static final MemorySegment eb_assign_encode_assignment = Library.function("eb_assign_encode_assignment");
     final long assignEncodeAssignment(byte[] frame) throws Throwable {
         long result;
-        do result = (long) eb_assign_encode_assignment.invokeExact(copy(frame), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_assign_encode_assignment, copy(frame), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
 
-    private static final MethodHandle eb_assign_range = Library.function("eb_assign_range", 4);
+    private static final MemorySegment eb_assign_range = Library.function("eb_assign_range");
     final long assignRange(byte[] frame) throws Throwable {
         long result;
-        do result = (long) eb_assign_range.invokeExact(copy(frame), copiedLength(), output(), outputSize());
+        do result = Libc.call(eb_assign_range, copy(frame), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }

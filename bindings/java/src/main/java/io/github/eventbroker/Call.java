@@ -1,11 +1,10 @@
 package io.github.eventbroker;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -24,9 +23,9 @@ final class Call extends Abi {
         T apply(Call c) throws Throwable;
     }
 
-    private static final MethodHandle LAST_CAUSE = Library.function("eb_last_cause", 0);
-    private static final MethodHandle LAST_ERROR = Library.function("eb_last_error", 2);
-    private static final MethodHandle NEEDED = Library.function("eb_needed", 0);
+    private static final MemorySegment LAST_CAUSE = Library.function("eb_last_cause");
+    private static final MemorySegment LAST_ERROR = Library.function("eb_last_error");
+    private static final MemorySegment NEEDED = Library.function("eb_needed");
 
     private static final long CONNECTED = 1L << 62; // EB_CONNECTED: the broker is in a cluster or a file
     private static final int OUTPUT_SIZE = 72 * 1024; // enough for errors, batches, and polls with the default limits
@@ -82,7 +81,7 @@ final class Call extends Abi {
     }
 
     private void release(int slot) throws Throwable {
-        if (log != 0 && Libc.MEMORY.get(JAVA_LONG, log) != LOG_NONE) {
+        if (log != 0 && Libc.MEMORY.get(JAVA_LONG_UNALIGNED, log) != LOG_NONE) {
             Log.entry(log, cause);
         }
         log = 0;
@@ -110,14 +109,14 @@ final class Call extends Abi {
     long log(Throwable cause) throws Throwable {
         this.cause = cause;
         log = allocate(16 + LOG_SIZE);
-        Libc.MEMORY.set(JAVA_LONG, log, LOG_NONE); // for a call that fails before it reaches the library
+        Libc.MEMORY.set(JAVA_LONG_UNALIGNED, log, (long) LOG_NONE); // if the call fails before it reaches the library
         return log;
     }
 
     /** Copies an array or a struct of 64-bit fields, and returns its address. */
     long words(long... words) throws Throwable {
         long address = allocate(8L * words.length);
-        MemorySegment.copy(words, 0, Libc.MEMORY, JAVA_LONG, address, words.length);
+        MemorySegment.copy(words, 0, Libc.MEMORY, JAVA_LONG_UNALIGNED, address, words.length);
         return address;
     }
 
@@ -194,11 +193,11 @@ final class Call extends Abi {
             return false;
         }
         if (result == BUFFER_TOO_SMALL) {
-            reserve(items, (long) NEEDED.invokeExact());
+            reserve(items, Libc.call(NEEDED, 0, 0, 0));
             return true;
         }
-        long length = (long) LAST_ERROR.invokeExact(block, (long) OUTPUT_SIZE);
-        long why = (long) LAST_CAUSE.invokeExact();
+        long length = Libc.call(LAST_ERROR, block, OUTPUT_SIZE, 0);
+        long why = Libc.call(LAST_CAUSE, 0, 0, 0);
         throw BrokerException.of((int) result, why, new String(new FrameReader(block).bytes(length), UTF_8));
     }
 }

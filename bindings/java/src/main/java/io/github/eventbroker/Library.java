@@ -1,18 +1,11 @@
 package io.github.eventbroker;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 
 /** Finds and loads libeventbroker. */
 final class Library {
@@ -21,26 +14,21 @@ final class Library {
 
     private Library() {}
 
-    /**
-     * Returns a function of the library. All parameters and results have 64 bits, also pointers. Never add
-     * Linker.Option.critical: a call that waits would then stop the whole JVM at the next garbage collection.
-     */
-    static MethodHandle function(String name, int parameters) {
+    /** Returns a function of the library, for {@link Libc#call}. */
+    static MemorySegment function(String name) {
         try {
-            return function(LIBRARY, name, parameters);
+            return function(LIBRARY, name);
         } catch (Throwable e) {
             throw BrokerException.unchecked(e);
         }
     }
 
-    private static MethodHandle function(long library, String name, int parameters) throws Throwable {
+    private static MemorySegment function(long library, String name) throws Throwable {
         long address = Libc.dlsym(library, name);
         if (address == 0) {
             throw failure("the file has no function " + name + ", so it is another library or an older version");
         }
-        var layouts = Collections.nCopies(parameters, JAVA_LONG).toArray(MemoryLayout[]::new);
-        return Linker.nativeLinker()
-                .downcallHandle(MemorySegment.ofAddress(address), FunctionDescriptor.of(JAVA_LONG, layouts));
+        return MemorySegment.ofAddress(address);
     }
 
     private static long load() {
@@ -49,7 +37,7 @@ final class Library {
             synchronized (SONAME) { // a string literal is the same object for all class loaders
                 library = find();
             }
-            long major = (long) function(library, "eb_abi_version", 0).invokeExact() / 65536;
+            long major = Libc.call(function(library, "eb_abi_version"), 0, 0, 0) / 65536;
             if (major != Abi.ABI_MAJOR) {
                 throw failure("it has interface version " + major + ", but this jar needs " + Abi.ABI_MAJOR);
             }

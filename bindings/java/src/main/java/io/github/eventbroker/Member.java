@@ -1,6 +1,6 @@
 package io.github.eventbroker;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 
 /** The new member of a group behind a loop or a service: a handle from eb_event_service, which has all the rules. */
 final class Member {
@@ -86,9 +86,10 @@ final class Member {
                 c.reserve(1, member.recordSize);
                 long step = c.eventServiceNext(holder.threadId(), delivery, timeout, slice, c.log(null));
                 if (step == Abi.EVENT_RECORD) {
-                    delivery = Libc.MEMORY.get(JAVA_LONG, c.output() + 8);
-                    record = new HeldRecord(
-                            member, ConsumerRecord.read(member.topic, 1, c).get(0));
+                    delivery = Libc.MEMORY.get(JAVA_LONG_UNALIGNED, c.output() + 8);
+                    FrameReader in = c.read();
+                    FrameReader texts = in.after(ConsumerRecord.HEADER_SIZE);
+                    record = new HeldRecord(member, ConsumerRecord.read(member.topic, in, texts));
                 }
                 return step;
             });

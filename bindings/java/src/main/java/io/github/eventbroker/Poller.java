@@ -62,7 +62,7 @@ final class Poller {
         Call.Body<Boolean> wakeReady = c -> { // returns whether anything has happened
             long count = c.eventPollerTake(c.output(), BATCH);
             FrameReader.repeat(count, c.read()::int64).forEach(Poller::wake);
-            return count == BATCH || Libc.await(eventfd, IDLE);
+            return count == BATCH || Libc.await(eventfd, IDLE, c.output());
         };
         for (boolean missed = false; ; ) {
             try {
