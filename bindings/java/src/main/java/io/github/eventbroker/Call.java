@@ -44,6 +44,7 @@ final class Call extends Abi {
     private long outputSize;
     private int items; // that the output has room for
     private long copiedLength;
+    private boolean allowsFull;
     private long log; // address of an eb_log, or 0
     private Throwable cause; // of its entry
 
@@ -60,7 +61,8 @@ final class Call extends Abi {
         return isConnected(handle) ? Wait.offCarrier(() -> runHere(handle, body)) : runHere(handle, body);
     }
 
-    private static <T> T runHere(long handle, Body<T> body) {
+    /** Runs the body on this thread, even if the thread is virtual. */
+    static <T> T runHere(long handle, Body<T> body) {
         int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SPACING;
         try {
             Call call = POOL.getAndSet(slot, null);
@@ -69,6 +71,7 @@ final class Call extends Abi {
             }
             try {
                 call.handle = handle;
+                call.allowsFull = false;
                 call.used = OUTPUT_SIZE;
                 call.reserve(1, OUTPUT_SIZE);
                 return body.apply(call);
@@ -177,6 +180,12 @@ final class Call extends Abi {
         output = outputSize <= OUTPUT_SIZE ? block : allocate(outputSize);
     }
 
+    /** Makes the status FULL a result, because an exception takes longer than the call. */
+    Call allowFull() {
+        allowsFull = true;
+        return this;
+    }
+
     /** Returns a reader at the beginning of the output. */
     FrameReader read() {
         return new FrameReader(output);
@@ -189,7 +198,7 @@ final class Call extends Abi {
      */
     @Override
     boolean needsLargerOutput(long result) throws Throwable {
-        if (result >= -1) {
+        if (result >= -1 || result == FULL && allowsFull) {
             return false;
         }
         if (result == BUFFER_TOO_SMALL) {

@@ -5,6 +5,8 @@ record Deadline(long nanoTime) {
     /** The timeout that means no limit, also in the library. */
     static final long NO_LIMIT = -1;
 
+    static final Deadline NEVER = after(NO_LIMIT);
+
     static Deadline after(long millis) {
         return new Deadline(System.nanoTime() + (millis == NO_LIMIT ? Long.MAX_VALUE / 2 : millis * 1_000_000));
     }

@@ -391,12 +391,7 @@ public final class EventBroker implements AutoCloseable {
      * @throws FullException if there is no room
      */
     public Position send(String topic, String payload, SendOptions options) {
-        return handle.call(c -> {
-            byte[] attributes = Check.notNull("options", options).attributes();
-            long partition = c.eventSendLater(
-                    topic, options.partition, payload, attributes, options.delay, options.notBefore, 0, c.output());
-            return Position.read(partition, c);
-        });
+        return handle.call(c -> trySend(c, topic, payload, options));
     }
 
     /**
@@ -409,19 +404,20 @@ public final class EventBroker implements AutoCloseable {
     public Position send(String topic, String payload, SendOptions options, Duration timeout)
             throws InterruptedException {
         handle.checkOpen();
-        Deadline deadline = Deadline.after(Check.millis("timeout", timeout));
+        long millis = Check.millis("timeout", timeout);
         Wait.checkInterrupt();
-        try {
+        if (millis == 0 || Check.notNull("options", options).isDelayed()) { // a sender cannot delay
             return send(topic, payload, options);
-        } catch (FullException e) {
-            if (deadline.isOver() || options.delay != 0 || options.notBefore != 0) { // a sender cannot delay
-                throw e;
-            }
+        }
+        Deadline deadline = handle.isConnected() ? Deadline.after(millis) : null; // memory answers at once
+        Position position = handle.call(c -> trySend(c.allowFull(), topic, payload, options));
+        if (position != null) {
+            return position;
         }
         long sender = handle.call(Handle.numberFrom(
                 c -> c.eventSender(topic, options.partition, payload, options.attributes(), c.output())));
         try {
-            return awaitRoom(sender, deadline);
+            return awaitRoom(sender, deadline == null ? Deadline.after(millis) : deadline);
         } finally {
             Reference.reachabilityFence(this);
         }
@@ -448,11 +444,19 @@ public final class EventBroker implements AutoCloseable {
         return send(topic, Bytes.payload(payload), options, timeout);
     }
 
+    /** Sends without waiting for room. Returns null if there is none and the call allows that. */
+    private static Position trySend(Call c, String topic, String payload, SendOptions options) throws Throwable {
+        byte[] attributes = Check.notNull("options", options).attributes();
+        long partition = c.eventSendLater(
+                topic, options.partition, payload, attributes, options.delay, options.notBefore, 0, c.output());
+        return partition == Abi.FULL ? null : Position.read(partition, c);
+    }
+
     /** Stops the sender however the wait ends, because only that tells whether the record was published. */
     private static Position awaitRoom(long sender, Deadline deadline) throws InterruptedException {
         Throwable failure = null;
         try {
-            Poller.await(sender, deadline);
+            Wait.forRoom(sender, deadline);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {

@@ -64,8 +64,8 @@ final class FrameReader {
 
     /** Reads a string of a frame, or null. */
     String string() {
-        byte[] data = data();
-        return data == null ? null : Bytes.asString(data);
+        long length = int64();
+        return length <= 0 ? (length == 0 ? "" : null) : new FrameReader(advance((length + 7) & -8)).text(length);
     }
 
     /** Reads a string that holds a frame, and returns a reader for that frame. */

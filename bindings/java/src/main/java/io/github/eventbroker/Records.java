@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  */
 public final class Records implements Iterable<HeldRecord>, AutoCloseable {
     private final Member member;
+    private final Interruption interruption;
     private final long timeout;
     private final AtomicBoolean used = new AtomicBoolean();
 
@@ -41,6 +42,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
                 broker, topic, group, options.service, Abi.EVENT_LOOP | (limited ? Abi.EVENT_SUPERVISED : 0));
         timeout = options.timeout;
         long number = member.handle.number;
+        interruption = new Interruption(() -> stopHere(number));
         try {
             if (limited) {
                 Wait.daemon("eventbroker-" + topic + "-" + group + "-supervisor")
@@ -110,6 +112,15 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
     @Override
     public void close() {
         member.close();
+    }
+
+    /** Stops the loop without a helper, because Thread.interrupt must not park. The library returns at once. */
+    private static void stopHere(long service) {
+        try {
+            Call.runHere(service, Call::eventServiceStop);
+        } catch (IllegalStateException _) {
+            // The loop is closed.
+        }
     }
 
     private Turns<HeldRecord> singly() {
@@ -189,27 +200,31 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
 
         /** Finishes the last turn, and waits for the next turn. Returns false at the end of the loop. */
         private boolean take() {
-            Deadline deadline = Deadline.after(timeout);
+            Deadline deadline = timeout == Deadline.NO_LIMIT ? Deadline.NEVER : Deadline.after(timeout);
             Thread thread = Thread.currentThread();
+            boolean polls = thread.isVirtual() && !member.broker.isConnected();
             for (long left = timeout; ; left = Math.min(timeout, deadline.millisLeft())) {
                 if (thread.isInterrupted()) {
                     stop();
                 }
-                long limit = left;
-                long step = member.broker.isConnected() // the library knows how to wait during an outage
-                        ? Wait.onHelper(() -> cursor.advance(thread, limit, Deadline.NO_LIMIT), Records.this::stop)
-                        : cursor.advance(thread, limit, 0);
+                long step = polls ? cursor.advance(thread, left, 0) : await(thread, left);
                 if (step != Abi.EVENT_AGAIN) {
                     return step == Abi.EVENT_RECORD;
                 }
                 try {
-                    if (!member.broker.isConnected()) {
+                    if (polls) {
                         Poller.await(member.handle.number, deadline);
                     }
                 } catch (InterruptedException _) {
                     thread.interrupt();
                 }
             }
+        }
+
+        /** Waits in the library, which knows how to wait during an outage. Returns an eb_event_step. */
+        private long await(Thread thread, long limit) {
+            Supplier<Long> advance = () -> cursor.advance(thread, limit, Deadline.NO_LIMIT);
+            return thread.isVirtual() ? Wait.onHelper(advance, Records.this::stop) : interruption.during(advance);
         }
     }
 }

@@ -7,10 +7,13 @@ import java.util.List;
 
 /** Options of {@link EventBroker#send}, for example {@code new SendOptions().key("customer-7")}. */
 public final class SendOptions {
+    private static final long NOW = Long.MIN_VALUE; // EB_EVENT_NOW
+    private static final byte[] NO_ATTRIBUTES = {};
+
     int partition = -1;
     long delay;
     long notBefore;
-    private long time = Long.MIN_VALUE; // EB_EVENT_NOW
+    private long time = NOW;
     private String key = "";
     private final List<Attributes.Header> headers = new ArrayList<>();
 
@@ -63,8 +66,15 @@ public final class SendOptions {
         return this;
     }
 
+    boolean isDelayed() {
+        return delay != 0 || notBefore != 0;
+    }
+
     /** Returns the frame "attributes". It ends after the header with which every broker refuses it. */
     byte[] attributes() {
+        if (time == NOW && key.isEmpty() && headers.isEmpty()) {
+            return NO_ATTRIBUTES;
+        }
         int count = 0;
         for (long size = 0; count < headers.size() && size <= Abi.EVENT_MAX_PAYLOAD; count++) {
             size += 16L

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Ways to wait for the library. A thread in a native call notices no interrupt, and a virtual thread also blocks its
- * carrier. So the user's threads wait in Java: here, or for records and room in {@link Poller}.
+ * carrier. So the user's threads mostly wait in Java: here, or for records and room in {@link Poller}.
  */
 final class Wait {
     private static final long SLICE = 20; // milliseconds in the library, and so the longest delay of an interrupt
@@ -78,6 +78,17 @@ final class Wait {
             if (sleeps) {
                 Thread.sleep(Math.min(pause, deadline.millisLeft()));
             }
+        }
+    }
+
+    /**
+     * Waits until a sender is done, at most until the deadline. A platform thread spends the first slice in the library,
+     * because room mostly comes soon, and the poller wakes a thread by way of two other threads.
+     */
+    static void forRoom(long sender, Deadline deadline) throws InterruptedException {
+        if (Thread.currentThread().isVirtual()
+                || Call.run(sender, c -> c.eventSenderWait(Math.min(SLICE, deadline.millisLeft())) == 0)) {
+            Poller.await(sender, deadline);
         }
     }
 

@@ -214,11 +214,14 @@ class ClusterTest {
         Service service = broker.serve("t", "g", _ -> {});
         service.waitIdle(HANG_LIMIT);
         Records records = broker.consume("t", "g");
+        Records others = broker.consume("t", "g");
         whileSilent(() -> {
             start(true, broker::topics).parked();
             var loop = start(true, records.iterator()::hasNext).parked().interrupt();
+            var other = start(false, others.iterator()::hasNext).looping().interrupt();
             service.close();
             assertFalse(loop.result());
+            assertFalse(other.result());
         });
         eventually(() -> broker.describe("t").groups().getFirst().members().isEmpty());
     }

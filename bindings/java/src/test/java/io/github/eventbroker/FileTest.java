@@ -3,6 +3,7 @@ package io.github.eventbroker;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -58,6 +59,21 @@ class FileTest {
             Files.delete(path);
             assertEquals(List.of(), waiting.result().records());
             assertThrows(StorageException.class, broker::topics);
+        }
+    }
+
+    @Test
+    void anInterruptedLoopTakesNoLaterRecord() throws Exception {
+        try (var broker = EventBroker.open(path)) {
+            broker.create("t", 1);
+            var records = broker.consume("t", "g").iterator();
+            var loop = Threads.start(false, records::hasNext).looping();
+            Threads.start(true, loop::interrupt).result();
+            broker.send("t", "a");
+            assertFalse(loop.result());
+            try (var later = broker.consume("t", "g")) {
+                assertEquals(1, later.iterator().next().attempt());
+            }
         }
     }
 

@@ -28,10 +28,11 @@ class LibraryTest {
         broker.create("t", 64);
         broker.consume("t", "g", new ConsumeOptions().timeout(Duration.ofMillis(10)))
                 .forEach(_ -> {});
+        Consumer consumer = broker.topic("t").join("g", "m");
+        consumer.next(List.of(), 1, Duration.ofMillis(10));
         for (int partition = 0; partition < 64; partition++) {
             broker.publish("t", partition, "x".repeat(1 << 20));
         }
-        Consumer consumer = broker.topic("t").join("g", "m");
         assertThrows(OutOfMemoryError.class, () -> consumer.poll(64));
         assertThrows(OutOfMemoryError.class, () -> consumer.next(List.of(), 64, Duration.ZERO));
         assertEquals(1, consumer.poll(1).size(), "records that do not fit are given back");
@@ -163,7 +164,7 @@ class LibraryTest {
         assertContains("service ended: topic=t group=g", runChild(Hanging.class, "", folder));
     }
 
-    /** A program for another class loader. Its loop waits, which starts the poller. */
+    /** A program for another class loader. Its consumer waits, which starts the poller. */
     public static final class Guest implements Runnable {
         @Override
         public void run() {
@@ -171,6 +172,9 @@ class LibraryTest {
                 broker.create("t", 1);
                 broker.consume("t", "g", new ConsumeOptions().timeout(Duration.ofMillis(50)))
                         .forEach(_ -> {});
+                broker.topic("t").join("g", "m").next(List.of(), 1, Duration.ofMillis(50));
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
             }
         }
     }

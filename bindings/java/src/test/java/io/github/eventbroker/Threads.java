@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -26,6 +27,21 @@ final class Threads {
             eventually(() -> future.isDone() || isParked());
             assertFalse(future.isDone(), "the call has not waited");
             return this;
+        }
+
+        /** Waits until the thread waits for a record of a loop. A platform thread does that in the library. */
+        Task<T> looping() throws Exception {
+            if (thread.isVirtual()) {
+                return parked();
+            }
+            eventually(() -> future.isDone() || isIn("eventServiceNext"));
+            assertFalse(future.isDone(), "the call has not waited");
+            return this;
+        }
+
+        private boolean isIn(String method) {
+            return Arrays.stream(thread.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().startsWith(method));
         }
 
         Task<T> interrupt() {

@@ -126,14 +126,15 @@ class WorkerTest {
         assertEquals(2, broker.deadLetters("t", "g").size());
     }
 
-    @Test
-    void anInterruptEndsABusyLoopAndAWaitingLoop() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptEndsABusyLoopAndAWaitingLoop(boolean virtual) throws Exception {
         broker.consume("t", "g").forEach(_ -> Thread.currentThread().interrupt());
         assertTrue(Thread.interrupted());
         assertRemaining("b1");
         var loop = broker.consume("t", "g").iterator();
-        assertTrue(start(true, () -> !loop.hasNext() && Thread.interrupted())
-                .parked()
+        assertTrue(start(virtual, () -> !loop.hasNext() && Thread.interrupted())
+                .looping()
                 .interrupt()
                 .result());
         assertRemaining();
@@ -147,15 +148,16 @@ class WorkerTest {
         assertThrows(IllegalStateException.class, records::iterator);
         var task = start(virtual, () -> !loop.hasNext() && Thread.interrupted());
         eventually(() -> broker.details("t").groups().getFirst().inFlight() == 1);
-        assertTrue(task.parked().interrupt().result());
+        assertTrue(task.looping().interrupt().result());
         assertRemaining("a1", "b1");
     }
 
-    @Test
-    void closeEndsAWaitingLoop() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closeEndsAWaitingLoop(boolean virtual) throws Exception {
         broker.create("empty", 1);
         Records records = broker.consume("empty", "g");
-        var loop = start(true, records.iterator()::hasNext).parked();
+        var loop = start(virtual, records.iterator()::hasNext).looping();
         records.close();
         assertFalse(loop.result());
         assertEquals(List.of(), warnings.with("of empty was not closed"));
