@@ -52,6 +52,11 @@ func drawCall(r *rand.Rand, m fileMachine, session remote.Session, step int) cal
 		for range r.IntN(30) {
 			c.Messages = append(c.Messages, Message{r.IntN(3), payload})
 		}
+	case n < 12:
+		c = call{Op: oneOf(r, "send_many", "start_send_many"), Topic: "t"}
+		for range r.IntN(12) {
+			c.Records = append(c.Records, ProducerRecord{Payload: payload, Key: oneOf(r, "", "a", "b", "c")})
+		}
 	case n < 18 || n > 70:
 		return call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload,
 			Send: &SendOptions{Key: oneOf(r, "", "a", "a", "a", "b", "c"), Delay: time.Duration(r.IntN(2)*r.IntN(60)) * time.Second}}

@@ -1,6 +1,7 @@
 package file
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -48,6 +49,17 @@ func (w *workload) choose() func(*event.Broker) error {
 	group, partition, n := groups[w.random.IntN(5)/3], w.random.IntN(partitions), w.random.IntN(20)
 	topic := must(w.mirror.Describe("t"))
 	switch end := topic.Partitions[partition].Next; {
+	case n == 0:
+		other := (partition + 1) % partitions
+		records := []event.ProducerRecord{
+			{Payload: payloadAt(partition, end), Partition: &partition},
+			{Payload: payloadAt(other, topic.Partitions[other].Next), Partition: &other},
+			{Payload: payloadAt(partition, end+1), Partition: &partition},
+		}
+		return func(b *event.Broker) error {
+			_, err := b.SendMany(context.Background(), "t", records, event.SendManyOptions{})
+			return err
+		}
 	case n < 2+12*(len(w.states)/60%2): // so that a backlog comes and goes
 		return func(b *event.Broker) error {
 			_, err := b.Publish("t", partition, payloadAt(partition, end))

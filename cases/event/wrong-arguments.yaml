@@ -72,7 +72,7 @@ cases:
 
   - id: watching-wrong-arguments
     spec: [EB-04]
-    why: inspect, pending, peek and failures_after accept good arguments
+    why: inspect, pending, peek, failures_after and send_many accept good arguments
     new: [2]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -83,11 +83,4 @@ cases:
       - {call: [pending, t, g, 1000], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 0}, member: m, since: 0, rests_until: 0}]}
       - {call: [peek, t, g, 0, 0, 1000], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0}]}
       - {call: [failures_after, t, g, 0, 1000], returns: []}
-
-  - id: send-many-wrong-arguments
-    spec: [EB-04]
-    why: send_many accepts good arguments
-    new: [2]
-    steps:
-      - {call: [create, t, 2], returns: true}
       - {call: [send_many, t, [{payload: a, time: 5, key: k, headers: [[h, v]], partition: 1}], {timeout: 1}], returns: [{partition: 1, offset: 0}]}

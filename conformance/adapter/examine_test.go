@@ -23,7 +23,7 @@ func faults(t *testing.T, stub string) map[string]adapter.Finding {
 
 // Some checks are only for some systems.
 func TestExamine_NothingToFix(t *testing.T) {
-	for stub, checks := range map[string]int{"faithful": 24, "threads": 25, "message": 18, "pubsub": 22, "assign": 16} {
+	for stub, checks := range map[string]int{"faithful": 25, "threads": 26, "message": 18, "pubsub": 22, "assign": 16} {
 		findings := adapter.Examine(t.Context(), adaptertest.Command(stub), ample)
 		assert.Len(t, findings, checks, stub)
 		for _, f := range findings {

@@ -86,7 +86,7 @@ func TestScript_ForASurfaceWithoutBatches(t *testing.T) {
 		single := s.For(nil)
 		batches += countBatches(s)
 		assert.Zero(t, countBatches(single))
-		assert.NotEmpty(t, single.Threads[7])
+		assert.GreaterOrEqual(t, len(slices.Concat(single.Threads...)), countBatches(s))
 	}
 	assert.Positive(t, batches)
 }

@@ -1,0 +1,119 @@
+package cluster
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+func (w *world) entryCount() int {
+	synctest.Wait()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return len(w.entries)
+}
+
+// startBatch sends two records to partition 0 and one to partition 1.
+func startBatch(b *event.Broker) *event.Sender {
+	return must(must(b.Topic("t")).StartSendMany([]event.ProducerRecord{
+		{Payload: "a", Key: "k", Partition: new(0)}, {Payload: "b", Partition: new(0)}, {Payload: "c"}}))
+}
+
+func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b := must(Connect(t.Context(), &cable{world: w}, 1000, Options{}))
+		defer func() { _ = b.Close() }()
+		must(b.Create("t", 8))
+		for bytes, entries := range map[int]int{100: 1, 1000: 4} {
+			records := make([]event.ProducerRecord, event.MaxBatch)
+			for i := range records {
+				records[i] = event.ProducerRecord{Payload: strings.Repeat("x", bytes), Key: string(rune('a' + i%26))}
+			}
+			before := w.entryCount()
+			assert.Len(t, must(b.SendMany(t.Context(), "t", records, event.SendManyOptions{Timeout: event.Forever})), len(records))
+			assert.Equal(t, entries, w.entryCount()-before, "payloads of %d bytes", bytes)
+		}
+	})
+}
+
+func TestSendMany_PartsOfALostClientPublishNothing(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		o := Options{Options: broker.Options{MaxPayload: maxPart}}
+		b, _ := w.connect(o)
+		large := event.ProducerRecord{Payload: strings.Repeat("x", maxPart*3/4)}
+		lost := must(Connect(t.Context(), cutAfterOne{&cable{world: w}}, 2, o))
+		defer func() { _ = lost.Close() }()
+		before := w.entryCount()
+		_, err := lost.SendMany(t.Context(), "t", []event.ProducerRecord{large, large}, event.SendManyOptions{})
+		require.ErrorIs(t, err, broker.ErrUnknownOutcome)
+		require.Greater(t, w.entryCount(), before)
+		time.Sleep(retention + 2*defaultLease)
+		assert.Zero(t, must(b.Inspect("t")).Sent)
+	})
+}
+
+func TestSendMany_WaitsThroughSnapshots(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		join(b, "m")
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		batch := startBatch(b)
+		behind := must(must(b.Topic("t")).StartSend("d", event.SendOptions{Partition: new(0)}))
+		for offset := range int64(2) {
+			require.NoError(t, w.reload())
+			must(b.Seek("t", "g", 0, offset+1))
+			require.NoError(t, w.reload())
+			assert.EqualValues(t, event.Full, must(b.Publish("t", 0, "")))
+		}
+		require.NoError(t, batch.Wait(t.Context()))
+		assert.Equal(t, []event.Position{{Offset: 2}, {Offset: 3}, {Partition: 1}}, must(batch.StopMany()))
+		first := must(b.Peek("t", "", 0, 2, 1))[0]
+		assert.Equal(t, "a k", first.Payload+" "+first.Key())
+		assert.WithinDuration(t, time.Now(), first.Time(), time.Second)
+		assert.ErrorIs(t, errorOf(behind.StopMany()), broker.ErrFull)
+	})
+}
+
+func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
+	for name, end := range map[string]func(*event.Broker, *cable){
+		"closed": func(b *event.Broker, _ *cable) { _ = b.Close() },
+		"lost":   func(_ *event.Broker, c *cable) { c.cut.Store(true); time.Sleep(retention + 2*defaultLease) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(t *testing.T, w *world) {
+				gone, c := w.connect(Options{})
+				b, _ := w.connect(Options{})
+				must(b.Publish("t", 0, ""))
+				startBatch(gone)
+				behind := later(func() event.Position {
+					return must(b.Send(t.Context(), "t", "", event.SendOptions{Partition: new(0), Timeout: 2 * retention}))
+				})
+				require.Empty(t, behind)
+				began := time.Now()
+				end(gone, c)
+				assert.Equal(t, event.Position{Offset: 1}, <-behind)
+				assert.Less(t, time.Since(began), 2*retention)
+				assert.EqualValues(t, 2, must(b.Inspect("t")).Sent)
+			})
+		})
+	}
+}
+
+// A cutAfterOne is a cable that breaks when it has carried a part of a long call.
+type cutAfterOne struct{ *cable }
+
+func (c cutAfterOne) Request(ctx context.Context, request []byte) ([]byte, error) {
+	answer, err := c.cable.Request(ctx, request)
+	if len(request) >= maxPart {
+		c.cut.Store(true)
+	}
+	return answer, err
+}
