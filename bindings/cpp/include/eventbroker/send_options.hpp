@@ -71,6 +71,9 @@ std::int64_t call_with(const SendOptions &options, Function function) {
     const std::int64_t partition = options.partition ? check_range("partition", options.partition->value("partition"),
                                                                    0, EB_EVENT_MAX_PARTITIONS - 1)
                                                      : -1;
+    if (!options.time && options.key.text() && options.key.text()->empty() && options.headers.empty()) {
+        return check(function(partition, "", std::int64_t{0})); // needs no memory for a frame
+    }
     WordWriter attributes;
     const auto write = [&](std::string_view text) { // the library refuses a longer frame without reading it
         constexpr std::int64_t longest = EB_EVENT_MAX_PAYLOAD + EB_EVENT_MIN_ATTRIBUTES;
