@@ -36,7 +36,7 @@
 typedef struct {
     PyObject_HEAD unsigned long long handle; /* 0 once it is closed */
     PyObject *name;                          /* of the topic; NULL in a broker */
-    PyObject *made;                          /* types of the named tuples that the methods make */
+    PyObject *made;                          /* types of the objects that the methods make */
     long long max_payload;                   /* of a broker; 0 if it is borrowed */
     long long room; /* size of the longest record; in a Consumer 0 as long as the usual size is enough */
     char binary;    /* whether payloads are bytes and not str */
@@ -57,26 +57,28 @@ typedef struct {
 #define STRING(text) (text).data, (text).size
 
 /* The functions of the library that are called from here. */
-#define FUNCTIONS(X)           \
-    X(eb_needed)               \
-    X(eb_event_publish)        \
-    X(eb_event_publish_many)   \
-    X(eb_event_send)           \
-    X(eb_event_topic_send)     \
-    X(eb_event_poll)           \
-    X(eb_event_ack)            \
-    X(eb_event_ack_many)       \
-    X(eb_event_retry)          \
-    X(eb_event_topic_publish)  \
-    X(eb_event_consumer_poll)  \
-    X(eb_event_consumer_ack)   \
-    X(eb_event_consumer_retry) \
-    X(eb_event_consumer_next)  \
-    X(eb_event_service_next)   \
-    X(eb_event_service_finish) \
-    X(eb_message_publish)      \
-    X(eb_message_poll)         \
-    X(eb_message_ack)          \
+#define FUNCTIONS(X)             \
+    X(eb_needed)                 \
+    X(eb_event_publish)          \
+    X(eb_event_publish_many)     \
+    X(eb_event_send_later)       \
+    X(eb_event_topic_send_later) \
+    X(eb_event_sender)           \
+    X(eb_event_sender_stop)      \
+    X(eb_event_poll)             \
+    X(eb_event_ack)              \
+    X(eb_event_ack_many)         \
+    X(eb_event_retry)            \
+    X(eb_event_topic_publish)    \
+    X(eb_event_consumer_poll)    \
+    X(eb_event_consumer_ack)     \
+    X(eb_event_consumer_retry)   \
+    X(eb_event_consumer_next)    \
+    X(eb_event_service_next)     \
+    X(eb_event_service_finish)   \
+    X(eb_message_publish)        \
+    X(eb_message_poll)           \
+    X(eb_message_ack)            \
     X(eb_message_nack)
 
 typedef struct {
@@ -94,6 +96,7 @@ int get_text(PyObject *object, Text *value);
 int get_payload(PyObject *self, PyObject *object, Text *value);
 Py_ssize_t get_length(PyObject *object);
 PyObject *get_item(PyObject *sequence, Py_ssize_t i);
+int get_seconds(PyObject *object, double limit, double *value);
 int is_timeout(PyObject *object);
 int get_arguments(const Call *call, int count, const char *const *names, PyObject **values);
 PyObject *call_python(PyObject *self, const Call *call, const char *method);
@@ -115,9 +118,14 @@ int buffer_grow(Buffer *buffer, int64_t status);
 void buffer_free(Buffer *buffer);
 PyObject *make_records(const Buffer *buffer, int64_t count, PyTypeObject *type, PyObject *topic);
 PyObject *make_consumer_records(const Buffer *buffer, int64_t count, PyTypeObject *type, PyObject *topic);
-PyObject *make_held_fields(const Buffer *buffer, PyObject *topic);
+PyObject *make_payload(const Buffer *buffer, const char *data, Py_ssize_t size);
 PyObject *make_delivery(const Buffer *buffer, PyTypeObject *type, PyObject *topic);
 PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields);
+
+/* held.c: the fields of a HeldRecord. */
+extern PyType_Spec held_spec;
+int is_held_type(PyTypeObject *type);
+PyObject *make_held(const Buffer *buffer, PyObject *member);
 
 /* batch.c: arguments and results of publish_many and ack_many. */
 typedef struct {
@@ -133,23 +141,14 @@ PyObject *batch_make_offsets(const Batch *batch);
 PyObject *batch_make_acked(const Batch *batch);
 void batch_free(Batch *batch);
 
-/* send.c: the arguments and the result of send. */
+/* send.c: send of EventBroker and of Topic. */
 typedef struct {
     char data[1024]; /* Python handles longer ones */
     size_t size;
 } Frame;
 
-typedef struct {
-    int64_t partition; /* or -1 */
-    Text payload;
-    Frame attributes;
-} Record;
-
-#define RECORD(r) (r).partition, STRING((r).payload), (r).attributes.data, (int64_t)(r).attributes.size
-
-int get_record(PyObject *self, const Call *call, PyObject *payload, Record *record);
-int get_record_from(PyObject *self, PyObject *payload, PyObject *const *given, Record *record);
-PyObject *make_position(PyObject *self, int64_t partition, int64_t offset);
+PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names);
+PyObject *try_send_record(PyObject *self, const Call *call);
 
 /* event.c, topic.c, message.c */
 extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_methods[], message_methods[];

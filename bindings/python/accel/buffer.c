@@ -30,7 +30,7 @@ void buffer_free(Buffer *buffer) {
 
 /* Takes over the references to the fields, of which one may be NULL after an error. */
 PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields) {
-    PyObject *tuple = type == &PyTuple_Type ? PyTuple_New(count) : PyType_GenericAlloc(type, count);
+    PyObject *tuple = PyType_GenericAlloc(type, count);
     int failed = tuple == NULL;
     for (int i = 0; i < count; i++)
         if (fields[i] == NULL)
@@ -44,7 +44,7 @@ PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields) {
     return tuple;
 }
 
-static PyObject *make_payload(const Buffer *buffer, const char *data, Py_ssize_t size) {
+PyObject *make_payload(const Buffer *buffer, const char *data, Py_ssize_t size) {
     return buffer->binary ? PyBytes_FromStringAndSize(data, size) : PyUnicode_FromStringAndSize(data, size);
 }
 
@@ -119,22 +119,6 @@ PyObject *make_records(const Buffer *buffer, int64_t count, PyTypeObject *type, 
 
 PyObject *make_consumer_records(const Buffer *buffer, int64_t count, PyTypeObject *type, PyObject *topic) {
     return make_list(buffer, count, sizeof(eb_event_consumer_record), make_consumer_record, type, topic);
-}
-
-/* Makes the Fields of _held_record.py. */
-PyObject *make_held_fields(const Buffer *buffer, PyObject *topic) {
-    const eb_event_consumer_record *head = (const eb_event_consumer_record *)buffer->data;
-    const char *payload = (const char *)(head + 1);
-    return make_tuple(&PyTuple_Type, 7,
-                      (PyObject *[]){
-                          Py_NewRef(topic),
-                          PyLong_FromLong(head->partition),
-                          PyLong_FromLongLong(head->offset),
-                          make_payload(buffer, payload, head->payload_len),
-                          PyLong_FromLong(head->attempt),
-                          PyLong_FromLongLong(head->delivery),
-                          PyBytes_FromStringAndSize(payload + head->payload_len, head->attributes_len),
-                      });
 }
 
 PyObject *make_delivery(const Buffer *buffer, PyTypeObject *type, PyObject *topic) {

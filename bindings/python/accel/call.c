@@ -1,4 +1,6 @@
 /* call.c - reads exactly right arguments, and calls the Python method for all others. */
+#include <string.h>
+
 #include "accel.h"
 
 #define MAX_TIMEOUT 86400 /* seconds */
@@ -37,13 +39,21 @@ PyObject *get_item(PyObject *sequence, Py_ssize_t i) {
     return PyList_CheckExact(sequence) ? PyList_GetItem(sequence, i) : PyTuple_GetItem(sequence, i);
 }
 
+/* Reads an int or a float from 0 through the limit. */
+int get_seconds(PyObject *object, double limit, double *value) {
+    int64_t whole;
+    *value = PyFloat_CheckExact(object) ? PyFloat_AsDouble(object) : get_integer(object, &whole) ? (double)whole : -1;
+    return *value >= 0 && *value <= limit;
+}
+
 /* Returns whether the object is a time to wait in seconds, or None. */
 int is_timeout(PyObject *object) {
-    int64_t whole;
-    double seconds = PyFloat_CheckExact(object)    ? PyFloat_AsDouble(object)
-                     : get_integer(object, &whole) ? (double)whole
-                                                   : -1;
-    return object == Py_None || (seconds >= 0 && seconds <= MAX_TIMEOUT);
+    double seconds;
+    return object == Py_None || get_seconds(object, MAX_TIMEOUT, &seconds);
+}
+
+static int is_name(const Text *text, const char *name) {
+    return text->data[0] == name[0] && strcmp(text->data, name) == 0 && strlen(name) == (size_t)text->size;
 }
 
 /* Finds arguments that were given by position or by name. The others become NULL. */
@@ -54,8 +64,11 @@ int get_arguments(const Call *call, int count, const char *const *names, PyObjec
         values[i] = i < call->count ? call->args[i] : NULL;
     Py_ssize_t named = call->keywords == NULL ? 0 : PyTuple_Size(call->keywords);
     for (Py_ssize_t k = 0; k < named; k++) {
+        Text keyword;
+        if (!get_text(PyTuple_GetItem(call->keywords, k), &keyword))
+            return 0;
         int i = (int)call->count;
-        while (i < count && PyUnicode_CompareWithASCIIString(PyTuple_GetItem(call->keywords, k), names[i]) != 0)
+        while (i < count && !is_name(&keyword, names[i]))
             i++;
         if (i == count)
             return 0;

@@ -6,7 +6,7 @@
 #include <structmember.h> // after Python.h
 
 /* Raise it, also in _accelerate.py, if the package no longer works with an earlier accelerator. */
-#define VERSION 1
+#define VERSION 2
 
 /* Stands in for every function until connect. After a refusal, a method calls the Python method, which loads the
  * library. */
@@ -16,12 +16,13 @@ static int64_t refuse(void) { return EB_INVALID_ARGUMENT; }
 Library library = {FUNCTIONS(REFUSE)};
 #undef REFUSE
 
-/* Returns whether the object is a tuple of subclasses of tuple. */
-static int has_tuple_types(PyObject *object) {
+/* Returns whether the object is a tuple of subclasses of tuple or Held. */
+static int has_made_types(PyObject *object) {
     int all = object != NULL && PyTuple_Check(object);
     for (Py_ssize_t i = 0; all && i < PyTuple_Size(object); i++) {
         PyObject *type = PyTuple_GetItem(object, i);
-        all = PyType_Check(type) && PyType_IsSubtype((PyTypeObject *)type, &PyTuple_Type);
+        all = PyType_Check(type) &&
+              (PyType_IsSubtype((PyTypeObject *)type, &PyTuple_Type) || is_held_type((PyTypeObject *)type));
     }
     return all;
 }
@@ -34,8 +35,8 @@ static PyObject *owner_new(PyTypeObject *type, PyObject *args, PyObject *keyword
     if (self == NULL)
         return NULL;
     self->made = PyObject_GetAttrString((PyObject *)type, "_made");
-    if (!has_tuple_types(self->made)) {
-        PyErr_SetString(PyExc_TypeError, "_made is not a tuple of subclasses of tuple");
+    if (!has_made_types(self->made)) {
+        PyErr_SetString(PyExc_TypeError, "_made is not a tuple of subclasses of tuple or Held");
         Py_DECREF(self);
         return NULL;
     }
@@ -72,6 +73,15 @@ static const struct {
 
 static const char *last_word(const char *name) { return strrchr(name, '.') + 1; }
 
+static int add_type(PyObject *module, PyType_Spec *spec) {
+    PyObject *type = PyType_FromModuleAndSpec(module, spec, NULL);
+    if (type == NULL)
+        return -1;
+    int added = PyModule_AddObjectRef(module, last_word(spec->name), type);
+    Py_DECREF(type);
+    return added;
+}
+
 static int add_class(PyObject *module, size_t i) {
     PyType_Slot slots[] = {
         {Py_tp_new, owner_new},
@@ -81,12 +91,7 @@ static int add_class(PyObject *module, size_t i) {
         {0, NULL},
     };
     PyType_Spec spec = {classes[i].name, sizeof(Owner), 0, Py_TPFLAGS_DEFAULT | Py_TPFLAGS_BASETYPE, slots};
-    PyObject *type = PyType_FromModuleAndSpec(module, &spec, NULL);
-    if (type == NULL)
-        return -1;
-    int added = PyModule_AddObjectRef(module, last_word(classes[i].name), type);
-    Py_DECREF(type);
-    return added;
+    return add_type(module, &spec);
 }
 
 static PyMethodDef *method_of(const char *class_name, const char *name) {
@@ -148,7 +153,8 @@ static int exec(PyObject *module) {
     for (size_t i = 0; i < CLASSES; i++)
         if (add_class(module, i) < 0)
             return -1;
-    return PyModule_AddIntMacro(module, VERSION) < 0 ? -1 : add_function_names(module);
+    return add_type(module, &held_spec) < 0 || PyModule_AddIntMacro(module, VERSION) < 0 ? -1
+                                                                                         : add_function_names(module);
 }
 
 static PyMethodDef functions[] = {

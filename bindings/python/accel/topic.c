@@ -18,15 +18,7 @@ METHOD(publish) {
 
 METHOD(send) {
     CALL;
-    int64_t partition = EB_INVALID_ARGUMENT, offset;
-    Record record;
-    if (count == 1 && get_record(self, &call, args[0], &record)) {
-        UNLOCKED_IF(record.payload.size > MUCH,
-                    partition = library.eb_event_topic_send(HANDLE(self), RECORD(record), 0, &offset));
-        if (partition >= 0)
-            return make_position(self, partition, offset);
-    }
-    return fall_back(self, &call, "send", partition);
+    return send_record(self, &call, 0);
 }
 
 METHOD(poll) {
@@ -178,7 +170,7 @@ static PyObject *make_step(PyObject *self, int64_t got, const Buffer *buffer, co
     Py_CLEAR(made);
     if (got != EB_EVENT_RECORD)
         return PyLong_FromLongLong(got);
-    return make_held_fields(buffer, ((Owner *)self)->name);
+    return make_held(buffer, self);
 }
 
 METHOD(step) {

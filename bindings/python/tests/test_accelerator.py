@@ -5,10 +5,13 @@ ci/test runs all other tests with the accelerator, and ci/prove without it.
 
 from __future__ import annotations
 
+import copy
+import gc
 import inspect
 import os
 import shutil
 import sys
+import weakref
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -21,6 +24,7 @@ from eventbroker import (
     ConsumerRecord,
     Delivery,
     EventBroker,
+    HeldRecord,
     MessageBroker,
     Position,
     Taken,
@@ -51,8 +55,8 @@ def test_a_variable_turns_it_off(run_python: RunPython, pure: str, used: bool) -
 
 def test_a_broken_file_is_ignored(tmp_path: Path, run_python: RunPython) -> None:
     ignored = shutil.ignore_patterns("__pycache__", "*.so")
-    copy = shutil.copytree(PACKAGE, tmp_path / "eventbroker", ignore=ignored)
-    (copy / "_accel.abi3.so").write_bytes(b"no library")
+    package = shutil.copytree(PACKAGE, tmp_path / "eventbroker", ignore=ignored)
+    (package / "_accel.abi3.so").write_bytes(b"no library")
     library = eventbroker._ffi._find_file()
     shown = run_python(
         SHOW, PYTHONPATH=str(tmp_path), EVENTBROKER_LIBRARY=library, EVENTBROKER_PURE=""
@@ -138,6 +142,32 @@ def test_reference_counts_stay_the_same() -> None:
         after = [sys.getrefcount(one) for one in kept]
     # Others use None and True, too. A leak would change a count by 1000.
     assert all(abs(one - other) < 500 for one, other in zip(counts, after, strict=True))
+
+
+def test_a_held_record_frees_its_fields() -> None:
+    with EventBroker(1) as broker:
+        broker.create("topic", 1)
+        broker.send("topic", "payload", key="key")
+        with broker.consume("topic", "g") as records:
+            record = next(iter(records))
+            kept = [HeldRecord, record._member, record.topic, record.payload, record._attributes]
+            counts = [sys.getrefcount(one) for one in kept]
+            del record
+            assert [sys.getrefcount(one) + 1 for one in kept] == counts
+
+
+def test_a_held_record_in_a_cycle_is_collected() -> None:
+    broker: Any = EventBroker(1)
+    broker.create("t", 1)
+    broker.send("t", "x", key="k")
+    with broker.consume("t", "g", timeout=0) as records:
+        [broker.kept] = records
+    twin = copy.copy(broker.kept)
+    assert (repr(twin), twin.key) == (repr(broker.kept), "k")
+    gone = weakref.ref(broker)
+    del broker, records, twin
+    gc.collect()
+    assert gone() is None
 
 
 COLLECTION = """

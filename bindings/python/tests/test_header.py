@@ -108,7 +108,7 @@ def test_choices() -> None:
 
 
 def test_the_numbers_of_services() -> None:
-    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD", "DELIVERY", "ORDERS"]
+    others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD", "ORDERS"]
     others += [*dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)]
     for module in (_member, _base_service):
         for name in filter(str.isupper, vars(module)):

@@ -142,6 +142,22 @@ def test_a_due_time_is_rounded_up(broker: EventBroker) -> None:
     assert broker.send("t", "x", delay=1e-9).offset == DELAYED
 
 
+@pytest.mark.parametrize("seconds", [0, 7, 0.0005, 0.0015, 0.0025, 1.0005, 253_402_300_799.999])
+def test_a_time_is_rounded_to_the_nearest_millisecond(broker: EventBroker, seconds: float) -> None:
+    broker.send("t", "x", time=seconds, partition=0)
+    asyncio.run(broker.asend("t", "x", time=seconds, partition=0, delay=None))
+    broker.topic("t").send("x", time=seconds, partition=0, not_before=0)
+    assert [record.time for record in broker.peek("t", "", 0)] == [round(seconds * 1000) / 1000] * 3
+
+
+def test_a_delayed_record_does_not_wait_for_room(broker: EventBroker) -> None:
+    for _ in range(5):
+        broker.send("t", "x", partition=0, delay=60)
+    for due in ({"delay": 60}, {"not_before": 4e9}):
+        with pytest.raises(FullError):
+            broker.send("t", "x", key=None, headers=None, partition=0, timeout=None, **due)
+
+
 # Waiting for room
 
 
@@ -187,15 +203,23 @@ ENDS: list[tuple[Callable[[EventBroker], object], type[Exception] | None]] = [
 ]
 
 
+@pytest.mark.parametrize("by_topic", [False, True])
 @pytest.mark.parametrize(("end", "error"), ENDS, ids=["room", "delete_topic", "close"])
 def test_what_ends_the_wait_of_a_thread(
-    full: EventBroker, end: Callable[[EventBroker], object], error: type[Exception] | None
+    full: EventBroker,
+    end: Callable[[EventBroker], object],
+    error: type[Exception] | None,
+    by_topic: bool,
 ) -> None:
     threads: list[threading.Thread] = []
 
     def send() -> Position:
         threads.append(threading.current_thread())
-        return full.topic("t").send("x", timeout=None)
+        return (
+            full.topic("t").send("x", timeout=None)
+            if by_topic
+            else full.send("t", "x", timeout=None)
+        )
 
     with ThreadPoolExecutor(1) as pool:
         sending = pool.submit(send)

@@ -16,7 +16,15 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually, waits
 
-from eventbroker import EventBroker, HeldRecord, PubSub, Service, TimedOutError, _member, _worker
+from eventbroker import (
+    EventBroker,
+    HeldRecord,
+    PubSub,
+    Service,
+    TimedOutError,
+    _worker,
+    accelerated,
+)
 
 if TYPE_CHECKING:
     import subprocess
@@ -150,6 +158,7 @@ def test_a_worker_that_cannot_go_on() -> None:
         assert (state.committed, state.attempts, state.in_flight) == (0, 0, False)
 
 
+@pytest.mark.skipif(accelerated, reason="the accelerator makes a record without Python code")
 def test_a_record_that_cannot_be_wrapped_is_released(
     broker: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -159,8 +168,7 @@ def test_a_record_that_cannot_be_wrapped_is_released(
     async def take() -> None:
         await anext(aiter(records))
 
-    monkeypatch.setattr(_member, "HeldRecord", fail)
-    monkeypatch.setattr("eventbroker._records._new", fail)
+    monkeypatch.setattr(HeldRecord, "__init__", fail)
     with pytest.raises(MemoryError):
         broker.serve("t", "g", id).wait(HANG)
     with broker.consume("t", "g") as records:

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     _T = TypeVar("_T")
 
-_VERSION = 1  # as in accel/module.c
+_VERSION = 2  # as in accel/module.c
 
 
 def _load() -> ModuleType | None:
@@ -51,13 +51,18 @@ def accelerate(*made: type) -> Callable[[type[_T]], type[_T]]:
 
     made are the types of the named tuples that these methods make: first the items that poll
     returns; then the result of send, or for a Consumer the items and the result of next. A Member
-    makes plain tuples, and needs no types.
+    makes only a HeldRecord.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:
         return kind if _module is None else _accelerated(_module, kind, made)
 
     return decorate
+
+
+def replace(kind: type[_T]) -> type[_T]:
+    """Decorate a class that has only slots. The accelerator has a class with the same name."""
+    return kind if _module is None else getattr(_module, kind.__name__)
 
 
 def _accelerated(module: ModuleType, kind: type[_T], made: tuple[type, ...]) -> type[_T]:

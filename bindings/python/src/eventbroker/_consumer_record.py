@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from ._attributes import read_headers, read_key, read_time
 from ._payload import Generic, NamedTuple, Payload
 from ._record import show
-from ._words import WordReader
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -55,12 +55,13 @@ class ConsumerRecord(_Fields[Payload]):
     @property
     def key(self) -> Payload | None:
         """The key, or None if the record has none."""
-        return self._read_attributes()[1] or None
+        key: Payload | None = read_key(self._attributes, self._is_binary())
+        return key
 
     @property
     def headers(self) -> tuple[tuple[str, Payload], ...]:
         """Pairs of name and value, in the order in which they were given."""
-        return self._read_attributes()[2]
+        return read_headers(self._attributes, self._is_binary())
 
     def header(self, name: str) -> Payload | None:
         """Return the value of the first header with this name, or None."""
@@ -69,15 +70,7 @@ class ConsumerRecord(_Fields[Payload]):
     @property
     def time(self) -> float | None:
         """When the record was sent, like time.time(). None for a record from publish."""
-        return self._read_attributes()[0]
-
-    def _read_attributes(self) -> tuple[float | None, Any, tuple[tuple[str, Any], ...]]:
-        if not self._attributes:
-            return None, None, ()
-        words = WordReader(self._attributes)
-        read = words.octets if self._is_binary() else words.text
-        time, key = words.number() / 1000, read()
-        return time, key, tuple((words.text(), read()) for _ in range(words.number()))
+        return read_time(self._attributes)
 
     def _is_binary(self) -> bool:
         return isinstance(self.payload, bytes) if self._binary is None else self._binary

@@ -43,7 +43,7 @@ from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_order, encode_
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
-from ._send import ConnectedSending, Position, Sending
+from ._send import ConnectedSending, Position, Sending, wait_for_room
 from ._service import Service
 from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
 from ._topic_status import read_topic_status
@@ -678,8 +678,8 @@ class EventBroker(Broker[Payload]):
         turn = here.turn
         if monotonic() > turn.end or turn.callers:
             await turn.before_call()
-        if (time is None and delay is None and not_before is None) and (
-            position := self._try_send(topic, payload, key, headers, partition, timeout)
+        if position := self._try_send(
+            topic, payload, key, headers, time, partition, timeout, delay, not_before
         ):
             return position
         record = (topic, payload, key, headers, time, partition, delay, not_before)
@@ -688,6 +688,8 @@ class EventBroker(Broker[Payload]):
     def _try_send(self, *_: object) -> Position | None:
         """Publish a usual record if there is room, or return None. Only the accelerator does it."""
         return None
+
+    _wait_for_room = staticmethod(wait_for_room)  # for the accelerator
 
     def _sending(self, *record: Any) -> Sending:
         kind = Sending if self._handle < CONNECTED else ConnectedSending

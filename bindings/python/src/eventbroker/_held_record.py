@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from . import _abi
+from ._accelerate import replace
 from ._argument import encode_reason, to_milliseconds
+from ._attributes import read_headers, read_key, read_time
 from ._awaitable import awaitable
 from ._batch import OUTCOMES
 from ._consumer_record import ConsumerRecord
@@ -15,12 +17,32 @@ from ._record import show
 if TYPE_CHECKING:
     from ._member import Member
 
-# The accelerator makes a plain tuple with the attributes at the end, because that is faster.
-Fields: TypeAlias = "ConsumerRecord[Payload] | tuple[str, int, int, Payload, int, int, bytes]"
-DELIVERY: Final = 5
+
+@replace
+class Held:
+    """The fields of a HeldRecord. The accelerator fills them without running Python code."""
+
+    __slots__ = (
+        "_attempt",
+        "_attributes",
+        "_delivery",
+        "_member",
+        "_offset",
+        "_partition",
+        "_payload",
+        "_topic",
+    )
+
+    _member: Member
+    _topic: str
+    _partition: int
+    _offset: int
+    _attempt: int
+    _delivery: int
+    _attributes: bytes
 
 
-class HeldRecord(Generic[Payload]):
+class HeldRecord(Held, Generic[Payload]):
     """A record that your code is handling, in a loop over consume or in a handler of a service.
 
     You rarely need its methods, because the loop or the service settles the record when
@@ -46,57 +68,59 @@ class HeldRecord(Generic[Payload]):
     True
     """
 
-    __slots__ = ("_member", "_record")
+    __slots__ = ()
     __match_args__ = ("topic", "partition", "offset", "payload", "attempt")
 
-    def __init__(self, record: Fields[Payload], member: Member) -> None:
+    def __init__(self, record: ConsumerRecord[Payload], member: Member) -> None:
         """Hold a record that the member has taken."""
-        self._record = record
-        self._member = member
+        self._payload: Payload
+        self._topic, self._partition, self._offset, self._payload, self._attempt = record[:5]
+        self._delivery, self._attributes, self._member = record.delivery, record._attributes, member
 
     @property
     def topic(self) -> str:
         """The name of the topic."""
-        return self._record[0]
+        return self._topic
 
     @property
     def partition(self) -> int:
         """The partition, from 0."""
-        return self._record[1]
+        return self._partition
 
     @property
     def offset(self) -> int:
         """The offset in the partition, from 0."""
-        return self._record[2]
+        return self._offset
 
     @property
     def payload(self) -> Payload:
         """What was published."""
-        return self._record[3]
+        return self._payload
 
     @property
     def key(self) -> Payload | None:
         """The key that EventBroker.send got, or None."""
-        return self._expand().key
+        key: Payload | None = read_key(self._attributes, self._member._binary)
+        return key
 
     @property
     def headers(self) -> tuple[tuple[str, Payload], ...]:
         """The headers that EventBroker.send got, as pairs of name and value."""
-        return self._expand().headers
+        return read_headers(self._attributes, self._member._binary)
 
     def header(self, name: str) -> Payload | None:
         """Return the value of the first header with this name, or None."""
-        return self._expand().header(name)
+        return next((value for known, value in self.headers if known == name), None)
 
     @property
     def time(self) -> float | None:
         """When the record was sent, like time.time(). None for a record from publish."""
-        return self._expand().time
+        return read_time(self._attributes)
 
     @property
     def attempt(self) -> int:
         """1 plus the number of failed attempts."""
-        return self._record[4]
+        return self._attempt
 
     @property
     def revoked(self) -> bool:
@@ -151,17 +175,17 @@ class HeldRecord(Generic[Payload]):
     def __repr__(self) -> str:
         return show(self)
 
-    def _expand(self) -> ConsumerRecord[Payload]:
-        if not isinstance(fields := self._record, ConsumerRecord):
-            record = ConsumerRecord(*fields[:-1])
-            record.__dict__["_attributes"] = fields[-1]
-            self._record = fields = record
-        return fields
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Allow a shallow copy. The member refuses deep copies and pickles."""
+        where = (self._topic, self._partition, self._offset)
+        record = ConsumerRecord(*where, self._payload, self._attempt, self._delivery)
+        record.__dict__["_attributes"] = self._attributes
+        return HeldRecord, (record, self._member)
 
     def _settle(self, outcome: str, rest: float = 0, reason: str = "") -> bool:
         text = encode_reason(reason)
         how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
-        return self._member.call(_abi.event_service_settle, self._record[DELIVERY], *how) == 1
+        return self._member.call(_abi.event_service_settle, self._delivery, *how) == 1
 
     _asettle = awaitable(_settle)
 

@@ -17,16 +17,15 @@ from ._buffer import CONSUMER_RECORD, Buffer, read_consumer_records
 from ._errand import Errand, arun, needs_helper, run
 from ._error import ClosedError, ForkedError
 from ._ffi import CONNECTED, ServiceOptions
-from ._held_record import DELIVERY, HeldRecord
+from ._held_record import HeldRecord
 from ._lazy import find_running_loop
 from ._owner import Owner
 from ._poller import Poller
-from ._wait import AGAIN, find_end, find_left, find_slice, repeat
+from ._wait import AGAIN, find_end, find_left, find_slice, repeat, slices
 from ._worker import ThreadWorker
 
 if TYPE_CHECKING:
     from ._event_broker import EventBroker
-    from ._held_record import Fields
 
 END, RECORD, OVERDUE = 0, 1, 5
 LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
@@ -38,7 +37,7 @@ ORDERS: tuple[Order, ...] = ("partition", "key")
 _NO_RECORD = bytes(CONSUMER_RECORD.size)
 
 
-@accelerate()
+@accelerate(HeldRecord)
 class Member(Owner):
     """Owns the handle of a service or loop, which stays open when the broker is closed."""
 
@@ -112,12 +111,15 @@ class Member(Owner):
     def take(self, thread: int, last: int, timeout: float | None = None) -> HeldRecord[Any] | None:
         """Finish the delivery last, and wait for a record. Return None if the loop is over."""
         taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
-        return self._hold(self._wait(thread, last, timeout) if taken == AGAIN else taken)
-
-    def _wait(self, thread: int, last: int, timeout: float | None) -> Fields[Any] | int:
-        """Repeat step until it has a result. In take, the closure would slow down every record."""
-        end, short = find_end(timeout), find_slice(self._handle)
-        return repeat(lambda wait: self.step(thread, last, find_left(end), wait), short)
+        if isinstance(taken, HeldRecord):
+            return taken
+        end, waits = find_end(timeout), slices(None, find_slice(self._handle))
+        while taken == AGAIN:
+            if isinstance(
+                taken := self.step(thread, last, find_left(end), next(waits)), HeldRecord
+            ):
+                return taken
+        return None
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""
@@ -125,10 +127,10 @@ class Member(Owner):
         while True:
             taken = await self.astep(thread, last, find_left(end))
             if taken != AGAIN:  # await nothing now: a cancelled task would lose the record
-                return self._hold(taken)
+                return None if isinstance(taken, int) else taken
             await self.await_record(end - time.monotonic())
 
-    async def astep(self, thread: int, last: int, timeout: int) -> Fields[Any] | int:
+    async def astep(self, thread: int, last: int, timeout: int) -> HeldRecord[Any] | int:
         """Do the same as step for asyncio, without waiting for a record."""
         if self._connected:
             return await arun(partial(self.step, thread, last, timeout, 0), self._release)
@@ -139,7 +141,7 @@ class Member(Owner):
         with suppress(ClosedError):
             await Poller.of_running_loop().wait(self._handle, timeout)
 
-    def step(self, thread: int, last: int, timeout: int, wait: int) -> Fields[Any] | int:
+    def step(self, thread: int, last: int, timeout: int, wait: int) -> HeldRecord[Any] | int:
         """Return the record or the status of eb_event_service_next. An exception gives it back."""
         if self._connected:
             thread = thread or threading.get_ident()  # 0 could mean a helper
@@ -154,25 +156,17 @@ class Member(Owner):
         try:
             if (status := self.call(_abi.event_service_next, *arguments)) != RECORD:
                 return status
-            return read_consumer_records(buffer, 1, self._name, self._binary)[0]
+            return HeldRecord(read_consumer_records(buffer, 1, self._name, self._binary)[0], self)
         except BaseException:
             self.finish(CONSUMER_RECORD.unpack_from(buffer)[1], "release")
             raise
         finally:
             self._spare.append(buffer)
 
-    def _hold(self, taken: Fields[Any] | int) -> HeldRecord[Any] | None:
-        """Wrap the record of a step, if it has one. An exception gives it back."""
-        try:
-            return None if isinstance(taken, int) else HeldRecord(taken, self)
-        except BaseException:
-            self._release(taken)
-            raise
-
-    def _release(self, taken: Fields[Any] | int) -> None:
+    def _release(self, taken: HeldRecord[Any] | int) -> None:
         """Give back the record of a call whose caller is gone."""
         if not isinstance(taken, int):
-            self.finish(taken[DELIVERY], "release")
+            self.finish(taken._delivery, "release")
 
     def finish(self, delivery: int, outcome: str, reason: bytes = b"") -> None:
         """Finish a delivery, unless it is 0. An event loop leaves a wait to a helper."""

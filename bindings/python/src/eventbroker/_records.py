@@ -14,7 +14,7 @@ from ._batches import BatchTaker
 from ._errand import Errand, arun
 from ._greenlets import find_greenlet_package
 from ._handlers import describe
-from ._held_record import DELIVERY, HeldRecord
+from ._held_record import HeldRecord
 from ._lazy import asyncio, find_running_loop
 from ._payload import Generic, Payload
 from ._turn import here
@@ -30,8 +30,6 @@ if TYPE_CHECKING:
     from ._member import Member
 
     Task: TypeAlias = asyncio.Task[Any]
-
-_new = object.__new__
 
 
 class Records(Generic[Payload]):
@@ -249,7 +247,7 @@ class _RecordLoop(_Loop):
         hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
         if (record := hand.member.take(hand.thread, hand.done, self._timeout)) is None:
             raise StopIteration
-        hand.held = record._record[DELIVERY]
+        hand.held = record._delivery
         return record
 
     async def __anext__(self) -> HeldRecord[Any]:
@@ -261,17 +259,12 @@ class _RecordLoop(_Loop):
             if monotonic() > turn.end and turn.is_over():
                 member.succeed(hand.done)  # now, because other tasks may exceed its time limit
                 await turn.await_next()
-            if not isinstance(taken := step(thread, hand.done, -1, 0), int):
-                try:
-                    held = _new(HeldRecord)  # without the call of __init__
-                except BaseException:
-                    member._release(taken)
-                    raise
-                held._record, held._member, hand.held = taken, member, taken[DELIVERY]
-                return held
+            if isinstance(taken := step(thread, hand.done, -1, 0), HeldRecord):
+                hand.held = taken._delivery
+                return taken
         if (record := await member.atake(thread, hand.done, self._timeout)) is None:
             raise StopAsyncIteration
-        hand.held = record._record[DELIVERY]
+        hand.held = record._delivery
         return record
 
 

@@ -90,7 +90,7 @@ class Sending:
         if self._must_wait(partition, timeout):
             try:
                 self._enqueue()
-                call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
+                wait_for_room(self._sender.value, timeout)
             finally:
                 partition = self._stop()
         return self._position(partition)
@@ -132,7 +132,7 @@ class ConnectedSending(Sending):
         try:
             if position := begin() if is_direct else run(begin, lambda _: self._stop()):
                 return position
-            call_and_wait(_abi.event_sender_wait, (self._sender.value,), timeout, 0)
+            wait_for_room(self._sender.value, timeout)
             if is_direct:
                 return self._end()
         except BaseException:
@@ -167,6 +167,11 @@ class ConnectedSending(Sending):
 
     def _cancel(self) -> None:
         Errand(self._stop).start().wait_briefly()
+
+
+def wait_for_room(sender: int, timeout: float | None) -> None:
+    """Wait until the record of a sender is published or refused, or the time is over."""
+    call_and_wait(_abi.event_sender_wait, (sender,), timeout, 0)
 
 
 def _round_up(name: str, seconds: float | None, high: float) -> int:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from contextlib import suppress
 from contextvars import copy_context
 from ctypes import byref, c_uint64
@@ -23,13 +24,14 @@ from ._base_service import (
     find_caller,
     find_harmless,
 )
-from ._held_record import DELIVERY
+from ._greenlets import find_greenlet_package
+from ._held_record import HeldRecord
 from ._member import supervise
 from ._owner import Owner
 from ._payload import Payload
 from ._result import finish_in_thread
 from ._topic import to_partitions
-from ._wait import repeat
+from ._wait import AGAIN, repeat, slices
 from ._worker import ThreadWorker, copy_for_thread, exiting, find_worker
 
 if TYPE_CHECKING:
@@ -39,7 +41,6 @@ if TYPE_CHECKING:
     from typing_extensions import Self
 
     from ._base_service import OnError, OnPartitions, RecordHandler
-    from ._held_record import HeldRecord
     from ._member import Member
     from ._worker import Worker
 
@@ -213,10 +214,19 @@ class Service(BaseService[Payload], Owner):
 
     def _work(self, worker: ThreadWorker) -> None:
         """Handle records until the service ends, or until a handler was overdue."""
-        handler, started = self._handler, copy_context()
-        while (record := self._member.take(worker.ident, worker.delivery)) is not None:
+        handler, started, step = self._handler, copy_context(), self._member.step
+        thread, delivery = worker.ident, 0
+        waits = slices(None) if find_greenlet_package() else itertools.repeat(-1)
+        # In memory, a first step that does not wait keeps the interpreter's lock.
+        first = -1 if self._member._connected and not find_greenlet_package() else 0
+        while True:
+            record = step(thread, delivery, -1, first)
+            while not isinstance(record, HeldRecord):
+                if record != AGAIN:
+                    return
+                record = step(thread, delivery, -1, next(waits))
             worker.record = record
-            worker.delivery = delivery = record._record[DELIVERY]
+            worker.delivery = delivery = record._delivery
             run = started.copy().run
             try:
                 if (returned := run(handler, record)) is not None:

@@ -27,7 +27,6 @@ from ._base_service import (
     BaseService,
 )
 from ._errand import Errand, arun
-from ._held_record import DELIVERY, HeldRecord
 from ._lazy import asyncio
 from ._member import OVERDUE
 from ._payload import Payload
@@ -43,7 +42,7 @@ if TYPE_CHECKING:
     from contextvars import Context
 
     from ._base_service import OnError, OnPartitions, RecordHandler
-    from ._held_record import Fields
+    from ._held_record import HeldRecord
     from ._member import Member
 
 
@@ -201,7 +200,7 @@ class TaskService(BaseService[Payload]):
         task: Any = asyncio.current_task()
         cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
         step, turn = None if member._connected else member.step, here.turn
-        taken: Fields[Payload] | int | None
+        taken: HeldRecord[Payload] | int | None
         while True:
             taken = AGAIN
             if step is not None and monotonic() <= turn.end:
@@ -210,8 +209,8 @@ class TaskService(BaseService[Payload]):
                 taken = await self._take(worker)
             if taken is None:
                 return self._remove(worker)
-            worker.record = record = HeldRecord(taken, member)
-            worker.succeeded, worker.delivery = 0, taken[DELIVERY]
+            worker.record = record = taken
+            worker.succeeded, worker.delivery = 0, taken._delivery
             context = self._context.copy()
             context.run(current.set, (worker, worker.delivery))
             try:
@@ -227,7 +226,7 @@ class TaskService(BaseService[Payload]):
                 break
         return self._replace(worker)
 
-    async def _take(self, worker: _TaskWorker) -> Fields[Payload] | None:
+    async def _take(self, worker: _TaskWorker) -> HeldRecord[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
         member, turn = self._member, here.turn
         if not member._connected and monotonic() > turn.end and turn.is_over():
@@ -238,7 +237,7 @@ class TaskService(BaseService[Payload]):
             last, worker.succeeded = worker.succeeded, 0
             if not isinstance(taken, int):
                 if member._connected:
-                    self._note_arrival(worker, taken[DELIVERY])
+                    self._note_arrival(worker, taken._delivery)
                 return taken
             if taken == AGAIN:
                 if self._has_idle_worker:
