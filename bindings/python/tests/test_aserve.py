@@ -294,3 +294,36 @@ def test_stop_cancels_a_late_async_handler_of_serve(broker: EventBroker) -> None
     assert cancelled.wait(HANG)
     service.wait(HANG)
     assert progress(broker) == (0, 0, 0)
+
+
+def test_a_cancel_scope_of_anyio_cancels_the_end_only_once(broker: EventBroker) -> None:
+    anyio = pytest.importorskip("anyio")
+    cancels: list[object] = []
+    entered = asyncio.Event()
+
+    class Counted(asyncio.Task[None]):
+        def cancel(self, msg: object = None) -> bool:
+            cancels.append(msg)
+            return super().cancel(msg)
+
+    async def handle(_: object) -> None:
+        entered.set()
+        try:
+            await asyncio.Event().wait()
+        finally:
+            for _ in range(200):
+                await asyncio.sleep(0)
+
+    async def host() -> None:
+        with anyio.CancelScope() as scope:
+            async with broker.aserve("t", "g", handle):
+                await broker.asend("t", "x")
+                await entered.wait()
+                scope.cancel()
+        assert scope.cancelled_caught
+
+    async def main() -> None:
+        await Counted(host())
+
+    asyncio.run(main())
+    assert len(cancels) == 1

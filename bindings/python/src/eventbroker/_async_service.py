@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import sys
 import warnings
+from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from ._base_service import UNTIL_DRAINED, UNTIL_ENDED, UNTIL_IDLE, UNTIL_STOPPED, find_caller
@@ -104,7 +106,8 @@ class AsyncService(TaskService[Payload]):
         stop, cancelled = asyncio.create_task(self.stop()), None
         while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
             try:
-                await asyncio.wait([stop])
+                with nullcontext() if cancelled is None else _shield():
+                    await asyncio.wait([stop])
             except asyncio.CancelledError as error:  # noqa: PERF203
                 cancelled = error
                 self._abort()
@@ -140,3 +143,9 @@ class AsyncService(TaskService[Payload]):
         if until != UNTIL_IDLE and caller == (0, 0) and not late:
             await self._join_tasks(timeout)
         return late
+
+
+def _shield() -> AbstractContextManager[object]:
+    """Keep a cancelled scope of anyio from cancelling the task again in each turn of the loop."""
+    scope = getattr(sys.modules.get("anyio"), "CancelScope", None)
+    return nullcontext() if scope is None else scope(shield=True)
