@@ -21,7 +21,7 @@ from ._held_record import HeldRecord
 from ._lazy import find_running_loop
 from ._owner import Owner
 from ._poller import Poller
-from ._wait import AGAIN, find_end, find_left, find_slice, repeat, slices
+from ._wait import AGAIN, find_end, find_left, find_slice, repeat
 from ._worker import ThreadWorker
 
 if TYPE_CHECKING:
@@ -113,13 +113,14 @@ class Member(Owner):
         taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
         if isinstance(taken, HeldRecord):
             return taken
-        end, waits = find_end(timeout), slices(None, find_slice(self._handle))
-        while taken == AGAIN:
-            if isinstance(
-                taken := self.step(thread, last, find_left(end), next(waits)), HeldRecord
-            ):
-                return taken
-        return None
+        if taken == AGAIN:
+            taken = self._wait(thread, last, timeout)
+        return None if isinstance(taken, int) else taken
+
+    def _wait(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | int:
+        """Repeat step until it has a result. In take, the closure would slow down every record."""
+        end, short = find_end(timeout), find_slice(self._handle)
+        return repeat(lambda wait: self.step(thread, last, find_left(end), wait), short)
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""

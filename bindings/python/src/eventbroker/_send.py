@@ -37,6 +37,7 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 
 _ANY_PARTITION = -1
 _NOW = INT64_MIN
+_PLAIN = _NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
 _MAX_DELAY = 3650 * 86_400  # seconds
 _HEADER = 16  # bytes that a header counts besides its name and value
 
@@ -186,6 +187,8 @@ def _encode_attributes(
     binary: bool, key: Payload | None, headers: Headers[Payload], at: float | None
 ) -> bytes:
     """Return the frame "attributes" of eventbroker.h."""
+    if key is None and headers is None and at is None:
+        return _PLAIN
     words = WordWriter("headers")
     words.count(_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
     words.octets(b"" if key is None else encode("key", key, binary))
