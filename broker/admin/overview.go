@@ -47,32 +47,24 @@ type Group struct {
 	FailedAt     *time.Time  `json:"failed_at"`
 }
 
-// Look returns the overview of the broker, or of only these topics. It changes nothing, and its time does not depend on
-// the number of records. It fails like [event.Broker.Inspect].
-func Look(b *event.Broker, topics ...string) (Overview, error) {
-	all, err := inspect(b, topics)
+// Look returns the overview of the broker. It changes nothing, and its time does not depend on the number of records.
+// It fails like [event.Broker.InspectAll].
+func Look(b *event.Broker) (Overview, error) {
+	topics, err := b.InspectAll()
 	if err != nil {
 		return Overview{}, err
 	}
-	o := Overview{Time: time.Now().UTC().Truncate(time.Millisecond), Topics: []Topic{}}
-	for _, name := range slices.Sorted(maps.Keys(all)) {
-		o.Topics = append(o.Topics, NewTopic(name, all[name]))
+	return LookAt(b, topics)
+}
+
+// LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
+func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (o Overview, err error) {
+	o = Overview{Time: time.Now().UTC().Truncate(time.Millisecond), Topics: []Topic{}}
+	for _, name := range slices.Sorted(maps.Keys(topics)) {
+		o.Topics = append(o.Topics, NewTopic(name, topics[name]))
 	}
 	o.Problems, err = findProblems(b, o.Topics, o.Time)
 	return o, err
-}
-
-func inspect(b *event.Broker, topics []string) (all map[string]event.TopicStatus, err error) {
-	if len(topics) == 0 {
-		return b.InspectAll()
-	}
-	all = map[string]event.TopicStatus{}
-	for _, name := range topics {
-		if all[name], err = b.Inspect(name); err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
 }
 
 // NewTopic converts the status of a topic.

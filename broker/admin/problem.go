@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/membername"
 )
 
 // A Problem is something that an operator should look at.
@@ -135,15 +135,12 @@ func (f *finder) stuck(g *Group, pending []event.PendingRecord) Problem {
 	if i := slices.IndexFunc(pending, func(r event.PendingRecord) bool { return r.Since.Equal(*g.Since) }); i >= 0 {
 		p.Text = fmt.Sprintf("%s has had a record for %s, and has not settled it.", pending[i].Member, Age(f.now.Sub(*g.Since)))
 		p.Record = new(NewPending(pending[i], shownBytes))
-		if name := defaultName.FindStringSubmatch(pending[i].Member); name != nil {
-			p.Text += fmt.Sprintf(" By its name, it is process %s on the host %s.", name[2], name[1])
+		if host, process, ok := membername.Parse(pending[i].Member); ok {
+			p.Text += fmt.Sprintf(" By its name, it is process %d on the host %s.", process, host)
 		}
 	}
 	return p
 }
-
-// defaultName matches HOST-PID-RANDOM, the name of a member that has not chosen one.
-var defaultName = regexp.MustCompile(`^(.+)-([0-9]+)-[a-z2-7]{12}$`)
 
 func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Problem, bool) {
 	p := Problem{Kind: Failing, Reason: g.Reason, Advice: "Mend the cause; the reason is that of the group's last failed attempt. With the option max_attempts, such a record becomes a dead letter."}

@@ -7,9 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
@@ -158,11 +156,10 @@ func TestLook_AsJSON(t *testing.T) {
 		must(s.Create("other", 1))
 		must(s.Join("t", "g", "m"))
 		must(s.Publish("t", 0, "without a time"))
+		o := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))}))
 		assert.JSONEq(t, `{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
 			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null, "groups": [{"name": "g", "order": "partition",
 			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,
-			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null}]}]}`, string(must(json.Marshal(must(Look(s.Broker, "t"))))))
-		_, err := Look(s.Broker, "t", "missing")
-		require.ErrorIs(t, err, broker.ErrInvalidArgument)
+			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null}]}]}`, string(must(json.Marshal(o))))
 	})
 }

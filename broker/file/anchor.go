@@ -86,7 +86,7 @@ func (s *store) readAnchors() (intact []anchor, err error) {
 	}
 	switch {
 	case !isOurs:
-		return nil, damagedError(s.path, "it is not the file of an event broker")
+		return nil, foreignError(s.path)
 	case len(intact) == 0:
 		return nil, damagedError(s.path, "its header is cut off or has a wrong checksum")
 	}

@@ -4,11 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 	"strconv"
-	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // A finalError ends the connection, like every [broker.ErrStorage].
@@ -33,6 +32,15 @@ func (e busyError) Error() string { return string(e) }
 
 func isBusy(err error) bool { _, found := errors.AsType[busyError](err); return found }
 
+// A foreignError is a [broker.ErrDamaged] for a file that belongs to another program. It is the path.
+type foreignError string
+
+func (e foreignError) Error() string {
+	return strconv.Quote(string(e)) + " is not the file of an event broker"
+}
+
+func (foreignError) Unwrap() error { return broker.ErrDamaged }
+
 func damagedError(path, format string, arguments ...any) error {
 	return fmt.Errorf("%w: %q: %s", broker.ErrDamaged, path, fmt.Sprintf(format, arguments...))
 }
@@ -53,10 +61,6 @@ func newerError(path, what string, has, known int) error {
 	return finalError{invalidPath(path, fmt.Sprintf("was written by a newer version of the library: it has the %s %d, and this version knows %d", what, has, known))}
 }
 
-func isAny(err error, numbers ...syscall.Errno) bool {
-	return slices.ContainsFunc(numbers, func(n syscall.Errno) bool { return errors.Is(err, n) })
-}
-
 // systemError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. It keeps nil.
 func systemError(path string, err error) error {
 	if err == nil {
@@ -65,7 +69,7 @@ func systemError(path string, err error) error {
 	if named, ok := errors.AsType[*fs.PathError](err); ok {
 		err = named.Err
 	}
-	if isAny(err, syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG) {
+	if osfile.NoRoom(err) != nil {
 		return fmt.Errorf("%w: %q: %w", broker.ErrDiskFull, path, err)
 	}
 	return fmt.Errorf("%w: %q: %w", broker.ErrStorage, path, err)
@@ -73,10 +77,8 @@ func systemError(path string, err error) error {
 
 // openError is systemError, but returns [broker.ErrInvalidArgument] if another path would do.
 func openError(path string, err error) error {
-	if isAny(err, syscall.ENOENT, syscall.EACCES, syscall.EPERM, syscall.EROFS, syscall.ENOTDIR, syscall.EISDIR,
-		syscall.ELOOP, syscall.ENAMETOOLONG, syscall.EINVAL, syscall.ETXTBSY) {
-		number, _ := errors.AsType[syscall.Errno](err)
-		return invalidPath(path, "cannot be opened for writing: "+number.Error())
+	if cause := osfile.WrongPath(err); cause != nil {
+		return invalidPath(path, "cannot be opened for writing: "+cause.Error())
 	}
 	return systemError(path, err)
 }

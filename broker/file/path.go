@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // checkPath fails unless the path can name a regular file. It reports whether the file exists.
@@ -50,11 +51,11 @@ func copyAccess(file *os.File, like fs.FileInfo) {
 	_ = file.Chmod(like.Mode().Perm())
 }
 
-// syncFolder makes the name of a new file survive a loss of power.
+// syncFolder is [osfile.SyncFolder] with the errors of this package.
 func syncFolder(path string) error {
-	folder, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return openError(filepath.Dir(path), err)
+	err := osfile.SyncFolder(path)
+	if failed, ok := errors.AsType[*fs.PathError](err); ok && failed.Op == "open" {
+		return openError(failed.Path, err)
 	}
-	return systemError(path, errors.Join(folder.Sync(), folder.Close()))
+	return systemError(path, err)
 }

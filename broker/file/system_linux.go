@@ -35,7 +35,7 @@ func (s linuxSystem) lock(number int64, shared bool) (bool, error) {
 		kind = unix.F_RDLCK
 	}
 	_, err := s.control(unix.F_OFD_SETLK, kind, number, 1)
-	if isAny(err, unix.EAGAIN, unix.EACCES) {
+	if errors.Is(err, unix.EAGAIN) || errors.Is(err, unix.EACCES) {
 		return false, nil
 	}
 	return err == nil, systemError(s.path, err)

@@ -7,14 +7,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// maxName leaves room for a suffix in the name of a file.
-const maxName = 200
 
 // A target is where a backup or a moved broker goes. The new file gets its name only when it is complete.
 type target struct {
@@ -33,11 +30,10 @@ func (t *target) write(fill func(*store) error) error {
 	if err != nil {
 		return err
 	}
-	folder, name := filepath.Dir(resolved), filepath.Base(resolved)
-	if free := freeBytes(folder); 0 <= free && free < t.size {
+	if free := freeBytes(filepath.Dir(resolved)); 0 <= free && free < t.size {
 		return fmt.Errorf("%w: %q needs about %d bytes, but only %d are free", broker.ErrDiskFull, t.path, t.size, free)
 	}
-	file, err := os.CreateTemp(folder, strings.ToValidUTF8(name[:min(len(name), maxName)], "")+".making-*")
+	file, err := osfile.CreateTemp(resolved)
 	if err != nil {
 		return openError(t.path, err)
 	}
@@ -106,8 +102,10 @@ func (t *target) withOld(flags int, do func(resolved string) error) (resolved st
 func (t *target) checkOld(old *store, size int64) error {
 	anchors, err := old.readAnchors()
 	switch {
+	case errors.As(err, new(foreignError)):
+		return invalidPath(t.path, "is not the file of an event broker, so it is not replaced")
 	case errors.Is(err, broker.ErrDamaged):
-		return invalidPath(t.path, "is not the file of an event broker, or it is damaged")
+		return invalidPath(t.path, "is a damaged file of an event broker, so it is not replaced")
 	case err != nil || anchors[0].ID == 0:
 		return err
 	case !t.isBackup:

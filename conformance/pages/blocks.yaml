@@ -429,6 +429,10 @@ broker/docs/troubleshooting.md:
       py 'from eventbroker import EventBroker as B; B.open("orders.db").close(); B.open("orders.db", 1000)'
   - starts: … does not exist
     source: broker/file/open.go broker/file/path.go broker/file/lock_file.go broker/file/errors.go
+  - starts: 'eventbroker.DamagedError: "notes.txt"'
+    fails: |
+      echo text >notes.txt
+      py 'from eventbroker import EventBroker; EventBroker.open("notes.txt")'
   - starts: 'eventbroker.InUseError: in use: "orders.db": another'
     fails: |
       py - <<'END'
@@ -461,7 +465,7 @@ broker/docs/troubleshooting.md:
       END
   - starts: the file was deleted
     source: broker/file/check.go broker/file/open.go broker/file/disk.go broker/file/client.go
-  - starts: it is not the file of an event broker
+  - starts: its header is cut off
     source: broker/file/anchor.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/client.go broker/event/file_record.go
   - starts: the last calls before a crash
     source: broker/file/open.go

@@ -7,19 +7,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strconv"
-	"strings"
-	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// maxName leaves room for a suffix in the name of a file.
-const maxName = 200
 
 // isArchive reports whether the path has the backup of a cluster. If the path cannot be read, package file tells why.
 func isArchive(path string) bool {
@@ -80,8 +75,7 @@ func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) (er
 	if resolved, err := filepath.EvalSymlinks(path); err == nil {
 		path = resolved
 	}
-	name := filepath.Base(path)
-	f, err := os.CreateTemp(filepath.Dir(path), strings.ToValidUTF8(name[:min(len(name), maxName)], "")+".making-*")
+	f, err := osfile.CreateTemp(path)
 	if err != nil {
 		return err
 	}
@@ -93,22 +87,16 @@ func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) (er
 			err = os.Rename(f.Name(), path)
 		}
 	}
-	if _ = os.Remove(f.Name()); err != nil || runtime.GOOS == "windows" { // which cannot sync a folder
+	if _ = os.Remove(f.Name()); err != nil {
 		return err
 	}
-	folder, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return err
-	}
-	return errors.Join(folder.Sync(), folder.Close())
+	return osfile.SyncFolder(path)
 }
 
 // explainFullDisk gives a full disk the error that it has for a broker's file.
 func explainFullDisk(path string, err error) error {
-	for _, number := range []syscall.Errno{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG} {
-		if errors.Is(err, number) {
-			return fmt.Errorf("%w: %q: %w", broker.ErrDiskFull, path, number)
-		}
+	if cause := osfile.NoRoom(err); cause != nil {
+		return fmt.Errorf("%w: %q: %w", broker.ErrDiskFull, path, cause)
 	}
 	return err
 }

@@ -17,6 +17,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -125,7 +126,7 @@ func (h *Handler) serve(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case len(r.URL.RawQuery) > maxQuery:
 		writeError(w, refusal{http.StatusRequestURITooLong, fmt.Sprintf("the query has more than %d bytes", maxQuery)})
-	case r.ContentLength != 0:
+	case hasBody(r, control):
 		_ = control.SetReadDeadline(time.Now())
 		w.Header().Set("Connection", "close")
 		writeError(w, refusal{http.StatusRequestEntityTooLarge, "a request must have no body"})
@@ -141,6 +142,18 @@ func (h *Handler) serve(w http.ResponseWriter, r *http.Request) {
 	default:
 		writeError(w, wrongMethod(http.MethodGet))
 	}
+}
+
+// hasBody reports whether the request has a body. A proxy may send an empty body without its length, so hasBody then
+// waits for the first byte, at most for readTime.
+func hasBody(r *http.Request, control *http.ResponseController) bool {
+	if r.ContentLength >= 0 || r.Body == nil {
+		return r.ContentLength > 0
+	}
+	_ = control.SetReadDeadline(time.Now().Add(readTime))
+	_, err := io.ReadFull(r.Body, make([]byte, 1))
+	_ = control.SetReadDeadline(time.Time{})
+	return !errors.Is(err, io.EOF)
 }
 
 // answer validates a request for data, and calls its endpoint with a time limit.

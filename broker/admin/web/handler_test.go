@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
@@ -248,6 +249,21 @@ func TestBadRequests(t *testing.T) {
 	s.handler.ServeHTTP(w, httptest.NewRequest("POST", "http://localhost/?api=count", strings.NewReader("body")))
 	assert.Equal(t, http.StatusRequestEntityTooLarge, w.Code)
 	assert.Len(t, s.letters(), 1)
+}
+
+func TestBodyOfUnknownLength(t *testing.T) {
+	server := httptest.NewServer(newSite(t, 1, web.Options{}).handler)
+	defer server.Close()
+	for body, want := range map[string]int{"": http.StatusOK, "x": http.StatusRequestEntityTooLarge} {
+		r, err := http.NewRequestWithContext(t.Context(), "POST", server.URL+"/?api=count"+billing, io.MultiReader(strings.NewReader(body)))
+		require.NoError(t, err)
+		r.TransferEncoding = []string{"chunked"}
+		r.Header.Set("Eventbroker-Token", token)
+		answer, err := server.Client().Do(r)
+		require.NoError(t, err)
+		assert.Equal(t, want, answer.StatusCode, body)
+		require.NoError(t, answer.Body.Close())
+	}
 }
 
 func TestLists_ComeInPages(t *testing.T) {

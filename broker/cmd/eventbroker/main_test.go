@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -136,10 +137,23 @@ func TestAFileThatIsNoBrokerStaysAsItIs(t *testing.T) {
 	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	r := run(t, "create", path, "orders", "--partitions", "1", "--new-broker")
 	assert.NotZero(t, r.code)
-	assert.Contains(t, r.err, "notes.txt")
+	assert.Contains(t, r.err, `notes.txt" is not the file of an event broker`)
+	assert.NotContains(t, r.err, "damaged")
+	assert.Equal(t, fmt.Sprintf("eventbroker: %q is not the file of an event broker\n", path), run(t, "status", path).err)
+	source := newFixture(t, 1).home
+	assert.Contains(t, run(t, "backup", source, path).err, "is not the file of an event broker, so it is not replaced")
 	content, err := os.ReadFile(path)
 	require.NoError(t, err)
 	assert.Equal(t, text, string(content))
+}
+
+func TestADamagedFileIsCalledDamaged(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "cut.db")
+	source := newFixture(t, 1).home
+	ok(t, "backup", source, path)
+	require.NoError(t, os.Truncate(path, 100))
+	assert.Contains(t, run(t, "status", path).err, "eventbroker: damaged: ")
+	assert.Contains(t, run(t, "backup", source, path).err, "is a damaged file of an event broker, so it is not replaced")
 }
 
 func TestAFileOfAnotherUser(t *testing.T) {

@@ -1,14 +1,17 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -64,10 +67,7 @@ func (a *app) withLetters(cmd *cobra.Command, act func(ctx context.Context, t *t
 			return usagef("--reason is empty; leave it out to take all dead letters")
 		}
 		return a.withTarget(cmd.Context(), args[:3], func(t *target) error {
-			numbers, err := admin.Numbers(cmd.Context(), t.Broker, t.topic, t.group, *reason)
-			if err == nil && len(args) > 3 {
-				numbers, err = chooseNumbers(numbers, args[3:], which)
-			}
+			numbers, err := t.chooseNumbers(cmd.Context(), args[3:], *reason, which)
 			if err != nil {
 				return err
 			}
@@ -80,17 +80,40 @@ func (a *app) withLetters(cmd *cobra.Command, act func(ctx context.Context, t *t
 	return cmd
 }
 
-// chooseNumbers returns the numbers in args, each once. All must be among the existing ones, which are sorted.
-func chooseNumbers(existing []int64, args []string, which string) (chosen []int64, err error) {
+// chooseNumbers returns the numbers in args, sorted and each once. Each must belong to a dead letter whose reason contains the
+// text. Without args, it returns the numbers of all such letters.
+func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which string) (chosen []int64, err error) {
+	if len(args) == 0 {
+		return admin.Numbers(ctx, t.Broker, t.topic, t.group, reason)
+	}
+	missing := func(number string) error {
+		return usagef("the group has no dead letter with the number %q%s; nothing was changed", number, which)
+	}
 	for _, arg := range args {
 		n, err := strconv.ParseInt(arg, 10, 64)
-		if _, found := slices.BinarySearch(existing, n); err != nil || !found {
-			return nil, usagef("the group has no dead letter with the number %q%s; nothing was changed", arg, which)
+		if err != nil || n < 1 {
+			return nil, missing(arg)
 		}
 		chosen = append(chosen, n)
 	}
 	slices.Sort(chosen)
-	return slices.Compact(chosen), nil
+	chosen = slices.Compact(chosen)
+	var page []event.Failure // may also have the letters of the next numbers
+	for i, n := range chosen {
+		for len(page) > 0 && page[0].Record.Delivery < n {
+			page = page[1:]
+		}
+		if len(page) == 0 {
+			page, err = t.FailuresAfter(t.topic, t.group, n-1, min(len(chosen)-i, event.MaxPage))
+			if err = cmp.Or(err, ctx.Err()); err != nil {
+				return nil, err
+			}
+		}
+		if len(page) == 0 || page[0].Record.Delivery != n || !strings.Contains(page[0].Reason, reason) {
+			return nil, missing(strconv.FormatInt(n, 10))
+		}
+	}
+	return chosen, nil
 }
 
 func (a *app) reportLetters(verb string, done, counted int, err error) error {

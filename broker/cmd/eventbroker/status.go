@@ -80,7 +80,7 @@ func (t *target) overview() (admin.Overview, error) {
 	if t.topic == "" {
 		return admin.Look(t.Broker)
 	}
-	o, err := admin.Look(t.Broker, t.topic)
+	o, err := admin.LookAt(t.Broker, map[string]event.TopicStatus{t.topic: t.status})
 	if err == nil && t.group != "" {
 		o.Problems = slices.DeleteFunc(o.Problems, func(p admin.Problem) bool { return p.Group != "" && p.Group != t.group })
 		o.Topics[0].Groups = slices.DeleteFunc(o.Topics[0].Groups, func(g admin.Group) bool { return g.Name != t.group })

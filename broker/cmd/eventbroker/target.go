@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"maps"
@@ -38,14 +39,9 @@ func findTarget(b *event.Broker, h home, names []string) (*target, error) {
 	if len(names) == 0 {
 		return t, nil
 	}
-	topics, err := b.InspectAll()
-	if err != nil {
-		return nil, h.explain(err)
-	}
-	var exists bool
 	t.topic = names[0]
-	if t.status, exists = topics[t.topic]; !exists {
-		return nil, &nameError{h.String(), "topic", t.topic, topicNames(topics)}
+	if err := t.inspect(); err != nil {
+		return nil, err
 	}
 	if len(names) > 1 {
 		t.group = names[1]
@@ -57,6 +53,22 @@ func findTarget(b *event.Broker, h home, names []string) (*target, error) {
 		t.groupStatus = t.status.Groups[i]
 	}
 	return t, nil
+}
+
+// inspect sets the status of the topic. It looks at the other topics only to name them in a [nameError].
+func (t *target) inspect() (err error) {
+	if t.status, err = t.Inspect(t.topic); !errors.Is(err, broker.ErrInvalidArgument) {
+		return t.home.explain(err)
+	}
+	topics, err := t.InspectAll()
+	if err != nil {
+		return t.home.explain(err)
+	}
+	var exists bool // if another program has created it just now
+	if t.status, exists = topics[t.topic]; !exists {
+		return &nameError{t.home.String(), "topic", t.topic, topicNames(topics)}
+	}
+	return nil
 }
 
 // names returns the arguments TOPIC [GROUP].

@@ -3,10 +3,10 @@ package disk
 import (
 	"errors"
 	"os"
-	"path/filepath"
 
 	"go.etcd.io/bbolt"
 
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
@@ -60,7 +60,7 @@ func (l *lock) replace(topics []engine.KeptTopic) error {
 		}
 		return openError(l.path, err)
 	}
-	if err := syncFolder(filepath.Dir(l.absolute)); err != nil {
+	if err := osfile.SyncFolder(l.absolute); err != nil {
 		return writeError(l.path, err)
 	}
 	return nil
@@ -69,7 +69,7 @@ func (l *lock) replace(topics []engine.KeptTopic) error {
 // writeAndRename writes the journal under another name and renames it when it is complete,
 // so that there is never an incomplete file at the path.
 func (l *lock) writeAndRename(topics []engine.KeptTopic) error {
-	file, err := os.CreateTemp(filepath.Dir(l.absolute), filepath.Base(l.absolute)+".making-*")
+	file, err := osfile.CreateTemp(l.absolute)
 	if err != nil {
 		return err
 	}
@@ -83,16 +83,6 @@ func (l *lock) writeAndRename(topics []engine.KeptTopic) error {
 		_ = os.Remove(file.Name())
 	}
 	return err
-}
-
-// syncFolder syncs the folder, so that a new file in it survives a loss of
-// power.
-func syncFolder(path string) error {
-	folder, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	return errors.Join(folder.Sync(), folder.Close())
 }
 
 // write writes a journal to an empty file and closes it.

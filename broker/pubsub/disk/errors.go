@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"io/fs"
 	"strconv"
-	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // damagedError returns a [broker.ErrDamaged].
@@ -38,13 +38,8 @@ func openError(path string, err error) error {
 	if errors.Is(err, errPanic) {
 		return damagedError(path, err)
 	}
-	for _, errno := range []syscall.Errno{
-		syscall.ENOENT, syscall.EACCES, syscall.EPERM, syscall.EROFS, syscall.ENOTDIR, syscall.EISDIR,
-		syscall.ELOOP, syscall.ENAMETOOLONG, syscall.EINVAL, syscall.ETXTBSY,
-	} {
-		if errors.Is(err, errno) {
-			return invalidPath(path, "cannot be opened: "+errno.Error())
-		}
+	if cause := osfile.WrongPath(err); cause != nil {
+		return invalidPath(path, "cannot be opened: "+cause.Error())
 	}
 	return writeError(path, err)
 }
@@ -56,10 +51,8 @@ func invalidPath(path, reason string) error {
 // writeError returns the error for a write that failed: a [broker.ErrDiskFull] if the disk,
 // a quota or the maximum file size is exhausted, otherwise a [broker.ErrStorage].
 func writeError(path string, err error) error {
-	for _, errno := range []syscall.Errno{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG} {
-		if errors.Is(err, errno) {
-			return fmt.Errorf("%w: %s: %w", broker.ErrDiskFull, path, errno)
-		}
+	if cause := osfile.NoRoom(err); cause != nil {
+		return fmt.Errorf("%w: %s: %w", broker.ErrDiskFull, path, cause)
 	}
 	reason := err
 	if pathError := (*fs.PathError)(nil); errors.As(err, &pathError) {

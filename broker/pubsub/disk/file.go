@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"os"
-	"path/filepath"
 
 	"go.etcd.io/bbolt"
 	bbolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // Open opens the journal at path. If the file does not exist or is empty, Open
@@ -62,7 +63,7 @@ func (l *lock) open(options Options) (*Journal, error) {
 	// The last process may have died before it synced the file's name or its last change.
 	// The next change overwrites pages of the state before that, which may be all that the disk has.
 	if options.Sync {
-		if err := cmp.Or(l.file.Sync(), syncFolder(filepath.Dir(l.absolute))); err != nil {
+		if err := cmp.Or(l.file.Sync(), osfile.SyncFolder(l.absolute)); err != nil {
 			return nil, writeError(l.path, err)
 		}
 	}

@@ -46,6 +46,13 @@ func TestOpen_Path(t *testing.T) {
 	}
 }
 
+// The name leaves no room for the suffix of the temporary file.
+func TestOpen_LongName(t *testing.T) {
+	j, err := disk.Open(filepath.Join(t.TempDir(), strings.Repeat("x", 250)), disk.Options{})
+	require.NoError(t, err)
+	require.NoError(t, j.Close())
+}
+
 func TestOpen_InUse(t *testing.T) {
 	path := newPath(t)
 	j := open(t, path, disk.Options{})
