@@ -30,6 +30,11 @@ func shim_go_event_send_later(handle C.uint64_t, topic string, partition C.int64
 
 //export shim_go_event_sender
 func shim_go_event_sender(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, out *C.uint64_t) C.int64_t {
+	return shim_go_event_sender_later(handle, topic, partition, payload, attributes, 0, 0, out)
+}
+
+//export shim_go_event_sender_later
+func shim_go_event_sender_later(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore C.int64_t, out *C.uint64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		t, err := b.Topic(topic)
 		if err != nil {
@@ -39,6 +44,7 @@ func shim_go_event_sender(handle C.uint64_t, topic string, partition C.int64_t, 
 		if err != nil {
 			return 0, err
 		}
+		r.setTimes(delay, notBefore, 0)
 		s, err := t.StartSend(r.payload, r.options)
 		r.release(e)
 		if err == nil {

@@ -127,6 +127,15 @@ int64_t eb_event_sender(uint64_t broker, const char *topic, int64_t topic_len, i
     return shim_go_event_sender(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload), SHIM_STRING(attributes), (uint64_t *)sender);
 }
 
+int64_t eb_event_sender_later(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t delay_ms, int64_t not_before_ms, uint64_t *sender) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "attributes", shim_check_string(attributes, attributes_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
+    return shim_go_event_sender_later(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload), SHIM_STRING(attributes), delay_ms, not_before_ms, (uint64_t *)sender);
+}
+
 int64_t eb_event_sender_wait(uint64_t sender, int64_t timeout_ms) {
     SHIM_ENTER();
     return shim_go_event_sender_wait(sender, timeout_ms);
@@ -162,6 +171,31 @@ int64_t eb_event_retry(uint64_t broker, const char *topic, int64_t topic_len, co
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "member", shim_check_string(member, member_len));
     return shim_go_event_retry(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), partition, offset);
+}
+
+int64_t eb_event_send_many(uint64_t broker, const char *topic, int64_t topic_len, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, eb_event_position *positions) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "positions", shim_check_pointer(positions, 8));
+    return shim_go_event_send_many(broker, SHIM_STRING(topic), SHIM_STRING(records), count, timeout_ms, (eb_event_position *)positions);
+}
+
+int64_t eb_event_sender_many(uint64_t broker, const char *topic, int64_t topic_len, const void *records, int64_t records_len, int64_t count, uint64_t *sender) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
+    return shim_go_event_sender_many(broker, SHIM_STRING(topic), SHIM_STRING(records), count, (uint64_t *)sender);
+}
+
+int64_t eb_event_sender_stop_many(uint64_t sender, eb_event_position *positions, int64_t count) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_sender_check, sender, "positions", shim_check_pointer(positions, 8));
+    SHIM_CHECK_ON(shim_go_event_sender_check, sender, "count", shim_check_size(count));
+    return shim_go_event_sender_stop_many(sender, (eb_event_position *)positions, count);
 }
 
 int64_t eb_event_publish_many(uint64_t broker, const char *topic, int64_t topic_len, const void *messages, int64_t messages_len, int64_t count, int64_t *offsets) {
@@ -213,6 +247,14 @@ int64_t eb_event_topic_send_later(uint64_t topic, int64_t partition, const char 
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "attributes", shim_check_string(attributes, attributes_len));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "offset", shim_check_pointer(offset, 8));
     return shim_go_event_topic_send_later(topic, partition, SHIM_STRING(payload), SHIM_STRING(attributes), delay_ms, not_before_ms, timeout_ms, (int64_t *)offset);
+}
+
+int64_t eb_event_topic_send_many(uint64_t topic, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, eb_event_position *positions) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "positions", shim_check_pointer(positions, 8));
+    return shim_go_event_topic_send_many(topic, SHIM_STRING(records), count, timeout_ms, (eb_event_position *)positions);
 }
 
 int64_t eb_event_consumer(uint64_t topic, const char *group, int64_t group_len, const char *member, int64_t member_len, uint64_t *handle) {

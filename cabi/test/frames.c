@@ -42,6 +42,15 @@ static int64_t send(const void *attributes, int64_t len, void *offset, int64_t s
     return status == 0 ? 8 : status;
 }
 
+static int64_t send_many(const void *records, int64_t len, void *positions, int64_t size) {
+    static uint64_t broker;
+    if (broker == 0)
+        broker = broker_with_topic(1000, 2);
+    CHECK(size >= 32);
+    const int64_t status = eb_event_send_many(broker, S("t"), records, len, 2, 0, positions);
+    return status == EB_OK ? 32 : status;
+}
+
 static int64_t decode_subscription(const void *bytes, int64_t len, void *out, int64_t cap) {
     return eb_assign_decode_subscription(bytes, len, out, cap);
 }
@@ -133,6 +142,11 @@ int main(void) {
     /* The time 7, the key "k", and the header "n" with the value "v". */
     static const int64_t attributes[] = {7, 1, 'k', 1, 1, 'n', 1, 'v'};
     malformed(send, attributes, sizeof attributes, "attributes");
+
+    /* The payload "a" with these attributes, and the payload "b" for partition 1. */
+    static const int64_t records[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 1, 'b', 7, 0, 0};
+    malformed(send_many, records, sizeof records, "records");
+    CHECK_REFUSES(send_many(records, INT64_MAX, buf, sizeof buf), "records");
 
     static const int64_t messages[] = {0, 8, 1, 8, 0, 0};
     malformed(publish, messages, sizeof messages, "messages");

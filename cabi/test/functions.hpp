@@ -34,6 +34,9 @@ inline int64_t buffer[1024];
 /* A batch with one empty message, or with one position. */
 inline const int64_t batch[2] = {0, 0};
 
+/* A frame with one empty record for partition 0. */
+inline const int64_t empty_record[5] = {};
+
 /* A settlement of the first delivery, which open_handles ends. */
 inline eb_event_settlement settlement = {0, 1, EB_EVENT_REJECT, 0, 0};
 
@@ -75,6 +78,7 @@ struct Function {
                                   : parameter == "url"                                      ? "%"
                                   : parameter == "adopted"                                  ? nullptr
                                   : parameter == "messages" || parameter == "positions"     ? (const void *)batch
+                                  : parameter == "records"                                  ? (const void *)empty_record
                                   : has_length(i)                                           ? "x"
                                                                                             : (const void *)buffer;
             a[i] = parameter == "cap"              ? sizeof buffer / 4
@@ -84,6 +88,7 @@ struct Function {
                    : parameter == "after"          ? 0
                    : parameter == "size"           ? sizeof(eb_event_failure)
                    : parameter == "messages_len"   ? sizeof batch
+                   : parameter == "records_len"    ? sizeof empty_record
                    : parameter == "attributes_len" ? 0
                                                    : 1;
             if (parameters[i].is_pointer())

@@ -18,6 +18,7 @@ target_compile_options(hidden PRIVATE -fvisibility=hidden -fvisibility-inlines-h
 set(threads
     next_test.cpp
     send_test.cpp
+    send_many_test.cpp
     records_test.cpp
     service_test.cpp
     churn_test.cpp

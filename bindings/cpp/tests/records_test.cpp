@@ -97,18 +97,19 @@ TEST(Records, BatchesOutliveTheirRecords) {
     EXPECT_TRUE(broker.describe("t").groups.at(0).members.empty());
 }
 
-TEST(Records, DelayedOnesNeedNoSender) {
+TEST(Records, SendersDelayThem) {
     EventBroker broker = with_two_records();
     broker.create_group("t", "g", eventbroker::Order::key);
     eventbroker::SendOptions after, until;
     after.delay = 1h;
     until.not_before = std::chrono::system_clock::time_point(5s);
-    EXPECT_TRUE(refuses("delay", [&] { (void)broker.start_send("t", "x", after); }));
-    EXPECT_TRUE(refuses("not_before", [&] { (void)broker.start_send("t", "x", until); }));
-    EXPECT_EQ(broker.send("t", "x", until).offset, eventbroker::delayed_offset);
+    eventbroker::Sender sender = broker.start_send("t", "x", after);
+    EXPECT_TRUE(sender.wait_for(0ms));
+    EXPECT_EQ(sender.stop().offset, eventbroker::delayed_offset);
+    (void)broker.start_send("t", "x", until); // its destructor cancels nothing
     std::ostringstream out;
     out << broker.details("t");
-    EXPECT_EQ(out.str(), R"(TopicDetails(1, 5000, [GroupDetails("g", key, 0, 0, 0)]))");
+    EXPECT_EQ(out.str(), R"(TopicDetails(2, 5000, [GroupDetails("g", key, 0, 0, 0)]))");
 }
 
 TEST(Records, EndIfTheBrokerIsClosed) {

@@ -30,6 +30,8 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { (void)broker.publish("t", 0, "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send("t", "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.start_send("t", "x"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.send_many("t", {"x"}); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.start_send_many("t", {"x"}); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.poll("t", "g", "m", 1); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.ack("t", "g", "m", 0, 0); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.retry("t", "g", "m", 0, 0); }), "");

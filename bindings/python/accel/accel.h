@@ -63,6 +63,7 @@ typedef struct {
     X(eb_event_publish_many)     \
     X(eb_event_send_later)       \
     X(eb_event_topic_send_later) \
+    X(eb_event_send_many)        \
     X(eb_event_sender)           \
     X(eb_event_sender_stop)      \
     X(eb_event_poll)             \
@@ -149,6 +150,13 @@ typedef struct {
 
 PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names);
 PyObject *try_send_record(PyObject *self, const Call *call);
+int get_attributes(PyObject *self, PyObject *const *given, Frame *frame);
+int get_partition(PyObject *object, int64_t *partition);
+PyObject *make_position(PyObject *self, int64_t partition, int64_t offset);
+
+/* send_many.c: parts of EventBroker.send_many. */
+PyObject *encode_records(PyObject *self, const Call *call);
+PyObject *try_send_records(PyObject *self, const Call *call);
 
 /* event.c, topic.c, message.c */
 extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_methods[], message_methods[];

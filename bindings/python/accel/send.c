@@ -80,7 +80,8 @@ static int get_due(PyObject *object, double limit, int64_t *milliseconds) {
     return 1;
 }
 
-static int get_attributes(PyObject *self, PyObject *const *given, Frame *frame) {
+/* given has key, headers and time, each of which may be NULL. */
+int get_attributes(PyObject *self, PyObject *const *given, Frame *frame) {
     Text key = {"", 0};
     double time = 0;
     frame->size = 0;
@@ -92,14 +93,16 @@ static int get_attributes(PyObject *self, PyObject *const *given, Frame *frame) 
            add_headers(frame, self, given[HEADERS]);
 }
 
+int get_partition(PyObject *object, int64_t *partition) {
+    *partition = -1;
+    return is_absent(object) || (get_integer(object, partition) && *partition >= 0);
+}
+
 /* Reads the topic, unless it is NULL, the payload, and the options, each of which may be NULL. */
 static int get_record(PyObject *self, PyObject *topic, PyObject *payload, PyObject *const *given, Record *record) {
     record->topic.data = NULL;
-    record->partition = -1;
     return (topic == NULL || get_text(topic, &record->topic)) && get_payload(self, payload, &record->payload) &&
-           get_attributes(self, given, &record->attributes) &&
-           (is_absent(given[PARTITION]) ||
-            (get_integer(given[PARTITION], &record->partition) && record->partition >= 0)) &&
+           get_attributes(self, given, &record->attributes) && get_partition(given[PARTITION], &record->partition) &&
            (given[TIMEOUT] == NULL || is_timeout(given[TIMEOUT])) && get_due(given[DELAY], MAX_DELAY, &record->delay) &&
            get_due(given[NOT_BEFORE], MAX_TIME, &record->not_before);
 }
@@ -116,7 +119,7 @@ static int64_t put(PyObject *self, const Record *record, int64_t *offset) {
     return partition;
 }
 
-static PyObject *make_position(PyObject *self, int64_t partition, int64_t offset) {
+PyObject *make_position(PyObject *self, int64_t partition, int64_t offset) {
     return make_tuple(MADE(self, 1), 2, (PyObject *[]){PyLong_FromLongLong(partition), PyLong_FromLongLong(offset)});
 }
 

@@ -23,6 +23,7 @@ GOOD: dict[str, Any] = {
     "attempt": 1,
     "max_records": 1,
     "messages": [(0, "x")],
+    "records": ["x"],
     "positions": [(0, 0)],
     "deliveries": [1],
     "settlement": Settlement(0, 1),

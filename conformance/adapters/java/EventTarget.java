@@ -4,10 +4,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.github.eventbroker.Consumer;
 import io.github.eventbroker.EventBroker;
+import io.github.eventbroker.ProducerRecord;
 import io.github.eventbroker.SendOptions;
 import io.github.eventbroker.Topic;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,20 +39,8 @@ final class EventTarget extends ServiceTarget {
     }
 
     public EventBroker.Position send(JsonElement topic, String payload, JsonObject fields) throws Exception {
-        var options = new SendOptions();
-        Duration timeout = null;
-        for (String name : fields.keySet()) {
-            switch (name) {
-                case "timeout" -> timeout = Duration.ofMillis(fields.get(name).getAsLong());
-                case "headers" -> {
-                    for (JsonElement header : fields.getAsJsonArray(name)) {
-                        Reflection.call(
-                                options, "header", header.getAsJsonArray().asList());
-                    }
-                }
-                default -> Reflection.call(options, name, List.of(fields.get(name)));
-            }
-        }
+        SendOptions options = set(new SendOptions(), fields, "timeout");
+        Duration timeout = timeout(fields);
         if (handles) {
             return timeout == null
                     ? topic(topic).send(payload, options)
@@ -58,6 +48,40 @@ final class EventTarget extends ServiceTarget {
         }
         String name = Arguments.string(topic);
         return timeout == null ? broker.send(name, payload, options) : broker.send(name, payload, options, timeout);
+    }
+
+    public List<EventBroker.Position> sendMany(JsonElement topic, List<JsonObject> items, JsonObject options)
+            throws Exception {
+        var records = new ArrayList<ProducerRecord>();
+        for (JsonObject fields : items) {
+            records.add(set(new ProducerRecord(Arguments.string(fields.get("payload"))), fields, "payload"));
+        }
+        Duration timeout = timeout(options);
+        if (handles) {
+            return timeout == null
+                    ? topic(topic).sendMany(records)
+                    : topic(topic).sendMany(records, timeout);
+        }
+        String name = Arguments.string(topic);
+        return timeout == null ? broker.sendMany(name, records) : broker.sendMany(name, records, timeout);
+    }
+
+    /** Calls the setters of the target for all fields except one, and returns the target. */
+    private static <T> T set(T target, JsonObject fields, String except) throws Exception {
+        for (String name : fields.keySet()) {
+            if (name.equals("headers")) {
+                for (JsonElement header : fields.getAsJsonArray(name)) {
+                    Reflection.call(target, "header", header.getAsJsonArray().asList());
+                }
+            } else if (!name.equals(except)) {
+                Reflection.call(target, name, List.of(fields.get(name)));
+            }
+        }
+        return target;
+    }
+
+    private static Duration timeout(JsonObject options) {
+        return options.has("timeout") ? Duration.ofMillis(options.get("timeout").getAsLong()) : null;
     }
 
     public int settleWith(

@@ -174,24 +174,30 @@ void add_text(std::string &frame, const json &value) {
 
 bool is_delayed(const json &call) { return call.at(3).contains("delay") || call[3].contains("not_before"); }
 
+/// Adds the time, the key and the headers among the fields.
+void add_attributes(std::string &frame, const json &fields) {
+    const json headers = fields.value("headers", json::array());
+    add(frame, {std::max(integer(fields.at("time")), EB_EVENT_NOW + 1)}); // only C has a number for the current time
+    add_text(frame, fields.value("key", json("")));
+    add(frame, {static_cast<std::int64_t>(headers.size())});
+    for (const json &header : headers) {
+        add_text(frame, header.at(0));
+        add_text(frame, header.at(1));
+    }
+}
+
+/// Returns the number in a field. It replaces -1, to which only C gives a meaning.
+std::int64_t number_or(const json &fields, const char *name, std::int64_t missing) {
+    const json value = fields.value(name, json());
+    return value.is_null() ? missing : integer(value) == -1 ? -2 : integer(value);
+}
+
 /// Returns the arguments of eb_event_send or eb_event_send_later that follow the topic.
 json send_arguments(const json &call) {
-    const json &options = call.at(3), headers = options.value("headers", json::array());
+    const json &options = call.at(3);
     std::string attributes;
-    add(attributes,
-        {std::max(integer(options.at("time")), EB_EVENT_NOW + 1)}); // only C has a number for the current time
-    add_text(attributes, options.value("key", json("")));
-    add(attributes, {static_cast<std::int64_t>(headers.size())});
-    for (const json &header : headers) {
-        add_text(attributes, header.at(0));
-        add_text(attributes, header.at(1));
-    }
-    // Only C gives -1 a meaning.
-    const auto number = [&](const char *name, std::int64_t missing) {
-        const json value = options.value(name, json());
-        return value.is_null() ? missing : integer(value) == -1 ? -2 : integer(value);
-    };
-    json arguments = {number("partition", -1), call.at(2), attributes, number("timeout", 0)};
+    add_attributes(attributes, options);
+    json arguments = {number_or(options, "partition", -1), call.at(2), attributes, number_or(options, "timeout", 0)};
     if (is_delayed(call)) {
         arguments.insert(arguments.end() - 1, {options.value("delay", json(0)), options.value("not_before", json(0))});
     }
@@ -216,6 +222,32 @@ json topic_send(Broker &broker, const json &call, Span &span) {
         return invoke(function, broker.topic(call, span), send_arguments(call), 0, offset, span);
     };
     return position(is_delayed(call) ? with(eb_event_topic_send_later) : with(eb_event_topic_send), offset);
+}
+
+/// Calls eb_event_send_many or its form for a topic. arguments has those between the handle and the records.
+template <typename Function>
+json send_many_with(Function function, std::uint64_t handle, json arguments, const json &call, Span &span) {
+    std::string frame;
+    for (const json &record : call.at(2)) {
+        add(frame, {number_or(record, "partition", -1)});
+        add_text(frame, record.at("payload"));
+        add_attributes(frame, record);
+    }
+    const auto count = static_cast<std::int64_t>(call[2].size());
+    arguments.insert(arguments.end(), {frame, count, number_or(call.at(3), "timeout", 0)});
+    Output positions(count * 16);
+    invoke(function, handle, arguments, 0, positions, span);
+    return read_frame<eb_event_position>(count, positions, [](const eb_event_position &p) -> json {
+        return {{"partition", p.partition}, {"offset", p.offset}};
+    });
+}
+
+json send_many(Broker &broker, const json &call, Span &span) {
+    return send_many_with(eb_event_send_many, broker.handle, json::array({call.at(1)}), call, span);
+}
+
+json topic_send_many(Broker &broker, const json &call, Span &span) {
+    return send_many_with(eb_event_topic_send_many, broker.topic(call, span), json::array(), call, span);
 }
 
 /// Reads the frame "attributes" of a record.
@@ -372,6 +404,7 @@ const Operations<Broker> operations = {
     {"publish", function(eb_event_publish, number)},
     {"publish_many", publish_many},
     {"send", send},
+    {"send_many", send_many},
     {"poll", function(eb_event_poll, records)},
     {"ack", function(eb_event_ack, truth)},
     {"ack_many", ack_many},
@@ -421,6 +454,7 @@ Operations<Broker> handle_operations() {
         {"leave", consumer_function(eb_event_consumer_leave, truth)},
         {"publish", topic_function(eb_event_topic_publish, number)},
         {"send", topic_send},
+        {"send_many", topic_send_many},
         {"poll", consumer_function(eb_event_consumer_poll, records)},
         {"ack", consumer_function(eb_event_consumer_ack, truth)},
         {"retry", consumer_function(eb_event_consumer_retry, truth)},

@@ -168,23 +168,47 @@ static std::vector<Settlement> read(const json &value, As<std::vector<Settlement
 
 static std::vector<std::int64_t> read(const json &value, As<std::vector<std::int64_t>>) { return value; }
 
+using Instant = std::chrono::time_point<std::chrono::system_clock, milliseconds>;
+
+/// Reads the members that SendOptions and ProducerRecord share.
+template <typename Record>
+static void read_attributes(const json &value, Record &record) {
+    record.time = Instant(milliseconds(integer(value.at("time"))));
+    record.key = String(value.value("key", json(""))).bytes();
+    for (const json &header : value.value("headers", json::array())) {
+        record.headers.push_back({String(header.at(0)).bytes(), String(header.at(1)).bytes()});
+    }
+    if (value.contains("partition")) {
+        record.partition = integer(value["partition"]);
+    }
+}
+
 static SendOptions read(const json &value, As<SendOptions>) {
-    using Instant = std::chrono::time_point<std::chrono::system_clock, milliseconds>;
     SendOptions options;
-    options.time = Instant(milliseconds(integer(value.at("time"))));
+    read_attributes(value, options);
     options.delay = milliseconds(value.value("delay", std::int64_t{0}));
     if (value.contains("not_before")) {
         options.not_before = Instant(milliseconds(integer(value["not_before"])));
     }
-    options.key = String(value.value("key", json(""))).bytes();
-    for (const json &header : value.value("headers", json::array())) {
-        options.headers.push_back({String(header.at(0)).bytes(), String(header.at(1)).bytes()});
-    }
-    if (value.contains("partition")) {
-        options.partition = integer(value["partition"]);
-    }
     options.timeout = milliseconds(value.value("timeout", std::int64_t{0}));
     return options;
+}
+
+static std::vector<ProducerRecord> read(const json &value, As<std::vector<ProducerRecord>>) {
+    std::vector<ProducerRecord> records;
+    for (const json &fields : value) {
+        read_attributes(fields, records.emplace_back(TextArgument(fields.at("payload"))));
+    }
+    return records;
+}
+
+/// The options of send_many.
+struct SendManyOptions {
+    milliseconds timeout;
+};
+
+static SendManyOptions read(const json &value, As<SendManyOptions>) {
+    return {milliseconds(value.value("timeout", std::int64_t{0}))};
 }
 
 static milliseconds read(const json &value, As<milliseconds>) { return milliseconds(integer(value)); }
@@ -267,6 +291,16 @@ class Broker : public EventBroker {
         return find(topic).send(payload, options);
     }
 
+    std::vector<BrokerPosition> send_many(Text topic, const std::vector<ProducerRecord> &records,
+                                          SendManyOptions options) {
+        return EventBroker::send_many(topic, records, options.timeout);
+    }
+
+    std::vector<BrokerPosition> topic_send_many(Text topic, const std::vector<ProducerRecord> &records,
+                                                SendManyOptions options) {
+        return find(topic).send_many(records, options.timeout);
+    }
+
     std::vector<std::int32_t> join(Text topic, Text group, Text member) { return find(topic, group, member).join(); }
 
     bool leave(Text topic, Text group, Text member) { return find(topic, group, member).leave(); }
@@ -340,6 +374,7 @@ const Operations<Broker> operations = {
     {"publish", method(&EventBroker::publish)},
     {"publish_many", method(&EventBroker::publish_many)},
     {"send", method(&EventBroker::send)},
+    {"send_many", method(&Broker::send_many)},
     {"poll", method(&EventBroker::poll)},
     {"ack", method(&EventBroker::ack)},
     {"ack_many", method(&EventBroker::ack_many)},
@@ -372,9 +407,10 @@ const Operations<Broker> operations = {
 /// Uses handles for the operations that they have, and the broker itself for all others.
 Operations<Broker> handle_operations() {
     Operations<Broker> all = {
-        {"join", method(&Broker::join)},   {"leave", method(&Broker::leave)}, {"publish", method(&Broker::publish)},
-        {"send", method(&Broker::send)},   {"poll", method(&Broker::poll)},   {"ack", method(&Broker::ack)},
-        {"retry", method(&Broker::retry)},
+        {"join", method(&Broker::join)},       {"leave", method(&Broker::leave)},
+        {"publish", method(&Broker::publish)}, {"send", method(&Broker::send)},
+        {"poll", method(&Broker::poll)},       {"ack", method(&Broker::ack)},
+        {"retry", method(&Broker::retry)},     {"send_many", method(&Broker::topic_send_many)},
     };
     all.insert(operations.begin(), operations.end());
     return all;

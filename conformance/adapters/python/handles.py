@@ -7,7 +7,8 @@ import forms
 from eventbroker import EventBroker
 
 # operation => how many of its arguments name its Topic or Consumer
-NAMES = {"publish": 1, "send": 1, "join": 3, "leave": 3, "poll": 3, "ack": 3, "retry": 3}
+NAMES = dict.fromkeys(("publish", "send", "send_many"), 1)
+NAMES |= dict.fromkeys(("join", "leave", "poll", "ack", "retry"), 3)
 
 
 class ByHandles(EventBroker):

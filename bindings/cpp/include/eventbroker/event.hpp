@@ -25,6 +25,7 @@
 #include <eventbroker/options.hpp>
 #include <eventbroker/order.hpp>
 #include <eventbroker/pending_record.hpp>
+#include <eventbroker/producer_record.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
 #include <eventbroker/send_options.hpp>
@@ -68,8 +69,8 @@ namespace detail {
 /// The names of topics, groups and members have 1 to 64 characters: letters A-Z and a-z, digits, _ and -.
 /// BrokerOptions::kafka_limits allows more.
 ///
-/// Any number of threads may use the same object. Each call is atomic, and only send(), wait_idle() and the calls
-/// of Consumer that begin with next wait. But do not move or destroy the object during another call.
+/// Any number of threads may use the same object. Each call is atomic, and only send(), send_many(), wait_idle() and
+/// the calls of Consumer that begin with next wait. But do not move or destroy the object during another call.
 ///
 /// Workers that wait for records, retry them and give up use consume() or serve(). If you use the same names many
 /// times, look them up once with topic() and Topic::consumer().
@@ -278,18 +279,39 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Does the same as send(), but returns at once. Use the Sender to wait for room or to cancel. SendOptions::timeout
-    /// has no effect.
+    /// has no effect. A delayed record never waits for room, so the Sender cannot cancel it.
     [[nodiscard]] Sender start_send(Text topic, Text payload, const SendOptions &options = {}) {
-        if (options.delay.count() != 0 || options.not_before) {
-            detail::refuse(options.not_before ? "not_before" : "delay",
-                           "a delayed record never waits for room, so use send instead of start_send");
-        }
         std::uint64_t sender = 0;
         detail::call_with(options, [&](std::int64_t partition, auto... attributes) {
-            return eb_event_sender(handle(), topic.data(), topic.size(), partition, payload.data(), payload.size(),
-                                   attributes..., &sender);
+            return eb_event_sender_later(handle(), topic.data(), topic.size(), partition, payload.data(),
+                                         payload.size(), attributes..., options.delay.count(),
+                                         detail::not_before_ms(options), &sender);
         });
-        return Sender(sender);
+        return Sender(sender, 1);
+    }
+
+    /// Publishes up to 1,024 records, all or none, and returns their positions:
+    ///
+    ///     broker.send_many("orders", {"a pen", {"a book", "customer-7"}}, 10s);
+    ///
+    /// It waits like send() until there is room for all records: up to 24 h, or with std::nullopt without limit. Then
+    /// it throws full_error. A batch that exceeds the capacity or max_bytes is an invalid argument.
+    std::vector<BrokerPosition>
+    send_many(Text topic, const std::vector<ProducerRecord> &records,
+              std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
+        return detail::send_many(records, timeout, [&](auto... rest) {
+            return eb_event_send_many(handle(), topic.data(), topic.size(), rest...);
+        });
+    }
+
+    /// Does the same as send_many(), but returns at once. Use the Sender to wait for room or to cancel, and get the
+    /// result from Sender::stop_many.
+    [[nodiscard]] Sender start_send_many(Text topic, const std::vector<ProducerRecord> &records) {
+        std::uint64_t sender = 0;
+        detail::call_with(records, [&](auto... batch) {
+            return eb_event_sender_many(handle(), topic.data(), topic.size(), batch..., &sender);
+        });
+        return Sender(sender, records.size());
     }
 
     /// Returns the next records for the member: at most one from each partition that it owns, and at most

@@ -90,15 +90,19 @@ std::int64_t call_with(const SendOptions &options, Function function) {
     return check(function(partition, static_cast<const char *>(attributes.data()), attributes.size()));
 }
 
+/// Returns the argument not_before_ms of the C interface.
+inline std::int64_t not_before_ms(const SendOptions &options) {
+    return options.not_before ? options.not_before->since_1970().count() : 0;
+}
+
 /// Returns the position of the record that function(partition, attributes, attributes_len, delay_ms, not_before_ms,
 /// timeout_ms, offset) sends.
 template <typename Function>
 BrokerPosition send(const SendOptions &options, Function function) {
     const std::int64_t timeout = options.timeout ? check_time("timeout", *options.timeout).count() : -1;
-    const std::int64_t not_before = options.not_before ? options.not_before->since_1970().count() : 0;
     std::int64_t offset = 0;
     const std::int64_t chosen = call_with(options, [&](auto... record) {
-        return function(record..., options.delay.count(), not_before, timeout, &offset);
+        return function(record..., options.delay.count(), not_before_ms(options), timeout, &offset);
     });
     return {chosen, offset};
 }

@@ -1,14 +1,16 @@
-/// sender.hpp - Sender: a record that may be waiting for room.
+/// sender.hpp - Sender: a record or a batch that may be waiting for room.
 #pragma once
 
 #include <eventbroker.h>
 #include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/handle.hpp>
+#include <eventbroker/producer_record.hpp>
 #include <eventbroker/record.hpp>
 
 #include <chrono>
 #include <cstdint>
+#include <vector>
 
 namespace eventbroker {
 
@@ -21,8 +23,8 @@ namespace detail {
 
 } // namespace detail
 
-/// A record from EventBroker::start_send. The broker publishes it as soon as there is room. If the record still waits,
-/// stop(), close() and the destructor cancel it:
+/// A record from EventBroker::start_send, or a batch from start_send_many. The broker publishes it as soon as there is
+/// room. If it still waits, stop(), stop_many(), close() and the destructor cancel it:
 ///
 ///     eventbroker::Sender sender = broker.start_send("orders", "a book");
 ///     while (!cancelled && !sender.wait_for(100ms)) {
@@ -44,9 +46,19 @@ class Sender : public detail::Handle<detail::cancel_sender> {
         return {partition, offset};
     }
 
+    /// Does the same as stop(), but returns the positions of all records. For a batch, stop() returns the first.
+    std::vector<BrokerPosition> stop_many() {
+        std::vector<BrokerPosition> positions(records_);
+        detail::check(
+            eb_event_sender_stop_many(handle(), detail::output_of(positions), static_cast<std::int64_t>(records_)));
+        return positions;
+    }
+
   private:
     friend class EventBroker;
-    explicit Sender(std::uint64_t handle) noexcept : Handle(handle, true) {}
+    Sender(std::uint64_t handle, std::size_t records) noexcept : Handle(handle, true), records_(records) {}
+
+    std::size_t records_;
 };
 
 } // namespace eventbroker

@@ -10,12 +10,16 @@
 #include <eventbroker/consumer.hpp>
 #include <eventbroker/deprecated.hpp>
 #include <eventbroker/error.hpp>
+#include <eventbroker/producer_record.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/send_options.hpp>
 
+#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace eventbroker {
 
@@ -43,6 +47,14 @@ class Topic : public detail::DeprecatedTopic {
         return detail::send(options, [&](std::int64_t partition, auto... rest) {
             return eb_event_topic_send_later(handle(), partition, payload.data(), payload.size(), rest...);
         });
+    }
+
+    /// Publishes all records or none, like EventBroker::send_many.
+    std::vector<BrokerPosition>
+    send_many(const std::vector<ProducerRecord> &records,
+              std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
+        return detail::send_many(records, timeout,
+                                 [&](auto... rest) { return eb_event_topic_send_many(handle(), rest...); });
     }
 
     /// Returns a handle for a member of a group. The member does not join.

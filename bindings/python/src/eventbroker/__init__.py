@@ -75,6 +75,7 @@ __all__ = [
     "PartitionDescription",
     "PendingRecord",
     "Position",
+    "ProducerRecord",
     "PubSub",
     "Rebalance",
     "Records",

@@ -50,8 +50,8 @@ def accelerate(*made: type) -> Callable[[type[_T]], type[_T]]:
     """Decorate a class that has fast methods.
 
     made are the types of the named tuples that these methods make: first the items that poll
-    returns; then the result of send, or for a Consumer the items and the result of next. A Member
-    makes only a HeldRecord.
+    returns; then the result of send and the items of send_many, or for a Consumer the items and the
+    result of next. A Member makes only a HeldRecord.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:

@@ -21,6 +21,7 @@ from ._pubsub import PubSub, Status
 from ._record import BrokerRecord, DeadLetter
 from ._records import Batches, Records
 from ._send import Position
+from ._send_many import ProducerRecord
 from ._service import Service
 from ._topic import Consumer, Topic
 from ._topic_status import GroupStatus, TopicStatus
@@ -48,6 +49,7 @@ __all__ = [
     "Payload",
     "PendingRecord",
     "Position",
+    "ProducerRecord",
     "PubSub",
     "Rebalance",
     "Records",

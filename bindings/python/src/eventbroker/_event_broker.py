@@ -43,7 +43,8 @@ from ._member import FORGET_LATE, WAIT_FOR_OTHERS, Member, encode_order, encode_
 from ._payload import Payload
 from ._record import BrokerRecord
 from ._records import Records
-from ._send import ConnectedSending, Position, Sending, wait_for_room
+from ._send import Position, RecordSending, wait_for_room
+from ._send_many import BatchSending, ProducerRecord, encode_records
 from ._service import Service
 from ._topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
 from ._topic_status import read_topic_status
@@ -64,6 +65,7 @@ if TYPE_CHECKING:
     from ._file import FileOptions, FilePath
     from ._member import Order
     from ._send import Headers
+    from ._send_many import ProducerRecords
     from ._topic import Child
     from ._topic_status import TopicStatus
 
@@ -73,7 +75,7 @@ _FOREIGN_LOOP = (
 )
 
 
-@accelerate(BrokerRecord, Position)
+@accelerate(BrokerRecord, Position, ProducerRecord)
 class EventBroker(Broker[Payload]):
     """An event broker in this process. For a broker that processes share, see open and connect.
 
@@ -86,8 +88,8 @@ class EventBroker(Broker[Payload]):
     records, retry those that fail, and give up after some attempts.
 
     Any number of threads may use the same broker. Each call is atomic. Only wait_idle,
-    the loops over consume, the calls of Consumer that begin with next, and send with a
-    timeout wait. Close the broker when you are done, or use it as a context manager;
+    the loops over consume, the calls of Consumer that begin with next, and send and send_many
+    with a timeout wait. Close the broker when you are done, or use it as a context manager;
     otherwise it is closed when it is garbage-collected or when the interpreter exits.
 
     In asyncio, use aserve and `async for`. Each method that can wait has a form with an a in front
@@ -95,7 +97,7 @@ class EventBroker(Broker[Payload]):
 
     If you use the same names many times, look them up once with topic(). The
     methods of Topic and Consumer do the same as those of EventBroker, in less
-    time. publish_many and ack_many handle many records in one call.
+    time. send_many, publish_many and ack_many handle many records in one call.
 
     The names of topics, groups and members have 1 to 64 characters: letters A-Z
     and a-z, digits, _ and -. The option kafka_limits allows more.
@@ -691,9 +693,59 @@ class EventBroker(Broker[Payload]):
 
     _wait_for_room = staticmethod(wait_for_room)  # for the accelerator
 
-    def _sending(self, *record: Any) -> Sending:
-        kind = Sending if self._handle < CONNECTED else ConnectedSending
-        return kind(self._handle or raise_closed(), self._binary, *record)
+    def _sending(self, *record: Any) -> RecordSending:
+        return RecordSending(self._handle or raise_closed(), self._binary, *record)
+
+    def send_many(
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
+    ) -> list[Position]:
+        """Publish up to 1,024 records, all or none, and return their positions.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.send_many("orders", ["a pen", ProducerRecord("a book", key="ann")])
+        True
+        [Position(partition=0, offset=0), Position(partition=0, offset=1)]
+
+        Args:
+            topic: name of the topic.
+            records: payloads, or ProducerRecords for keys, headers, times and partitions.
+            timeout: how many seconds to wait until there is room for all records, as in send.
+
+        Raises:
+            FullError: there is no room for all records. The message says which group is behind.
+            ValueError: the topic does not exist, a record is wrong, or the batch can never fit,
+                because it exceeds the capacity or max_bytes. The error names the wrong record.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        frame, count = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, timeout):
+            return positions
+        return BatchSending(self._handle or raise_closed(), topic, frame, count).send(timeout)
+
+    async def asend_many(
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
+    ) -> list[Position]:
+        """Do the same as send_many for asyncio: other tasks run while this one waits for room.
+
+        A cancellation has the same effect as in asend, for all records alike.
+        """
+        await here.turn.before_call()
+        frame, count = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, timeout):
+            return positions
+        sending = BatchSending(self._handle or raise_closed(), topic, frame, count)
+        return await sending.asend(timeout)
+
+    def _encode_records(self, records: ProducerRecords[Payload]) -> tuple[bytes, int]:
+        if not self._handle:
+            raise_closed()
+        return encode_records(records, self._binary, self._max_payload or MAX_PAYLOAD)
+
+    def _try_send_many(self, *_: object) -> list[Position] | None:
+        """Do the same as _try_send for a batch."""
+        return None
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
         """Publish up to 1,024 payloads atomically.

@@ -289,6 +289,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_sender_later = Library.function("eb_event_sender_later");
+    final long eventSenderLater(String topic, long partition, String payload, byte[] attributes, long delayMs, long notBeforeMs, long sender) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_later, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, sender, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_sender_wait = Library.function("eb_event_sender_wait");
     final long eventSenderWait(long timeoutMs) throws Throwable {
         long result;
@@ -325,6 +333,30 @@ abstract class Abi {
     final long eventRetry(String topic, String group, String member, long partition, long offset) throws Throwable {
         long result;
         do result = Libc.call(eb_event_retry, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), copy("member", member), copiedLength(), partition, offset, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_send_many = Library.function("eb_event_send_many");
+    final long eventSendMany(String topic, byte[] records, long count, long timeoutMs, long positions) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_send_many, handle(), copy("topic", topic), copiedLength(), copy(records), copiedLength(), count, timeoutMs, positions, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_sender_many = Library.function("eb_event_sender_many");
+    final long eventSenderMany(String topic, byte[] records, long count, long sender) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_many, handle(), copy("topic", topic), copiedLength(), copy(records), copiedLength(), count, sender, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_sender_stop_many = Library.function("eb_event_sender_stop_many");
+    final long eventSenderStopMany(long positions, long count) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_stop_many, handle(), positions, count, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -381,6 +413,14 @@ abstract class Abi {
     final long eventTopicSendLater(long partition, String payload, byte[] attributes, long delayMs, long notBeforeMs, long timeoutMs, long offset) throws Throwable {
         long result;
         do result = Libc.call(eb_event_topic_send_later, handle(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), delayMs, notBeforeMs, timeoutMs, offset, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_topic_send_many = Library.function("eb_event_topic_send_many");
+    final long eventTopicSendMany(byte[] records, long count, long timeoutMs, long positions) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_topic_send_many, handle(), copy(records), copiedLength(), count, timeoutMs, positions, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }

@@ -417,10 +417,61 @@ public final class EventBroker implements AutoCloseable {
         long sender = handle.call(Handle.numberFrom(
                 c -> c.eventSender(topic, options.partition, payload, options.attributes(), c.output())));
         try {
-            return awaitRoom(sender, deadline == null ? Deadline.after(millis) : deadline);
+            Call.Body<Position> stop = c -> Position.read(c.eventSenderStop(c.output()), c);
+            return awaitRoom(sender, deadline == null ? Deadline.after(millis) : deadline, stop);
         } finally {
             Reference.reachabilityFence(this);
         }
+    }
+
+    /**
+     * Publishes up to 1,024 records, all or none, and returns their positions.
+     *
+     * @throws FullException if there is no room for all records
+     * @throws IllegalArgumentException also if the batch can never fit, because it exceeds the capacity or maxBytes
+     */
+    public List<Position> sendMany(String topic, List<ProducerRecord> records) {
+        ProducerRecord.Frame frame = encode(records);
+        return handle.call(c -> trySendMany(c, topic, frame));
+    }
+
+    /**
+     * Publishes up to 1,024 records, all or none, and waits until there is room for all of them.
+     *
+     * @throws FullException if there is no room after the timeout
+     * @throws InterruptedException if the thread is interrupted; then no record is published
+     */
+    public List<Position> sendMany(String topic, List<ProducerRecord> records, Duration timeout)
+            throws InterruptedException {
+        ProducerRecord.Frame frame = encode(records);
+        long millis = Check.millis("timeout", timeout);
+        Deadline deadline = Deadline.after(millis);
+        Wait.checkInterrupt();
+        List<Position> positions = handle.call(c -> trySendMany(millis == 0 ? c : c.allowFull(), topic, frame));
+        if (positions != null) {
+            return positions;
+        }
+        long sender =
+                handle.call(Handle.numberFrom(c -> c.eventSenderMany(topic, frame.bytes(), frame.count(), c.output())));
+        try {
+            return awaitRoom(sender, deadline, c -> {
+                c.eventSenderStopMany(c.output(), frame.count());
+                return frame.positions(c);
+            });
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    private ProducerRecord.Frame encode(List<ProducerRecord> records) {
+        handle.checkOpen();
+        return ProducerRecord.Frame.of(records, maxPayload);
+    }
+
+    /** Does the same as trySend for a batch. */
+    private static List<Position> trySendMany(Call c, String topic, ProducerRecord.Frame frame) throws Throwable {
+        long status = c.eventSendMany(topic, frame.bytes(), frame.count(), 0, c.output());
+        return status == Abi.FULL ? null : frame.positions(c);
     }
 
     /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
@@ -453,7 +504,7 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /** Stops the sender however the wait ends, because only that tells whether the record was published. */
-    private static Position awaitRoom(long sender, Deadline deadline) throws InterruptedException {
+    private static <T> T awaitRoom(long sender, Deadline deadline, Call.Body<T> stop) throws InterruptedException {
         Throwable failure = null;
         try {
             Wait.forRoom(sender, deadline);
@@ -463,7 +514,7 @@ public final class EventBroker implements AutoCloseable {
             failure = e;
         }
         try {
-            return Call.run(sender, c -> Position.read(c.eventSenderStop(c.output()), c));
+            return Call.run(sender, stop);
         } catch (FullException e) {
             Wait.checkInterrupt();
             throw failure == null ? e : BrokerException.unchecked(failure);

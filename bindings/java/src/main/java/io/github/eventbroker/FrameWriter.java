@@ -45,6 +45,10 @@ final class FrameWriter {
         return this;
     }
 
+    int size() {
+        return buffer.position();
+    }
+
     byte[] toBytes() {
         return Arrays.copyOf(buffer.array(), buffer.position());
     }

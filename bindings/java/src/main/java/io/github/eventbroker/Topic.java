@@ -2,6 +2,7 @@ package io.github.eventbroker;
 
 import io.github.eventbroker.EventBroker.Position;
 import java.time.Duration;
+import java.util.List;
 
 /** A topic from {@link EventBroker#topic}. Its methods do the same as the broker's, in less time. */
 public final class Topic implements AutoCloseable {
@@ -44,6 +45,18 @@ public final class Topic implements AutoCloseable {
     public Position send(String payload, SendOptions options, Duration timeout) throws InterruptedException {
         handle.checkOpen();
         return broker.send(name, payload, options, timeout);
+    }
+
+    /** Publishes all records or none, like {@link EventBroker#sendMany(String, List)}. */
+    public List<Position> sendMany(List<ProducerRecord> records) {
+        handle.checkOpen();
+        return broker.sendMany(name, records);
+    }
+
+    /** Publishes all records or none, and waits for room, like {@link EventBroker#sendMany(String, List, Duration)}. */
+    public List<Position> sendMany(List<ProducerRecord> records, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        return broker.sendMany(name, records, timeout);
     }
 
     /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */

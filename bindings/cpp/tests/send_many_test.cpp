@@ -1,0 +1,83 @@
+// EventBroker::send_many: the ways to write a batch, waiting and cancelling. The cases test its rules.
+#include "throws.hpp"
+
+#include <eventbroker/event.hpp>
+
+#include <future>
+
+namespace send_many_test {
+
+using namespace std::chrono_literals;
+using eventbroker::EventBroker;
+using eventbroker::ProducerRecord;
+using Positions = std::vector<eventbroker::BrokerPosition>;
+
+/// Returns a broker whose topic has room for one more record, until make_room.
+EventBroker almost_full() {
+    EventBroker broker(2);
+    broker.create("t", 1);
+    broker.join("t", "g", "m");
+    broker.send("t", "first");
+    EXPECT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
+    return broker;
+}
+
+void make_room(EventBroker &broker) { EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0)); }
+
+TEST(SendMany, TakesPayloadsAndRecordsWithKeys) {
+    EventBroker broker(20);
+    broker.create("t", 1);
+    broker.create_group("t", "g");
+    EXPECT_EQ(broker.send_many("t", {}), Positions());
+    EXPECT_EQ(broker.send_many("t", {"a", "b"}), (Positions{{0, 0}, {0, 1}}));
+    EXPECT_EQ(broker.send_many("t", {{"c", "k"}}), (Positions{{0, 2}}));
+    broker.topic("t").send_many({std::string_view("d"), {std::string("e"), "k", {{"n", "v"}}}});
+    const std::vector<std::string> payloads{"f"};
+    std::vector<ProducerRecord> records(payloads.begin(), payloads.end());
+    records.push_back({std::to_string(7), std::to_string(8)}); // outlives these strings
+    broker.send_many("t", records);
+    std::string seen;
+    eventbroker::ConsumeOptions options;
+    options.timeout = 0ms;
+    for (const eventbroker::HeldRecord &record : broker.consume("t", "g", options)) {
+        seen += record.payload + record.attributes.key() + record.attributes.header("n") + " ";
+    }
+    EXPECT_EQ(seen, "a b ck d ekv f 78 ");
+}
+
+TEST(SendMany, RefusesWhatOnlyCppCanPass) {
+    EventBroker broker = almost_full();
+    const char *null = nullptr;
+    ProducerRecord huge("x");
+    huge.partition = UINT64_MAX;
+    EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {null}); }));
+    EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {{"x", null}}); }));
+    EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {huge}); }));
+    EXPECT_TRUE(refuses("timeout", [&] { broker.send_many("t", {"x"}, -1ms); }));
+    EXPECT_EQ(broker.publish("t", 0, "x"), 1);
+}
+
+TEST(SendMany, WaitsForRoomForAllRecords) {
+    EventBroker broker = almost_full();
+    EXPECT_NE(thrown<eventbroker::full_error>([&] { broker.send_many("t", {"a", "b"}); }), "");
+    auto sent = std::async(std::launch::async, [&] { return broker.send_many("t", {"a", "b"}, std::nullopt); });
+    make_room(broker);
+    EXPECT_EQ(sent.get(), (Positions{{0, 1}, {0, 2}}));
+}
+
+TEST(SendMany, CancelledSendersPublishNothing) {
+    EventBroker broker = almost_full();
+    (void)broker.start_send_many("t", {"destroyed", "too"});
+    eventbroker::Sender stopped = broker.start_send_many("t", {"stopped", "too"});
+    eventbroker::Sender sender = broker.start_send_many("t", {"a", "b"});
+    EXPECT_NE(thrown<eventbroker::full_error>([&] { stopped.stop_many(); }), "");
+    EXPECT_NE(thrown<eventbroker::closed_error>([&] { stopped.stop_many(); }), "");
+    EXPECT_FALSE(sender.wait_for(1ms));
+    make_room(broker);
+    EXPECT_TRUE(sender.wait_for(0ms));
+    stopped = std::move(sender);
+    EXPECT_EQ(stopped.stop_many(), (Positions{{0, 1}, {0, 2}}));
+    EXPECT_EQ(broker.poll("t", "g", "m", 1).at(0).payload, "a");
+}
+
+} // namespace send_many_test

@@ -1,0 +1,115 @@
+package io.github.eventbroker;
+
+import io.github.eventbroker.EventBroker.Position;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A record for {@link EventBroker#sendMany}, for example {@code new ProducerRecord("a book").key("customer-7")}. The
+ * setters mean the same as those of {@link SendOptions}. {@code sendMany} validates the values, so that its error can
+ * name the record.
+ */
+public final class ProducerRecord {
+    /** The arguments {@code records} and {@code count} of eb_event_send_many. */
+    record Frame(byte[] bytes, int count) {
+        /** At most this many bytes of a record in the frame do not count for the option maxPayload. */
+        private static final int UNCOUNTED = 16 + 7 + Abi.EVENT_MIN_ATTRIBUTES;
+
+        static Frame of(List<ProducerRecord> records, int maxPayload) {
+            var frame = new FrameWriter();
+            int count = 0;
+            for (ProducerRecord record : Check.batch("records", records, Abi.EVENT_MAX_BATCH)) {
+                long limit = (long) frame.size() + maxPayload + UNCOUNTED;
+                try {
+                    record.write(frame);
+                } catch (IllegalArgumentException e) {
+                    String[] parts = e.getMessage().split(": ", 3); // as Check.invalid has joined them
+                    throw Check.invalid("records", parts[1] + " of record " + count + ": " + parts[2]);
+                }
+                count++;
+                if (frame.size() > limit) {
+                    break; // the library refuses the batch, so it needs no copy of the rest
+                }
+            }
+            return new Frame(frame.toBytes(), count);
+        }
+
+        /** Reads an eb_event_position for each record. */
+        List<Position> positions(Call c) {
+            FrameReader in = c.read();
+            return FrameReader.repeat(count, () -> new Position((int) in.int64(), in.int64()));
+        }
+    }
+
+    private final String payload;
+    private String key = "";
+    private List<String> headers = List.of(); // names and values in turns
+    private Integer partition;
+    private Instant time;
+
+    /** Creates a record without a key and headers. */
+    public ProducerRecord(String payload) {
+        this.payload = payload;
+    }
+
+    /** Creates a record whose payload is bytes; see {@link Bytes}. */
+    public static ProducerRecord ofBytes(byte[] payload) {
+        return new ProducerRecord(Bytes.payload(payload));
+    }
+
+    /** Sets the key. Null and "" mean that the record has none. */
+    public ProducerRecord key(String key) {
+        this.key = key == null ? "" : key;
+        return this;
+    }
+
+    /** Adds a header. Several headers may have the same name. */
+    public ProducerRecord header(String name, String value) {
+        if (headers.isEmpty()) {
+            headers = new ArrayList<>();
+        }
+        headers.add(name);
+        headers.add(value);
+        return this;
+    }
+
+    /** Sets the partition, instead of choosing it by the key. */
+    public ProducerRecord partition(int partition) {
+        this.partition = partition;
+        return this;
+    }
+
+    /** Sets the time of the record. The default, null, means the time of the call of {@code sendMany}. */
+    public ProducerRecord time(Instant time) {
+        this.time = time;
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return "ProducerRecord[key=" + Bytes.shorten(key) + ", payload=" + Bytes.shorten(payload) + "]";
+    }
+
+    private void write(FrameWriter frame) {
+        if (partition != null && partition < 0) { // the library would take -1 for any partition
+            throw Check.invalid("partition", partition + " is negative");
+        }
+        frame.number(partition == null ? -1 : partition)
+                .string("payload", payload)
+                .number(time == null ? Long.MIN_VALUE : Check.millis("time", time))
+                .string("key", key);
+        int count = 0; // ends after the header with which every broker refuses the record
+        for (long size = 0; count < headers.size() && size <= Abi.EVENT_MAX_PAYLOAD; count += 2) {
+            size += 16L + length(headers.get(count)) + length(headers.get(count + 1));
+        }
+        frame.number(count / 2);
+        for (int i = 0; i < count; i++) {
+            frame.string("headers", headers.get(i));
+        }
+    }
+
+    private static int length(String text) {
+        return text == null ? 0 : text.length();
+    }
+}

@@ -1,0 +1,102 @@
+package io.github.eventbroker;
+
+import static io.github.eventbroker.Threads.HANG_LIMIT;
+import static io.github.eventbroker.Threads.start;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.eventbroker.EventBroker.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The topic has room for one of the two records of BATCH, until makeRoom. The cases test the rules of a batch. */
+class SendManyTest {
+    static final List<ProducerRecord> BATCH = List.of(new ProducerRecord("a"), new ProducerRecord("b").key("k"));
+
+    @AutoClose
+    final EventBroker broker = new EventBroker(2, new BrokerOptions().binary(true));
+
+    @BeforeEach
+    void createTopic() {
+        broker.create("t", 1);
+        broker.join("t", "g", "m");
+        broker.publish("t", 0, "first");
+        broker.poll("t", "g", "m", 1);
+    }
+
+    void makeRoom() {
+        assertTrue(broker.ack("t", "g", "m", 0, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itWaitsForRoomForAllRecords(boolean virtual) throws Exception {
+        assertThrows(FullException.class, () -> broker.sendMany("t", BATCH, Duration.ofMillis(1)));
+        var task = start(virtual, () -> broker.topic("t").sendMany(BATCH, HANG_LIMIT))
+                .parked();
+        makeRoom();
+        assertEquals(List.of(new Position(0, 1), new Position(0, 2)), task.result());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptPublishesNothing(boolean virtual) throws Exception {
+        var task = start(virtual, () -> broker.sendMany("t", BATCH, HANG_LIMIT)).parked();
+        assertInstanceOf(InterruptedException.class, task.interrupt().failure());
+        makeRoom();
+        Thread.currentThread().interrupt();
+        assertThrows(InterruptedException.class, () -> broker.sendMany("t", BATCH, HANG_LIMIT));
+        assertEquals(1, broker.publish("t", 0, "x"));
+    }
+
+    @Test
+    void closeEndsTheWait() throws Exception {
+        var task = start(true, () -> broker.sendMany("t", BATCH, HANG_LIMIT)).parked();
+        broker.close();
+        assertInstanceOf(IllegalStateException.class, task.failure());
+        assertThrows(IllegalStateException.class, () -> broker.sendMany("t", null));
+    }
+
+    @Test
+    void itTakesBytes() {
+        byte[] bytes = {0, -1};
+        makeRoom();
+        broker.sendMany("t", List.of(ProducerRecord.ofBytes(bytes)));
+        assertArrayEquals(bytes, broker.poll("t", "g", "m", 1).getFirst().payloadBytes());
+    }
+
+    @Test
+    void anErrorNamesTheRecord() {
+        assertRefused("an element is null", null);
+        assertRefused("payload of record 1: is null", ProducerRecord.ofBytes(null));
+        assertRefused("key of record 1: has half of a surrogate", new ProducerRecord("x").key("\ud83d"));
+        assertRefused("a header's value of record 1: is null", new ProducerRecord("x").header("n", null));
+        assertRefused("partition of record 1: -1 is negative", new ProducerRecord("x").partition(-1));
+        assertRefused("time of record 1: ", new ProducerRecord("x").time(Instant.MAX));
+    }
+
+    @Test
+    void aLongRecordEndsTheCopy() {
+        var record = new ProducerRecord("x".repeat(4 << 20)); // the copies would not fit into an array
+        var e = assertThrows(
+                IllegalArgumentException.class, () -> broker.sendMany("t", Collections.nCopies(1024, record)));
+        assertTrue(e.getMessage().startsWith("invalid argument: records: payload of record 0: "), e.getMessage());
+    }
+
+    void assertRefused(String reason, ProducerRecord second) {
+        var e = assertThrows(
+                IllegalArgumentException.class, () -> broker.sendMany("t", Arrays.asList(BATCH.getFirst(), second)));
+        assertTrue(e.getMessage().startsWith("invalid argument: records: " + reason), e.getMessage());
+    }
+}
