@@ -52,7 +52,7 @@ func readServiceOptions(given *C.eb_event_service_options) service.Options {
 		MaxBackoff: duration(given.max_backoff_ms), Jitter: given.jitter != 0, HandlerTimeout: duration(given.handler_timeout_ms),
 		Replaces: has(C.EB_EVENT_SUPERVISED) && !has(C.EB_EVENT_LOOP),
 		Loop:     has(C.EB_EVENT_LOOP), Callbacks: has(C.EB_EVENT_CALLBACKS), OnError: has(C.EB_EVENT_ON_ERROR),
-		WaitForOthers: has(C.EB_EVENT_WAIT_FOR_OTHERS), ForgetLate: has(C.EB_EVENT_FORGET_LATE), Flush: true,
+		WaitForOthers: has(C.EB_EVENT_WAIT_FOR_OTHERS), ForgetLate: has(C.EB_EVENT_FORGET_LATE), Flush: true, BlockThread: true,
 		Order: string(readOrder(given.order)),
 	}
 	if given.member != nil {

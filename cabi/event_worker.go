@@ -43,7 +43,7 @@ func next(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecor
 			records     [1]event.ConsumerRecord
 		}
 		given := unsafe.Slice(settlements, count)
-		options.Room = int(room)
+		options.Room, options.BlockThread = int(room), true
 		taken, err := c.AppendNext(e.open, event.Taken{Settled: scratch.settled[:0], Records: scratch.records[:0]},
 			readSettlements(scratch.settlements[:0], given), int(maxRecords), options)
 		for i, result := range taken.Settled {

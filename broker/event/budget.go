@@ -2,7 +2,6 @@ package event
 
 import (
 	"fmt"
-	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -12,7 +11,7 @@ import (
 type budget struct {
 	max int64 // never changes
 
-	mu         sync.Mutex // guards everything below, and all topics
+	mu         topicLock // guards everything below, and all topics
 	stored     usage
 	waiting    map[*topicState]bool // topics that may have senders
 	lastSender int                  // in place of that of each topic

@@ -49,7 +49,7 @@ func (g *group) details() GroupDetails {
 		for i := range g.keyed.windows {
 			w := &g.keyed.windows[i]
 			d.HeldBack += w.records + w.letters - len(w.byKey)
-			for s := range w.slots {
+			for _, s := range w.slots {
 				if d.Retrying += min(s.Failures, 1); s.Key == 0 {
 					d.HeldBack--
 				}

@@ -118,7 +118,7 @@ func (t *topicState) shelveWindows(copied topicImage, names []string, logs []blo
 func (k *keyed) stored() (bytes int64) {
 	seen := map[remote.Block]bool{}
 	for i := 0; k != nil && i < len(k.windows); i++ {
-		for s := range k.windows[i].slots {
+		for _, s := range k.windows[i].slots {
 			if s.backlog != nil {
 				bytes += s.backlog.shelved.stored()
 			}

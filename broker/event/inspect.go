@@ -113,7 +113,7 @@ func (t *topicState) firstTime(g *group, partition int, offset int64) (at time.T
 		}
 	}()
 	if g.keyed != nil { // mutation: only saves the time to sort the window
-		for s := range g.keyed.windows[partition].slots {
+		for _, s := range g.keyed.windows[partition].slots {
 			if !s.Letter && s.Offset == offset { // mutation: as above
 				return new(t.slotRecord(s)).frame().Time() // mutation: as above
 			}

@@ -107,7 +107,7 @@ func (t *topicState) checkWindows(g *group) error {
 	k, flights := g.keyed, 0
 	for i := range k.windows {
 		w, records, bytes := &k.windows[i], 0, 0
-		for s := range w.slots {
+		for _, s := range w.slots {
 			places := 0
 			for _, q := range []queue[*slot]{w.ready, w.resting, k.suspects} {
 				if slices.Contains(q, s) {
@@ -188,7 +188,7 @@ func (t *topicState) checkGroup(g *group) error {
 func (g *group) checkWatched() error {
 	var watched uint64
 	for _, m := range g.byName {
-		if m.changed != nil {
+		if m.watches {
 			watched |= m.owned
 		}
 	}

@@ -16,11 +16,20 @@ type keyed struct {
 	isolated int             // suspects in flight
 	watchers []*member       // whose calls wait for a record
 	turns    turns
+	unused   *slot // for the next record that enters a window, or nil
 }
 
 func (g *group) addWindows() {
 	g.keyed = &keyed{windows: make([]window, len(g.committed)), flights: map[int64]*slot{}}
 	g.worker()
+}
+
+func (k *keyed) newSlot() *slot {
+	s := k.unused
+	if k.unused = nil; s == nil { // mutation: only saves an allocation
+		s = new(slot)
+	}
+	return s
 }
 
 // offer makes a front that is not in flight available, at once or after its rest.
@@ -180,7 +189,8 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 	}
 	k.endDelivery(held)
 	if outcome == Ack || outcome == Reject {
-		if wasFull := t.opensAt(g, s.Partition) != 0; t.remove(g, held) || wasFull && t.opensAt(g, s.Partition) != never || held.Suspect {
+		wasFull, wasSuspect := t.opensAt(g, s.Partition) != 0, held.Suspect
+		if t.remove(g, held) || wasFull && t.opensAt(g, s.Partition) != never || wasSuspect {
 			g.wake(s.Partition) // mutation: no sequential case waits for another call
 		}
 		return result
@@ -202,7 +212,7 @@ func (t *topicState) describeWindow(p *GroupPartition, w *window) {
 	p.Lag += w.records + w.letters
 	p.DeadLetters -= w.letters
 	since := int64(never)
-	for s := range w.slots {
+	for _, s := range w.slots {
 		if s.holder != nil {
 			p.InFlight, since = true, min(since, s.Since)
 		}

@@ -90,7 +90,7 @@ func (saved *slotImage) restore(partition int) *slot {
 func (k *keyed) bytes() (records, letters int) {
 	for i := 0; k != nil && i < len(k.windows); i++ {
 		records += k.windows[i].bytes
-		for s := range k.windows[i].slots {
+		for _, s := range k.windows[i].slots {
 			if s.Letter {
 				letters += s.Size
 			}

@@ -2,7 +2,6 @@ package event
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -26,8 +25,8 @@ func (m *moved) isEnough() bool { return m.records >= maxMoves || m.bytes >= max
 // A window has the records of one partition that a group ordered by key has read from the log, and has not
 // settled (EX-23). They need not stay in the log, so a record that rests does not make the partition full.
 type window struct {
-	slots map[*slot]struct{} // the fronts, and the dead letters behind them
-	byKey map[uint64]*slot   // hash of a key => its front
+	slots []*slot          // the fronts, and the dead letters behind them, in no order
+	byKey map[uint64]*slot // hash of a key => its front
 
 	// Each front that is not in flight is in one of these two queues, or in keyed.suspects.
 	ready, resting queue[*slot]
@@ -41,6 +40,7 @@ type window struct {
 type slot struct {
 	slotState
 	partition int
+	index     int      // in window.slots
 	record    entry    // empty if slotState.Stored has it
 	holder    *member  // nil unless it is in flight
 	next      *slot    // the dead letter of the same key that follows
@@ -103,15 +103,15 @@ func hashKey(e *entry) uint64 {
 
 // sorted returns the slots in the order in which they came.
 func (w *window) sorted() []*slot {
-	return slices.SortedFunc(maps.Keys(w.slots), func(a, b *slot) int { return cmp.Compare(a.Number, b.Number) })
+	return slices.SortedFunc(slices.Values(w.slots), func(a, b *slot) int { return cmp.Compare(a.Number, b.Number) })
 }
 
 // insert adds a slot, and reports whether it is a front. Otherwise it goes behind the other slots of its key.
 func (w *window) insert(s *slot) bool {
-	if w.slots == nil {
-		w.slots, w.byKey = map[*slot]struct{}{}, map[uint64]*slot{}
+	if w.byKey == nil {
+		w.byKey = map[uint64]*slot{}
 	}
-	w.slots[s] = struct{}{}
+	s.index, w.slots = len(w.slots), append(w.slots, s)
 	last := w.byKey[s.Key]
 	if last == nil {
 		if s.Key != 0 {
@@ -162,7 +162,8 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 	}
 	s.Number = w.last
 	t.machine.countSlots(1) // mutation: the cases for mutants have no files
-	if added := new(s); w.insert(added) {
+	added := g.keyed.newSlot()
+	if *added = s; w.insert(added) {
 		g.keyed.offer(added)
 		return 0
 	}
@@ -202,6 +203,7 @@ func (t *topicState) holdBack(front *slot, h heldBack) {
 }
 
 // remove takes a front that is not in flight out of the window. It reports whether another record has become a front.
+// The slot is then reused.
 func (t *topicState) remove(g *group, s *slot) bool {
 	k := g.keyed
 	w := &k.windows[s.partition]
@@ -219,15 +221,19 @@ func (t *topicState) remove(g *group, s *slot) bool {
 		k.offer(s)
 		return true
 	}
-	delete(w.slots, s)
+	last := len(w.slots) - 1
+	w.slots[s.index], w.slots[last].index = w.slots[last], s.index
+	w.slots = slices.Delete(w.slots, last, last+1)
 	t.machine.countSlots(-1) // mutation: the cases for mutants have no files
-	if s.next == nil {
+	next := s.next
+	if next == nil {
 		delete(w.byKey, s.Key)
-		return false
+	} else {
+		w.byKey[s.Key], next.backlog = next, s.backlog
+		k.offer(next)
 	}
-	w.byKey[s.Key], s.next.backlog = s.next, s.backlog
-	k.offer(s.next)
-	return true
+	*s, k.unused = slot{}, s // mutation: only saves an allocation
+	return next != nil
 }
 
 // popBacklog moves the first record of the slot's backlog into the slot.

@@ -115,6 +115,9 @@ type NextOptions struct {
 	// Reason is kept with each record that the call makes a dead letter; see [Broker.Failures]. It is
 	// cut to [MaxReason] bytes, and each byte that is not valid UTF-8 becomes a question mark.
 	Reason string
+	// BlockThread makes the call wait in the kernel, and not in Go's scheduler. That wakes a thread of C sooner.
+	// It only has an effect in memory on Linux. Do not set it in a bubble of [testing/synctest].
+	BlockThread bool
 
 	batch   batchState
 	shared  bool // see cause
@@ -173,24 +176,22 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	if err != nil {
 		return dst, err
 	}
+	m.sleepers.looking++ // this call may itself take the record that a settlement makes available
 	for i := range settlements {
 		dst.Settled = append(dst.Settled, t.settleDelivery(m, &settlements[i], cause{o.Reason, o.shared}, now))
 	}
 	before, moves, want := len(dst.Records), t.moves, demand{maxRecords, cmp.Or(o.Room, math.MaxInt), o.batch, 0}
 	dst.Records = t.take(dst.Records, m, want, now)
 	t.finish(m.group) // mutation: no sequential case waits for another call
+	m.sleepers.looking--
+	t.passOn(m, now) // mutation: as above
 	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero()
 	t.mu.Unlock()
 	if len(dst.Records) > before || maxRecords == 0 || o.Timeout == 0 && !goesOn {
 		return dst, nil
 	}
-	w, over := waiter{ctx: ctx, consumer: c, topic: t, member: m, want: want}, false
-	if goesOn {
-		dst.Records, over = w.persist(dst.Records)
-	}
-	if !over && o.Timeout != 0 {
-		dst.Records = w.take(dst.Records, o.Timeout)
-	}
+	w := waiter{ctx: ctx, consumer: c, topic: t, member: m, want: want, inKernel: o.BlockThread}
+	dst.Records = w.take(dst.Records, o.Timeout)
 	if o.batch == begunBatch { // mutation: the cases for mutants have no loops
 		o.refused = w.refused // mutation: as above
 	}

@@ -79,7 +79,7 @@ func (t *topicState) walkWindow(w *window, from int64, yield func(int64, entry) 
 			cursors.add(&keyCursor{s, index, t.heldBackAt(s.backlog, index)})
 		}
 	}
-	for s := range w.slots {
+	for _, s := range w.slots {
 		if !s.Letter && s.Offset >= from {
 			cursors.add(&keyCursor{s, -1, heldBack{offset: s.Offset}})
 		} else {

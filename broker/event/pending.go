@@ -47,7 +47,7 @@ func (g *group) pending() (slots []*slot) {
 	}
 	for i := range g.committed {
 		if g.keyed != nil {
-			for s := range g.keyed.windows[i].slots {
+			for _, s := range g.keyed.windows[i].slots {
 				add(s)
 			}
 			continue

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"time"
+	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -76,9 +76,9 @@ func (b *Broker) newRecord(payload string, o *SendOptions) (entry, error) {
 			return entry{}, err
 		}
 	}
-	// The usual attributes fit on the stack, so that the record is the only allocation.
-	attributes := appendAttributes(slices.Grow(make([]byte, 0, 128), attributesSize(o.Key, o.Headers)), o.Key, o.Headers, at)
-	return entry{text: payload + string(attributes), attributes: int32(len(attributes))}, nil
+	size := attributesSize(o.Key, o.Headers)
+	text := appendAttributes(append(make([]byte, 0, len(payload)+size), payload...), o.Key, o.Headers, at)
+	return entry{text: unsafe.String(&text[0], len(text)), attributes: int32(size)}, nil // a conversion would copy it again
 }
 
 // checkTexts validates the payload, the key and the headers, which share a limit (EX-15).

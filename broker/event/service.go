@@ -78,7 +78,7 @@ func (b *Broker) Serve(topic, group string, handler Handler, o ServeOptions) (*S
 	s := &Service{topic: topic, handler: handler, options: o}
 	options := service.Options{Member: nameOrNil(o.Member), Workers: o.Workers, MaxAttempts: o.MaxAttempts, Backoff: o.Backoff,
 		MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout, Order: string(o.Order), Replaces: true,
-		Callbacks: o.OnAssigned != nil || o.OnRevoked != nil, OnError: o.OnError != nil, Attach: s.attach}
+		Callbacks: o.OnAssigned != nil || o.OnRevoked != nil, OnError: o.OnError != nil, NewDelivery: s.newDelivery}
 	options.SetDefaults()
 	var err error
 	if s.rules, _, err = b.NewService(topic, group, options); err != nil {

@@ -50,7 +50,7 @@ func (b *Broker) NewService(topic, group string, o service.Options) (s *service.
 		return nil, 0, err
 	}
 	o.Member, o.Order = nil, string(rules.Order) // the C interface passes strings whose memory is reused
-	m := &serviceMember{broker: b, topic: strings.Clone(topic), group: strings.Clone(group), name: strings.Clone(name), rules: rules}
+	m := &serviceMember{broker: b, topic: strings.Clone(topic), group: strings.Clone(group), name: strings.Clone(name), rules: rules, blocks: o.BlockThread}
 	return service.New(m, service.Group{Broker: b, Topic: m.topic, Name: m.group, Home: b.home()}, o), b.maxRecord(), nil
 }
 
@@ -59,6 +59,7 @@ type serviceMember struct {
 	broker             *Broker
 	topic, group, name string
 	rules              Rules
+	blocks             bool      // see NextOptions.BlockThread
 	consumer           *Consumer // set by Join
 }
 
@@ -75,43 +76,43 @@ func (m *serviceMember) Join(ctx context.Context) (partitions int, err error) {
 }
 
 func (m *serviceMember) Settle(ctx context.Context, s service.Settlement) (service.Result, error) {
-	result, _, err := m.next(ctx, s, 0, 0)
-	return result, err
-}
-
-func (m *serviceMember) Next(ctx context.Context, s service.Settlement, timeout time.Duration) (service.Record, error) {
-	_, record, err := m.next(ctx, s, 1, timeout)
-	return record, err
-}
-
-// next allocates nothing for a broker in this process.
-func (m *serviceMember) next(ctx context.Context, s service.Settlement, maxRecords int, timeout time.Duration) (result service.Result, record service.Record, err error) {
 	var settled [1]int
-	var records [1]ConsumerRecord
 	settlements := []Settlement{{Partition: s.Partition, Delivery: s.Delivery, Outcome: Outcome(s.Outcome), Rest: s.Rest}}
 	if s.Delivery == 0 {
 		settlements = nil
 	}
-	taken, err := m.consumer.AppendNext(ctx, Taken{settled[:0], records[:0]}, settlements, maxRecords, &NextOptions{Timeout: timeout, Reason: s.Reason, shared: s.Shared})
-	if err != nil {
-		return 0, record, explainMissing(err)
+	taken, err := m.consumer.AppendNext(ctx, Taken{Settled: settled[:0]}, settlements, 0, &NextOptions{Reason: s.Reason, shared: s.Shared})
+	if err != nil || len(taken.Settled) == 0 {
+		return 0, explainMissing(err)
 	}
-	if len(taken.Settled) > 0 {
-		result = service.Result(taken.Settled[0])
-	}
-	if len(taken.Records) > 0 {
-		record = serviceRecord(&taken.Records[0])
-	}
-	return result, record, nil
+	return service.Result(taken.Settled[0]), nil
 }
 
-func serviceRecord(r *ConsumerRecord) service.Record {
-	return service.Record{Partition: r.Partition, Offset: r.Offset, Payload: r.Payload, Attributes: string(r.Attributes),
-		Attempt: r.Attempt, Delivery: r.Delivery}
+// Next allocates nothing for a broker in this process, unless it waits.
+func (m *serviceMember) Next(ctx context.Context, done, taken *service.Record, timeout time.Duration) error {
+	var settled [1]int
+	var records [1]ConsumerRecord
+	var ack [1]Settlement
+	settlements := ack[:0]
+	if done != nil {
+		ack[0].Partition, ack[0].Delivery, ack[0].Outcome, settlements = done.Partition, done.Delivery, Ack, ack[:]
+	}
+	result, err := m.consumer.AppendNext(ctx, Taken{settled[:0], records[:0]}, settlements, 1, &NextOptions{Timeout: timeout, BlockThread: m.blocks})
+	if err != nil {
+		return explainMissing(err)
+	}
+	if len(result.Records) > 0 {
+		result.Records[0].copyTo(taken)
+	}
+	return nil
+}
+
+func (r *ConsumerRecord) copyTo(to *service.Record) {
+	to.Partition, to.Offset, to.Payload, to.Attributes, to.Attempt, to.Delivery = r.Partition, r.Offset, r.Payload, string(r.Attributes), r.Attempt, r.Delivery
 }
 
 func (m *serviceMember) NextBatch(ctx context.Context, done []service.Settlement, maxRecords int, begun bool, timeout time.Duration) ([]service.Result, []service.Record, error) {
-	o := &NextOptions{Timeout: timeout, batch: emptyBatch}
+	o := &NextOptions{Timeout: timeout, BlockThread: m.blocks, batch: emptyBatch}
 	if begun {
 		o.batch = begunBatch
 	}
@@ -129,7 +130,7 @@ func (m *serviceMember) NextBatch(ctx context.Context, done []service.Settlement
 		results[i] = service.Result(result)
 	}
 	for i := range records {
-		records[i] = serviceRecord(&taken.Records[i])
+		taken.Records[i].copyTo(&records[i])
 	}
 	return results, records, explainMissing(err)
 }

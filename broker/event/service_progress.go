@@ -28,7 +28,7 @@ func (b *Broker) progress(topic, group string) (progress, error) {
 	for i := 0; g.keyed != nil && i < len(t.partitions); i++ {
 		w := &g.keyed.windows[i]
 		refused := t.opensAt(g, i) == never
-		for s := range w.slots {
+		for _, s := range w.slots {
 			if s.holder != nil {
 				p.InFlight[i]++
 			}

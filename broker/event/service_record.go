@@ -29,8 +29,13 @@ type HeldRecord struct {
 }
 
 func heldRecord(rules *service.Service, topic string, d *service.Delivery) HeldRecord {
-	return HeldRecord{Topic: topic, Partition: d.Partition, Offset: d.Offset, Payload: d.Payload, Attributes: Attributes(d.Attributes),
-		Attempt: d.Attempt, rules: rules, delivery: d}
+	r := HeldRecord{Topic: topic, rules: rules}
+	r.read(d)
+	return r
+}
+
+func (r *HeldRecord) read(d *service.Delivery) {
+	r.Partition, r.Offset, r.Payload, r.Attributes, r.Attempt, r.delivery = d.Partition, d.Offset, d.Payload, Attributes(d.Attributes), d.Attempt, d
 }
 
 // String returns topic/partition/offset, for messages.

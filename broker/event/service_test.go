@@ -303,14 +303,20 @@ func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 	})
 }
 
+type preparation func()
+
+func (p preparation) Prepare()   { p() }
+func (preparation) Cancel(error) {}
+
 // A record may be revoked after the worker has taken it, but before the watcher knows about it.
 func TestService_SkipsRevokedRecords(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
-		s, _, err := b.NewService("t", "g", service.Options{Workers: 1, Attach: func(*service.Delivery) service.Handler {
-			_, _ = b.Seek("t", "g", 0, 1)
-			synctest.Wait()
-			return &handling{cancel: func(error) {}}
+		s, _, err := b.NewService("t", "g", service.Options{Workers: 1, NewDelivery: func() *service.Delivery {
+			return &service.Delivery{Handler: preparation(func() {
+				_, _ = b.Seek("t", "g", 0, 1)
+				synctest.Wait()
+			})}
 		}})
 		require.NoError(t, err)
 		_, err = s.Join(t.Context())

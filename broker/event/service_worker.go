@@ -2,7 +2,6 @@ package event
 
 // mutation: the cases for mutants have no services
 import (
-	"context"
 	"errors"
 	"log/slog"
 	"runtime/debug"
@@ -54,17 +53,19 @@ func (w *serviceWorker) run(loop func(*serviceWorker)) {
 
 // A handling is a call of the handler.
 type handling struct {
-	record HeldRecord
-	ctx    context.Context
-	cancel context.CancelCauseFunc
+	delivery service.Delivery
+	record   HeldRecord
+	ctx      handlerContext
 }
 
-func (h *handling) Cancel(cause error) { h.cancel(cause) }
+func (h *handling) Cancel(cause error) { h.ctx.cancel(cause) }
 
-func (s *Service) attach(d *service.Delivery) service.Handler {
-	h := &handling{record: heldRecord(s.rules, s.topic, d)}
-	h.ctx, h.cancel = context.WithCancelCause(context.Background())
-	return h
+func (h *handling) Prepare() { h.record.read(&h.delivery) }
+
+func (s *Service) newDelivery() *service.Delivery {
+	h := new(handling)
+	h.delivery.Handler, h.record.Topic, h.record.rules = h, s.topic, s.rules
+	return &h.delivery
 }
 
 // work handles records until the service stops.
@@ -87,7 +88,7 @@ func (s *Service) work(w *serviceWorker) {
 }
 
 func (s *Service) handle(w *serviceWorker, h *handling) {
-	protect(func() error { return s.handler(h.ctx, &h.record) }, func(err error, text string, stack []slog.Attr) {
+	protect(func() error { return s.handler(&h.ctx, &h.record) }, func(err error, text string, stack []slog.Attr) {
 		verdict, entry := s.rules.FailHandler(w.last, err, text)
 		entry.Log(stack...)
 		if s.options.OnError != nil && verdict != service.Ignored {

@@ -43,142 +43,110 @@ func (c *Consumer) Wait(ctx context.Context) error {
 	}
 	t.mu.Unlock()
 	w := waiter{ctx: ctx, consumer: c, topic: t, member: m}
-	w.watch(nil, nil)
+	w.take(nil, Forever)
 	return ctx.Err()
 }
 
-// A waiter is a call that waits for records of its member. If several calls of Next wait for the
-// same member, only the leader watches for changes; the others wait to become the leader. So a
-// record wakes only the leader. When the leader returns, the next leader looks for records
-// before it watches, so that no record is missed. Calls of Wait take nothing, so they all watch.
+// A waiter is a call that waits for records of its member.
 type waiter struct {
 	ctx      context.Context
 	consumer *Consumer
 	topic    *topicState
 	member   *member
-	want     demand
-	refused  bool // the call ends because it cannot take the available records
+	want     demand // without a limit for Wait, which takes nothing
+	inKernel bool   // see NextOptions.BlockThread
+	refused  bool   // the call ends because it cannot take the available records
+
+	sleeper *sleeper // nil until the call sleeps
 }
 
 // take waits for records and appends them to dst. It returns dst unchanged if the time is over
-// or the member will get no more records, for example because it has left.
+// or the member will get no more records, for example because it has left. It goes on beyond the
+// timeout as long as it moves records (EX-23), and lets other calls have the lock in between.
 func (w *waiter) take(dst []ConsumerRecord, timeout time.Duration) []ConsumerRecord {
-	over, stop := after(timeout)
-	defer stop()
-	select {
-	case w.member.leader <- struct{}{}:
-		defer func() { <-w.member.leader }()
-	case <-over:
-		return dst
-	case <-w.ctx.Done():
-		return dst
-	}
-	return w.watch(dst, over)
-}
-
-// again is the channel that look returns if it has moved records, and should go on at once.
-var again = func() <-chan struct{} {
-	closed := make(chan struct{})
-	close(closed)
-	return closed
-}()
-
-// persist looks as long as that moves records (EX-23), and lets other calls have the lock in between. It reports
-// whether the call must return.
-func (w *waiter) persist(dst []ConsumerRecord) (records []ConsumerRecord, over bool) {
-	for w.ctx.Err() == nil {
-		if records, changed, _ := w.look(dst); changed != again {
-			return records, changed == nil
+	b := w.consumer.topic.broker
+	age := time.Since(b.created)
+	for end := age + timeout; ; age = time.Since(b.created) {
+		left, ended := endless, w.ctx.Err() != nil // not under the lock, because ctx may be of any type
+		if timeout != Forever {
+			left = end - age
 		}
-	}
-	return dst, true
-}
-
-// watch looks for records after each change, until it finds some or the call must end.
-func (w *waiter) watch(dst []ConsumerRecord, over <-chan time.Time) []ConsumerRecord {
-	for {
-		records, changed, rest := w.look(dst)
-		if changed == nil || !w.sleep(changed, over, rest) {
+		records, pause, over := w.look(dst, b.createdAt+age.Milliseconds(), left, ended)
+		if over {
 			return records
 		}
+		if pause > 0 {
+			w.sleeper.sleep(w.ctx, pause)
+		}
 	}
 }
 
-// sleep returns true when it is time to look again, and false if the call must end.
-func (w *waiter) sleep(changed <-chan struct{}, over <-chan time.Time, rest time.Duration) bool {
-	rested, stop := after(rest)
-	defer stop()
-	select {
-	case <-changed:
-		return true
-	case <-rested:
-		return true
-	case <-over:
-		return false
-	case <-w.ctx.Done():
-		return false
-	}
-}
-
-// look takes records. If there are none, it returns a channel that is closed when there may be
-// some, and the time after which to look again because a rest, a hand-over or a delay ends, or 0. The channel is nil if
-// the call must return.
+// look takes records, and reports whether the call is over. Otherwise it returns how long the call sleeps unless it
+// is woken, or 0 if it has moved records and goes on at once. left is the rest of the call's timeout.
 //
 // Close and DeleteTopic wake the waiters only once. To not miss that, look checks under the
-// topic's lock whether the topic still exists, and asks for the channel under the same lock.
-func (w *waiter) look(dst []ConsumerRecord) (records []ConsumerRecord, changed <-chan struct{}, rest time.Duration) {
-	now := w.consumer.topic.broker.now()
+// topic's lock whether the topic still exists, and adds the sleeper under the same lock.
+func (w *waiter) look(dst []ConsumerRecord, now int64, left time.Duration, ended bool) (records []ConsumerRecord, pause time.Duration, over bool) {
 	t, m := w.topic, w.member
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	m.sleepers.remove(w.sleeper)
 	if current, _ := w.consumer.topic.current(); current != t || m.group == nil {
-		return dst, nil, 0
+		m.sleepers.wakeOne()
+		return dst, 0, true
 	}
 	m.group.worker() // outlook needs it
-	switch at := t.outlook(m, now); {
-	case at == never:
-		return dst, m.watch(), 0
-	case at > now: // NextAt may have set a time that would overflow
-		return dst, m.watch(), time.Duration(min(at-now, milliseconds(MaxWait))) * time.Millisecond
+	at := t.outlook(m, now)
+	if at > now && left > 0 && !ended {
+		if w.sleeper == nil {
+			w.sleeper = newSleeper(t.mu, w.inKernel, w.want.limit > 0)
+		}
+		if m.sleepers.add(w.sleeper, at) { // NextAt may have set a time that would overflow
+			left = min(left, time.Duration(min(at-now, milliseconds(MaxWait)))*time.Millisecond)
+		}
+		m.watch()
+		return dst, left, false
+	}
+	defer t.passOn(m, now)
+	if at > now || ended {
+		return dst, 0, true
 	}
 	moves := t.moves
 	if records = t.take(dst, m, w.want, now); t.moves == moves {
 		w.refused = len(records) == len(dst)
-		return records, nil, 0
+		return records, 0, true
 	}
-	if t.finish(m.group); len(records) > len(dst) {
-		return records, nil, 0
-	}
-	return dst, again, 0
+	t.finish(m.group)
+	return records, 0, len(records) > len(dst)
 }
 
-// after returns a channel that receives a value after the duration, and a function that stops
-// the timer. If the duration is 0 or Forever, the channel is nil, which never receives.
-func after(d time.Duration) (<-chan time.Time, func() bool) {
-	if d <= 0 {
-		return nil, func() bool { return true }
+// passOn is the last step of a call that has looked for the member's records. It wakes another call if that would
+// find a record, or a time at which no call plans to look. So a record wakes one call, however many wait.
+func (t *topicState) passOn(m *member, now int64) {
+	if s := &m.sleepers; len(s.takers) == 0 || s.looking > 0 {
+		return
 	}
-	timer := time.NewTimer(d)
-	return timer.C, timer.Stop
+	if at := t.outlook(m, now); at <= now || at < m.sleepers.nextLook() {
+		m.sleepers.wakeOne()
+	} else {
+		m.watch()
+	}
 }
 
-// watch returns a channel that is closed when the member may be able to take a record.
-func (m *member) watch() <-chan struct{} {
-	if m.changed == nil {
-		m.changed = make(chan struct{})
-		if k := m.group.keyed; k != nil {
-			k.watchers, m.group.watched = append(k.watchers, m), ^uint64(0)
-		}
+// watch makes the group wake the member when it may be able to take a record.
+func (m *member) watch() {
+	if k := m.group.keyed; k != nil && !m.watches {
+		k.watchers, m.group.watched = append(k.watchers, m), ^uint64(0)
 	}
+	m.watches = true
 	m.group.watched |= m.owned
-	return m.changed
 }
 
-// wake wakes the member's calls that watch.
+// wake makes the member's calls look for records.
 func (m *member) wake() {
-	if m.changed != nil {
-		close(m.changed)
-		m.changed = nil
+	if m.watches {
+		m.watches = false
+		m.sleepers.wake()
 	}
 }
 

@@ -144,6 +144,52 @@ func TestNext_WaitsForTheEndOfARest(t *testing.T) {
 	})
 }
 
+// Only one of several waiting calls is woken, and only one sleeps until a rest ends. So each call that
+// returns must pass on what it leaves behind.
+func TestNext_PassesOn(t *testing.T) {
+	rest := func(s *scene, r ConsumerRecord, d time.Duration) {
+		_, err := s.NextAt("t", "g", "m", []Settlement{{r.Partition, r.Delivery, Retry, d}}, 0, time.Now())
+		require.NoError(s.t, err)
+	}
+	for name, tc := range map[string]struct {
+		event func(*scene, ConsumerRecord)
+		want  []string // in the order in which the calls return
+	}{
+		"two records at once": {func(s *scene, other ConsumerRecord) {
+			_, err := s.NextAt("t", "g", "m", []Settlement{s.taken.Settle(Release), other.Settle(Release)}, 0, time.Now())
+			require.NoError(s.t, err)
+		}, []string{"0s: 1", "0s: 1", "1m0s: 0"}},
+		"two rests": {func(s *scene, other ConsumerRecord) {
+			rest(s, s.taken, 5*time.Second)
+			synctest.Wait()
+			rest(s, other, time.Second)
+		}, []string{"1s: 1", "5s: 1", "1m0s: 0"}},
+		"a rest beyond the timeout": {func(s *scene, _ ConsumerRecord) { rest(s, s.taken, 20*time.Second) }, []string{"10s: 0", "20s: 1", "1m0s: 0"}},
+		"close":                     {func(s *scene, _ ConsumerRecord) { _ = s.Close() }, []string{"0s: 0", "0s: 0", "0s: 0"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				s, began := newScene(t), time.Now()
+				s.publish(1)
+				topic, _ := s.Topic("t")
+				c, _ := topic.Consumer("g", "m")
+				other, err := c.Next(t.Context(), nil, 1)
+				require.NoError(t, err)
+				ends := make(chan string)
+				for _, timeout := range []time.Duration{time.Minute, time.Minute, 10 * time.Second} {
+					go func() {
+						taken, _ := c.AppendNext(t.Context(), Taken{}, nil, 1, &NextOptions{Timeout: timeout})
+						ends <- fmt.Sprint(time.Since(began), ": ", len(taken.Records))
+					}()
+					synctest.Wait()
+				}
+				tc.event(s, other.Records[0])
+				assert.Equal(t, tc.want, []string{<-ends, <-ends, <-ends})
+			})
+		})
+	}
+}
+
 // A call may find its topic just before Close, and begin to wait only after Close has woken all
 // waiters. Nothing would wake this call any more, so it must not begin to wait. The same is true
 // if the topic is deleted or the member leaves.
@@ -161,8 +207,8 @@ func TestWaiter_DoesNotBeginToWaitTooLate(t *testing.T) {
 		state.mu.Unlock()
 		end(s)
 		w := waiter{ctx: context.Background(), consumer: c, topic: state, member: m, want: demand{limit: 1}}
-		_, changed, _ := w.look(nil)
-		assert.Nil(t, changed, name)
+		_, _, over := w.look(nil, s.now(), endless, false)
+		assert.True(t, over, name)
 	}
 }
 
@@ -207,7 +253,7 @@ func TestNext_Storm(t *testing.T) {
 				c, err := topic.Join(group, fmt.Sprint("m", w/2)) // two share a member
 				require.NoError(t, err)
 				all.Go(func() {
-					stormWorker(ctx, c, w%2 == 0, func() {
+					stormWorker(ctx, c, w%2 == 0, group == "h", func() {
 						if left.Add(-1) == 0 {
 							stop()
 						}
@@ -231,7 +277,7 @@ func TestNext_Storm(t *testing.T) {
 }
 
 // stormWorker calls acked for each record that it has acknowledged.
-func stormWorker(ctx context.Context, c *Consumer, leaves bool, acked func()) {
+func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, acked func()) {
 	outcomes := []Outcome{Ack, Ack, Ack, Ack, Ack, Retry, Retry, Release}
 	var done []Settlement
 	for ctx.Err() == nil {
@@ -239,7 +285,7 @@ func stormWorker(ctx context.Context, c *Consumer, leaves bool, acked func()) {
 		if len(done) > 0 { // otherwise the call that settles the last record would wait for ever
 			wait, cancel = context.WithTimeout(ctx, time.Duration(rand.IntN(50))*time.Microsecond)
 		}
-		taken, err := c.Next(wait, done, 1)
+		taken, err := c.AppendNext(wait, Taken{}, done, 1, &NextOptions{Timeout: Forever, BlockThread: blocksThread})
 		cancel()
 		if errors.Is(err, broker.ErrInvalidArgument) || leaves && rand.IntN(100) == 0 {
 			_, _ = c.Leave()

@@ -235,9 +235,8 @@ func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
 // settlements marks the records as settled, and returns the settlements that the caller must carry out.
 func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Settlement) {
 	for _, d := range batch {
-		if s := d.acknowledgement(); s.Delivery != 0 {
-			s.Outcome, s.Reason, s.Shared = outcome, reason, len(d.batch) > 1
-			list = append(list, s)
+		if d.markSettled() {
+			list = append(list, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
 		}
 	}
 	return list

@@ -17,7 +17,7 @@ import (
 // A Delivery is a record that a worker holds, or has held.
 type Delivery struct {
 	Record
-	Handler Handler // from Options.Attach, or nil
+	Handler Handler // from Options.NewDelivery, or nil
 
 	thread Thread      // that holds it
 	batch  []*Delivery // that it came in, or nil
@@ -36,23 +36,21 @@ type Delivery struct {
 	revoked bool       // the delivery is known to have ended before that
 }
 
-func (d *Delivery) settlement(outcome Outcome) Settlement {
-	return Settlement{Partition: d.Partition, Delivery: d.Delivery, Outcome: outcome}
+func (r *Record) settlement(outcome Outcome) Settlement {
+	return Settlement{Partition: r.Partition, Delivery: r.Delivery, Outcome: outcome}
 }
 
-// acknowledgement marks the record as settled, and returns the settlement that the caller must carry
-// out. That is none if d is nil or its delivery is known to be over.
-func (d *Delivery) acknowledgement() Settlement {
+// markSettled marks the record as settled, and reports whether the caller must settle it. It returns
+// false if d is nil or its delivery is known to be over.
+func (d *Delivery) markSettled() bool {
 	if d == nil {
-		return Settlement{}
+		return false
 	}
 	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.settled || d.revoked {
-		return Settlement{}
-	}
-	d.settled = true
-	return d.settlement(Ack)
+	open := !d.settled && !d.revoked
+	d.settled = d.settled || open
+	d.mu.Unlock()
+	return open
 }
 
 // indexOf returns the index of a delivery in held, or -1. The caller holds the lock.

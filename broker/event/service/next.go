@@ -53,27 +53,35 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 			defer s.takeOver(holdings)()
 		}
 	}
-	record, step := s.take(d.acknowledgement(), timeout, slice)
-	if record.Delivery == 0 {
-		return s.endNext(step)
+	var done *Record
+	if d.markSettled() {
+		done = &d.Record
+	} else if s.isStopping() {
+		return s.endNext(Step{End: true})
 	}
-	return s.hold(&Delivery{Record: record, thread: thread}, scans)
+	next := s.newDelivery(thread)
+	wait, sliced := shorter(timeout, slice)
+	err := s.member.Next(s.taking, done, &next.Record, wait)
+	if next.Delivery != 0 {
+		if held, stopped := s.hold(next, scans); !stopped {
+			return Step{Delivery: held}
+		}
+		return s.endNext(Step{End: true})
+	}
+	if done != nil && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
+		_, _ = s.member.Settle(s.taking, done.settlement(Ack))
+	}
+	return s.endNext(s.stepWithout(err, timeout, sliced))
 }
 
-// take returns a record, or else the step.
-func (s *Service) take(done Settlement, timeout, slice time.Duration) (Record, Step) {
-	if done.Delivery == 0 && s.isStopping() {
-		return Record{}, Step{End: true}
+// newDelivery returns a delivery without a record.
+func (s *Service) newDelivery(thread Thread) *Delivery {
+	if s.options.NewDelivery == nil {
+		return &Delivery{thread: thread}
 	}
-	wait, sliced := shorter(timeout, slice)
-	record, err := s.member.Next(s.taking, done, wait)
-	if done.Delivery != 0 && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
-		_, _ = s.member.Settle(s.taking, done)
-	}
-	if record.Delivery != 0 {
-		return record, Step{}
-	}
-	return record, s.stepWithout(err, timeout, sliced)
+	d := s.options.NewDelivery()
+	d.thread = thread
+	return d
 }
 
 // shorter returns how long a call waits, and whether that is the slice.
@@ -154,10 +162,11 @@ func (s *Service) endCall() {
 	}
 }
 
-// hold ends a call of Next that has taken a record. scans is the value of s.scans before that.
-func (s *Service) hold(d *Delivery, scans int) Step {
-	if s.options.Attach != nil {
-		d.Handler = s.options.Attach(d)
+// hold ends a call of Next that has taken a record. scans is the value of s.scans before that. It returns nil if
+// the record is revoked already. If the service has stopped, it gives the record back, and the caller must end the call.
+func (s *Service) hold(d *Delivery, scans int) (held *Delivery, stopped bool) {
+	if d.Handler != nil {
+		d.Handler.Prepare()
 	}
 	if bit := d.thread.bit(); s.threads.Load()&bit == 0 {
 		s.threads.Or(bit)
@@ -169,7 +178,7 @@ func (s *Service) hold(d *Delivery, scans int) Step {
 	if s.isStopping() {
 		s.mu.Unlock()
 		s.tell(s.taking, d.settlement(Release))
-		return s.endNext(Step{End: true})
+		return nil, true
 	}
 	s.held = append(s.held, d)
 	if s.limits.limit != 0 {
@@ -185,10 +194,10 @@ func (s *Service) hold(d *Delivery, scans int) Step {
 			s.drop(d.Delivery)
 		})
 		if !isOverdue {
-			return Step{}
+			return nil, false
 		}
 	}
-	return Step{Delivery: d}
+	return d, false
 }
 
 // drop removes a delivery from held. It returns nil if there is nothing to settle. The caller holds

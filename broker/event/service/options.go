@@ -27,20 +27,24 @@ type Options struct {
 	OnError   bool // the binding reports the failures of handlers; see Service.FailHandler
 	Replaces  bool // the supervisor starts a worker for each overdue one, which then gets the end
 
+	BlockThread bool // the workers are threads of C; see event.NextOptions
+
 	// Conventions of languages.
 	WaitForOthers bool // a handler that stops its own service waits for the other handlers
 	ForgetLate    bool // a handler that was too late for one stop does not delay the next stop
 	Flush         bool // a stop with a limit waits for a cluster until the limit, not only for one call
 
-	// Attach, if not nil, returns the Handler of each new delivery. The service cancels it if the
-	// delivery ends without it.
-	Attach func(*Delivery) Handler
+	// NewDelivery, if not nil, returns an empty Delivery with a Handler, so that one allocation can hold both.
+	// The service cancels the handler when the delivery ends.
+	NewDelivery func() *Delivery
 }
 
 func (o *Options) isByKey() bool { return o.Order == "key" }
 
 // A Handler is a binding's call of a handler.
 type Handler interface {
+	// Prepare is called when the delivery has got its record.
+	Prepare()
 	// Cancel tells the handler that its delivery is over. The cause may be nil. It must not block.
 	Cancel(cause error)
 }

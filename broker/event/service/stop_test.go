@@ -32,11 +32,16 @@ func (m *slowMember) Settle(_ context.Context, s Settlement) (Result, error) {
 	return 1, nil
 }
 
-func (m *slowMember) Next(_ context.Context, s Settlement, _ time.Duration) (Record, error) {
+func (m *slowMember) Next(_ context.Context, done, taken *Record, _ time.Duration) error {
 	time.Sleep(time.Second)
-	m.done <- "next " + string(s.Outcome)
+	if done != nil {
+		m.done <- "next ack"
+	} else {
+		m.done <- "next "
+	}
 	m.delivery++
-	return Record{Delivery: m.delivery}, nil
+	taken.Delivery = m.delivery
+	return nil
 }
 
 func (m *slowMember) Leave() error {

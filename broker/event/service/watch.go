@@ -10,7 +10,7 @@ func (s *Service) watch() {
 		if moved == nil {
 			s.checkMember(context.Background())
 		}
-		for checked := s.options.Attach == nil; !checked && !s.hasLeft(); {
+		for checked := s.options.NewDelivery == nil; !checked && !s.hasLeft(); {
 			checked = s.cancelRevoked()
 		}
 		select {

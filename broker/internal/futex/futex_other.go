@@ -1,0 +1,14 @@
+//go:build !linux
+
+package futex
+
+import "time"
+
+// Supported reports whether this system has futexes.
+const Supported = false
+
+// Wait must not be called on this system.
+func (*Flag) Wait(time.Duration) { panic("futex: not supported") }
+
+// Set must not be called on this system.
+func (*Flag) Set() { panic("futex: not supported") }
