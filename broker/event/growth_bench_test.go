@@ -7,47 +7,18 @@ import (
 	"time"
 )
 
-// Measures W, which work_bench_test.go defines, with calls by name. In each series
-// one number grows, for example that of the topics. The time should stay the same.
-func BenchmarkGrowth(b *testing.B) {
-	curve(b, "partitions", []int{1, 2, 4, 8, 16, 32, 64}, func(b *testing.B, n int) {
-		w := newWorker(b, 1, n, 1)
-		for i := 0; b.Loop(); i++ {
-			w.work(0, i%n, 0)
-		}
-	})
-	curve(b, "members", []int{1, 2, 4, 8, 16, 32, 64}, func(b *testing.B, n int) {
-		w := newWorker(b, 1, MaxPartitions, n)
-		for i := 0; b.Loop(); i++ {
-			w.work(0, i%MaxPartitions, i%MaxPartitions%n)
-		}
-	})
-	curve(b, "topics", []int{1, 2, 4, 8, 16, 32}, func(b *testing.B, n int) {
-		w := newWorker(b, n, 1, 1)
-		for i := 0; b.Loop(); i++ {
-			w.work(i%n, 0, 0)
-		}
-	})
-	curve(b, "capacity", []int{1, 10, 100, 1000}, func(b *testing.B, n int) {
-		w := newWorker(b, 1, 1, 1)
-		for b.Loop() {
-			w.fill(n)
-			w.drain("g", n)
-		}
-		b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*n), "ns/op")
-	})
-	curve(b, "groups", []int{1, 2, 4, 8, 16, 32, 64, 128}, workBesideGroups)
-}
-
 // Measures calls that must take the same time beside many members or dead letters.
 func BenchmarkBesideMany(b *testing.B) {
 	sizes := []int{10_000, 100_000}
 	curve(b, "join", sizes, func(b *testing.B, n int) {
-		w := newWorker(b, 1, MaxPartitions, n)
+		events, members := benchBroker(b, MaxPartitions), make([]string, n)
+		for i := range members {
+			members[i] = fmt.Sprint("m", i)
+			_, _ = events.Join("t", "g", members[i])
+		}
 		for i := 0; b.Loop(); i++ {
-			name := w.members[i*7919%n]
-			_, _ = w.broker.Leave("t0", "g", name)
-			_, _ = w.broker.Join("t0", "g", name)
+			_, _ = events.Leave("t", "g", members[i*7919%n])
+			_, _ = events.Join("t", "g", members[i*7919%n])
 		}
 	})
 	curve(b, "discard", sizes, func(b *testing.B, n int) {
@@ -91,82 +62,8 @@ func curve(b *testing.B, what string, points []int, run func(b *testing.B, n int
 	}
 }
 
-// workBesideGroups measures W in the first of n groups. The other groups catch
-// up while the timer is stopped.
-func workBesideGroups(b *testing.B, n int) {
-	w := newWorker(b, 1, 1, 1)
-	var others []string
-	for i := range n - 1 {
-		others = append(others, fmt.Sprint("other", i))
-		_, _ = w.broker.Join(w.topics[0], others[i], w.members[0])
-	}
-	for i := 1; b.Loop(); i++ {
-		w.work(0, 0, 0)
-		if i%MaxCapacity == 0 {
-			b.StopTimer()
-			for _, group := range others {
-				w.drain(group, MaxCapacity)
-			}
-			b.StartTimer()
-		}
-	}
-}
-
-// A worker does W in a broker with several topics, each of which has one group.
-type worker struct {
-	*testing.B
-	broker  *Broker
-	topics  []string
-	members []string
-	dst     []Record
-}
-
-func newWorker(b *testing.B, topics, partitions, members int) *worker {
-	broker, _ := New(MaxCapacity, Options{})
-	w := &worker{B: b, broker: broker, dst: make([]Record, 0, 1)}
-	for i := range topics {
-		w.topics = append(w.topics, fmt.Sprint("t", i))
-		_, _ = broker.Create(w.topics[i], partitions)
-	}
-	for i := range members {
-		w.members = append(w.members, fmt.Sprintf("m%02d", i))
-	}
-	for _, topic := range w.topics {
-		for _, member := range w.members {
-			_, _ = broker.Join(topic, "g", member)
-		}
-	}
-	return w
-}
-
-// work does W in a partition that the member owns.
-func (w *worker) work(topic, partition, member int) {
-	_, _ = w.broker.Publish(w.topics[topic], partition, payload100)
-	w.take(w.topics[topic], "g", w.members[member])
-}
-
-func (w *worker) take(topic, group, member string) {
-	records, _ := w.broker.AppendPoll(w.dst, topic, group, member, 1)
-	if acked, _ := w.broker.Ack(topic, group, member, records[0].Partition, records[0].Offset); !acked {
-		w.Fatal("not acknowledged")
-	}
-}
-
-func (w *worker) fill(n int) {
-	for range n {
-		_, _ = w.broker.Publish(w.topics[0], 0, payload100)
-	}
-}
-
-func (w *worker) drain(group string, n int) {
-	for range n {
-		w.take(w.topics[0], group, w.members[0])
-	}
-}
-
-// Measures W with several threads, each with its own partition, in one topic
-// (together) or in a topic per thread (apart). Topics should not slow each other
-// down.
+// Measures W, which work_bench_test.go defines, with several threads. Each has its own partition, in one topic
+// (together) or in a topic per thread (apart). Topics should not slow each other down.
 func BenchmarkThreads(b *testing.B) {
 	for _, apart := range []bool{false, true} {
 		name := map[bool]string{false: "together", true: "apart"}[apart]

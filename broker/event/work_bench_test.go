@@ -3,7 +3,6 @@ package event
 import (
 	"context"
 	"fmt"
-	"sync"
 	"testing"
 )
 
@@ -11,36 +10,7 @@ import (
 
 var payload100 = fmt.Sprintf("%0100d", 0)
 
-func BenchmarkMutex(b *testing.B) {
-	var mu sync.Mutex
-	n := 0
-	for b.Loop() {
-		mu.Lock()
-		n++
-		mu.Unlock()
-	}
-}
-
-// A channel is the lower limit: it has no names, groups or acks.
-func BenchmarkChannel(b *testing.B) {
-	c := make(chan string, MaxCapacity)
-	for b.Loop() {
-		c <- payload100
-		<-c
-	}
-}
-
 func BenchmarkWork(b *testing.B) {
-	b.Run("simple", func(b *testing.B) {
-		s := newSimple(MaxCapacity)
-		s.create("orders", 1)
-		s.join("orders", "billing", "m1")
-		for b.Loop() {
-			_, _ = s.publish("orders", 0, payload100)
-			records, _ := s.poll("orders", "billing", "m1", 1)
-			_, _ = s.ack("orders", "billing", "m1", 0, records[0].Offset)
-		}
-	})
 	b.Run("plain", func(b *testing.B) {
 		broker := benchBroker(b, 1)
 		join(b, broker, "billing")

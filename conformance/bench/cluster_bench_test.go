@@ -16,7 +16,6 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
@@ -30,24 +29,25 @@ const (
 	maxWorkers = 256
 	partitions = 64 // of a topic; each worker owns one
 	processes  = 64
+	patience   = 10 * time.Minute // for the start of a server and its answers on a busy machine
 )
 
 // A work does W once for a worker, and waits for the answer to each of the three calls.
 type work func(worker int) error
 
 // BenchmarkCluster reports all figures of one run, because they share their servers. Each is the
-// time of W in nanoseconds, with a unit such as "synced/redis/workers=16".
+// time of W in nanoseconds, with a unit such as "synced/jetstream/workers=16".
 func BenchmarkCluster(b *testing.B) {
 	b.Run("default", func(b *testing.B) {
-		url := compareOnCluster(b, "", "", "--appendonly", "no")
+		url := compareOnCluster(b, "", "")
 		b.ReportMetric(inProcesses(b, url), fmt.Sprint("ours/processes=", processes))
 	})
 	b.Run("synced", func(b *testing.B) {
-		compareOnCluster(b, "synced/", "sync_interval: always", "--appendonly", "yes", "--appendfsync", "always")
+		compareOnCluster(b, "synced/", "sync_interval: always")
 	})
 }
 
-func compareOnCluster(b *testing.B, prefix, jetStream string, redisOptions ...string) (url string) {
+func compareOnCluster(b *testing.B, prefix, jetStream string) (url string) {
 	url = natstest.New(b, 3, natstest.Options{JetStream: jetStream}).URL()
 	replica := natstest.Process{Log: filepath.Join(b.TempDir(), "log"),
 		Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
@@ -62,7 +62,7 @@ func compareOnCluster(b *testing.B, prefix, jetStream string, redisOptions ...st
 		}
 		return err
 	})
-	sides := map[string]work{"ours": ourWork(ours, 0), "jetstream": jetStreamWork(b, url), "redis": redisWork(b, redisOptions)}
+	sides := map[string]work{"ours": ourWork(ours, 0), "jetstream": jetStreamWork(b, url)}
 	for _, workers := range []int{1, 16, maxWorkers} {
 		for name, w := range sides {
 			together(b, workers, w) // opens connections
@@ -151,22 +151,6 @@ func jetStreamWork(b *testing.B, url string) work {
 			return err
 		}
 		return m.DoubleAck(b.Context())
-	}
-}
-
-func redisWork(b *testing.B, options []string) work {
-	s := newStream(b, options...)
-	return func(worker int) error {
-		if err := s.XAdd(s.ctx, s.message).Err(); err != nil {
-			return err
-		}
-		read, err := s.XReadGroup(s.ctx, &redis.XReadGroupArgs{
-			Group: "billing", Consumer: fmt.Sprint(worker), Streams: []string{"orders", ">"}, Count: 1,
-		}).Result()
-		if err != nil {
-			return err
-		}
-		return s.XAck(s.ctx, "orders", "billing", read[0].Messages[0].ID).Err()
 	}
 }
 

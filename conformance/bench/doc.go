@@ -1,6 +1,8 @@
 // Package bench compares the project with other brokers. It is a module of its own, so
 // that users of the project do not download them.
 //
-// This module has the benchmarks of the other brokers. Command compare runs them and
-// ours, as listed in targets.yaml. Command file has the experiments with the broker in a file.
+// Command compare measures the tables of targets.yaml, and writes them to the pages. It runs
+// Go's benchmarks, among them those of this package, and the experiments of command experiment.
+// Command side is the program in Go that the experiment serve measures; each binding has such a
+// program in its folder bench.
 package bench

@@ -1,154 +1,161 @@
-import io.github.eventbroker.Consumer.Outcome;
-import io.github.eventbroker.Consumer.Settlement;
 import io.github.eventbroker.EventBroker;
+import io.github.eventbroker.SendOptions;
+import io.github.eventbroker.ServeOptions;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
- * Prints the nanoseconds of a unit of work: publish 100 bytes, poll them, acknowledge them. ci/bench starts a JVM for
- * each side, with the name of the side and the seconds to measure.
+ * Sends records through one queue to workers in Java. conformance/bench/experiment/serve.go starts this program, and
+ * describes its arguments, input and output. This class uses only calls that every release has; Newer has the others.
  */
-final class Side {
-    private static final String TOPIC = "orders";
-    private static final String GROUP = "billing";
-    private static final String MEMBER = "m1";
-    private static final String PAYLOAD = "0".repeat(100);
-    private static final int BATCH = 64; // also the number of partitions
+class Side {
+    static final String TOPIC = "orders";
+    static final String GROUP = "billing";
+    static final String MEMBER = "m1";
+    static final int PARTITIONS = 6;
+    static final int CAPACITY = 1000;
+    static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static long received; // characters of payloads; counts the work, and keeps the compiler from removing it
+    private static final long BEGAN = System.nanoTime();
+    private static final AtomicLong handled = new AtomicLong();
+    private static final Queue<Long> delays = new ConcurrentLinkedQueue<>();
 
-    private interface Work {
-        void run() throws InterruptedException;
+    /** Sends the payload count times, and waits for room. */
+    interface Sender {
+        void send(String payload, int count) throws InterruptedException;
     }
 
-    public static void main(String[] args) throws InterruptedException {
-        Work work = switch (args[0]) {
-            case "queue" -> queue();
-            case "handwritten" -> handwritten(1);
-            case "handwritten-batches" -> handwritten(BATCH);
-            case "names" -> names();
-            case "handles" -> handles();
-            case "next" -> next();
-            case "consume" -> consume();
-            case "batches" -> batches();
-            default -> throw new IllegalArgumentException("there is no side " + args[0]);
-        };
-        double seconds = Double.parseDouble(args[1]);
-        measure(work, 20 * seconds); // the JVM compiles the work meanwhile
-        System.out.println(measure(work, seconds));
+    public static void main(String[] args) throws Exception {
+        new Side().answer(args);
     }
 
-    /** Returns the median time of a unit in short runs, which leaves out rare pauses such as garbage collections. */
-    private static double measure(Work work, double seconds) throws InterruptedException {
-        var times = new ArrayList<Double>();
-        long start = System.nanoTime();
+    /** The handler of every queue. A payload of digits is the time at which it was sent. */
+    static void handle(String payload) {
+        if (payload.charAt(0) != 'x') {
+            delays.add(System.nanoTime() - BEGAN - Long.parseLong(payload, 80, 100, 10));
+        }
+        handled.incrementAndGet();
+    }
+
+    /** Answers the lines of the input, and ends the process. */
+    void answer(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+            failure.printStackTrace();
+            System.exit(1); // the workers would keep the process alive
+        });
+        Sender sender = open(args[0], Integer.parseInt(args[1]), args[2]);
+        var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
+        long sent = 0;
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            String[] words = line.split(" ");
+            sent += repeat(sender, Integer.parseInt(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
+            while (handled.get() < sent) {
+                LockSupport.parkNanos(200_000);
+            }
+            var reply = new StringBuilder().append(sent).append(' ');
+            reply.append(handled.get()).append(" 0");
+            for (Long delay = delays.poll(); delay != null; delay = delays.poll()) {
+                reply.append(' ').append(delay);
+            }
+            System.out.println(reply);
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static long repeat(Sender sender, int step, long pause, long duration) throws InterruptedException {
+        String payload = "x".repeat(100);
+        long sent = 0;
+        long began = System.nanoTime();
         do {
-            received = 0;
-            long began = System.nanoTime();
-            for (int i = 0; i < 50; i++) {
-                work.run();
+            if (pause != 0) {
+                LockSupport.parkNanos(pause);
+                String time = Long.toString(System.nanoTime() - BEGAN);
+                payload = "0".repeat(100 - time.length()).concat(time);
             }
-            times.add((double) (System.nanoTime() - began) * PAYLOAD.length() / received);
-            if (received == 0) {
-                throw new IllegalStateException("no record arrived");
-            }
-        } while (System.nanoTime() - start < seconds * 1e9);
-        times.sort(null);
-        return times.get(times.size() / 2);
+            sender.send(payload, step);
+            sent += step;
+        } while (System.nanoTime() - began < duration);
+        return sent;
     }
 
-    private static Work queue() {
-        var queue = new ArrayBlockingQueue<String>(1000);
-        return () -> {
-            queue.add(PAYLOAD);
-            received += queue.remove().length();
+    /** Starts the workers of a queue. */
+    Sender open(String queue, int workers, String place) {
+        return switch (queue) {
+            case "plain" -> executor(workers);
+            case "calls" -> calls();
+            case "handles" -> handles();
+            default -> serve(openHome(queue, place), new ServeOptions().workers(workers));
         };
     }
 
-    private static Work handwritten(int partitions) {
-        var broker = new HandwrittenBroker(1000);
-        broker.create(TOPIC, partitions);
+    EventBroker openHome(String home, String place) {
+        return switch (home) {
+            case "memory" -> new EventBroker(CAPACITY);
+            case "cluster" -> EventBroker.connect(place, TOPIC, CAPACITY);
+            default -> throw new IllegalArgumentException("there is no queue " + home);
+        };
+    }
+
+    /** Starts a service, and returns a sender of records without keys. */
+    static Sender serve(EventBroker broker, ServeOptions options) {
+        broker.create(TOPIC, PARTITIONS);
+        broker.serve(TOPIC, GROUP, options, record -> handle(record.payload()));
+        var none = new SendOptions();
+        return (payload, count) -> {
+            for (int i = 0; i < count; i++) {
+                broker.send(TOPIC, payload, none, PATIENCE);
+            }
+        };
+    }
+
+    private static Sender executor(int workers) {
+        var queue = new ArrayBlockingQueue<Runnable>(PARTITIONS * CAPACITY);
+        new ThreadPoolExecutor(workers, workers, 0, TimeUnit.SECONDS, queue).prestartAllCoreThreads();
+        return (payload, count) -> {
+            for (int i = 0; i < count; i++) {
+                queue.put(() -> handle(payload)); // waits for room, which execute would not
+            }
+        };
+    }
+
+    /** Publishes, polls and acknowledges each record on the sender's thread. */
+    private static Sender calls() {
+        var broker = new EventBroker(CAPACITY);
+        broker.create(TOPIC, 1);
         broker.join(TOPIC, GROUP, MEMBER);
-        return () -> {
-            for (int p = 0; p < partitions; p++) {
-                broker.publish(TOPIC, p, PAYLOAD);
-            }
-            for (var record : broker.poll(TOPIC, GROUP, MEMBER, partitions)) {
-                received += record.payload().length();
-                broker.ack(TOPIC, GROUP, MEMBER, record.partition(), record.offset());
+        return (payload, count) -> {
+            for (int i = 0; i < count; i++) {
+                broker.publish(TOPIC, 0, payload);
+                var record = broker.poll(TOPIC, GROUP, MEMBER, 1).getFirst();
+                handle(record.payload());
+                broker.ack(TOPIC, GROUP, MEMBER, 0, record.offset());
             }
         };
     }
 
-    private static EventBroker newBroker(int partitions) {
-        var broker = new EventBroker(1000);
-        broker.create(TOPIC, partitions);
-        return broker;
-    }
-
-    private static Work names() {
-        var broker = newBroker(1);
+    /** Does the same as calls, without looking up names. */
+    private static Sender handles() {
+        var broker = new EventBroker(CAPACITY);
+        broker.create(TOPIC, 1);
         broker.join(TOPIC, GROUP, MEMBER);
-        return () -> {
-            broker.publish(TOPIC, 0, PAYLOAD);
-            for (var record : broker.poll(TOPIC, GROUP, MEMBER, 1)) {
-                received += record.payload().length();
-                broker.ack(TOPIC, GROUP, MEMBER, record.partition(), record.offset());
+        var orders = broker.topic(TOPIC);
+        var billing = orders.consumer(GROUP, MEMBER);
+        return (payload, count) -> {
+            for (int i = 0; i < count; i++) {
+                orders.publish(0, payload);
+                var record = billing.poll(1).getFirst();
+                handle(record.payload());
+                billing.ack(0, record.offset());
             }
-        };
-    }
-
-    private static Work handles() {
-        var topic = newBroker(1).topic(TOPIC);
-        var consumer = topic.join(GROUP, MEMBER);
-        return () -> {
-            topic.publish(0, PAYLOAD);
-            for (var record : consumer.poll(1)) {
-                received += record.payload().length();
-                consumer.ack(record.partition(), record.offset());
-            }
-        };
-    }
-
-    private static Work next() {
-        var topic = newBroker(1).topic(TOPIC);
-        var consumer = topic.join(GROUP, MEMBER);
-        var done = new ArrayList<Settlement>();
-        return () -> {
-            topic.publish(0, PAYLOAD);
-            var record = consumer.next(done, 1, Duration.ZERO).records().getFirst();
-            received += record.payload().length();
-            done.clear();
-            done.add(new Settlement(record, Outcome.ACK));
-        };
-    }
-
-    private static Work consume() {
-        var broker = newBroker(1);
-        var topic = broker.topic(TOPIC);
-        var records = broker.consume(TOPIC, GROUP).iterator();
-        return () -> {
-            topic.publish(0, PAYLOAD);
-            received += records.next().payload().length();
-        };
-    }
-
-    private static Work batches() {
-        var broker = newBroker(BATCH);
-        broker.join(TOPIC, GROUP, MEMBER);
-        return () -> {
-            var messages = new ArrayList<EventBroker.Message>(BATCH);
-            for (int p = 0; p < BATCH; p++) {
-                messages.add(new EventBroker.Message(p, PAYLOAD));
-            }
-            broker.publishMany(TOPIC, messages);
-            var done = new ArrayList<EventBroker.Position>(BATCH);
-            for (var record : broker.poll(TOPIC, GROUP, MEMBER, BATCH)) {
-                received += record.payload().length();
-                done.add(new EventBroker.Position(record.partition(), record.offset()));
-            }
-            broker.ackMany(TOPIC, GROUP, MEMBER, done);
         };
     }
 }

@@ -1,203 +1,255 @@
-"""Prints how many nanoseconds one way to use a broker takes for a unit of work.
+"""Sends records through one queue to workers in Python.
 
-    python3 side.py NAME SECONDS
-
-A unit of work publishes 100 bytes, polls them in one group and acknowledges them. It is
-measured in CPU time of the whole process, so that other programs do not disturb it.
+conformance/bench/experiment/serve.go starts this program, and describes its arguments, input and
+output. It imports only the library that it measures, because the start counts.
 """
+
+# ruff: noqa: PLC0415
 
 from __future__ import annotations
 
 import os
 import sys
+import threading
 import time
-from ctypes import Structure, c_char, c_int32, c_int64, c_uint64, c_void_p
-from pathlib import Path
-from statistics import median
+from importlib import import_module
+from itertools import cycle, islice
 from typing import TYPE_CHECKING, Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "src"))
-
-from handwritten import Broker, RememberingBroker
-
-from eventbroker import (
-    BrokerRecord,
-    Consumer,
-    ConsumerRecord,
-    EventBroker,
-    MessageBroker,
-    _ffi,
-    accelerated,
-)
-
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Awaitable, Callable, Iterator
 
+    from eventbroker import EventBroker, HeldRecord
+
+    Sender = Callable[[str, int], None]  # sends the payload so many times, and waits for room
+
+TOPIC, GROUP, MEMBER = "orders", "billing", "m1"
+PARTITIONS, CAPACITY = 6, 1000
 PAYLOAD = "x" * 100
-WORK = 500  # units of work for each measurement
-MANY = 64
+CATCH_UP = 0.0002  # seconds between two looks at the workers
+
+now = time.perf_counter_ns
+delays: list[int] = []  # one for each record that was handled since the last answer
 
 
-class Head(Structure):
-    """struct eb_event_record."""
+def handle(payload: str) -> None:
+    """Handles a record of any queue. A payload of digits is the time at which it was sent."""
+    delays.append(0 if payload[0] == "x" else now() - int(payload))
 
-    _fields_ = (("offset", c_int64), ("partition", c_int32), ("payload_len", c_int32))
+
+class Load:
+    """A line of the input."""
+
+    sent = handled = 0  # before this load
+
+    def __init__(self, line: str) -> None:
+        """Starts the clock."""
+        self.step, pause, duration = map(int, line.split())
+        self.pause = pause / 1e9
+        self.end = now() + duration
+        self.count = 0
+
+    def steps(self) -> Iterator[None]:
+        """Yields at least once, and until the time is over."""
+        while self.count == 0 or now() < self.end:
+            self.count += self.step
+            yield
+
+    def payload(self) -> str:
+        """Returns the payload of a step."""
+        return f"{now():0100}" if self.pause else PAYLOAD
+
+    def report(self) -> None:
+        """Prints the answer."""
+        Load.sent += self.count
+        Load.handled += len(delays)
+        timed = " ".join(map(str, delays)) if self.pause else ""
+        delays.clear()
+        print(f"{Load.sent} {Load.handled} 0 {timed}", flush=True)
 
 
-def prepare(broker: Any, partitions: int = 1) -> Any:
-    """Add a topic and a member to the broker, and return it."""
-    broker.create("orders", partitions)
-    broker.join("orders", "billing", "m1")
+def answer(send: Sender) -> None:
+    """Answers the lines of the input, and ends the process."""
+    for load in map(Load, sys.stdin):
+        for _ in load.steps():
+            if load.pause:
+                time.sleep(load.pause)
+            send(load.payload(), load.step)
+        while len(delays) < load.count:
+            time.sleep(CATCH_UP)
+        load.report()
+    os._exit(0)  # the workers still run
+
+
+async def answer_async(send: Callable[[str, int], Awaitable[None]]) -> None:
+    """Does the same as answer in an event loop, which stands still between the lines."""
+    import asyncio
+
+    for load in map(Load, sys.stdin):
+        for _ in load.steps():
+            if load.pause:
+                await asyncio.sleep(load.pause)
+            await send(load.payload(), load.step)
+        while len(delays) < load.count:
+            await asyncio.sleep(CATCH_UP)
+        load.report()
+    os._exit(0)
+
+
+def answer_singly(put: Callable[[str], object]) -> None:
+    """Answers with a function that sends one payload."""
+
+    def send(payload: str, count: int) -> None:
+        for _ in range(count):
+            put(payload)
+
+    answer(send)
+
+
+def open_home(home: str, place: str) -> EventBroker[str]:
+    """Returns a broker that has the topic."""
+    from eventbroker import EventBroker
+
+    if home == "memory":
+        broker = EventBroker(CAPACITY)
+    elif home == "file":
+        broker = EventBroker.open(place, CAPACITY)
+    elif home == "cluster":
+        broker = EventBroker.connect(place, name=TOPIC, capacity=CAPACITY)
+    else:
+        sys.exit(f"there is no queue {home!r}")
+    broker.create(TOPIC, PARTITIONS)
     return broker
 
 
-def by_names(broker: Any) -> Callable[[], int]:
-    """Use the broker with names."""
+def serve(broker: EventBroker[str], way: str, workers: int) -> None:
+    """Measures send and serve."""
+    keys = cycle([f"customer-{i}" for i in range(1000)])
 
-    def work() -> int:
-        for _ in range(WORK):
-            broker.publish("orders", 0, PAYLOAD)
-            for record in broker.poll("orders", "billing", "m1", 1):
-                broker.ack("orders", "billing", "m1", record.partition, record.offset)
-        return WORK
+    def handler(record: HeldRecord[str]) -> None:
+        handle(record.payload)
 
-    return work
+    def send(payload: str, count: int) -> None:
+        for _ in range(count):
+            broker.send(TOPIC, payload, timeout=None)
 
+    def send_with_keys(payload: str, count: int) -> None:
+        for key in islice(keys, count):
+            broker.send(TOPIC, payload, key=key, timeout=None)
 
-def by_handles() -> Callable[[], int]:
-    """Use a Topic and a Consumer."""
-    topic = prepare(EventBroker(1000)).topic("orders")
-    consumer = topic.consumer("billing", "m1")
-
-    def work() -> int:
-        for _ in range(WORK):
-            topic.publish(0, PAYLOAD)
-            for record in consumer.poll(1):
-                consumer.ack(record.partition, record.offset)
-        return WORK
-
-    return work
+    order: dict[str, Any] = {"order": "key"} if way == "bykey" else {}  # a release lacks the option
+    with broker.serve(TOPIC, GROUP, handler, workers=workers, **order):
+        answer({"": send, "keys": send_with_keys, "bykey": send_with_keys}[way])
 
 
-def by_next() -> Callable[[], int]:
-    """Publish and take records. Each call acknowledges the record before."""
-    broker = prepare(EventBroker(1000))
-    topic = broker.topic("orders")
-    consumer = topic.consumer("billing", "m1")
-    done: list[ConsumerRecord] = []
+async def aserve(broker: EventBroker[str], workers: int) -> None:
+    """Measures asend and aserve."""
 
-    def work() -> int:
-        nonlocal done
-        for _ in range(WORK):
-            topic.publish(0, PAYLOAD)
-            done, _ = consumer.next(done)
-        return WORK
+    async def handler(record: HeldRecord[str]) -> None:
+        handle(record.payload)
 
-    return work
+    async def send(payload: str, count: int) -> None:
+        for _ in range(count):
+            await broker.asend(TOPIC, payload, timeout=None)
+
+    async with broker.aserve(TOPIC, GROUP, handler, workers=workers):
+        await answer_async(send)
 
 
-def in_batches() -> Callable[[], int]:
-    """Handle 64 records in each call."""
-    broker = prepare(EventBroker(1000), MANY)
-    messages = [(partition, PAYLOAD) for partition in range(MANY)]
+def calls(with_handles: bool) -> None:
+    """Publishes, polls and acknowledges each record on the sender's thread."""
+    broker = open_home("memory", "")
+    broker.join(TOPIC, GROUP, MEMBER)
+    orders = broker.topic(TOPIC)
+    billing = orders.consumer(GROUP, MEMBER)
 
-    def work() -> int:
-        broker.publish_many("orders", messages)
-        records = broker.poll("orders", "billing", "m1", MANY)
-        broker.ack_many("orders", "billing", "m1", [(r.partition, r.offset) for r in records])
-        return MANY
+    def by_names(payload: str, count: int) -> None:
+        for _ in range(count):
+            broker.publish(TOPIC, 0, payload)
+            (record,) = broker.poll(TOPIC, GROUP, MEMBER, 1)
+            handle(record.payload)
+            broker.ack(TOPIC, GROUP, MEMBER, 0, record.offset)
 
-    return work
+    def by_handles(payload: str, count: int) -> None:
+        for _ in range(count):
+            orders.publish(0, payload)
+            (record,) = billing.poll(1)
+            handle(record.payload)
+            billing.ack(0, record.offset)
 
-
-def of_messages() -> Callable[[], int]:
-    """Use a message broker."""
-    broker = MessageBroker(3)
-    broker.create_topic("orders")
-
-    def work() -> int:
-        for _ in range(WORK):
-            broker.publish("orders", PAYLOAD)
-            delivery = broker.poll("orders", "billing")
-            assert delivery is not None
-            broker.ack("orders", "billing", delivery.offset, delivery.attempt)
-        return WORK
-
-    return work
+    answer(by_handles if with_handles else by_names)
 
 
-def polled(poll: Callable[[Consumer], list[BrokerRecord]]) -> Callable[[], tuple[int, int]]:
-    """Poll 64 records at a time. Return their number and the time of the polls alone."""
-    broker = prepare(EventBroker(1000), MANY)
-    consumer = broker.topic("orders").consumer("billing", "m1")
-    broker.publish_many("orders", [(partition, PAYLOAD) for partition in range(MANY)])
+def plain(workers: int) -> None:
+    """Measures queue.Queue."""
+    from queue import Queue
 
-    def work() -> tuple[int, int]:
-        taken = 0
-        for _ in range(10):
-            begin = time.process_time_ns()
-            records = poll(consumer)
-            taken += time.process_time_ns() - begin
-            assert len(records) == MANY
-            consumer.leave()
-            consumer.join()
-        return 10 * MANY, taken
+    queue: Queue[str] = Queue(PARTITIONS * CAPACITY)
 
-    return work
+    def work() -> None:
+        while True:
+            handle(queue.get())
+            queue.task_done()
+
+    for _ in range(workers):
+        threading.Thread(target=work, daemon=True).start()
+    answer_singly(queue.put)
 
 
-class Structures:
-    """Polls like the binding, but reads the buffer through an array of structures."""
+async def plain_async(workers: int) -> None:
+    """Measures asyncio.Queue."""
+    import asyncio
 
-    def __init__(self) -> None:
-        """Allocate the buffer."""
-        self.buffer: Any = (c_char * (MANY * (16 + 1024)))()
-        self.poll = _ffi.function("eb_event_consumer_poll", c_uint64, c_int64, c_void_p, c_int64)
-        self.heads = (Head * MANY).from_buffer(self.buffer)
+    queue: asyncio.Queue[str] = asyncio.Queue(PARTITIONS * CAPACITY)
 
-    def __call__(self, consumer: Consumer) -> list[BrokerRecord]:
-        """Poll 64 records."""
-        handle, buffer = consumer._handle, self.buffer
-        count = _ffi.check(self.poll(handle, MANY, buffer, len(buffer)))
-        records = []
-        start = 16 * count
-        for i in range(count):
-            head = self.heads[i]
-            end = start + head.payload_len
-            payload = buffer[start:end].decode()
-            records.append(BrokerRecord(consumer._name, head.partition, head.offset, payload))
-            start = end
-        return records
+    async def work() -> None:
+        while True:
+            handle(await queue.get())
+            queue.task_done()
+
+    async def send(payload: str, count: int) -> None:
+        for _ in range(count):
+            await queue.put(payload)
+
+    await asyncio.gather(*(work() for _ in range(workers)), answer_async(send))
 
 
-SIDES: dict[str, Callable[[], Callable[[], Any]]] = {
-    "handwritten": lambda: by_names(prepare(Broker(1000))),
-    "remembering": lambda: by_names(prepare(RememberingBroker(1000))),
-    "names": lambda: by_names(prepare(EventBroker(1000))),
-    "handles": by_handles,
-    "next": by_next,
-    "batches": in_batches,
-    "messages": of_messages,
-    "polled": lambda: polled(lambda consumer: consumer.poll(MANY)),
-    "structures": lambda: polled(Structures()),
-}
+def dramatiq(workers: int) -> None:
+    """Measures dramatiq with its only broker that needs no server."""
+    library = import_module("dramatiq")
+    broker = import_module("dramatiq.brokers.stub").StubBroker()
+    actor = library.actor(handle, broker=broker)
+    library.Worker(broker, worker_threads=workers).start()
+    answer_singly(actor.send)
 
 
-def measure(work: Callable[[], Any], seconds: float) -> float:
-    """Return the median time of a unit of work in nanoseconds."""
-    work()
-    times: list[float] = []
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        begin = time.process_time_ns()
-        done = work()
-        taken = time.process_time_ns() - begin
-        count, taken = done if isinstance(done, tuple) else (done, taken)
-        times.append(taken / count)
-    return median(times)
+def huey(workers: int, place: str) -> None:
+    """Measures huey on SQLite. Like a file of the broker, it does not wait for the disk."""
+    queue = import_module("huey").SqliteHuey(filename=place, fsync=False, results=False)
+    task = queue.task(retries=2)(handle)
+    queue.create_consumer(workers=workers, periodic=False).start()
+    answer_singly(task)
+
+
+def main(queue: str, workers: int, place: str) -> None:
+    """Runs the queue."""
+    home, _, way = queue.partition("+")
+    if way == "async":
+        import asyncio
+
+        is_plain = home == "plain"
+        asyncio.run(plain_async(workers) if is_plain else aserve(open_home(home, place), workers))
+    elif home == "plain":
+        plain(workers)
+    elif home in {"calls", "handles"}:
+        calls(with_handles=home == "handles")
+    elif home == "dramatiq":
+        dramatiq(workers)
+    elif home == "huey":
+        huey(workers, place)
+    else:
+        serve(open_home(home, place), way, workers)
 
 
 if __name__ == "__main__":
-    if os.environ.get("EVENTBROKER_PURE") == "0" and not accelerated:
-        sys.exit("side.py: EVENTBROKER_PURE is 0, but the accelerator is missing")
-    print(measure(SIDES[sys.argv[1]](), float(sys.argv[2])))
+    main(sys.argv[1], int(sys.argv[2]), sys.argv[3])

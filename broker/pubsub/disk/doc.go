@@ -62,10 +62,6 @@
 //   - it adds 31 modules and 16 MB to a program (bbolt: 2 modules, 0.5 MB), and
 //     needs a folder of files and background goroutines.
 //
-// To repeat the measurements, and the tests that show the first two points:
-//
-//	cd conformance/bench && go test -v ./store && go test -run '^$' -bench . ./store
-//
 // # Tests
 //
 // The tests compare the journal with a model, kill processes, simulate a loss of

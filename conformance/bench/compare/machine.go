@@ -18,7 +18,7 @@ type machine struct {
 	Java   string `json:"java,omitempty"`
 }
 
-func thisMachine() machine {
+func thisMachine(withJava bool) machine {
 	m := machine{
 		CPU:    cpuModel(),
 		Cores:  runtime.NumCPU(),
@@ -26,7 +26,7 @@ func thisMachine() machine {
 		Python: version("python3", "-c", "import platform; print(platform.python_version())"),
 		GCC:    version("gcc", "-dumpfullversion"),
 	}
-	if _, err := os.Stat(javaFolder); err == nil {
+	if withJava {
 		m.Java = strings.TrimPrefix(version("javac", "--version"), "javac ")
 	}
 	return m

@@ -1,5 +1,5 @@
-// Command compare runs the benchmarks of the project and of other brokers. ci/bench
-// builds them, and starts it in the root of the checkout.
+// Command compare measures the tables of targets.yaml. ci/bench builds the programs that
+// it needs, and starts it in the root of the checkout.
 package main
 
 import (
@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -18,31 +17,31 @@ import (
 
 // Files, relative to the root of the checkout.
 const (
-	targetsFile  = "conformance/bench/targets.yaml"
-	resultsFile  = "build/bench/results.json"
-	chartFolder  = "conformance/bench"
-	fullFile     = "broker/docs/performance.md"
-	readmeFile   = "README.md"
-	javaFolder   = "build/bench/java"          // missing if ci/bench found no JDK
-	honkerFolder = "build/bench/python/honker" // missing if ci/bench could not build it
+	targetsFile = "conformance/bench/targets.yaml"
+	resultsFile = "build/bench/results.json"
+	fullFile    = "broker/docs/performance.md"
+	readmeFile  = "README.md"
 )
 
-// separate are the groups with a table of their own, which --only and --write together replace.
-var separate = []string{"java", "cluster", "file", "keys"}
-
+// options has the flags, which ci/bench --help explains.
 type options struct {
-	rounds int
-	only   string
-	write  bool
-	smoke  bool
+	rounds                    int
+	only, match, against      string
+	write, smoke, saved, list bool
+	noJava                    bool
 }
 
 func main() {
 	var o options
-	flag.IntVar(&o.rounds, "rounds", 10, "how many rounds")
-	flag.StringVar(&o.only, "only", "", "measure this group only")
-	flag.BoolVar(&o.write, "write", false, "write the documents and charts, too")
+	flag.IntVar(&o.rounds, "rounds", 5, "how many rounds")
+	flag.StringVar(&o.only, "only", "", "measure only this group or table")
+	flag.StringVar(&o.match, "match", "", "measure only the rows whose first cell contains this text")
+	flag.StringVar(&o.against, "against", "", "the earlier commit; by default that of targets.yaml")
+	flag.BoolVar(&o.write, "write", false, "also write the tables to the pages")
 	flag.BoolVar(&o.smoke, "smoke", false, "one tiny round")
+	flag.BoolVar(&o.saved, "saved", false, "measure nothing, and use the figures of the last run")
+	flag.BoolVar(&o.list, "list", false, "only print the earlier commit and the experiments")
+	flag.BoolVar(&o.noJava, "no-java", false, "leave out the rows of Java")
 	flag.Parse()
 	if err := o.run(); err != nil {
 		fmt.Fprintln(os.Stderr, "ci/bench:", err)
@@ -56,97 +55,88 @@ func (o options) check() error {
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
 	case o.rounds < 1:
 		return fmt.Errorf("--rounds: %d is less than 1", o.rounds)
-	case slices.Contains(separate, o.only) && !o.smoke: // its table says how many rounds it has
-	case o.write && (o.only != "" || o.smoke || o.rounds < 10):
-		return errors.New("--write: documents need all groups and at least 10 rounds")
+	case o.write && (o.only != "" || o.match != "" || o.against != "" || o.smoke):
+		return errors.New("--write: the pages need a whole run, without --only, --match, --against and --smoke")
+	case o.write && o.noJava:
+		return errors.New("--write: the rows of Java need JDK 22 or later")
 	}
 	return nil
 }
 
 func (o options) run() error {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	defer stop()
 	if err := o.check(); err != nil {
 		return err
 	}
 	t, err := readTargets(targetsFile)
 	if err == nil {
-		t, err = t.only(o.only)
+		t, err = t.selected(o)
 	}
 	if err != nil {
 		return err
 	}
-	if _, err := os.Stat(javaFolder); err != nil && (o.only == "" || o.only == "java") {
-		if o.write || o.only == "java" {
-			return errors.New("the benchmarks of Java need JDK 22 or later")
+	if o.list {
+		if !o.saved {
+			fmt.Println(t.Earlier)
+			for _, e := range plan(t.Tables, o.rounds) {
+				fmt.Println(e.name)
+			}
 		}
-		fmt.Fprintln(os.Stderr, "Java is left out, because it needs JDK 22 or later.")
-		t.Groups = slices.DeleteFunc(t.Groups, func(g group) bool { return g.Name == "java" })
+		return nil
 	}
-	if _, err := os.Stat(honkerFolder); err != nil && (o.only == "" || o.only == "file") {
-		const cause = "it needs Rust and Python 3.11 or later; build/logs has the error"
-		if o.write {
-			return errors.New("honker is missing: " + cause)
-		}
-		fmt.Fprintf(os.Stderr, "honker is left out, because %s.\n", cause)
-		for i, g := range t.Groups {
-			t.Groups[i].Rows = slices.DeleteFunc(g.Rows, func(r row) bool { return strings.Contains(string(r.Peer), "honker") })
-		}
+	var r results
+	if o.saved {
+		r, err = o.load(t)
+	} else {
+		r, err = o.measure(t)
 	}
-	s := stage{seconds: 0.1}
-	if o.smoke {
-		s, o.rounds = stage{seconds: 0.001, cases: []string{"retry-*"}}, 1
-	}
-	if t.isOnce() {
-		o.rounds = 1
-	}
-	r, err := measureAll(ctx, s, t, o.rounds, os.Stderr)
 	if err != nil {
 		return err
 	}
-	r.Date, r.Machine = time.Now().UTC().Format(time.DateOnly), thisMachine()
-	return o.show(r)
+	if o.write {
+		err = r.writePages(t.Tables)
+	}
+	return errors.Join(err, r.writeText(os.Stdout, t.Tables))
 }
 
-// show prints the table, and writes the files that the options name.
-func (o options) show(r results) error {
+// measure runs the rounds, and saves their figures.
+func (o options) measure(t targets) (results, error) {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	r := results{Date: time.Now().UTC().Format(time.DateOnly), Earlier: t.Earlier, Scale: 1, Rounds: o.rounds}
+	if o.smoke {
+		r.Scale, r.Rounds = 0.01, 1
+	}
+	r.Command = strings.Join(append([]string{"ci/bench"}, os.Args[1:]...), " ")
+	experiments := plan(t.Tables, r.Rounds)
+	r.Machine = thisMachine(slices.ContainsFunc(experiments, func(e experiment) bool { return needsJava(e.name) }))
+	if err := r.measure(ctx, experiments, os.Stderr); err != nil {
+		return r, err
+	}
 	data, err := json.MarshalIndent(r, "", "\t")
 	if err != nil {
-		return err
+		return r, err
 	}
-	if err := os.WriteFile(resultsFile, data, 0o644); err != nil {
-		return err
-	}
-	if err := r.writeCharts(filepath.Dir(resultsFile)); err != nil {
-		return err
-	}
-	if o.write && o.only != "" {
-		err = writeBetween(fullFile, marker(o.only), r.markdown())
-	} else if o.write {
-		err = r.writeDocuments()
-	}
-	return errors.Join(err, r.writeText(os.Stdout))
+	return r, os.WriteFile(resultsFile, data, 0o644)
 }
 
-func (r results) writeCharts(folder string) error {
-	ratios := os.WriteFile(filepath.Join(folder, "results.svg"), []byte(r.ratioChart()), 0o644)
-	growth := os.WriteFile(filepath.Join(folder, "growth.svg"), []byte(r.growthChart()), 0o644)
-	return errors.Join(ratios, growth)
-}
-
-// writeDocuments writes the charts, the README's table, and all tables of the page with the results.
-func (r results) writeDocuments() error {
-	err := errors.Join(r.writeCharts(chartFolder), writeBetween(readmeFile, marker(""), r.readme()))
-	common := r
-	common.Groups = nil
-	for _, g := range r.Groups {
-		if !slices.Contains(separate, g.Name) {
-			common.Groups = append(common.Groups, g)
-			continue
+// load returns the figures of the last run, if it has measured all rows.
+func (o options) load(t targets) (r results, _ error) {
+	data, err := os.ReadFile(resultsFile)
+	if err == nil {
+		err = json.Unmarshal(data, &r)
+	}
+	if err != nil {
+		return r, fmt.Errorf("--saved: %w", err)
+	}
+	if r.Earlier != t.Earlier || o.write && r.Scale != 1 {
+		return r, fmt.Errorf("--saved: the last run does not fit: %s", r.Command)
+	}
+	for _, table := range t.Tables {
+		for _, s := range table.sides() {
+			if r.Figures[s] == nil {
+				return r, fmt.Errorf("--saved: the last run has not measured %s", s)
+			}
 		}
-		own := r
-		own.Groups, own.Growth = []groupResult{g}, nil
-		err = errors.Join(err, writeBetween(fullFile, marker(g.Name), own.markdown()))
 	}
-	return errors.Join(err, writeBetween(fullFile, marker(""), common.markdown()))
+	return r, nil
 }

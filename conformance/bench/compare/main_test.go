@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"testing"
@@ -9,54 +10,71 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestDocuments(t *testing.T) {
-	t.Chdir(t.TempDir())
-	require.NoError(t, os.MkdirAll(chartFolder, 0o700))
-	require.NoError(t, os.MkdirAll(filepath.Dir(fullFile), 0o700))
-	old := func(group string) string { return marker(group) + "old\n" + lastMarker }
-	require.NoError(t, os.WriteFile(readmeFile, []byte("before\n"+old("")+"after\n"), 0o600))
-	require.NoError(t, os.WriteFile(fullFile, []byte(old("")+old("java")), 0o600))
-	r := sample()
-	java := groupResult{"java", "Java", []rowResult{{What: "heap", Unit: "B", Ours: []float64{2, 2}}}}
-	r.Groups = append(r.Groups, java)
-	require.NoError(t, r.writeDocuments())
-
-	readme, err := os.ReadFile(readmeFile)
-	require.NoError(t, err)
-	assert.Equal(t, "before\n"+marker("")+`| | ours | compared with | theirs | ours / theirs |
-| --- | --- | --- | --- | --- |
-| one record | 100 ns | <maps> | 75.0 ns | 1.50 (1.00 to 2.00) |
-`+lastMarker+"after\n", string(readme))
-	full, err := os.ReadFile(fullFile)
-	require.NoError(t, err)
-	r.Groups, r.Growth = []groupResult{java}, nil
-	assert.Equal(t, marker("")+sample().markdown()+lastMarker+marker("java")+r.markdown()+lastMarker, string(full))
-	assert.FileExists(t, chartFolder+"/results.svg")
-	assert.FileExists(t, chartFolder+"/growth.svg")
-}
-
-// A run takes half an hour, and must not fail at its end.
-func TestPagesHaveTheMarkers(t *testing.T) {
-	t.Chdir("../../..")
-	for page, groups := range map[string][]string{readmeFile: {""}, fullFile: append([]string{""}, separate...)} {
-		text, err := os.ReadFile(page)
+// copyPages moves the test into a folder with copies of the pages and the targets, and with a saved run in which
+// every figure is 1,234.
+func copyPages(t *testing.T, scale float64) targets {
+	folder := t.TempDir()
+	for _, path := range []string{readmeFile, fullFile, targetsFile} {
+		data, err := os.ReadFile(filepath.Join("../../..", path))
 		require.NoError(t, err)
-		for _, group := range groups {
-			_, err = between(string(text), marker(group), "")
-			assert.NoError(t, err, page)
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(folder, path)), 0o700))
+		require.NoError(t, os.WriteFile(filepath.Join(folder, path), data, 0o600))
+	}
+	t.Chdir(folder)
+	all, err := readTargets(targetsFile)
+	require.NoError(t, err)
+	r := results{Command: "ci/bench --made-up", Earlier: all.Earlier, Scale: scale, Figures: map[side][]float64{}}
+	for _, table := range all.Tables {
+		for _, s := range table.sides() {
+			r.Figures[s] = []float64{1234}
 		}
 	}
+	data, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.NoError(t, os.MkdirAll(filepath.Dir(resultsFile), 0o700))
+	require.NoError(t, os.WriteFile(resultsFile, data, 0o600))
+	return all
+}
+
+// A run takes a quarter of an hour, and must not fail at its end.
+func TestPagesHaveAPlaceForEveryTable(t *testing.T) {
+	copyPages(t, 1)
+	require.NoError(t, options{rounds: 1, saved: true, write: true}.run())
+	readme, err := os.ReadFile(readmeFile)
+	require.NoError(t, err)
+	assert.Contains(t, string(readme), "| Go | 810,000/s |")
+	page, err := os.ReadFile(fullFile)
+	require.NoError(t, err)
+	assert.Contains(t, string(page), marker("run")+"Measured with `ci/bench --made-up`")
+	assert.Contains(t, string(page), "| Go, CPU | 1.23 µs | 377815b | 1.23 µs | 1.00 | ≤ 0.5, **missed** |")
+}
+
+func TestSavedRunMustFit(t *testing.T) {
+	all := copyPages(t, 0.01)
+	_, err := options{write: true}.load(all)
+	require.EqualError(t, err, "--saved: the last run does not fit: ci/bench --made-up")
+	all.Tables = []table{{Rows: []row{{Ours: "new -> cpu"}}}}
+	_, err = options{}.load(all)
+	require.EqualError(t, err, "--saved: the last run has not measured new -> cpu")
 }
 
 func TestOptionsAreRefused(t *testing.T) {
-	for want, o := range map[string]options{
-		"--rounds: 0 is less than 1":                                {},
-		"--write: documents need all groups and at least 10 rounds": {rounds: 9, write: true},
-	} {
-		assert.EqualError(t, o.check(), want)
+	require.EqualError(t, options{}.check(), "--rounds: 0 is less than 1")
+	for _, o := range []options{{only: "serve"}, {match: "Go"}, {against: "HEAD"}, {smoke: true}, {noJava: true}} {
+		o.rounds = 1
+		require.NoError(t, o.check())
+		o.write = true
+		require.ErrorContains(t, o.check(), "--write: ")
 	}
-	assert.Error(t, options{rounds: 10, write: true, only: "go"}.check())
-	assert.Error(t, options{rounds: 10, write: true, smoke: true}.check())
-	assert.NoError(t, options{rounds: 10, write: true}.check())
-	assert.NoError(t, options{rounds: 5, write: true, only: "java"}.check())
+}
+
+func TestBetween(t *testing.T) {
+	first := marker("run")
+	changed, err := between("a\n"+first+"old\n"+lastMarker+"b\n", first, "new\n")
+	require.NoError(t, err)
+	assert.Equal(t, "a\n"+first+"new\n"+lastMarker+"b\n", changed)
+	_, err = between("a\n"+lastMarker+first, first, "new\n")
+	require.ErrorContains(t, err, "missing behind")
+	_, err = between("a\n", first, "new\n")
+	assert.ErrorContains(t, err, "is missing")
 }

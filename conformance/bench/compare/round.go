@@ -1,137 +1,78 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
-	"sync"
+	"slices"
+	"time"
 )
 
-// results has the measurements of all rounds.
+// results has the measurements of a run.
 type results struct {
-	Date    string        `json:"date"`
-	Rounds  int           `json:"rounds"`
-	Machine machine       `json:"machine"`
-	Groups  []groupResult `json:"groups"`
-	Growth  []curveResult `json:"growth"`
+	Command string             `json:"command"`
+	Date    string             `json:"date"`
+	Earlier string             `json:"earlier"`
+	Machine machine            `json:"machine"`
+	Rounds  int                `json:"rounds"`
+	Scale   float64            `json:"scale"`   // multiplies the durations and the numbers of records
+	Figures map[side][]float64 `json:"figures"` // maps a side to its figure in each round
 }
 
-type groupResult struct {
-	Name  string      `json:"name,omitempty"`
-	Title string      `json:"title"`
-	Rows  []rowResult `json:"rows"`
+// An experiment runs once in a round, so all tables show the same figures of it.
+type experiment struct {
+	name    string
+	figures []string
+	rounds  int
 }
 
-type rowResult struct {
-	What    string    `json:"what"`
-	Readme  string    `json:"readme,omitempty"`
-	Against string    `json:"against,omitempty"`
-	Unit    string    `json:"unit"`
-	Rate    string    `json:"rate,omitempty"`
-	AtMost  float64   `json:"at_most,omitempty"`
-	AtLeast float64   `json:"at_least,omitempty"`
-	Reason  string    `json:"reason,omitempty"`
-	Ours    []float64 `json:"ours"` // for each round
-	Peer    []float64 `json:"peer,omitempty"`
-}
-
-type curveResult struct {
-	What   string      `json:"what"`
-	Points []int       `json:"points"`
-	Costs  [][]float64 `json:"costs"` // for each point, then for each round
-}
-
-// begin returns results without measurements.
-func begin(t targets, rounds int) results {
-	var r results
-	for _, g := range t.Groups {
-		result := groupResult{Name: g.Name, Title: g.Title}
-		for _, row := range g.Rows {
-			unit := row.Unit
-			if unit == "" {
-				unit = "ns"
+// plan returns the experiments in the order in which the tables first need them. So the two sides of a ratio
+// mostly run one right after the other.
+func plan(tables []table, rounds int) (experiments []experiment) {
+	for _, t := range tables {
+		for _, s := range t.sides() {
+			name, figure := s.split()
+			i := slices.IndexFunc(experiments, func(e experiment) bool { return e.name == name })
+			if i < 0 {
+				i, experiments = len(experiments), append(experiments, experiment{name: name})
 			}
-			if row.Once && rounds > 1 {
-				row.What += " (one round)"
+			e := &experiments[i]
+			e.rounds = max(e.rounds, min(rounds, cmp.Or(t.Rounds, rounds)))
+			if !slices.Contains(e.figures, figure) {
+				e.figures = append(e.figures, figure)
 			}
-			result.Rows = append(result.Rows, rowResult{
-				What: row.What, Readme: row.Readme, Against: row.Against, Unit: unit, Rate: row.Rate, AtMost: row.AtMost, AtLeast: row.AtLeast, Reason: row.Reason,
-			})
 		}
-		r.Groups = append(r.Groups, result)
 	}
-	for _, c := range t.Growth {
-		r.Growth = append(r.Growth, curveResult{What: c.What, Points: c.Points, Costs: make([][]float64, len(c.Points))})
-	}
-	return r
+	return experiments
 }
 
-// measureAll runs the rounds and prints its progress.
-func measureAll(ctx context.Context, s stage, t targets, rounds int, progress io.Writer) (results, error) {
-	r := begin(t, rounds)
-	for r.Rounds < rounds {
-		fmt.Fprintf(progress, "round %d of %d\n", r.Rounds+1, rounds)
-		if err := r.addRound(ctx, s, t); err != nil {
-			return r, err
-		}
-		r.Rounds++
-	}
-	return r, nil
-}
-
-func (r *results) addRound(ctx context.Context, s stage, t targets) error {
-	s.cluster = sync.OnceValues(func() ([]byte, error) { return s.clusterBenchmark(ctx) })
-	s.experiments = map[string]map[string]float64{}
-	for i, g := range t.Groups {
-		for j, row := range g.Rows {
-			if row.Once && r.Rounds > 0 {
+// measure runs the rounds and prints its progress. Every other round runs backwards, because the machine may
+// become slower.
+func (r *results) measure(ctx context.Context, experiments []experiment, progress io.Writer) error {
+	r.Figures = map[side][]float64{}
+	experiments = slices.Clone(experiments)
+	for round := range r.Rounds {
+		began := time.Now()
+		for _, e := range experiments {
+			if round >= e.rounds {
 				continue
 			}
-			if err := r.Groups[i].Rows[j].add(ctx, s, row, r.Rounds%2 == 1); err != nil {
-				return err
+			figures, err := e.run(ctx, r.Scale)
+			if err != nil {
+				return fmt.Errorf("%s: %w", e.name, err)
+			}
+			for _, name := range e.figures {
+				s := side(e.name + arrow + name)
+				figure, found := figures[name]
+				if !found {
+					return fmt.Errorf("%s: there is no such figure", s)
+				}
+				r.Figures[s] = append(r.Figures[s], figure)
 			}
 		}
-	}
-	for i, c := range t.Growth {
-		if err := r.Growth[i].add(ctx, s, c, r.Rounds%2 == 1); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// add measures both sides, one right after the other. The order alternates, because the
-// machine may become slower.
-func (r *rowResult) add(ctx context.Context, s stage, row row, peerFirst bool) error {
-	sides := []side{row.Ours, row.Peer}
-	figures := []*[]float64{&r.Ours, &r.Peer}
-	for i := range sides {
-		if peerFirst {
-			i = 1 - i
-		}
-		if sides[i] == "" {
-			continue
-		}
-		figure, err := s.measure(ctx, sides[i], row.Unit)
-		if err != nil {
-			return err
-		}
-		*figures[i] = append(*figures[i], figure)
-	}
-	return nil
-}
-
-// add measures every point, in alternating order.
-func (r *curveResult) add(ctx context.Context, s stage, c curve, backwards bool) error {
-	for i := range c.Points {
-		if backwards {
-			i = len(c.Points) - 1 - i
-		}
-		figure, err := s.measure(ctx, c.at(c.Points[i]), "")
-		if err != nil {
-			return err
-		}
-		r.Costs[i] = append(r.Costs[i], figure)
+		fmt.Fprintf(progress, "round %d of %d took %.0f s\n", round+1, r.Rounds, time.Since(began).Seconds())
+		slices.Reverse(experiments)
 	}
 	return nil
 }

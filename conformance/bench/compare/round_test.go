@@ -3,52 +3,48 @@ package main
 import (
 	"io"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// These programs count their starts, which shows their order.
-const counting = `#!/bin/sh
-echo >>asked
-echo "Benchmark$2 1 $(wc -l <asked) ns/op"
-`
-
-func TestSidesAlternate(t *testing.T) {
+// measureWith measures the tables in three rounds, with a script in place of the experiments.
+func measureWith(t *testing.T, script string, tables ...table) (results, error) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.MkdirAll("build/bench", 0o700))
-	require.NoError(t, os.WriteFile(filepath.Join("build", "bench", "event.test"), []byte(counting), 0o700))
-	all := targets{
-		Groups: []group{{Title: "Go", Rows: []row{{What: "W", Ours: "event A", Peer: "event B", Against: "B"}}}},
-		Growth: []curve{{What: "groups", Side: "event C", Points: []int{1, 128}}},
-	}
-	r, err := measureAll(t.Context(), stage{}, all, 2, io.Discard)
-	require.NoError(t, err)
-	assert.Equal(t, rowResult{What: "W", Against: "B", Unit: "ns", Ours: []float64{1, 6}, Peer: []float64{2, 5}}, r.Groups[0].Rows[0])
-	assert.Equal(t, [][]float64{{3, 8}, {4, 7}}, r.Growth[0].Costs)
+	require.NoError(t, os.WriteFile("build/bench/experiment", []byte("#!/bin/sh\n"+script), 0o700))
+	r := results{Rounds: 3}
+	err := r.measure(t.Context(), plan(tables, r.Rounds), io.Discard)
+	return r, err
 }
 
-func TestAnExperimentRunsOnceInARound(t *testing.T) {
-	t.Chdir(t.TempDir())
-	require.NoError(t, os.MkdirAll("build/bench", 0o700))
-	const experiment = `#!/bin/sh
-echo >>asked
-echo "{\"cpu\": $(wc -l <asked), \"time\": $(wc -l <asked)0}"
-`
-	require.NoError(t, os.WriteFile("build/bench/file", []byte(experiment), 0o700))
-	all := targets{Groups: []group{{Rows: []row{{Ours: "file A -> cpu"}, {Ours: "file A -> time"}, {Ours: "file B -> cpu", Once: true}}}}}
-	r, err := measureAll(t.Context(), stage{}, all, 2, io.Discard)
+func TestExperimentsRunOnceInARoundAndAlternate(t *testing.T) {
+	const counting = `echo >>starts; n=$(wc -l <starts); echo "{\"cpu\": $n, \"time\": ${n}0}"`
+	r, err := measureWith(t, counting,
+		table{Rows: []row{{Ours: "A -> cpu", Peer: "B -> cpu"}}},
+		table{Columns: []column{{Side: "{} -> cpu"}, {Side: "{} -> time"}}, Rows: []row{{Ours: "A"}}},
+		table{Rounds: 1, Rows: []row{{Ours: "C -> cpu"}}})
 	require.NoError(t, err)
-	for i, want := range [][]float64{{1, 3}, {10, 30}, {2}} {
-		assert.Equal(t, want, r.Groups[0].Rows[i].Ours)
-	}
+	assert.Equal(t, map[side][]float64{"A -> cpu": {1, 5, 6}, "A -> time": {10, 50, 60}, "B -> cpu": {2, 4, 7}, "C -> cpu": {3}}, r.Figures)
 }
 
 func TestAFailureEndsTheRounds(t *testing.T) {
-	t.Chdir(t.TempDir())
-	all := targets{Groups: []group{{Rows: []row{{Ours: "event A", Peer: "event B"}}}}}
-	_, err := measureAll(t.Context(), stage{}, all, 2, io.Discard)
-	assert.ErrorContains(t, err, "event A: ")
+	for script, want := range map[string]string{
+		"echo a record is lost >&2; exit 1": "A: exit status 1\na record is lost\n",
+		`echo '{"time": 1}'`:                "A -> cpu: there is no such figure",
+	} {
+		_, err := measureWith(t, script, table{Rows: []row{{Ours: "A -> cpu"}}})
+		assert.EqualError(t, err, want)
+	}
+}
+
+func TestFiguresOfGoBenchmarks(t *testing.T) {
+	figures := goFigures("cpu: 4 at 2 GHz\nBenchmarkWork/plain-2   100   52.25 ns/op   3.5 B/record\nPASS\n")
+	assert.Equal(t, map[string]float64{"ns/op": 52.25, "B/record": 3.5}, figures)
+}
+
+// The pattern for a benchmark must not match longer names.
+func TestExactly(t *testing.T) {
+	assert.Equal(t, `^BenchmarkAck$/^groups=1$`, exactly("Ack/groups=1"))
 }

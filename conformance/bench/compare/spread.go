@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"slices"
+	"strconv"
 )
 
 // A spread has the median, the least and the greatest value of some rounds.
@@ -17,17 +18,20 @@ func spreadOf(figures []float64) spread {
 }
 
 func (s spread) String() string {
+	if short(s.Least) == short(s.Greatest) {
+		return short(s.Median)
+	}
 	return fmt.Sprintf("%s (%s to %s)", short(s.Median), short(s.Least), short(s.Greatest))
 }
 
-// short formats a ratio with three digits.
+// short formats a number with two or three digits.
 func short(v float64) string {
 	switch {
 	case v >= 100:
 		return fmt.Sprintf("%.0f", v)
 	case v >= 10:
 		return fmt.Sprintf("%.1f", v)
-	case v >= 0.1:
+	case v >= 0.1 || v <= 0:
 		return fmt.Sprintf("%.2f", v)
 	case v >= 0.01:
 		return fmt.Sprintf("%.3f", v)
@@ -35,31 +39,30 @@ func short(v float64) string {
 	return fmt.Sprintf("%.4f", v)
 }
 
-// figure returns what the target is about: the ratio of times, or of rates if more is
-// better, or the result itself if there is no other side.
-func (r rowResult) figure() spread {
-	if r.Peer == nil {
-		return spreadOf(r.Ours)
+// figure returns what the target of a row is about. With a peer, it is the ratio of the two sides in the same round,
+// and for a rate the ratio of the rates.
+func (r results) figure(row row) spread {
+	ours, peer := r.Figures[row.Ours], r.Figures[row.Peer]
+	if peer == nil {
+		return spreadOf(ours)
 	}
-	ratios := make([]float64, len(r.Ours))
-	for i, ours := range r.Ours {
-		ratios[i] = ours / r.Peer[i]
-		if r.AtLeast != 0 {
+	ratios := make([]float64, min(len(ours), len(peer)))
+	for i := range ratios {
+		ratios[i] = ours[i] / peer[i]
+		if row.Unit == perSecond {
 			ratios[i] = 1 / ratios[i]
 		}
 	}
 	return spreadOf(ratios)
 }
 
-func (r rowResult) hasTarget() bool { return r.AtMost != 0 || r.AtLeast != 0 }
-
-// met reports whether the median reaches the target.
-func (r rowResult) met() bool {
-	median := r.figure().Median
-	return (r.AtMost == 0 || median <= r.AtMost) && median >= r.AtLeast
+// met reports whether the median reaches the target, with the digits that a table shows.
+func (r results) met(row row) bool {
+	median, _ := strconv.ParseFloat(short(r.figure(row).Median), 64)
+	return (row.AtMost == 0 || median <= row.AtMost) && (row.AtLeast == 0 || median >= row.AtLeast)
 }
 
-func (r rowResult) target() string {
+func (r row) target() string {
 	switch {
 	case r.AtMost != 0:
 		return "≤ " + fmt.Sprint(r.AtMost)
@@ -67,29 +70,4 @@ func (r rowResult) target() string {
 		return "≥ " + fmt.Sprint(r.AtLeast)
 	}
 	return ""
-}
-
-// relative compares the cost of each point with the first one of the same round.
-func (c curveResult) relative() []spread {
-	points := make([]spread, len(c.Points))
-	for i, costs := range c.Costs {
-		ratios := make([]float64, len(costs))
-		for round, cost := range costs {
-			ratios[round] = cost / c.Costs[0][round]
-		}
-		points[i] = spreadOf(ratios)
-	}
-	return points
-}
-
-// asRow compares the last point with the first.
-func (c curveResult) asRow() rowResult {
-	last := len(c.Points) - 1
-	return rowResult{
-		What:    fmt.Sprintf("%s: %d", c.What, c.Points[last]),
-		Against: fmt.Sprintf("%d", c.Points[0]),
-		Unit:    "ns",
-		Ours:    c.Costs[last],
-		Peer:    c.Costs[0],
-	}
 }

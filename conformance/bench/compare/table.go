@@ -3,66 +3,67 @@ package main
 import (
 	"fmt"
 	"io"
+	"math"
+	"slices"
 	"strings"
 	"text/tabwriter"
 )
 
-// sections returns the groups, and the curves as another group.
-func (r results) sections() []groupResult {
-	if r.Growth == nil {
-		return r.Groups
-	}
-	growth := groupResult{Title: "W with plain calls, as a number grows"}
-	for _, c := range r.Growth {
-		growth.Rows = append(growth.Rows, c.asRow())
-	}
-	return append(r.Groups[:len(r.Groups):len(r.Groups)], growth)
-}
+// Units with a format of their own. Without a unit, a figure is a time in nanoseconds.
+const (
+	perSecond = "/s" // shows such a time as a rate
+	count     = "count"
+)
 
-// writeText writes all results for a terminal.
-func (r results) writeText(w io.Writer) error {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "WHAT\tOURS\tCOMPARED WITH\tTHEIRS\tRATIO\tTARGET\tMET")
-	for _, g := range r.sections() {
-		fmt.Fprintf(table, "%s\t\t\t\t\t\t\n", strings.ToUpper(g.Title))
-		for _, row := range g.Rows {
-			fmt.Fprintf(table, "  %s\n", strings.Join(row.cells(), "\t"))
+// cells returns the lines of a table, of which the first has the titles. It leaves out empty columns.
+func (r results) cells(t table) [][]string {
+	if t.Columns != nil {
+		lines := [][]string{{""}}
+		for _, c := range t.Columns {
+			lines[0] = append(lines[0], c.Title)
+		}
+		for _, row := range t.Rows {
+			line := []string{row.What}
+			for _, c := range t.Columns {
+				line = append(line, amount(r.Figures[c.of(row)], c.Unit))
+			}
+			lines = append(lines, line)
+		}
+		return lines
+	}
+	lines := [][]string{{"", "result", "compared with", "its result", "ratio", "target"}}
+	for _, row := range t.Rows {
+		peer, ratio, target := "", "", row.target()
+		if row.Peer != "" {
+			peer, ratio = amount(r.Figures[row.Peer], row.Unit), r.figure(row).String()
+		}
+		if !r.met(row) {
+			target += ", **missed**"
+		}
+		lines = append(lines, []string{row.What, amount(r.Figures[row.Ours], row.Unit), row.Against, peer, ratio, target})
+	}
+	for c := len(lines[0]) - 1; c > 1; c-- {
+		if !slices.ContainsFunc(lines[1:], func(line []string) bool { return line[c] != "" }) {
+			for i := range lines {
+				lines[i] = slices.Delete(lines[i], c, c+1)
+			}
 		}
 	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintf(w, "\n%s", strings.Join(append(r.notes(), r.about(), ""), "\n"))
-	return err
+	return lines
 }
 
-// cells returns the columns of a table.
-func (r rowResult) cells() []string {
-	ours, peer := r.amount(r.Ours), ""
-	if r.Peer != nil {
-		peer = r.amount(r.Peer)
-	}
-	return []string{r.What, ours, r.Against, peer, r.figure().String(), r.target(), r.verdict()}
-}
-
-func (r rowResult) verdict() string {
-	switch {
-	case !r.hasTarget():
-		return ""
-	case r.met():
-		return "yes"
-	}
-	return "no"
-}
-
-// amount formats the median of one side with its unit.
-func (r rowResult) amount(figures []float64) string {
+// amount formats the median of the figures with their unit.
+func amount(figures []float64, unit string) string {
 	v := spreadOf(figures).Median
 	switch {
-	case r.Rate != "":
-		return fmt.Sprintf("%.0f %s/s", 1e9/v, r.Rate)
-	case r.Unit != "ns":
-		return short(v) + " " + r.Unit
+	case unit == perSecond:
+		return rounded(1e9/v) + perSecond
+	case unit == count:
+		return short(v)
+	case unit != "":
+		return short(v) + " " + unit
+	case v >= 1e9:
+		return short(v/1e9) + " s"
 	case v >= 1e6:
 		return short(v/1e6) + " ms"
 	case v >= 1e3:
@@ -71,55 +72,60 @@ func (r rowResult) amount(figures []float64) string {
 	return short(v) + " ns"
 }
 
-// notes returns the reasons for missed targets.
-func (r results) notes() []string {
-	var notes []string
-	for _, g := range r.Groups {
-		for _, row := range g.Rows {
-			if row.hasTarget() && !row.met() {
-				note := fmt.Sprintf("%s, %s: %s instead of %s. %s", g.Title, row.What, short(row.figure().Median), row.target(), row.Reason)
-				notes = append(notes, strings.TrimSpace(note))
-			}
-		}
+// rounded formats a whole number with three significant digits, and with commas.
+func rounded(v float64) string {
+	step := max(1, math.Pow(10, math.Floor(math.Log10(v))-2))
+	digits := fmt.Sprintf("%.0f", math.Round(v/step)*step)
+	for i := len(digits) - 3; i > 0; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
 	}
-	return notes
+	return digits
 }
 
-// about says when and where the benchmarks ran.
+// reasons returns a list with the reasons for missed targets, after an empty line.
+func (r results) reasons(t table) (list string) {
+	for _, row := range t.Rows {
+		if row.Reason != "" && !r.met(row) {
+			list += fmt.Sprintf("\n- **%s.** %s", row.What, row.Reason)
+		}
+	}
+	if list != "" {
+		list += "\n"
+	}
+	return list
+}
+
+// about says how, when and where the benchmarks ran.
 func (r results) about() string {
-	if r.Rounds == 1 {
-		return fmt.Sprintf("One round on %s. Machine: %s.", r.Date, r.Machine)
+	rounds := "1 round"
+	if r.Rounds > 1 {
+		rounds = fmt.Sprint(r.Rounds, " rounds")
 	}
-	return fmt.Sprintf("Medians of %d rounds on %s, with the smallest and the largest ratio. Machine: %s.", r.Rounds, r.Date, r.Machine)
+	return fmt.Sprintf("Measured with `%s` in %s on %s. Machine: %s.", r.Command, rounds, r.Date, r.Machine)
 }
 
-// readme returns the README's table, which leaves out targets.
-func (r results) readme() string {
+func (r results) markdown(t table) string {
 	var b strings.Builder
-	b.WriteString("| | ours | compared with | theirs | ours / theirs |\n| --- | --- | --- | --- | --- |\n")
-	for _, g := range r.Groups {
-		for _, row := range g.Rows {
-			if row.Readme != "" {
-				fmt.Fprintf(&b, "| %s | %s |\n", row.Readme, strings.Join(row.cells()[1:5], " | "))
-			}
+	for i, line := range r.cells(t) {
+		b.WriteString(strings.ReplaceAll("| "+strings.Join(line, " | ")+" |\n", "|  ", "| "))
+		if i == 0 {
+			b.WriteString(strings.Repeat("| --- ", len(line)) + "|\n")
 		}
 	}
-	return b.String()
+	return b.String() + r.reasons(t)
 }
 
-// markdown returns a table of all results, and the reasons for missed targets.
-func (r results) markdown() string {
-	var b strings.Builder
-	b.WriteString("| | ours | compared with | theirs | ratio | target | met |\n| --- | --- | --- | --- | --- | --- | --- |\n")
-	for _, g := range r.sections() {
-		fmt.Fprintf(&b, "| **%s** | | | | | | |\n", g.Title)
-		for _, row := range g.Rows {
-			fmt.Fprintf(&b, "| %s |\n", strings.Join(row.cells(), " | "))
+// writeText writes the tables for a terminal.
+func (r results) writeText(w io.Writer, tables []table) error {
+	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	for _, t := range tables {
+		lines := r.cells(t)
+		lines[0][0] = strings.ToUpper(t.Name)
+		for _, line := range lines {
+			fmt.Fprintln(out, strings.Join(line, "\t"))
 		}
+		fmt.Fprintln(out, r.reasons(t))
 	}
-	b.WriteString("\n")
-	for _, note := range r.notes() {
-		b.WriteString("- " + note + "\n")
-	}
-	return strings.TrimRight(b.String(), "\n") + "\n\n" + r.about() + "\n"
+	fmt.Fprintln(out, r.about())
+	return out.Flush()
 }

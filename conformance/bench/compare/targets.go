@@ -11,45 +11,62 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// targets is the content of targets.yaml: what to compare, and which ratios to reach.
+// targets is the content of targets.yaml, which explains the fields.
 type targets struct {
-	Groups []group `yaml:"groups"`
-	Growth []curve `yaml:"growth"`
+	Earlier string  `yaml:"earlier"`
+	Tables  []table `yaml:"tables"`
 }
 
-type group struct {
-	Name  string `yaml:"name"` // for --only
+type table struct {
+	Name    string   `yaml:"name"`
+	Group   string   `yaml:"group"`
+	Rounds  int      `yaml:"rounds"`
+	Columns []column `yaml:"columns"`
+	Rows    []row    `yaml:"rows"`
+}
+
+type column struct {
 	Title string `yaml:"title"`
-	Rows  []row  `yaml:"rows"`
+	Side  side   `yaml:"side"`
+	Unit  string `yaml:"unit"`
 }
 
-// A row is a comparison, or a result without another side.
+// of returns the side of the column's cell in a row.
+func (c column) of(r row) side { return side(strings.ReplaceAll(string(c.Side), "{}", string(r.Ours))) }
+
 type row struct {
 	What    string  `yaml:"what"`
-	Readme  string  `yaml:"readme"` // in place of what, for the few rows that the README shows
 	Ours    side    `yaml:"ours"`
 	Peer    side    `yaml:"peer"`
 	Against string  `yaml:"against"`
-	Unit    string  `yaml:"unit"` // nanoseconds if it is missing
-	Rate    string  `yaml:"rate"` // what to count, if results are shown per second
+	Unit    string  `yaml:"unit"`
 	AtMost  float64 `yaml:"at_most"`
 	AtLeast float64 `yaml:"at_least"`
 	Reason  string  `yaml:"reason"`
-	Once    bool    `yaml:"once"` // only the first round measures it
 }
 
-// A curve has the cost of a side at several points.
-type curve struct {
-	What   string `yaml:"what"`
-	Side   side   `yaml:"side"`
-	Points []int  `yaml:"points"`
+func (r row) isAgainstEarlier() bool { return strings.Contains(string(r.Peer), "earlier/") }
+
+// sides returns what the table needs, row by row.
+func (t table) sides() (sides []side) {
+	for _, r := range t.Rows {
+		sides = append(sides, t.sidesOf(r)...)
+	}
+	return sides
 }
 
-// at returns the side for a point.
-func (c curve) at(point int) side { return side(fmt.Sprintf("%s=%d", c.Side, point)) }
-
-// growthName selects the curves with --only.
-const growthName = "growth"
+func (t table) sidesOf(r row) (sides []side) {
+	for _, c := range t.Columns {
+		sides = append(sides, c.of(r))
+	}
+	if t.Columns == nil {
+		sides = append(sides, r.Ours)
+	}
+	if r.Peer != "" {
+		sides = append(sides, r.Peer)
+	}
+	return sides
+}
 
 func readTargets(path string) (targets, error) {
 	var t targets
@@ -62,51 +79,69 @@ func readTargets(path string) (targets, error) {
 	if err := decoder.Decode(&t); err != nil {
 		return t, fmt.Errorf("%s: %w", path, err)
 	}
-	for _, g := range t.Groups {
-		for _, r := range g.Rows {
-			if err := r.check(); err != nil {
-				return t, fmt.Errorf("%s: %s: %s: %w", path, g.Name, r.What, err)
+	for _, table := range t.Tables {
+		for _, r := range table.Rows {
+			if err := table.check(r); err != nil {
+				return t, fmt.Errorf("%s: %s: %s: %w", path, table.Name, r.What, err)
 			}
 		}
 	}
 	return t, nil
 }
 
-func (r row) check() error {
+func (t table) check(r row) error {
 	switch {
-	case r.Ours == "":
-		return errors.New("has no side ours")
-	case r.Peer == "" && r.Unit == "":
-		return errors.New("has neither a peer nor a unit")
-	case r.Peer != "" && r.Against == "":
+	case slices.ContainsFunc(t.sidesOf(r), func(s side) bool { _, figure := s.split(); return figure == "" }):
+		return errors.New("has a side that is not EXPERIMENT -> FIGURE")
+	case r.Peer != "" && r.Against == "" && !r.isAgainstEarlier():
 		return errors.New("does not say what the peer is: against")
 	case r.AtMost != 0 && r.AtLeast != 0:
 		return errors.New("has two targets")
+	case t.Columns != nil && (r.Peer != "" || r.target() != ""):
+		return errors.New("has a peer or a target, but its table has columns")
 	}
 	return nil
 }
 
-// isOnce reports whether the rounds after the first would measure nothing.
-func (t targets) isOnce() bool {
-	return t.Growth == nil && !slices.ContainsFunc(t.Groups, func(g group) bool {
-		return slices.ContainsFunc(g.Rows, func(r row) bool { return !r.Once })
-	})
+// selected returns the tables and rows that the options choose. Against another commit, the rows that compare
+// with it have no targets.
+func (t targets) selected(o options) (targets, error) {
+	chosen := targets{Earlier: t.Earlier}
+	if o.against != "" {
+		chosen.Earlier = o.against
+	}
+	var names []string
+	for _, table := range t.Tables {
+		names = append(names, table.Group, table.Name)
+		if o.only != "" && o.only != table.Group && o.only != table.Name {
+			continue
+		}
+		var rows []row
+		for _, r := range table.Rows {
+			isJava := slices.ContainsFunc(table.sidesOf(r), func(s side) bool { return needsJava(string(s)) })
+			if !strings.Contains(r.What, o.match) || o.noJava && isJava {
+				continue
+			}
+			if r.isAgainstEarlier() {
+				r.Against = chosen.Earlier
+				if chosen.Earlier != t.Earlier {
+					r.AtMost, r.AtLeast = 0, 0
+				}
+			}
+			rows = append(rows, r)
+		}
+		if table.Rows = rows; rows != nil {
+			chosen.Tables = append(chosen.Tables, table)
+		}
+	}
+	if o.only != "" && !slices.Contains(names, o.only) {
+		slices.Sort(names)
+		return t, fmt.Errorf("--only: there is no group or table %q; there are %s", o.only, strings.Join(slices.Compact(names), ", "))
+	}
+	if chosen.Tables == nil {
+		return t, fmt.Errorf("--match: no row that can run here contains %q", o.match)
+	}
+	return chosen, nil
 }
 
-// only keeps the group with this name, or the curves.
-func (t targets) only(name string) (targets, error) {
-	if name == "" {
-		return t, nil
-	}
-	names := []string{growthName}
-	for _, g := range t.Groups {
-		if g.Name == name {
-			return targets{Groups: []group{g}}, nil
-		}
-		names = append(names, g.Name)
-	}
-	if name == growthName {
-		return targets{Growth: t.Growth}, nil
-	}
-	return t, fmt.Errorf("--only: there is no group %q; there are %s", name, strings.Join(names, ", "))
-}
+func needsJava(experiment string) bool { return strings.Contains(experiment, "java ") }

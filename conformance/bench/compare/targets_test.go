@@ -9,36 +9,40 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTargetsCanBeRead(t *testing.T) {
-	all, err := readTargets("../targets.yaml")
-	require.NoError(t, err)
-	for _, g := range all.Groups {
-		one, err := all.only(g.Name)
+func TestOptionsSelectRows(t *testing.T) {
+	goRow := row{What: "Go", Ours: "serve go memory 3 -> cpu", Peer: "serve earlier/go memory 3 -> cpu", AtMost: 0.5}
+	javaRow := row{What: "Java", Ours: "serve java memory 3 -> cpu", AtMost: 6}
+	all := targets{"abc", []table{{Name: "a", Group: "serve", Rows: []row{goRow, javaRow}}, {Name: "b", Group: "keys", Rows: []row{javaRow}}}}
+	held, free := goRow, goRow
+	held.Against, free.Against, free.AtMost = "abc", "HEAD", 0
+	for o, want := range map[options][]row{
+		{only: "serve"}:              {held, javaRow},
+		{only: "b"}:                  {javaRow},
+		{match: "Go"}:                {held},
+		{noJava: true}:               {held},
+		{only: "a", against: "HEAD"}: {free, javaRow},
+	} {
+		chosen, err := all.selected(o)
 		require.NoError(t, err)
-		assert.Len(t, one.Groups, 1)
-		assert.Empty(t, one.Growth)
-		assert.Equal(t, g.Name == "keys", one.isOnce(), g.Name)
+		require.Len(t, chosen.Tables, 1)
+		assert.Equal(t, want, chosen.Tables[0].Rows)
 	}
-	curves, err := all.only(growthName)
-	require.NoError(t, err)
-	assert.Empty(t, curves.Groups)
-	assert.NotEmpty(t, curves.Growth)
-	assert.False(t, curves.isOnce())
-	_, err = all.only("rust")
-	assert.ErrorContains(t, err, `--only: there is no group "rust"; there are growth, go, `)
+	_, err := all.selected(options{only: "rust"})
+	require.EqualError(t, err, `--only: there is no group or table "rust"; there are a, b, keys, serve`)
+	_, err = all.selected(options{match: "Rust"})
+	assert.EqualError(t, err, `--match: no row that can run here contains "Rust"`)
 }
 
 func TestTargetsAreRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"{what: W, peer: event W, against: maps}":                                       "has no side ours",
-		"{what: W, ours: event W}":                                                      "has neither a peer nor a unit",
-		"{what: W, ours: event W, peer: event V}":                                       "does not say what the peer is",
-		"{what: W, ours: event W, peer: event V, against: a, at_most: 1, at_least: 1}":  "has two targets",
-		"{what: W, ours: event W, peer: event V, against: a, at_mots: 1}":               "field at_mots not found",
-		"{what: W, ours: event W, peer: event V, against: a, at_most: one, reason: no}": "cannot unmarshal",
+		"rows: [{ours: A}]":                                           "is not EXPERIMENT -> FIGURE",
+		"rows: [{ours: A -> x, peer: B -> x}]":                        "does not say what the peer is",
+		"rows: [{ours: A -> x, at_most: 1, at_least: 1}]":             "has two targets",
+		"rows: [{ours: A -> x, at_mots: 1}]":                          "field at_mots not found",
+		"columns: [{side: '{} -> x'}], rows: [{ours: A, at_most: 1}]": "its table has columns",
 	} {
 		path := filepath.Join(t.TempDir(), "targets.yaml")
-		require.NoError(t, os.WriteFile(path, []byte("groups: [{name: go, title: Go, rows: ["+text+"]}]"), 0o600))
+		require.NoError(t, os.WriteFile(path, []byte("tables: [{"+text+"}]"), 0o600))
 		_, err := readTargets(path)
 		assert.ErrorContains(t, err, want, text)
 	}

@@ -1,20 +1,19 @@
-// Command file runs one experiment with the event broker in a file, or with a queue on SQLite, or with a
-// group ordered by key, and prints its figures as JSON. Command compare starts it in the root of the checkout.
+// Command experiment runs one experiment, and prints its figures as JSON. Times are in nanoseconds. Command compare
+// starts it in the root of the checkout. The arguments, after the flags, are one of:
 //
-//	file [-scale X] work QUEUE PROCESSES    cpu, time and longest: nanoseconds of W
-//	file [-scale X] syncs QUEUE PROCESSES   syncs for a W
-//	file [-scale X] wake QUEUE              wake in nanoseconds, and idle CPU in percent
-//	file [-scale X] backlog RECORDS         memory and file size in MB, and the longest calls in ms
-//	file [-scale X] replica RECORDS         memory in MB
-//	file [-scale X] slow HOME               time and ideal: nanoseconds for a record, see keys.go
-//	file [-scale X] failing N CAPACITY      time for a record if N of 1,000 records fail
-//	file [-scale X] hot HOME RECORDS        CPU for a record, memory and the longest call, see waiting.go
-//	file [-scale X] delayed HOME RECORDS    the same
+//	serve LANGUAGE QUEUE WORKERS   send and serve, or another queue; see serve.go
+//	entries WORKERS                the entries in the log of a cluster for a record; see cluster.go
+//	work FILE PROCESSES            cpu, time and longest for publish, poll and ack
+//	syncs FILE PROCESSES           syncs for these three calls
+//	wake                           wake, and idle CPU in percent
+//	backlog RECORDS                memory and file size in MB, and the longest calls in ms
+//	replica RECORDS                memory in MB
+//	slow HOME                      time and ideal for a record; see keys.go
+//	failing N CAPACITY             time for a record if N of 1,000 records fail
+//	hot HOME RECORDS               CPU for a record, memory and the longest call; see waiting.go
+//	delayed HOME RECORDS           the same
 //
-// A HOME is memory or file, for slow also with python/ before it.
-// A QUEUE is a name from queues.go, or python/ and a name from side.py. With the suffix +sync, a call that
-// has returned survives a loss of power; without it, the death of a process. The scale multiplies the
-// durations and the numbers of records.
+// A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
 package main
 
 import (
@@ -23,11 +22,21 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
-var scale = flag.Float64("scale", 1, "multiplies the durations and the numbers of records")
+var (
+	scale  = flag.Float64("scale", 1, "multiplies the durations and the numbers of records")
+	wanted = flag.String("figures", "", "the figures that are needed, with commas between them; by default all")
+)
+
+// isWanted reports whether one of the figures is needed.
+func isWanted(names ...string) bool {
+	return *wanted == "" || slices.ContainsFunc(strings.Split(*wanted, ","), func(name string) bool { return slices.Contains(names, name) })
+}
 
 // figures maps the name of a figure to its value.
 type figures map[string]float64
@@ -41,7 +50,7 @@ func main() {
 		err = run(flag.Args())
 	}
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "file:", err)
+		fmt.Fprintln(os.Stderr, "experiment:", err)
 		os.Exit(1)
 	}
 }
@@ -60,8 +69,8 @@ func run(args []string) error {
 }
 
 func experiment(path string, args []string) (figures, error) {
-	if len(args) == 2 && args[0] == "wake" {
-		return wake(path, args[1])
+	if len(args) == 1 && args[0] == "wake" {
+		return wake(path)
 	}
 	if len(args) == 2 && args[0] == "slow" {
 		return slow(path, args[1])
@@ -70,6 +79,10 @@ func experiment(path string, args []string) (figures, error) {
 		n, _ := strconv.Atoi(args[len(args)-1])
 		switch {
 		case n < 1:
+		case len(args) == 4 && args[0] == "serve":
+			return serve(path, args[1], args[2], n)
+		case len(args) == 2 && args[0] == "entries":
+			return entries(n)
 		case len(args) == 3 && args[0] == "work":
 			return work(path, args[1], n)
 		case len(args) == 3 && args[0] == "syncs":
@@ -89,7 +102,7 @@ func experiment(path string, args []string) (figures, error) {
 	return nil, fmt.Errorf("there is no experiment %q", args)
 }
 
-// runChild runs a process of an experiment. Its arguments are ROLE QUEUE PATH NUMBER, as for side.py.
+// runChild runs a process of an experiment. Its arguments are ROLE HOME PATH NUMBER, as for child.py.
 func runChild(args []string) error {
 	if len(args) != 4 {
 		return fmt.Errorf("there is no child %q", args)

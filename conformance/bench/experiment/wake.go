@@ -7,15 +7,15 @@ import (
 	"time"
 )
 
-// wake measures a worker that waits for records: the median time from the start of a publish in another
+// wake measures a worker in Python that waits for records: the median time from the start of a publish in another
 // process until the worker has the record, and then the CPU that the worker uses while no record comes.
-func wake(path, queue string) (_ figures, err error) {
-	publisher, err := start(childCommand("publish", queue, path, 0))
+func wake(path string) (_ figures, err error) {
+	publisher, err := start(childCommand("publish", "python/file", path, 0))
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, publisher.stop()) }()
-	worker, err := start(childCommand("wait", queue, path, 0))
+	worker, err := start(childCommand("wait", "python/file", path, 0))
 	if err != nil {
 		return nil, err
 	}
@@ -23,7 +23,7 @@ func wake(path, queue string) (_ figures, err error) {
 
 	delays := make([]float64, scaled(31))
 	for i := range delays {
-		time.Sleep(10*time.Millisecond + rand.N(10*time.Millisecond)) // random, because a peer polls at a fixed rate
+		time.Sleep(10*time.Millisecond + rand.N(10*time.Millisecond)) // random, so that it is not in step with a timer
 		if err := publisher.write(); err != nil {
 			return nil, err
 		}

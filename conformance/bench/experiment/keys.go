@@ -15,7 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/file"
 )
 
-// The shape of the experiments slow and failing. side.py repeats the shape of slow.
+// The shape of the experiments slow and failing. child.py repeats the shape of slow.
 const (
 	fewPartitions = 6
 	slowWorkers   = 100

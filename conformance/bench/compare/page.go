@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -9,12 +10,23 @@ import (
 // lastMarker ends a generated part of a page.
 const lastMarker = "<!-- end -->\n"
 
-// marker returns the line before the table of a separate group, or for "" before the common table.
-func marker(group string) string {
-	if group == "" {
-		return "<!-- ci/bench --write -->\n"
+// marker returns the line before a generated part.
+func marker(name string) string { return "<!-- ci/bench: " + name + " -->\n" }
+
+// writePages replaces the tables on the pages, and the line about the run.
+func (r results) writePages(tables []table) error {
+	err := writeBetween(fullFile, marker("run"), r.about()+"\n")
+	for _, t := range tables {
+		err = errors.Join(err, writeBetween(t.page(), marker(t.Name), r.markdown(t)))
 	}
-	return "<!-- ci/bench --only " + group + " --write -->\n"
+	return err
+}
+
+func (t table) page() string {
+	if t.Name == "readme" {
+		return readmeFile
+	}
+	return fullFile
 }
 
 // writeBetween replaces the text between the markers.

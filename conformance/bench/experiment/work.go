@@ -10,28 +10,38 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
 )
 
-// A load is what some processes have done together. Each repeats W with its own queue in the same file.
+// A load is what some processes have done together. Each repeats W with its own topic in the same file:
+// it publishes a record, polls it and acknowledges it.
 type load struct {
 	count        float64
 	cpu, longest float64 // in nanoseconds
 	began, ended time.Time
 }
 
-// workTime is long enough to contain one of the syncs that the broker makes in the background.
-const workTime = time.Second
+const (
+	workTime = time.Second // long enough to contain one of the syncs that the broker makes in the background
+	warmUp   = 100
+)
 
-func work(path, queue string, processes int) (figures, error) {
-	l, err := runLoad(path, queue, processes, nil)
-	// The time leaves out the last W of each process, in which SQLite may sleep although its lock is free.
+var (
+	payload = strings.Repeat("x", 100)
+	errLost = errors.New("a record is lost")
+)
+
+func work(path, home string, processes int) (figures, error) {
+	l, err := runLoad(path, home, processes, nil)
 	return figures{"cpu": l.cpu / l.count, "time": float64(scaled(workTime)) / l.count, "longest": l.longest}, err
 }
 
 // syncs counts system calls with strace. It leaves out the syncs of open and close.
-func syncs(path, queue string, processes int) (figures, error) {
+func syncs(path, home string, processes int) (figures, error) {
 	trace := func(process int) string { return fmt.Sprint(path, "-trace", process) }
-	l, err := runLoad(path, queue, processes, func(process int) []string {
+	l, err := runLoad(path, home, processes, func(process int) []string {
 		return []string{"strace", "--follow-forks", "--seccomp-bpf", "--quiet=all", "--signal=none", "-ttt",
 			"--trace=fsync,fdatasync,msync,syncfs,sync", "--output", trace(process)}
 	})
@@ -66,7 +76,7 @@ func countCalls(trace string, from, to time.Time) (count int) {
 
 // runLoad lets the processes work at the same time. If prefix is not nil, it returns the words in front
 // of the command of a process.
-func runLoad(path, queue string, processes int, prefix func(process int) []string) (l load, err error) {
+func runLoad(path, home string, processes int, prefix func(process int) []string) (l load, err error) {
 	var children []*child
 	defer func() {
 		for _, c := range children {
@@ -74,12 +84,7 @@ func runLoad(path, queue string, processes int, prefix func(process int) []strin
 		}
 	}()
 	for process := range processes {
-		// The first process brings SQLite's WAL to its full size, at which it syncs faster.
-		warmUp := 10
-		if process == 0 {
-			warmUp = 500
-		}
-		command := childCommand("work", queue, path, scaled(warmUp))
+		command := childCommand("work", home, path, scaled(warmUp))
 		if prefix != nil {
 			command = append(prefix(process), command...)
 		}
@@ -108,8 +113,12 @@ func runLoad(path, queue string, processes int, prefix func(process int) []strin
 
 // repeatWork is a process of a load. It warms up, prints a line, reads a duration, and repeats W for so
 // long. Then it prints the count, the CPU time of all its threads, and the longest W.
-func repeatWork(queue, path string, warmUp int) error {
-	w, closer, err := openQueue(queue, path, fmt.Sprint("q", os.Getpid()))
+func repeatWork(home, path string, warmUp int) error {
+	b, err := file.Open(path, file.Options{Sync: home == "synced"})
+	if err != nil {
+		return err
+	}
+	w, err := newWork(b, fmt.Sprint("t", os.Getpid()))
 	if err != nil {
 		return err
 	}
@@ -133,7 +142,26 @@ func repeatWork(queue, path string, warmUp int) error {
 	}
 	fmt.Println(count, (cpuTime(os.Getpid()) - before).Nanoseconds(), longest.Nanoseconds())
 	_, err = io.Copy(io.Discard, os.Stdin) // closing must not disturb the other processes
-	return errors.Join(err, closer.Close())
+	return errors.Join(err, b.Close())
+}
+
+// newWork creates the topic, and returns a function that does W once.
+func newWork(b *event.Broker, topic string) (func() error, error) {
+	_, err := b.Create(topic, 1)
+	if err == nil {
+		_, err = b.Join(topic, group, "m1")
+	}
+	return func() error {
+		if _, err := b.Publish(topic, 0, payload); err != nil {
+			return err
+		}
+		records, err := b.Poll(topic, group, "m1", 1)
+		if err != nil || len(records) != 1 {
+			return errors.Join(errLost, err)
+		}
+		_, err = b.Ack(topic, group, "m1", 0, records[0].Offset)
+		return err
+	}, err
 }
 
 // cpuTime returns the CPU time of all threads of a process, or 0 if the process is gone.

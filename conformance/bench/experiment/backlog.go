@@ -32,7 +32,7 @@ func backlog(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"publisher", "reader", "worker"} {
 		var empty, peak, longest float64
-		c, err := start(childCommand(role, "ours", path, records), &empty, &peak, &longest)
+		c, err := start(childCommand(role, "file", path, records), &empty, &peak, &longest)
 		if err != nil {
 			return nil, err
 		}

@@ -17,16 +17,27 @@ type child struct {
 	out *bufio.Reader
 }
 
-// childCommand returns the command line of a child: this program, or side.py for a queue in Python.
+// childCommand returns the command line of a child: this program, or child.py for a name with python/ before it.
 func childCommand(role, queue, path string, n int) []string {
 	if name, found := strings.CutPrefix(queue, "python/"); found {
-		return []string{"python3", "conformance/bench/file/side.py", role, name, path, fmt.Sprint(n)}
+		return []string{"python3", "conformance/bench/experiment/child.py", role, name, path, fmt.Sprint(n)}
 	}
 	return []string{os.Args[0], "child", role, queue, path, fmt.Sprint(n)}
 }
 
 // start starts a child, and reads its first line into the numbers.
 func start(command []string, numbers ...any) (*child, error) {
+	c, err := launch(command)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.read(numbers...); err != nil {
+		return nil, errors.Join(err, c.stop())
+	}
+	return c, nil
+}
+
+func launch(command []string) (*child, error) {
 	cmd := exec.Command(command[0], command[1:]...)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
@@ -37,14 +48,7 @@ func start(command []string, numbers ...any) (*child, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := cmd.Start(); err != nil {
-		return nil, err
-	}
-	c := &child{cmd, in, bufio.NewReader(out)}
-	if err := c.read(numbers...); err != nil {
-		return nil, errors.Join(err, c.stop())
-	}
-	return c, nil
+	return &child{cmd, in, bufio.NewReader(out)}, cmd.Start()
 }
 
 func (c *child) write(numbers ...any) error {

@@ -1,0 +1,64 @@
+//go:build !earlier
+
+package main
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+// openNewer opens the queues of other libraries, and those that need calls which a release lacks.
+func openNewer(queue string, workers int, place string) sender {
+	home, way, _ := strings.Cut(queue, "+")
+	var b *event.Broker
+	switch home {
+	case "watermill":
+		return watermillRouter()
+	case "jetstream":
+		return jetStream(place, workers, way == "prefetch")
+	case "file", "synced":
+		b = must(file.Open(place, file.Options{Capacity: capacity, Sync: home == "synced"}))
+	default:
+		b = openHome(home, place)
+	}
+	o := event.ServeOptions{Workers: workers}
+	if way == "bykey" {
+		o.Order = event.ByKey
+	}
+	send := serve(b, o)
+	switch way {
+	case "keys", "bykey":
+		return withKeys(b)
+	case "many":
+		return inBatches(b)
+	}
+	return send
+}
+
+func inBatches(b *event.Broker) sender {
+	var records []event.ProducerRecord
+	return func(payload string, count int) {
+		records = records[:0]
+		for range count {
+			records = append(records, event.ProducerRecord{Payload: payload})
+		}
+		must(b.SendMany(ctx, topic, records, event.SendManyOptions{Timeout: event.Forever}))
+	}
+}
+
+func withKeys(b *event.Broker) sender {
+	keys := make([]string, 1000)
+	for i := range keys {
+		keys[i] = fmt.Sprint("customer-", i)
+	}
+	sent := 0
+	return func(payload string, count int) {
+		for range count {
+			sent++
+			must(b.Send(ctx, topic, payload, event.SendOptions{Key: keys[sent%len(keys)], Timeout: event.Forever}))
+		}
+	}
+}

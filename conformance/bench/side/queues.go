@@ -1,0 +1,106 @@
+package main
+
+import (
+	"context"
+	"log"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+const (
+	topic, group, member = "orders", "billing", "m1"
+	partitions, capacity = 6, 1000
+)
+
+var ctx = context.Background()
+
+// A sender sends the payload count times, and waits for room.
+type sender func(payload string, count int)
+
+// open starts the workers of a queue.
+func open(queue string, workers int, place string) sender {
+	switch queue {
+	case "memory", "cluster":
+		return serve(openHome(queue, place), event.ServeOptions{Workers: workers})
+	case "calls":
+		return calls()
+	case "handles":
+		return handles()
+	case "plain":
+		return channel(workers)
+	}
+	return openNewer(queue, workers, place)
+}
+
+func openHome(home, place string) *event.Broker {
+	if home == "cluster" {
+		return must(natscluster.Connect(ctx, place, topic, capacity, natscluster.Options{}))
+	}
+	if home != "memory" {
+		log.Fatalf("there is no queue %q", home)
+	}
+	return must(event.New(capacity, event.Options{}))
+}
+
+// serve starts a service, and returns a sender of records without keys.
+func serve(b *event.Broker, o event.ServeOptions) sender {
+	must(b.Create(topic, partitions))
+	must(b.Serve(topic, group, func(_ context.Context, r *event.HeldRecord) error {
+		handle(r.Payload)
+		return nil
+	}, o))
+	return func(payload string, count int) {
+		for range count {
+			must(b.Send(ctx, topic, payload, event.SendOptions{Timeout: event.Forever}))
+		}
+	}
+}
+
+// calls publishes, polls and acknowledges each record on the sender's goroutine.
+func calls() sender {
+	b := openHome("memory", "")
+	must(b.Create(topic, 1))
+	must(b.Join(topic, group, member))
+	return func(payload string, count int) {
+		for range count {
+			must(b.Publish(topic, 0, payload))
+			r := must(b.Poll(topic, group, member, 1))[0]
+			handle(r.Payload)
+			must(b.Ack(topic, group, member, 0, r.Offset))
+		}
+	}
+}
+
+// handles does the same as calls, without looking up names.
+func handles() sender {
+	b := openHome("memory", "")
+	must(b.Create(topic, 1))
+	t := must(b.Topic(topic))
+	c := must(t.Join(group, member))
+	room := make([]event.Record, 0, 1)
+	return func(payload string, count int) {
+		for range count {
+			must(t.Publish(0, payload))
+			r := must(c.AppendPoll(room, 1))[0]
+			handle(r.Payload)
+			must(c.Ack(0, r.Offset))
+		}
+	}
+}
+
+func channel(workers int) sender {
+	queue := make(chan string, partitions*capacity)
+	for range workers {
+		go func() {
+			for payload := range queue {
+				handle(payload)
+			}
+		}()
+	}
+	return func(payload string, count int) {
+		for range count {
+			queue <- payload
+		}
+	}
+}
