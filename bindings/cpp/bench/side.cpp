@@ -157,7 +157,8 @@ EventBroker open(const std::string &home, const std::string &place) {
         options.order = eventbroker::Order::key;
     }
 #endif
-    const auto service = b.serve(topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
+    const auto service = b.serve(
+        topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
 
     eventbroker::SendOptions waiting;
     waiting.timeout.reset();
