@@ -66,6 +66,7 @@ tables:
 
   - name: file
     group: serve
+    rounds: 3
     columns: *speed
     rows:
       - {what: "**Go**", ours: go file}
@@ -78,6 +79,7 @@ tables:
 
   - name: cluster
     group: serve
+    rounds: 3
     columns: *speed
     rows:
       - {what: "**Go**", ours: go cluster}
@@ -90,6 +92,7 @@ tables:
 
   - name: many
     group: serve
+    rounds: 3
     rows:
       - {what: "Go, in memory", ours: serve go memory+many 3 -> time, peer: serve go memory 3 -> time, against: send, unit: /s}
       - {what: "Go, in a file", ours: serve go file+many 3 -> time, peer: serve go file 3 -> time, against: send, unit: /s}
@@ -98,6 +101,7 @@ tables:
 
   - name: start
     group: serve
+    rounds: 3
     columns:
       - {title: "start, memory", side: "serve {} memory 3 -> start"}
       - {title: file, side: "serve {} file 3 -> start"}
@@ -114,8 +118,10 @@ tables:
 
   - name: readme
     group: serve
+    rounds: 3
     columns:
       - {title: in memory, side: "serve {} memory 3 -> time", unit: /s}
+      - {title: "in memory, ordered by key", side: "serve {} memory+bykey 3 -> time", unit: /s}
       - {title: in a file, side: "serve {} file 3 -> time", unit: /s}
       - {title: on a cluster, side: "serve {} cluster 3 -> time", unit: /s}
       - {title: delay in memory, side: "serve {} memory 3 -> median"}
@@ -129,6 +135,7 @@ tables:
 
   - name: calls
     group: core
+    rounds: 3
     columns:
       - {title: with names, side: "serve {} calls 1 -> cpu"}
       - {title: with handles, side: "serve {} handles 1 -> cpu"}
@@ -149,6 +156,7 @@ tables:
 
   - name: others
     group: core
+    rounds: 3
     rows:
       - {what: "message broker: publish, poll and ack", ours: message Work -> ns/op, peer: peers WatermillWork -> ns/op, against: watermill, unit: /s}
       - {what: "pub-sub, synchronous: deliveries to 10 subscribers", ours: pubsub FanOut/synchronous/subscribers=10 -> ns/op, peer: peers WatermillFanOut/subscribers=10 -> ns/op, against: watermill, unit: /s}

@@ -98,7 +98,7 @@ func (o options) run() error {
 	return errors.Join(err, r.writeText(os.Stdout, t.Tables))
 }
 
-// measure runs the rounds, and saves their figures.
+// measure runs the rounds that the options ask for.
 func (o options) measure(t targets) (results, error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -109,14 +109,18 @@ func (o options) measure(t targets) (results, error) {
 	r.Command = strings.Join(append([]string{"ci/bench"}, os.Args[1:]...), " ")
 	experiments := plan(t.Tables, r.Rounds)
 	r.Machine = thisMachine(slices.ContainsFunc(experiments, func(e experiment) bool { return needsJava(e.name) }))
-	if err := r.measure(ctx, experiments, os.Stderr); err != nil {
-		return r, err
-	}
+	err := r.measure(ctx, experiments, os.Stderr)
+	return r, err
+}
+
+// save keeps the figures of the finished rounds for --saved.
+func (r results) save(rounds int) error {
+	r.Rounds = rounds
 	data, err := json.MarshalIndent(r, "", "\t")
 	if err != nil {
-		return r, err
+		return err
 	}
-	return r, os.WriteFile(resultsFile, data, 0o644)
+	return os.WriteFile(resultsFile, data, 0o644)
 }
 
 // load returns the figures of the last run, if it has measured all rows.

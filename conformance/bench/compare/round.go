@@ -47,8 +47,8 @@ func plan(tables []table, rounds int) (experiments []experiment) {
 	return experiments
 }
 
-// measure runs the rounds and prints its progress. Every other round runs backwards, because the machine may
-// become slower.
+// measure runs the rounds, and saves the figures after each. Every other round runs backwards, because the machine
+// may become slower.
 func (r *results) measure(ctx context.Context, experiments []experiment, progress io.Writer) error {
 	r.Figures = map[side][]float64{}
 	experiments = slices.Clone(experiments)
@@ -70,6 +70,9 @@ func (r *results) measure(ctx context.Context, experiments []experiment, progres
 				}
 				r.Figures[s] = append(r.Figures[s], figure)
 			}
+		}
+		if err := r.save(round + 1); err != nil {
+			return err
 		}
 		fmt.Fprintf(progress, "round %d of %d took %.0f s\n", round+1, r.Rounds, time.Since(began).Seconds())
 		slices.Reverse(experiments)

@@ -39,6 +39,15 @@ func TestAFailureEndsTheRounds(t *testing.T) {
 	}
 }
 
+func TestAFailureKeepsTheFinishedRounds(t *testing.T) {
+	tables := []table{{Rows: []row{{Ours: "A -> cpu"}}}}
+	_, err := measureWith(t, `echo >>starts; n=$(wc -l <starts); [ $n -lt 3 ] && echo "{\"cpu\": $n}"`, tables...)
+	require.Error(t, err)
+	saved, err := options{}.load(targets{Tables: tables})
+	require.NoError(t, err)
+	assert.Equal(t, results{Rounds: 2, Figures: map[side][]float64{"A -> cpu": {1, 2}}}, saved)
+}
+
 func TestFiguresOfGoBenchmarks(t *testing.T) {
 	figures := goFigures("cpu: 4 at 2 GHz\nBenchmarkWork/plain-2   100   52.25 ns/op   3.5 B/record\nPASS\n")
 	assert.Equal(t, map[string]float64{"ns/op": 52.25, "B/record": 3.5}, figures)
