@@ -102,44 +102,6 @@ func BenchmarkFanOut(b *testing.B) {
 	}
 }
 
-// A channel and a goroutine per subscriber are the lower limit: they have
-// neither offsets nor retries.
-func BenchmarkChannels(b *testing.B) {
-	for _, n := range subscribers {
-		b.Run(fmt.Sprintf("subscribers=%d", n), func(b *testing.B) {
-			var owed sync.WaitGroup
-			channels := make([]chan string, n)
-			for i := range channels {
-				channels[i] = make(chan string, 1000)
-				defer close(channels[i])
-				go func() {
-					for range channels[i] {
-						owed.Done()
-					}
-				}()
-			}
-			sendMany(b.N, channels, &owed)
-		})
-	}
-}
-
-// sendMany makes the given number of deliveries, in batches.
-func sendMany(deliveries int, channels []chan string, owed *sync.WaitGroup) {
-	for left := deliveries; left > 0; {
-		for range batch {
-			if left <= 0 {
-				break
-			}
-			owed.Add(len(channels))
-			for _, c := range channels {
-				c <- "x"
-			}
-			left -= len(channels)
-		}
-		owed.Wait()
-	}
-}
-
 // A stage is a broker whose handlers count deliveries.
 type stage struct {
 	*testing.B

@@ -23,8 +23,8 @@ import (
 //	memory, file, cluster   send and serve, with 6 partitions of 1,000 records
 //	synced                  a file that waits for the disk; only in Go
 //	HOME+keys, HOME+bykey   with 1,000 keys, for a group in order of partitions or of keys
-//	HOME+many               with send_many, a step at a time
-//	HOME+async              with asend and aserve
+//	HOME+many               with send_many, a step at a time; only in Go
+//	HOME+async              with asend and aserve; only in Python
 //	calls, handles          publish, poll and ack in memory, without workers
 //	plain                   the queue of the standard library, for 6,000 records
 //	another library         see side/newer.go, and side.py of the binding
@@ -39,6 +39,15 @@ const (
 	trickleTime = 600 * time.Millisecond
 	patience    = 2 * time.Minute // for an answer of a side; a lost record would otherwise hang the run
 )
+
+// ways has what each language knows behind the + of a queue.
+var ways = map[string][]string{
+	"go":     {"keys", "bykey", "many", "prefetch"},
+	"cpp":    {"keys", "bykey"},
+	"java":   {"keys", "bykey"},
+	"python": {"keys", "bykey", "async"},
+	"ctypes": {"keys", "bykey", "async"},
+}
 
 // sideCommand returns the command of a language. With earlier/ before it, the side uses the commit of --against.
 func sideCommand(language string) ([]string, error) {
@@ -73,6 +82,9 @@ func serve(place, language, queue string, workers int) (_ figures, err error) {
 	command, err := sideCommand(language)
 	if err != nil {
 		return nil, err
+	}
+	if _, way, found := strings.Cut(queue, "+"); found && !slices.Contains(ways[language], way) {
+		return nil, fmt.Errorf("%s has no queue %q", language, queue)
 	}
 	if strings.HasPrefix(queue, "cluster") || strings.HasPrefix(queue, "jetstream") {
 		c, err := startCluster(3, 1000)
