@@ -529,3 +529,61 @@ b.delete_topic("t")
     )
     assert (done.stderr, done.returncode) == ("", 0)
     assert done.stdout == f"{['refused'] * 6}\n[]\n7 True\n21\n"
+
+
+@pytest.mark.parametrize("has_to_wait", [False, True])
+def test_async_handlers_in_a_row_stay_apart(broker: EventBroker, has_to_wait: bool) -> None:
+    """Each has its own context, a failure stays with its record, and a wait ends the sharing."""
+    variable = contextvars.ContextVar("variable", default="")
+    seen: list[tuple[str, object]] = []
+    failed: list[str] = []
+
+    async def handle(record: HeldRecord) -> None:
+        seen.append((variable.get(), asyncio.current_task()))
+        variable.set(record.payload)
+        if has_to_wait:
+            await asyncio.sleep(0)
+        if record.payload == "bad":
+            raise SystemExit
+
+    def note(record: HeldRecord, _: BaseException) -> None:
+        failed.append(record.payload)
+
+    broker.publish_many("t", [(0, "bad" if n == 50 else "good") for n in range(96)])
+    broker.serve("t", "g", handle, max_attempts=1, on_error=note).drain()
+    assert [value for value, _ in seen] == [""] * 100
+    assert failed == [letter.payload for letter in broker.dead_letters("t", "g")] == ["bad"]
+    assert not has_to_wait or len({task for _, task in seen}) == 100
+
+
+def test_async_handlers_in_a_row_let_the_event_loop_run(broker: EventBroker) -> None:
+    ran = threading.Event()
+    timers: list[object] = []
+
+    async def handle(_: HeldRecord) -> None:
+        if not timers:
+            timers.append(asyncio.get_running_loop().call_later(0, ran.set))
+        if not ran.is_set():
+            broker.send("t", "more")
+
+    with broker.serve("t", "g", handle) as service:
+        service.wait_idle(HANG)
+    assert ran.is_set()
+
+
+@pytest.mark.parametrize("has_to_wait", [False, True])
+def test_an_overdue_async_handler_ends_its_worker(broker: EventBroker, has_to_wait: bool) -> None:
+    """Otherwise the service would have one worker more."""
+    overdue: list[HeldRecord] = []
+
+    async def handle(record: HeldRecord) -> None:
+        if record.payload == "1" and not overdue:
+            overdue.append(record)
+            eventually(lambda: record.revoked)
+        elif has_to_wait:
+            await asyncio.sleep(0)
+
+    with broker.serve("t", "g", handle, handler_timeout=0.05, max_attempts=100, backoff=0):
+        broker.wait_idle("t", "g", HANG)
+        eventually(lambda: len(_worker.threads) == 2)  # the supervisor and one worker
+    assert overdue

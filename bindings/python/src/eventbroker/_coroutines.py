@@ -89,7 +89,7 @@ def run(awaitable: Awaitable[_T], admit: Admit | None = None) -> _T:
     ended: SimpleQueue[None] = SimpleQueue()
 
     def start() -> None:
-        tasks.append(loop.create_task(_protect(awaitable, admit)))
+        tasks.append(loop.create_task(protect(awaitable, admit)))
         tasks[0].add_done_callback(lambda _: ended.put(None))
 
     def cancel() -> None:
@@ -118,7 +118,7 @@ def _discard(awaitable: Awaitable[object]) -> None:
         awaitable.close()
 
 
-async def _protect(
+async def protect(
     awaitable: Awaitable[_T], admit: Admit | None
 ) -> tuple[_T | None, BaseException | None]:
     """Return the result and no exception, or an exception that would end the event loop."""

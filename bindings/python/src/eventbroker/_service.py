@@ -10,6 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from . import _abi, _coroutines, _log
+from ._async_worker import AsyncWorker
 from ._base_service import (
     ASSIGNED,
     CALLBACK_THREAD,
@@ -26,6 +27,7 @@ from ._base_service import (
 )
 from ._greenlets import find_greenlet_package
 from ._held_record import HeldRecord
+from ._lazy import inspect
 from ._member import supervise
 from ._owner import Owner
 from ._payload import Payload
@@ -215,25 +217,29 @@ class Service(BaseService[Payload], Owner):
     def _work(self, worker: ThreadWorker) -> None:
         """Handle records until the service ends, or until a handler was overdue."""
         handler, started, step = self._handler, copy_context(), self._member.step
-        thread, delivery = worker.ident, 0
+        thread = worker.ident
         waits = slices(None) if find_greenlet_package() else itertools.repeat(-1)
         # In memory, a first step that does not wait keeps the interpreter's lock.
         first = -1 if self._member._connected and not find_greenlet_package() else 0
-        while True:
-            record = step(thread, delivery, -1, first)
+        admit, in_loop = partial(self._admit, worker), None
+        if inspect.iscoroutinefunction(handler) and not self._member._connected:
+            in_loop = AsyncWorker(self._member, worker, handler, admit)
+        while in_loop is None or not in_loop.has_ended:
+            record = step(thread, worker.delivery, -1, first)
             while not isinstance(record, HeldRecord):
                 if record != AGAIN:
                     return
-                record = step(thread, delivery, -1, next(waits))
+                record = step(thread, worker.delivery, -1, next(waits))
             worker.record = record
-            worker.delivery = delivery = record._delivery
+            worker.delivery = record._delivery
             run = started.copy().run
             try:
-                if (returned := run(handler, record)) is not None:
-                    run(finish_in_thread, handler, returned, partial(self._admit, worker))
+                returned = run(handler, record) if in_loop is None else in_loop.handle()
+                if returned is not None:
+                    run(finish_in_thread, handler, returned, admit)
             except BaseException as error:  # SystemExit, too
-                if run(self._fail, IN_HANDLER, delivery, error):
-                    run(self._call, worker, IN_ON_ERROR, "on_error", record, error)
+                if run(self._fail, IN_HANDLER, worker.delivery, error):
+                    run(self._call, worker, IN_ON_ERROR, "on_error", worker.record, error)
 
     def _admit(self, worker: Worker, task: Task[Any]) -> bool:
         """Remember the task of an async handler, and return False if its record was taken."""
