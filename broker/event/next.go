@@ -176,6 +176,7 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	if err != nil {
 		return dst, err
 	}
+	t.mu.quiet = true
 	m.sleepers.looking++ // this call may itself take the record that a settlement makes available
 	for i := range settlements {
 		dst.Settled = append(dst.Settled, t.settleDelivery(m, &settlements[i], cause{o.Reason, o.shared}, now))
@@ -186,7 +187,7 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	m.sleepers.looking--
 	t.passOn(m, now) // mutation: as above
 	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero()
-	t.mu.Unlock()
+	t.mu.unlockAndRing()
 	if len(dst.Records) > before || maxRecords == 0 || o.Timeout == 0 && !goesOn {
 		return dst, nil
 	}

@@ -106,7 +106,8 @@ func (t *Topic) startSend(ctx context.Context, payload string, o *SendOptions, m
 	}); err != nil {
 		return Position{}, nil, err
 	}
-	defer s.state.mu.Unlock()
+	s.state.mu.quiet = true
+	defer s.state.mu.unlockAndRing()
 	if due != 0 {
 		position, err := s.state.delay(s.partition, record, due)
 		return position, nil, err

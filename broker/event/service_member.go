@@ -88,7 +88,7 @@ func (m *serviceMember) Settle(ctx context.Context, s service.Settlement) (servi
 	return service.Result(taken.Settled[0]), nil
 }
 
-// Next allocates nothing for a broker in this process, unless it waits.
+// Next allocates nothing for a broker in this process.
 func (m *serviceMember) Next(ctx context.Context, done, taken *service.Record, timeout time.Duration) error {
 	var settled [1]int
 	var records [1]ConsumerRecord

@@ -20,14 +20,6 @@ type sleeper struct {
 	woken bool // and counted in sleepers.looking; the lock guards it
 }
 
-func newSleeper(lock *topicLock, inKernel, takes bool) *sleeper {
-	s := &sleeper{lock: lock, takes: takes}
-	if !inKernel || !futex.Supported {
-		s.rung = make(chan struct{}, 1)
-	}
-	return s
-}
-
 // endless is a pause that needs no timer.
 const endless time.Duration = math.MaxInt64
 
@@ -62,42 +54,65 @@ func (s *sleeper) ring() {
 	}
 }
 
-// A topicLock is a mutex that rings a sleeper after it is unlocked. Otherwise the woken thread
-// would often find it locked, and would have to be woken once more.
+// A topicLock is the mutex of a topic. The calls that wake sleepers most often set quiet, so that a sleeper
+// is rung only after the unlock. Otherwise its thread would often find the mutex locked, and would have to be woken once more.
 type topicLock struct {
 	sync.Mutex
-	due *sleeper
+	quiet bool     // set by a holder that ends with unlockAndRing
+	due   *sleeper // that unlockAndRing rings, or nil
 }
 
-// Unlock unlocks the mutex.
-func (l *topicLock) Unlock() {
+func (l *topicLock) unlockAndRing() {
 	due := l.due
-	if due != nil {
-		l.due = nil
+	if l.quiet = false; due == nil {
+		l.Unlock()
+		return
 	}
-	l.Mutex.Unlock()
-	if due != nil {
-		due.ring()
-	}
+	l.due = nil
+	l.Unlock()
+	due.ring()
 }
 
-// wake needs the lock. If a call wakes several sleepers, only the last one waits for the unlock.
+// wake needs the lock.
 func (s *sleeper) wake() {
-	if l := s.lock; l.due != nil {
-		l.due.ring()
+	if l := s.lock; l.quiet && l.due == nil {
+		l.due = s
+	} else {
+		s.ring()
 	}
-	s.lock.due = s
 }
 
 // sleepers are the calls that sleep until a member has a record. The topic's lock guards them.
 type sleepers struct {
 	takers  []*sleeper // calls of Next; the last one is woken first, because its thread is the warmest
 	others  []*sleeper // calls of Wait, which all wake
+	unused  []*sleeper // with a channel
 	looking int        // calls that will look for records and then call passOn; meanwhile no taker is woken
 
 	// Only one taker sleeps until a rest, a hand-over or a delay ends.
 	alarm   *sleeper
 	alarmAt int64
+}
+
+// get returns a sleeper that is not in use.
+func (q *sleepers) get(lock *topicLock, inKernel, takes bool) *sleeper {
+	if inKernel && futex.Supported {
+		return &sleeper{lock: lock, takes: takes}
+	}
+	last := len(q.unused) - 1
+	if last < 0 {
+		return &sleeper{rung: make(chan struct{}, 1), lock: lock, takes: takes}
+	}
+	s := q.unused[last]
+	s.takes, q.unused = takes, q.unused[:last]
+	return s
+}
+
+// put keeps a sleeper for get. s may be nil.
+func (q *sleepers) put(s *sleeper) {
+	if s != nil && s.rung != nil {
+		q.unused = append(q.unused, s)
+	}
 }
 
 // nextLook returns the time at which a taker wakes by itself to look for records, or never.

@@ -71,7 +71,7 @@ func (t *Topic) Publish(partition int, payload string) (int64, error) {
 			return t.broker.remote.publish(state.name, partition, payload)
 		}
 	}
-	if err := state.checkPartition(partition); err != nil {
+	if err := state.checkPosition(partition, 0); err != nil { // unlike checkPartition, it is inlined
 		return 0, err
 	}
 	if err := t.broker.limits.CheckPayload(payload); err != nil {

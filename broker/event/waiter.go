@@ -89,7 +89,8 @@ func (w *waiter) take(dst []ConsumerRecord, timeout time.Duration) []ConsumerRec
 func (w *waiter) look(dst []ConsumerRecord, now int64, left time.Duration, ended bool) (records []ConsumerRecord, pause time.Duration, over bool) {
 	t, m := w.topic, w.member
 	t.mu.Lock()
-	defer t.mu.Unlock()
+	t.mu.quiet = true
+	defer t.mu.unlockAndRing()
 	m.sleepers.remove(w.sleeper)
 	if current, _ := w.consumer.topic.current(); current != t || m.group == nil {
 		m.sleepers.wakeOne()
@@ -99,7 +100,7 @@ func (w *waiter) look(dst []ConsumerRecord, now int64, left time.Duration, ended
 	at := t.outlook(m, now)
 	if at > now && left > 0 && !ended {
 		if w.sleeper == nil {
-			w.sleeper = newSleeper(t.mu, w.inKernel, w.want.limit > 0)
+			w.sleeper = m.sleepers.get(t.mu, w.inKernel, w.want.limit > 0)
 		}
 		if m.sleepers.add(w.sleeper, at) { // NextAt may have set a time that would overflow
 			left = min(left, time.Duration(min(at-now, milliseconds(MaxWait)))*time.Millisecond)
@@ -108,6 +109,10 @@ func (w *waiter) look(dst []ConsumerRecord, now int64, left time.Duration, ended
 		return dst, left, false
 	}
 	defer t.passOn(m, now)
+	if m.rules != nil { // not for other members, whose calls may be in several bubbles of testing/synctest
+		m.sleepers.put(w.sleeper)
+		w.sleeper = nil
+	}
 	if at > now || ended {
 		return dst, 0, true
 	}
