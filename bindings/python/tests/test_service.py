@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextvars
 import gc
+import inspect
 import logging
 import os
 import signal
@@ -554,6 +555,65 @@ def test_async_handlers_in_a_row_stay_apart(broker: EventBroker, has_to_wait: bo
     assert [value for value, _ in seen] == [""] * 100
     assert failed == [letter.payload for letter in broker.dead_letters("t", "g")] == ["bad"]
     assert not has_to_wait or len({task for _, task in seen}) == 100
+
+
+@pytest.mark.parametrize("trace", ["reference", "weak reference", "callback"])
+def test_an_async_handler_that_uses_its_task_has_it_alone(broker: EventBroker, trace: str) -> None:
+    """Libraries keep a session for each task, and close it when the task is done."""
+    sessions: Any = weakref.WeakKeyDictionary() if trace == "weak reference" else {}
+    found: list[int] = []
+
+    async def handle(_: HeldRecord) -> None:
+        task = asyncio.current_task()
+        assert task
+        key = "session" if trace == "callback" else task
+        found.append(key in sessions)
+        sessions[key] = None
+        if trace == "callback":
+            task.add_done_callback(lambda _: sessions.clear())
+
+    broker.publish_many("t", [(0, "a")] * 96)
+    broker.serve("t", "g", handle).drain()
+    assert found == [False] * 100
+
+
+def test_an_async_handler_finds_no_attribute_of_another_on_its_task(broker: EventBroker) -> None:
+    found: list[bool] = []
+
+    async def handle(_: HeldRecord) -> None:
+        task: Any = asyncio.current_task()
+        found.append(hasattr(task, "session"))
+        task.session = None
+
+    broker.publish_many("t", [(0, "a")] * 96)
+    broker.serve("t", "g", handle).drain()
+    assert found == [False] * 100
+
+
+def test_a_function_marked_as_async_runs_on_the_workers_thread(broker: EventBroker) -> None:
+    threads: list[str] = []
+
+    def handle(_: HeldRecord) -> object:
+        threads.append(threading.current_thread().name)
+        return asyncio.sleep(0)
+
+    if not (mark := getattr(inspect, "markcoroutinefunction", None)):
+        pytest.skip("needs Python 3.12")
+    broker.serve("t", "g", mark(handle)).drain()
+    assert threads == ["eventbroker-service"] * 4
+
+
+def test_an_async_handler_sees_no_task_of_its_worker(broker: EventBroker) -> None:
+    """It would wait forever if it awaited all other tasks."""
+    others: list[set[asyncio.Task[Any]]] = []
+
+    async def handle(_: HeldRecord) -> None:
+        await asyncio.sleep(0)
+        others.append(asyncio.all_tasks() - {asyncio.current_task()})
+
+    broker.serve("t", "g", handle).drain()
+    assert len(others) == 4
+    assert all(tasks <= others[0] for tasks in others)  # earlier tests may have left some
 
 
 def test_async_handlers_in_a_row_let_the_event_loop_run(broker: EventBroker) -> None:

@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
 _T = TypeVar("_T")
 Admit: TypeAlias = "Callable[[asyncio.Task[Any]], bool]"
+Follow: TypeAlias = "Callable[[], Awaitable[Any] | None]"
 
 inside: ContextVar[bool] = ContextVar("inside", default=False)
 """Whether the caller is a coroutine that run is running, or was started by one."""
@@ -74,42 +75,67 @@ def end(timeout: float) -> None:
         _thread.join(timeout)
 
 
-def run(awaitable: Awaitable[_T], admit: Admit | None = None) -> _T:
+def run(awaitable: Awaitable[_T], admit: Admit | None = None, follow: Follow | None = None) -> _T:
     """Run what a handler has returned, and return its result or raise its exception.
 
     An exception in the waiting thread, such as Ctrl-C, cancels the coroutine. admit gets its
     task just before the first step. If it returns False, the coroutine is cancelled unstarted.
+    If the result is None, follow may return further work, which then runs in the same way.
     """
     try:
         loop = _find_loop()
     except RuntimeError:
         _discard(awaitable)
         raise
-    tasks: list[asyncio.Task[Any]] = []
-    ended: SimpleQueue[None] = SimpleQueue()
-
-    def start() -> None:
-        tasks.append(loop.create_task(protect(awaitable, admit)))
-        tasks[0].add_done_callback(lambda _: ended.put(None))
-
-    def cancel() -> None:
-        if not tasks:  # the exception came before start was scheduled
-            _discard(awaitable)
-        elif tasks[0].cancel():
-            return
-        ended.put(None)  # the exception may have come after the first get
-
+    call = _Call(admit, follow)
     try:
-        loop.call_soon_threadsafe(start)
-        ended.get()
+        loop.call_soon_threadsafe(call.start, awaitable)
+        call.ended.get()
     except BaseException:
-        loop.call_soon_threadsafe(cancel)
-        ended.get()
+        loop.call_soon_threadsafe(call.cancel, awaitable)
+        call.ended.get()
         raise
-    result, error = tasks[0].result()
+    result, error = call.tasks[0].result()
     if error is not None:
         raise error
     return result  # type: ignore[no-any-return]
+
+
+class _Call:
+    """The part of run that is in the event loop.
+
+    It is no task, because a handler that awaits all other tasks would wait for it forever.
+    """
+
+    def __init__(self, admit: Admit | None, follow: Follow | None) -> None:
+        self._admit, self._follow = admit, follow
+        self.tasks: list[asyncio.Task[Any]] = []  # the last one
+        self.ended: SimpleQueue[None] = SimpleQueue()
+
+    def start(self, work: Awaitable[Any]) -> None:
+        self.tasks[:] = [asyncio.create_task(_protect(work, self._admit))]
+        self.tasks[0].add_done_callback(self._go_on)
+
+    def cancel(self, work: Awaitable[Any]) -> None:
+        self._follow = None
+        if not self.tasks:  # the exception came before start was scheduled
+            _discard(work)
+        elif self.tasks[0].cancel():
+            return
+        self.ended.put(None)  # the exception may have come after the first get
+
+    def _go_on(self, task: asyncio.Task[Any]) -> None:
+        if self._follow and _has_returned_none(task) and (work := self._follow()) is not None:
+            self.start(work)
+        else:
+            self.ended.put(None)
+
+
+def _has_returned_none(task: asyncio.Task[Any]) -> bool:
+    if task.cancelled() or task.exception() is not None:
+        return False
+    result, error = task.result()
+    return result is None and error is None
 
 
 def _discard(awaitable: Awaitable[object]) -> None:
@@ -118,7 +144,7 @@ def _discard(awaitable: Awaitable[object]) -> None:
         awaitable.close()
 
 
-async def protect(
+async def _protect(
     awaitable: Awaitable[_T], admit: Admit | None
 ) -> tuple[_T | None, BaseException | None]:
     """Return the result and no exception, or an exception that would end the event loop."""

@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Coroutine, Generator
     from contextvars import Context
 
+    from ._coroutines import Admit, Follow
+
 _warned: set[object] = set()  # code or names of handlers
 
 
@@ -66,10 +68,12 @@ async def _await(work: Awaitable[object]) -> object:
     return result if asyncio.isfuture(work) else None  # pools and clients return themselves
 
 
-def finish_in_thread(handler: object, result: object, admit: _coroutines.Admit) -> None:
+def finish_in_thread(
+    handler: object, result: object, admit: Admit, follow: Follow | None = None
+) -> None:
     """Await what a handler of serve has returned, and warn of work that is left after that."""
     if inspect.isawaitable(result):
-        result = _coroutines.run(result, admit)
+        result = _coroutines.run(result, admit, follow)
     if work := _name_work(result):
         text = f"returned {work}, but serve does not wait for it, and counts the call as a success"
         try:

@@ -10,7 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from . import _abi, _coroutines, _log
-from ._async_worker import AsyncWorker
+from ._async_worker import AsyncWorker, is_async_def
 from ._base_service import (
     ASSIGNED,
     CALLBACK_THREAD,
@@ -27,7 +27,6 @@ from ._base_service import (
 )
 from ._greenlets import find_greenlet_package
 from ._held_record import HeldRecord
-from ._lazy import inspect
 from ._member import supervise
 from ._owner import Owner
 from ._payload import Payload
@@ -222,8 +221,8 @@ class Service(BaseService[Payload], Owner):
         # In memory, a first step that does not wait keeps the interpreter's lock.
         first = -1 if self._member._connected and not find_greenlet_package() else 0
         admit, in_loop = partial(self._admit, worker), None
-        if inspect.iscoroutinefunction(handler) and not self._member._connected:
-            in_loop = AsyncWorker(self._member, worker, handler, admit)
+        if is_async_def(handler) and not self._member._connected:
+            in_loop = AsyncWorker(self._member, worker, handler)
         while in_loop is None or not in_loop.has_ended:
             record = step(thread, worker.delivery, -1, first)
             while not isinstance(record, HeldRecord):
@@ -234,8 +233,9 @@ class Service(BaseService[Payload], Owner):
             worker.delivery = record._delivery
             run = started.copy().run
             try:
-                returned = run(handler, record) if in_loop is None else in_loop.handle()
-                if returned is not None:
+                if in_loop is not None:
+                    run(finish_in_thread, handler, in_loop.handle(), admit, in_loop.follow)
+                elif (returned := run(handler, record)) is not None:
                     run(finish_in_thread, handler, returned, admit)
             except BaseException as error:  # SystemExit, too
                 if run(self._fail, IN_HANDLER, worker.delivery, error):
