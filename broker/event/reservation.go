@@ -32,6 +32,25 @@ func (t *topicState) isUnreserved(partition int) bool {
 	return r.fitsOne(partition)
 }
 
+// firstInTheWay returns the batch whose reservation keeps the sender from free room, or nil. If that batch waits
+// only for another reservation, it returns the batch at the start of this chain.
+func (t *topicState) firstInTheWay(s *Sender) (first *Sender) {
+	if !t.hasBatches {
+		return nil
+	}
+	free := t.freeRoom()
+	for r, e := free, t.senders[manyPartitions].Front(); free.fits(s) && e != nil && e != s.place; {
+		other := e.Value.(*Sender)
+		if r.reserve(other.batch); r.fits(s) {
+			e = e.Next()
+		} else {
+			first, s = other, other
+			r, e = free, t.senders[manyPartitions].Front()
+		}
+	}
+	return first
+}
+
 // nextAmongBatches is nextSender for a topic in which batches wait.
 func (t *topicState) nextAmongBatches() *Sender {
 	singles := make([]*Sender, 0, MaxPartitions+1) // the first of each queue

@@ -3,6 +3,7 @@ package event
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -93,13 +94,14 @@ func (t *topicState) placeOne(record entry, partition int, r *room) Position {
 // fullError says why the sender has found no room.
 func (s *Sender) fullError() error {
 	t := s.state
-	r := t.freeRoom()
-	if r.fits(s) && t.hasBatches { // mutation: cases do not compare messages
-		return fmt.Errorf("%w: topic %q keeps its room for an earlier batch that waits", broker.ErrFull, t.name)
+	if batch := t.firstInTheWay(s); batch != nil { // mutation: cases do not compare messages
+		why := strings.TrimPrefix(batch.fullError().Error(), broker.ErrFull.Error()+": ") // mutation: as above
+		return fmt.Errorf("%w: topic %q keeps its room for an earlier batch that waits: %s", broker.ErrFull, t.name, why)
 	}
 	if s.batch == nil { // mutation: as above
 		return t.fullError(s.partition, partitionName(s.partition))
 	}
+	r := t.freeRoom()
 	if lacks := r.lacking(s.batch); lacks != nil { // mutation: as above
 		return t.fullError(lacks.partition, fmt.Sprintf("room for %d of %d records in partition %d", r.places[lacks.partition], lacks.records, lacks.partition))
 	}

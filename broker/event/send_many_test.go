@@ -77,13 +77,25 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.Equal(t, []int64{0, Full}, must(l.b.PublishMany("t", []Message{{1, ""}, {1, ""}})), "the batch needs one of two places")
 	assert.Equal(t, Position{2, 0}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
 	_, err := l.Send(t.Context(), "", SendOptions{Partition: new(0)})
-	require.EqualError(t, err, `full: topic "t" keeps its room for an earlier batch that waits`)
+	require.ErrorContains(t, err, "keeps its room")
 	_, err = l.SendMany(t.Context(), recordsFor(2, 1), SendManyOptions{})
-	require.EqualError(t, err, `full: topic "t" keeps its room for an earlier batch that waits`)
+	require.ErrorContains(t, err, "keeps its room")
 	assert.Empty(t, must(l.SendMany(t.Context(), nil, SendManyOptions{})))
 	require.True(t, waits(batch))
 	l.ack(0)
 	requirePublished(t, batch, Position{0, 2}, Position{1, 1}, Position{0, 3})
+}
+
+func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
+	l := newLine(t, newBroker(t, 1), "t", 5, 0, 1)
+	l.start(0)
+	l.start(1, 2)
+	l.start(2, 3) // waits only for the batch before it
+	for _, partitions := range [][]int{{2}, {3}, {4, anyPartition}} {
+		_, err := l.SendMany(t.Context(), recordsFor(partitions...), SendManyOptions{})
+		require.EqualError(t, err, `full: topic "t" keeps its room for an earlier batch that waits: `+
+			`room for 0 of 1 records in partition 1 of topic "t": group "g" has not acknowledged offset 0 of partition 1`, "%v", partitions)
+	}
 }
 
 func TestSendMany_ReservesRoomForRecordsWithoutKeys(t *testing.T) {
