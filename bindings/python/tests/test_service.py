@@ -534,7 +534,7 @@ b.delete_topic("t")
 
 @pytest.mark.parametrize("has_to_wait", [False, True])
 def test_async_handlers_in_a_row_stay_apart(broker: EventBroker, has_to_wait: bool) -> None:
-    """Each has its own context, a failure stays with its record, and a wait ends the sharing."""
+    """Each has its own context and task, and a failure stays with its record."""
     variable = contextvars.ContextVar("variable", default="")
     seen: list[tuple[str, object]] = []
     failed: list[str] = []
@@ -554,40 +554,7 @@ def test_async_handlers_in_a_row_stay_apart(broker: EventBroker, has_to_wait: bo
     broker.serve("t", "g", handle, max_attempts=1, on_error=note).drain()
     assert [value for value, _ in seen] == [""] * 100
     assert failed == [letter.payload for letter in broker.dead_letters("t", "g")] == ["bad"]
-    assert not has_to_wait or len({task for _, task in seen}) == 100
-
-
-@pytest.mark.parametrize("trace", ["reference", "weak reference", "callback"])
-def test_an_async_handler_that_uses_its_task_has_it_alone(broker: EventBroker, trace: str) -> None:
-    """Libraries keep a session for each task, and close it when the task is done."""
-    sessions: Any = weakref.WeakKeyDictionary() if trace == "weak reference" else {}
-    found: list[int] = []
-
-    async def handle(_: HeldRecord) -> None:
-        task = asyncio.current_task()
-        assert task
-        key = "session" if trace == "callback" else task
-        found.append(key in sessions)
-        sessions[key] = None
-        if trace == "callback":
-            task.add_done_callback(lambda _: sessions.clear())
-
-    broker.publish_many("t", [(0, "a")] * 96)
-    broker.serve("t", "g", handle).drain()
-    assert found == [False] * 100
-
-
-def test_an_async_handler_finds_no_attribute_of_another_on_its_task(broker: EventBroker) -> None:
-    found: list[bool] = []
-
-    async def handle(_: HeldRecord) -> None:
-        task: Any = asyncio.current_task()
-        found.append(hasattr(task, "session"))
-        task.session = None
-
-    broker.publish_many("t", [(0, "a")] * 96)
-    broker.serve("t", "g", handle).drain()
-    assert found == [False] * 100
+    assert len({task for _, task in seen}) == 100
 
 
 def test_a_function_marked_as_async_runs_on_the_workers_thread(broker: EventBroker) -> None:
