@@ -14,13 +14,17 @@ tables:
   - name: targets
     group: serve
     rows:
-      - {what: "Go, CPU", ours: serve go memory 3 -> cpu, peer: serve earlier/go memory 3 -> cpu, at_most: 0.5}
-      - {what: "Go, CPU", ours: serve go memory 3 -> cpu, peer: serve go watermill 3 -> cpu, against: watermill, at_most: 0.13}
+      - {what: "Go, CPU", ours: serve go memory 3 -> cpu, peer: serve earlier/go memory 3 -> cpu, at_most: 0.5,
+         reason: "On one core, a record takes 0.6 of this time. The rest is for the lock and the memory that sender and workers share."}
+      - {what: "Go, CPU beside watermill", ours: serve go memory 3 -> cpu, peer: serve go watermill 3 -> cpu, against: watermill, at_most: 0.13,
+         reason: "The cause is the same as in the row above."}
       - {what: "Go, allocations", ours: serve go memory 3 -> allocations, unit: count, at_most: 2}
       - {what: "Go, CPU in order of keys", ours: serve go memory+bykey 3 -> cpu, peer: serve go memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
-      - {what: "Go, CPU of publish, poll and ack", ours: serve go calls 1 -> cpu, peer: serve earlier/go calls 1 -> cpu, at_most: 1.05}
+      - {what: "Go, CPU of publish, poll and ack", ours: serve go calls 1 -> cpu, peer: serve earlier/go calls 1 -> cpu, at_most: 1.05,
+         reason: "The rounds differ by more than the two commits do."}
       - {what: "Go, the same with handles", ours: serve go handles 1 -> cpu, peer: serve earlier/go handles 1 -> cpu, at_most: 1.05}
-      - {what: "C++, CPU", ours: serve cpp memory 3 -> cpu, peer: serve earlier/cpp memory 3 -> cpu, at_most: 0.7}
+      - {what: "C++, CPU", ours: serve cpp memory 3 -> cpu, peer: serve earlier/cpp memory 3 -> cpu, at_most: 0.7,
+         reason: "The two calls into Go take a fifth of the time, the allocations and the clock another fifth. No other function takes over 4 %."}
       - {what: "C++, delay", ours: serve cpp memory 3 -> median, peer: serve cpp plain 3 -> median, against: a locked deque, at_most: 1.3}
       - {what: "C++, context switches", ours: serve cpp memory 3 -> switches, unit: count, at_most: 6}
       - {what: "C++, CPU in order of keys", ours: serve cpp memory+bykey 3 -> cpu, peer: serve cpp memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
@@ -30,7 +34,8 @@ tables:
       - {what: "Java, context switches", ours: serve java memory 3 -> switches, unit: count, at_most: 6}
       - {what: "Java, CPU in order of keys", ours: serve java memory+bykey 3 -> cpu, peer: serve java memory+keys 3 -> cpu, against: in order of partitions, at_most: 1.5}
       - {what: "Java, CPU of publish, poll and ack", ours: serve java calls 1 -> cpu, peer: serve earlier/java calls 1 -> cpu, at_most: 1.05}
-      - {what: "Python, CPU", ours: serve python memory 3 -> cpu, peer: serve earlier/python memory 3 -> cpu, at_most: 0.7}
+      - {what: "Python, CPU", ours: serve python memory 3 -> cpu, peer: serve earlier/python memory 3 -> cpu, at_most: 0.7,
+         reason: "The library and the interpreter each take about two fifths of the time."}
       - {what: "Python, delay", ours: serve python memory 3 -> median, peer: serve python plain 3 -> median, against: queue.Queue, at_most: 1.3}
       - {what: "Python, context switches", ours: serve python memory 3 -> switches, unit: count, at_most: 6}
       - {what: "Python, CPU with one worker", ours: serve python memory 1 -> cpu, peer: serve python plain 1 -> cpu, against: queue.Queue, at_most: 0.7}
@@ -120,13 +125,13 @@ tables:
     group: serve
     rounds: 3
     columns:
-      - {title: in memory, side: "serve {} memory 3 -> time", unit: /s}
-      - {title: "in memory, ordered by key", side: "serve {} memory+bykey 3 -> time", unit: /s}
-      - {title: in a file, side: "serve {} file 3 -> time", unit: /s}
-      - {title: on a cluster, side: "serve {} cluster 3 -> time", unit: /s}
+      - {title: rate in memory, side: "serve {} memory 3 -> time", unit: /s}
+      - {title: "the same, ordered by key", side: "serve {} memory+bykey 3 -> time", unit: /s}
+      - {title: rate in a file, side: "serve {} file 3 -> time", unit: /s}
+      - {title: rate on a cluster, side: "serve {} cluster 3 -> time", unit: /s}
       - {title: delay in memory, side: "serve {} memory 3 -> median"}
-      - {title: in a file, side: "serve {} file 3 -> median"}
-      - {title: on a cluster, side: "serve {} cluster 3 -> median"}
+      - {title: delay in a file, side: "serve {} file 3 -> median"}
+      - {title: delay on a cluster, side: "serve {} cluster 3 -> median"}
     rows:
       - {what: Go, ours: go}
       - {what: C++, ours: cpp}

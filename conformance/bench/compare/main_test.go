@@ -36,7 +36,7 @@ func copyPages(t *testing.T, scale float64) targets {
 	return all
 }
 
-// A run takes a quarter of an hour, and must not fail at its end.
+// A run takes ten minutes, and must not fail at its end.
 func TestPagesHaveAPlaceForEveryTable(t *testing.T) {
 	copyPages(t, 1)
 	require.NoError(t, options{rounds: 1, saved: true, write: true}.run())
