@@ -161,10 +161,8 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	if err := broker.CheckRange("max_records", maxRecords, 0, MaxRecords); err != nil {
 		return dst, err
 	}
-	if o.Timeout != Forever {
-		if err := checkWait("timeout", o.Timeout); err != nil {
-			return dst, err
-		}
+	if err := checkTimeout(o.Timeout); err != nil {
+		return dst, err
 	}
 	if ctx.Err() != nil { // not under the topic's lock, because ctx may be of any type, or nil
 		maxRecords = 0 // mutation: the adapters cancel no call
@@ -215,7 +213,10 @@ func (b *Broker) timeOf(argument string, given time.Time) (int64, error) {
 
 // now returns the time in milliseconds since 1970. If the system's clock is set while the broker
 // exists, that does not affect it.
-func (b *Broker) now() int64 { return b.createdAt + time.Since(b.created).Milliseconds() }
+func (b *Broker) now() int64 { return b.timeAt(time.Since(b.created)) }
+
+// timeAt returns what now returns when the broker has this age.
+func (b *Broker) timeAt(age time.Duration) int64 { return b.createdAt + age.Milliseconds() }
 
 // currentTime is now, or in a machine the time of its current call.
 func (b *Broker) currentTime() int64 {
@@ -303,6 +304,13 @@ func (t *topicState) checkSettlement(s *Settlement, hasRules bool) error {
 		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, retry, reject, release or keep"}
 	}
 	return checkWait("rest", s.Rest)
+}
+
+func checkTimeout(timeout time.Duration) error {
+	if timeout == Forever {
+		return nil
+	}
+	return checkWait("timeout", timeout)
 }
 
 func checkWait(argument string, d time.Duration) error {

@@ -71,10 +71,8 @@ func (b *Broker) newRecord(payload string, o *SendOptions) (entry, error) {
 	if _, err := b.timeOf("time", at); err != nil {
 		return entry{}, err
 	}
-	if o.Timeout != Forever {
-		if err := checkWait("timeout", o.Timeout); err != nil {
-			return entry{}, err
-		}
+	if err := checkTimeout(o.Timeout); err != nil {
+		return entry{}, err
 	}
 	size := attributesSize(o.Key, o.Headers)
 	text := appendAttributes(append(make([]byte, 0, len(payload)+size), payload...), o.Key, o.Headers, at)

@@ -73,10 +73,8 @@ func (t *Topic) startSendMany(ctx context.Context, records []ProducerRecord, tim
 	if err := broker.CheckCount("records", len(records), MaxBatch); err != nil {
 		return nil, err
 	}
-	if timeout != Forever {
-		if err := checkWait("timeout", timeout); err != nil {
-			return nil, err
-		}
+	if err := checkTimeout(timeout); err != nil {
+		return nil, err
 	}
 	if t.broker.remote != nil {
 		return t.broker.remote.startSendMany(ctx, t.Name(), records, timeout != 0)

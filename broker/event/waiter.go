@@ -71,7 +71,7 @@ func (w *waiter) take(dst []ConsumerRecord, timeout time.Duration) []ConsumerRec
 		if timeout != Forever {
 			left = end - age
 		}
-		records, pause, over := w.look(dst, b.createdAt+age.Milliseconds(), left, ended)
+		records, pause, over := w.look(dst, b.timeAt(age), left, ended)
 		if over {
 			return records
 		}
