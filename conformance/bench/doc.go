@@ -2,7 +2,7 @@
 // that users of the project do not download them.
 //
 // Command compare measures the tables of targets.yaml, and writes them to the pages. It runs
-// Go's benchmarks, among them those of this package, and the experiments of command experiment.
+// Go benchmarks from this package and from the brokers, and the command experiment.
 // Command side is the program in Go that the experiment serve measures; each binding has such a
 // program in its folder bench.
 package bench

@@ -33,7 +33,7 @@ var (
 	wanted = flag.String("figures", "", "the figures that are needed, with commas between them; by default all")
 )
 
-// isWanted reports whether one of the figures is needed.
+// isWanted reports whether the caller needs any of these figures.
 func isWanted(names ...string) bool {
 	return *wanted == "" || slices.ContainsFunc(strings.Split(*wanted, ","), func(name string) bool { return slices.Contains(names, name) })
 }

@@ -200,7 +200,7 @@ func (s *side) parse(line string, r *stretch) error {
 	return nil
 }
 
-// A usage has the CPU time and the context switches of a process, without those of Java's compiler.
+// A usage has the CPU time and the context switches of a process. The threads of Java's compiler do not count.
 type usage struct {
 	cpu      float64
 	compiler float64 // the time for which the compiler ran or waited for a core

@@ -10,7 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/file"
 )
 
-// openNewer opens the queues of other libraries, and those that need calls which a release lacks.
+// openNewer opens a queue of another library, or a queue that needs calls which a release lacks.
 func openNewer(queue string, workers int, place string) sender {
 	home, way, _ := strings.Cut(queue, "+")
 	var b *event.Broker
