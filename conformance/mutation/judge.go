@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -44,22 +45,38 @@ type Judge struct {
 
 // Control checks that results can be trusted: the unchanged broker must pass, and a
 // broker that panics in its constructor must fail on each surface.
-func (j *Judge) Control(ctx context.Context, mutants []Mutant, folder string) error {
-	r, err := j.judge(ctx, Mutant{File: mutants[0].File}, j.builds())
-	if err := r.due(Survived, err); err != nil {
-		return fmt.Errorf("the unchanged %s %w", folder, err)
-	}
+func (j *Judge) Control(ctx context.Context, _ []Mutant, folder string) error {
 	panics, err := j.panicking(folder)
 	if err != nil {
 		return err
 	}
-	for _, b := range j.builds() {
-		r, err := j.judge(ctx, panics, []build{b})
-		if err := r.due(Killed, err); err != nil {
-			return fmt.Errorf("%s with a panic in %s, on %s, %w", folder, panics.Function, b.surface, err)
+	return j.withBuild(ctx, []Mutant{panics}, func(_ *program, dir string) error {
+		for _, t := range j.targets() {
+			r, err := j.judge(ctx, panics, 0, dir, []target{t}, j.Cases)
+			if err := r.due(Killed, err); err != nil {
+				return fmt.Errorf("%s with a panic in %s, on %s, %w", folder, panics.Function, t.surface, err)
+			}
 		}
+		return nil
+	})
+}
+
+// withBuild builds the mutants in a temporary folder. It calls use if the build passes all cases without a mutant.
+func (j *Judge) withBuild(ctx context.Context, mutants []Mutant, use func(p *program, dir string) error) error {
+	dir, err := os.MkdirTemp("", "conform-mutate-")
+	if err != nil {
+		return err
 	}
-	return nil
+	defer func() { _ = os.RemoveAll(dir) }()
+	p := &program{root: j.Root, mutants: mutants, stillborn: map[int]bool{}}
+	var r Result
+	if err = p.build(ctx, dir); err == nil {
+		r, err = j.judge(ctx, Mutant{File: mutants[0].File}, -1, dir, j.targets(), j.Cases)
+	}
+	if err := r.due(Survived, err); err != nil {
+		return fmt.Errorf("the unchanged %s %w", path.Dir(mutants[0].File), err)
+	}
+	return use(p, dir)
 }
 
 // due returns an error if a control has another fate.
@@ -75,75 +92,73 @@ func (r Result) due(fate Fate, err error) error {
 	return nil
 }
 
-// All runs the cases on all mutants. It calls done for each result, one at a time.
+// All runs the cases on all mutants, which are of one package. It calls done for each result, one at a time.
 func (j *Judge) All(ctx context.Context, mutants []Mutant, done func(Result)) error {
-	work := make(chan Mutant)
-	var mu sync.Mutex // guards failures and done
-	var failures error
-	var wg sync.WaitGroup
-	for range j.Jobs {
-		wg.Go(func() {
-			for m := range work {
-				r, err := j.judge(ctx, m, j.builds())
-				mu.Lock()
-				if failures = errors.Join(failures, err); err == nil {
-					done(r)
+	if len(mutants) == 0 {
+		return nil
+	}
+	return j.withBuild(ctx, mutants, func(p *program, dir string) error {
+		work := make(chan int)
+		var mu sync.Mutex // guards failures and done
+		var failures error
+		var wg sync.WaitGroup
+		for range j.Jobs {
+			wg.Go(func() {
+				cases := slices.Clone(j.Cases)
+				for n := range work {
+					r := Result{Mutant: mutants[n], Fate: Stillborn}
+					var err error
+					if !p.stillborn[n] {
+						r, err = j.judge(ctx, mutants[n], n, dir, j.targets(), cases)
+						moveToFront(cases, r)
+					}
+					mu.Lock()
+					if failures = errors.Join(failures, err); err == nil {
+						done(r)
+					}
+					mu.Unlock()
 				}
-				mu.Unlock()
-			}
-		})
-	}
-	for _, m := range mutants {
-		if ctx.Err() != nil {
-			break
+			})
 		}
-		work <- m
-	}
-	close(work)
-	wg.Wait()
-	return errors.Join(ctx.Err(), failures)
+		for n := 0; n < len(mutants) && ctx.Err() == nil; n++ {
+			work <- n
+		}
+		close(work)
+		wg.Wait()
+		return errors.Join(ctx.Err(), failures)
+	})
 }
 
-// builds returns the builds of the surfaces that have the system.
-func (j *Judge) builds() []build {
-	return slices.DeleteFunc(slices.Clone(builds), func(b build) bool {
-		own, _ := surface.Find(b.surface)
+// moveToFront makes the case that detected a mutant the first, because it often detects the next mutant, too.
+func moveToFront(cases []corpus.Case, r Result) {
+	_, id, _ := strings.Cut(r.By, ": ")
+	if i := slices.IndexFunc(cases, func(c corpus.Case) bool { return c.ID == id }); i > 0 {
+		first := cases[i]
+		copy(cases[1:], cases[:i])
+		cases[0] = first
+	}
+}
+
+// targets returns the surfaces that have the system.
+func (j *Judge) targets() []target {
+	return slices.DeleteFunc(slices.Clone(targets), func(t target) bool {
+		own, _ := surface.Find(t.surface)
 		return !slices.Contains(own.Systems, j.Cases[0].System)
 	})
 }
 
-// judge runs the cases on one surface after the other, until a case fails.
-func (j *Judge) judge(ctx context.Context, m Mutant, surfaces []build) (Result, error) {
-	dir, err := os.MkdirTemp("", "conform-mutate-")
-	if err != nil {
-		return Result{}, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	overlay, err := j.overlay(m, dir)
-	if err != nil {
-		return Result{}, err
-	}
-	for _, b := range surfaces {
-		compiles, err := b.run(ctx, j.Root, overlay, dir)
-		if err != nil {
-			return Result{}, fmt.Errorf("%v: %w", m, err)
-		}
-		if !compiles {
-			return Result{Mutant: m, Fate: Stillborn}, nil
-		}
-		r, err := verdict(m, j.report(ctx, b, dir))
+// judge runs the cases on one surface after the other, until a case fails. The mutant has this number in the build in dir.
+func (j *Judge) judge(ctx context.Context, m Mutant, number int, dir string, targets []target, cases []corpus.Case) (Result, error) {
+	for _, t := range targets {
+		s := runner.Process(t.surface, t.command(j.Root, dir, number), j.Timeout)
+		own, _ := surface.Find(t.surface)
+		s.Own = &own
+		r, err := verdict(m, runner.Run(ctx, []runner.Surface{s}, cases, runner.Options{FirstFailure: true})[0])
 		if err = errors.Join(err, ctx.Err()); err != nil || r.Fate != Survived {
 			return r, err
 		}
 	}
 	return Result{Mutant: m, Fate: Survived}, nil
-}
-
-func (j *Judge) report(ctx context.Context, b build, dir string) runner.Report {
-	s := runner.Process(b.surface, b.command(j.Root, dir), j.Timeout)
-	own, _ := surface.Find(b.surface)
-	s.Own = &own
-	return runner.Run(ctx, []runner.Surface{s}, j.Cases, runner.Options{FirstFailure: true})[0]
 }
 
 // verdict returns the result of the cases. An adapter that broke outside of a case is an

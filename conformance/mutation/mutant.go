@@ -2,9 +2,9 @@
 // checks that the cases of the corpus detect each of them. A change that no case detects
 // is a behaviour that the corpus does not describe.
 //
-// Mutants are built with an overlay, so the files of the checkout do not change. The
-// sequential cases of the system run on the Go adapter, by names and by handles. If they
-// all pass, they also run on the C adapter, which detects wrong sizes of buffers.
+// All mutants are in one build, made with an overlay, so the files of the checkout
+// do not change. The sequential cases of the system run on the Go adapter, by names and
+// by handles. If they all pass, they also run on the C adapter, which detects wrong sizes of buffers.
 //
 // Some changes cannot be detected from outside, for example in the size of a buffer. The
 // line, or the line above it, then has a comment with the reason:
@@ -39,11 +39,3 @@ func (m Mutant) String() string {
 }
 
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
-
-// apply returns the changed source.
-func (m Mutant) apply(source []byte) []byte {
-	var b []byte
-	b = append(b, source[:m.start]...)
-	b = append(b, m.After...)
-	return append(b, source[m.end:]...)
-}

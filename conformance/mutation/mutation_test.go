@@ -81,13 +81,6 @@ func TestFind_ReadsReasons(t *testing.T) {
 	assert.Empty(t, found(t, strings.Replace(small, "package small\n\n", "package small\n\n// mutation: all of it\n", 1)))
 }
 
-func TestApply_ChangesOnePlace(t *testing.T) {
-	for _, m := range found(t, small) {
-		assert.Equal(t, small[:m.start]+m.After+small[m.end:], string(m.apply([]byte(small))), "%v", m)
-		assert.Equal(t, m.Before, small[m.start:m.end])
-	}
-}
-
 func TestScore(t *testing.T) {
 	mutants := found(t, strings.NewReplacer(
 		"if by > b.n {", "if by > b.n { // mutation: stale", "b.n += by", "b.n += by // mutation: needed").Replace(small))
