@@ -221,6 +221,8 @@ func returnsError(n *ast.ReturnStmt) bool {
 		return strings.HasPrefix(last.Sel.Name, "Err")
 	case *ast.UnaryExpr:
 		return last.Op == token.AND // &Error{…}
+	case *ast.CallExpr:
+		return callee(last) == "Errorf" || callee(last) == "batchError"
 	}
 	return false
 }
