@@ -103,6 +103,29 @@ cases:
       - {call: [send, t, e, {time: 5, partition: 0, delay: 1, timeout: 86400000}], raises: full}
       - {call: [details, t], returns: {delayed: 2, next_due: 100, groups: []}}
 
+  - id: delayed-record-skips-only-without-a-partition
+    spec: [EX-27, EX-16]
+    why: a record without a partition takes the next one with room, and a record with a partition takes no other
+    new: [1]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [send, t, a, {time: 5, not_before: 100, partition: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, not_before: 100, partition: 0}], raises: full}
+      - {call: [send, t, b, {time: 5, not_before: 100}], returns: {partition: 1, offset: -2}}
+
+  - id: delayed-record-leaves-its-room-when-it-is-published
+    spec: [EX-27, EX-28]
+    why: it makes room for exactly one delayed record
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, not_before: 200}], returns: {partition: 0, offset: -2}}
+      - {call: [next_at, t, g, m, [], 1, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
+      - {call: [send, t, c, {time: 5, not_before: 200}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, d, {time: 5, not_before: 200}], raises: full}
+
   - id: delayed-records-count-for-max-bytes
     spec: [EX-27, EX-28, OP-03]
     why: each counts 57 bytes; a full broker refuses one even for an empty partition, but still publishes them
@@ -215,6 +238,27 @@ cases:
       - {call: [send, t, a, {time: 5, delay: 20}], returns: {partition: 0, offset: -2}}
       - {call: [next, t, g, m, [], 1, 60000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
 
+  - id: delayed-record-ends-the-wait-of-its-owner
+    spec: [EX-28, EX-12]
+    why: the member does not own the first partition
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, a], returns: [0, 1]}
+      - {call: [join, t, g, m], returns: [1]}
+      - {call: [send, t, a, {time: 5, delay: 20, partition: 1}], returns: {partition: 1, offset: -2}}
+      - {call: [next, t, g, m, [], 1, 60000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
+
+  - id: delayed-record-ends-the-wait-in-order-of-keys
+    spec: [EX-28, EX-22]
+    why: such a group has no owners
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a, {time: 5, delay: 20}], returns: {partition: 0, offset: -2}}
+      - {call: [next, t, g, m, [], 1, 60000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
+
   - id: delayed-record-takes-the-room-that-a-settlement-makes
     spec: [EX-28]
     why: the call settles, publishes, and then takes
@@ -242,6 +286,23 @@ cases:
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [publish, t, 0, c], returns: -1}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: []}}]}}
+
+  - id: delayed-records-follow-a-call-that-makes-room-in-two-partitions
+    spec: [EX-28]
+    why: each partition gets the record that has found no room, but not a later one that is not due
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [publish_many, t, [[0, a], [0, b], [1, c], [1, d]]], returns: [0, 1, 0, 1]}
+      - {call: [send, t, e, {time: 5, not_before: 100, partition: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, f, {time: 5, not_before: 100, partition: 1}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, late, {time: 5, not_before: 200, partition: 1}], returns: {partition: 1, offset: -2}}
+      - {call: [next_at, t, g, m, [], 2, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: c, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 1, ack, 0], [1, 2, ack, 0]], 0, 100], returns: {settled: [1, 1], records: []}}
+      - {call: [details, t], returns: {delayed: 1, next_due: 200, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [seek, t, g, 1, 2], returns: true}
+      - {call: [details, t], returns: {delayed: 1, next_due: 200, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: delayed-records-are-published-262144-bytes-in-a-call
     spec: [EX-28]

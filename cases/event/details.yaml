@@ -60,6 +60,19 @@ cases:
       - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 2}, {name: h, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
 
+  - id: details-count-a-record-without-a-key
+    spec: [EX-26, EX-23]
+    why: it is never held back, and counts once after two failures
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 2, retry, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
+
   - id: details-count-a-dead-letter-that-fails-again
     spec: [EX-26, EX-08]
     why: its attempts count from 1 again
@@ -74,6 +87,22 @@ cases:
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2}]}}
       - {call: [next_at, t, g, m, [[0, 2, retry, 100]], 64, 0], returns: {settled: [1], records: []}}
+      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 1, held_back: 0}]}}
+
+  - id: details-count-a-record-once-however-often-it-fails
+    spec: [EX-26]
+    why: this also holds for a dead letter that is offered again
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 2, retry, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 3}]}}
+      - {call: [next_at, t, g, m, [[0, 3, retry, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 1, held_back: 0}]}}
 
   - id: details-show-the-earliest-delayed-record

@@ -16,6 +16,8 @@ cases:
       - {call: [next_at, t, g, b, [], 1, 0], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, c, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [next_at, t, g, b, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: z, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, c, [[0, 2, ack, 0]], 0, 0], returns: {settled: [0], records: []}}
+      - {call: [next_at, t, g, b, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
 
   - id: hand-over-gives-the-old-owner-no-more-records
     spec: [EX-20]
@@ -505,6 +507,19 @@ cases:
       - {call: [join_with, t, g, b, {max_attempts: 0}], returns: [0]}
       - {call: [next_at, t, g, b, [], 1, 253402300799998], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, b, [], 1, 253402300799999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2}]}}
+
+  - id: hand-over-lasts-at-least-a-millisecond
+    spec: [EX-20]
+    why: the shortest time still holds up the new owner
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, c, {hand_over: 1}], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [next_at, t, g, c, [], 1, 7], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [join_with, t, g, b, {hand_over: 1}], returns: [0]}
+      - {call: [next_at, t, g, b, [], 1, 7], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, b, [], 1, 8], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2}]}}
 
   - id: hand-over-keeps-its-deadline-for-a-third-member
     spec: [EX-20]

@@ -51,6 +51,26 @@ cases:
       - {call: [join, t, g, a], returns: [0]}
       - {call: [ack, t, g, a, 0, 0], returns: true}
 
+  - id: leave-passes-a-partition-to-the-next-name-that-stays
+    spec: [EB-08, EB-10]
+    why: members without partitions leave in between, and never come back as owners
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [join, t, g, b], returns: []}
+      - {call: [join, t, g, c], returns: []}
+      - {call: [join, t, g, d], returns: []}
+      - {call: [join, t, g, e], returns: []}
+      - {call: [leave, t, g, c], returns: true}
+      - {call: [leave, t, g, a], returns: true}
+      - {call: [join, t, g, b], returns: [0]}
+      - {call: [leave, t, g, b], returns: true}
+      - {call: [join, t, g, d], returns: [0]}
+      - {call: [leave, t, g, e], returns: true}
+      - {call: [leave, t, g, d], returns: true}
+      - {call: [join, t, g, z], returns: [0]}
+
   - id: leave-absent-group-is-false
     spec: [EB-06, EB-09]
     why: leave must not create the group

@@ -10,7 +10,6 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [send, t, a, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, a, {time: 5, key: a}], returns: {partition: 0, offset: 2}}
       - {call: [send, t, a, {time: 5, key: a}], returns: {partition: 0, offset: 3}}
@@ -268,7 +267,7 @@ cases:
       - {call: [send, t, a, {time: 5, key: a}], returns: {partition: 0, offset: 255}}
       - {call: [send, t, a, {time: 5, key: a}], returns: {partition: 0, offset: 256}}
       - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 257}}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 0, held_back: 256}]}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 257, payload: b1, attempt: 1, delivery: 2, attributes: {time: 5, key: b, headers: []}}]}}
 

@@ -105,6 +105,18 @@ cases:
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [0], records: []}}
       - {call: [next_at, t, g, o, [[0, 4, keep, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 5, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 1, payload: b1, attempt: 2, delivery: 6, attributes: {time: 5, key: b, headers: []}}]}}
 
+  - id: order-by-key-refuses-a-member-that-has-left
+    spec: [EX-22, EB-10]
+    why: it gets no record, although the group has no owners
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: []}}
+      - {call: [leave, t, g, m], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], raises: invalid_argument}
+
   - id: order-by-key-has-no-hand-over
     spec: [EX-22, EX-20]
     why: no partition moves, so no time ends the delivery
@@ -185,6 +197,16 @@ cases:
       - {call: [next_at, t, g, o, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2}]}}
       - {call: [next_at, t, g, m, [], 4, 0], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: e, attempt: 1, delivery: 3}, {topic: t, partition: 2, offset: 0, payload: f, attempt: 1, delivery: 4}, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, delivery: 5}, {topic: t, partition: 2, offset: 1, payload: g, attempt: 1, delivery: 6}]}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 3, payload: d, attempt: 1, delivery: 7}, {topic: t, partition: 2, offset: 2, payload: h, attempt: 1, delivery: 8}]}}
+
+  - id: order-by-key-takes-from-64-partitions
+    spec: [EX-23]
+    why: the first and the last partition give their records
+    new: [9]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish_many, t, [[0, a], [63, b]]], returns: [0, 0]}
+      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 63, offset: 0, payload: b, attempt: 1, delivery: 2}]}}
 
   - id: order-by-key-chooses-among-fronts
     spec: [EX-23]
@@ -300,6 +322,17 @@ cases:
       - {call: [next_at, t, g, m, [], 64, 350], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 3, delivery: 6, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 6, fail, 0]], 64, 350], returns: {settled: [2], records: [{topic: t, partition: 0, offset: 1, payload: a2, attempt: 1, delivery: 7, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [failures, t, g], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a1, attempt: 3, delivery: 6, attributes: {time: 5, key: a, headers: []}}, reason: "", member: m, time: 350}]}
+
+  - id: order-by-key-wakes-next-at-the-end-of-a-rest
+    spec: [EX-24, EX-12]
+    why: the first rest to end counts, in whichever partition it is
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish_many, t, [[0, a], [1, b]]], returns: [0, 0]}
+      - {call: [next, t, g, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2}]}}
+      - {call: [next, t, g, m, [[0, 1, retry, 20], [1, 2, retry, 3600000]], 2, 60000], returns: {settled: [1, 1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 3}]}}
 
   - id: order-by-key-ignores-the-rest-of-ack-and-reject
     spec: [EX-24]
@@ -429,6 +462,24 @@ cases:
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [next_at, t, g, m, [[0, 3, ack, 0], [0, 4, keep, 0]], 64, 0], returns: {settled: [0, 1], records: [{topic: t, partition: 0, offset: 1, payload: b1, attempt: 1, delivery: 5, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 2, payload: c1, attempt: 1, delivery: 6, attributes: {time: 5, key: c, headers: []}}]}}
 
+  - id: order-by-key-seek-keeps-a-dead-letter-that-rests
+    spec: [EX-24, EX-09]
+    why: the dead letter comes again, but the record behind it does not
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
+      - {call: [next_at, t, g, m, [], 64, 1], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 1], returns: {settled: [1], records: []}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 64, 1], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
+      - {call: [next_at, t, g, m, [[0, 2, retry, 100]], 64, 1], returns: {settled: [1], records: []}}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [next_at, t, g, m, [], 64, 101], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 3, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 64, 101], returns: {settled: [1], records: []}}
+
   - id: order-by-key-cannot-seek-into-the-window
     spec: [EX-24, EX-09]
     why: the log no longer retains these records
@@ -464,6 +515,47 @@ cases:
       - {call: [publish, t, 0, w], returns: -1}
       - {call: [delete_group, t, g], returns: true}
       - {call: [publish, t, 0, w], returns: 3}
+
+  - id: order-by-key-frees-the-bytes-of-a-window
+    spec: [EX-24, OP-03]
+    why: after an acknowledged dead letter and a seek, the broker holds three records of 33 bytes again
+    new: [9, {max_bytes: 67}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [publish, t, 0, z], returns: 1}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: z, attempt: 1, delivery: 3}]}}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, u, 0, x], returns: 0}
+      - {call: [publish, u, 0, x], returns: 1}
+      - {call: [publish, u, 0, x], returns: 2}
+      - {call: [publish, u, 0, x], returns: -1}
+
+  - id: order-by-key-frees-the-bytes-of-a-deleted-group
+    spec: [EX-24, OP-03]
+    why: a dead letter in the window ends with its group
+    new: [9, {max_bytes: 67}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2}]}}
+      - {call: [delete_group, t, g], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, u, 0, x], returns: 0}
+      - {call: [publish, u, 0, x], returns: 1}
+      - {call: [publish, u, 0, x], returns: 2}
+      - {call: [publish, u, 0, x], returns: -1}
 
   - id: order-by-key-window-retains-its-partition
     spec: [EX-24, OP-03]
@@ -504,3 +596,23 @@ cases:
       - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 4, retained: 1}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 3, lag: 2, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
       - {call: [next_at, t, g, m, [], 1, 130], returns: {settled: [], records: [{topic: t, partition: 0, offset: 2, payload: c1, attempt: 1, delivery: 5, attributes: {time: 5, key: c, headers: []}}]}}
       - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 4, retained: 1}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 3, lag: 2, attempts: 0, dead_letters: 0, in_flight: true, since: 130}]}]}}
+
+  - id: order-by-key-describes-a-record-behind-a-dead-letter
+    spec: [EX-25]
+    why: the record that is held back is the first that is open, and the dead letter counts until it is acknowledged
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
+      - {call: [next_at, t, g, m, [], 64, 1], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 1], returns: {settled: [1], records: []}}
+      - {call: [redeliver, t, g, [1]], returns: 1}
+      - {call: [next_at, t, g, m, [], 64, 1], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 2}}
+      - {call: [next_at, t, g, m, [], 64, 1], returns: {settled: [], records: [{topic: t, partition: 0, offset: 2, payload: b1, attempt: 1, delivery: 3, attributes: {time: 5, key: b, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 3, retry, 100]], 0, 1], returns: {settled: [1], records: []}}
+      - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 3, retained: 0}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 1, lag: 3, attempts: 0, dead_letters: 0, in_flight: true, since: 1}]}]}}
+      - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 0, 1], returns: {settled: [1], records: []}}
+      - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 3, retained: 0}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 1, lag: 2, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}

@@ -103,6 +103,8 @@ cases:
       - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, member: m, since: 10, rests_until: 0}]}
       - {call: [leave, t, g, m], returns: true}
       - {call: [pending, t, g, 10], returns: []}
+      - {call: [next_at, t, g, a, [], 1, 20], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2}]}}
+      - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2}, member: a, since: 20, rests_until: 0}]}
 
   - id: pending-shows-a-dead-letter-that-is-offered-again
     spec: [EX-30, EX-08]
@@ -166,6 +168,19 @@ cases:
       - {call: [pending, t, g, 1], returns: [{record: {topic: t, partition: 0, offset: 4, payload: d, attempt: 1, delivery: 4}, member: o, since: 10, rests_until: 0}, {record: {topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 0, attributes: {time: 5, key: a, headers: []}}, member: "", since: 0, rests_until: 220}]}
       - {call: [leave, t, g, o], returns: true}
       - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 0, attributes: {time: 5, key: a, headers: []}}, member: "", since: 0, rests_until: 220}, {record: {topic: t, partition: 0, offset: 2, payload: b, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 0}, {record: {topic: t, partition: 0, offset: 3, payload: c, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 130}]}
+
+  - id: pending-shows-the-shortest-rest-of-a-key
+    spec: [EX-30, EX-24]
+    why: a rest of 1 ms has an end, and a rest of 0 is none
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
+      - {call: [next_at, t, g, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 1]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [[0, 2, retry, 0]], 0, 9], returns: {settled: [1], records: []}}
+      - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 1}, {record: {topic: t, partition: 0, offset: 1, payload: b, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 0}]}
 
   - id: pending-ties-of-two-dead-letters
     spec: [EX-30, EX-24]

@@ -421,6 +421,19 @@ cases:
       - {call: [next_at, t, g, a, [], 1, 4], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, a, [], 1, 5], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 4, delivery: 4}]}}
 
+  - id: rules-compute-jitter-exactly
+    spec: [EX-19]
+    why: with this back-off, a factor that is larger by 1 ends the rest earlier
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join_with, t, g, m, {backoff: 86345000, jitter: true}], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, fail, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [], 1, 59662927], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, m, [], 1, 59662928], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 2, delivery: 2}]}}
+
   - id: rules-without-jitter
     spec: [EX-19]
     why: false is the same as a missing rule

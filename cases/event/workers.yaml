@@ -252,6 +252,18 @@ cases:
       - {call: [next_at, t, g, a, [], 64, 1049], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, a, [], 64, 1050], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 2, delivery: 3}]}}
 
+  - id: rest-of-0-is-none-beside-another-rest
+    spec: [EX-06]
+    why: a rest of 0 is none, even if the next call has an earlier time and another partition rests
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [publish_many, t, [[0, a], [1, b]]], returns: [0, 0]}
+      - {call: [next_at, t, g, m, [], 2, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2}]}}
+      - {call: [next_at, t, g, m, [[0, 1, retry, 0], [1, 2, retry, 10]], 0, 100], returns: {settled: [1, 1], records: []}}
+      - {call: [next_at, t, g, m, [], 2, 50], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 3}]}}
+
   - id: rest-follows-every-outcome
     spec: [EX-06]
     why: a worker may also slow down after a record that it has handled or given up
