@@ -25,7 +25,7 @@ const (
 // NewAttributes returns the attributes for a record that you create yourself, for example to test
 // a handler.
 func NewAttributes(key string, headers []Header, at time.Time) Attributes {
-	return Attributes(appendAttributes(make([]byte, 0, attributesSize(key, headers)), key, headers, at))
+	return Attributes(appendAttributes(make([]byte, 0, attributesSize(key, headers)), key, headers, at)) // mutation: the adapters create no records
 }
 
 // appendAttributes needs a frame with enough capacity, which is filled with zeros.

@@ -104,7 +104,7 @@ func New(capacityPerPartition int, options Options) (*Broker, error) {
 		return nil, err
 	}
 	b := &Broker{capacity: capacityPerPartition, limits: limits, created: time.Now()}
-	b.createdAt = b.created.UnixMilli() // mutation: cases do not know the current time
+	b.createdAt = b.created.UnixMilli()
 	if limits.MaxBytes != 0 {
 		b.budget = &budget{max: limits.MaxBytes, waiting: map[*topicState]bool{}}
 	}
@@ -244,7 +244,7 @@ func (b *Broker) Leave(topic, group, member string) (bool, error) {
 // It fails like [Broker.DeleteGroup], and with [broker.ErrInvalidArgument] if the group has another order.
 func (b *Broker) CreateGroup(topic, group string, order ...Order) (bool, error) {
 	wanted := cmp.Or(order...)
-	if err := cmp.Or(b.topics.checkOpen(), broker.CheckCount("order", len(order), 1), wanted.check()); err != nil {
+	if err := cmp.Or(b.topics.checkOpen(), broker.CheckCount("order", len(order), 1), wanted.check()); err != nil { // mutation: cases have at most one order
 		return false, err
 	}
 	if b.remote != nil {

@@ -62,7 +62,7 @@ func (t *topicState) countLetters(bytes int) {
 // they came before the deletion, so they get a copy of the budget.
 func (t *topicState) leaveBudget() {
 	if b := t.budget; b != nil {
-		t.budget = &budget{max: b.max, stored: b.stored, waiting: map[*topicState]bool{}}
+		t.budget = &budget{max: b.max, stored: b.stored, waiting: map[*topicState]bool{}} // mutation: only concurrent calls use a deleted topic
 		b.stored = usage{b.stored.all - t.stored.all, b.stored.letters - t.stored.letters}
 		delete(b.waiting, t) // mutation: frees the topic
 		b.sendWaiting()      // mutation: no sequential case waits for another call
@@ -79,7 +79,7 @@ func (b *budget) sendWaiting() {
 			}
 			next = earlier(next, t.nextSender()) // mutation: as above
 		}
-		if next == nil { // mutation: as above
+		if next == nil {
 			return
 		}
 		next.publish() // mutation: as above

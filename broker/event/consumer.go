@@ -144,7 +144,7 @@ func (c *Consumer) settle(partition int, offset int64, commit bool) (bool, error
 	m := t.find(c)
 	ended := m != nil && t.settle(m, partition, offset, commit)
 	if ended {
-		t.finish(m.group) // mutation: no sequential case waits for another call
+		t.finish(m.group)
 	}
 	t.mu.Unlock()
 	return ended, c.checkMissing(m)

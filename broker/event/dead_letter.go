@@ -27,7 +27,7 @@ func (b *Broker) letters(topic, group string) (letters []*listedLetter, err erro
 		return nil, err
 	}
 	if g != nil && g.work != nil {
-		letters = append(g.work.dead.all(), g.work.shelved.all()...) // mutation: the cases for mutants have no files
+		letters = append(g.work.dead.all(), g.work.shelved.all()...)
 	}
 	t.mu.Unlock()
 	return inOrder(letters), nil

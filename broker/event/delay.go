@@ -48,7 +48,7 @@ func (a dueTime) compare(b dueTime) int {
 	return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Number, b.Number))
 }
 
-func (r *delayedRecord) Before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 }
+func (r *delayedRecord) Before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 } // mutation: no two records are equal
 
 // first returns the time of the first record, which is never if the queue is empty, and whether a run has it.
 func (q *delayQueue) first() (first dueTime, inRun bool) {
@@ -96,8 +96,8 @@ func (b *Broker) dueAt(o *SendOptions) (int64, error) {
 		return 0, &broker.ArgumentError{Argument: "delay", Reason: "cannot be combined with not_before"}
 	}
 	due, err := b.timeOf("not_before", o.NotBefore)
-	if o.NotBefore.After(time.UnixMilli(due)) { // mutation: cases have whole milliseconds
-		due++ // mutation: as above
+	if o.NotBefore.After(time.UnixMilli(due)) {
+		due++ // mutation: cases have whole milliseconds
 	}
 	return due, err
 }
@@ -123,7 +123,7 @@ func (t *topicState) delay(wanted int, record entry, due int64) (Position, error
 		t.wakeGroups(partition) // mutation: as above
 	}
 	t.delays, d.first = d, min(d.first, due)
-	d.last, d.count, q.count = d.last+1, d.count+1, q.count+1
+	d.last, d.count, q.count = d.last+1, d.count+1, q.count+1 // mutation: numbers may have gaps
 	q.recent.add(&delayedRecord{dueTime{due, d.last}, record})
 	t.count(record.size())
 	return Position{partition, Delayed}, nil
@@ -146,8 +146,8 @@ func (t *topicState) findDelayRoom(d *delays, wanted int) (int, error) {
 // delayed record has changed.
 func (t *topicState) wakeGroups(partition int) {
 	for _, g := range t.groups {
-		if owner := g.owner(partition); owner != nil { // mutation: no sequential case waits for another call
-			owner.wake()              // mutation: as above
+		if owner := g.owner(partition); owner != nil {
+			owner.wake()              // mutation: no sequential case waits for another call
 			g.watched &^= owner.owned // mutation: as above
 		}
 		g.wake(partition)   // mutation: as above
@@ -193,18 +193,18 @@ func (t *topicState) publishFirst(partition int) int {
 	q := &d.partitions[partition]
 	var record entry
 	first, inRun := q.first()
-	if !inRun { // mutation: the cases for mutants have no files
+	if !inRun {
 		record = q.recent.removeFirst().record
 	} else {
-		record = q.popRun(t.machine.shelf)       // mutation: as above
+		record = q.popRun(t.machine.shelf)       // mutation: the cases for mutants have no files
 		record.text = strings.Clone(record.text) // mutation: it would keep a whole block in memory
 		t.machine.countCopy(&record, false)      // mutation: as above
 	}
-	t.moves++
+	t.moves++ // mutation: only a file needs to know that the call has changed something
 	q.count, d.count, d.blocked = q.count-1, d.count-1, d.blocked&^bit(partition)
 	if d.count == 0 {
 		t.delays = nil
-	} else if first.Due == d.first { // mutation: only saves time
+	} else if first.Due == d.first {
 		d.findFirst()
 	}
 	t.store(partition, record)
@@ -223,7 +223,7 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 	at := int64(never)
 	for i := 0; t.delays != nil && i < len(t.partitions); i++ {
 		n := t.retained(i)
-		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity {
+		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity { // mutation: a call that looks too early only takes time
 			continue
 		}
 		due := t.delays.partitions[i].due()

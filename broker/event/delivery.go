@@ -61,12 +61,12 @@ func (t *topicState) available(m *member, now int64) (set uint64, left int64) {
 		i := bits.TrailingZeros64(resting)
 		if rest := w.places[i].rests - now; rest > 0 {
 			set &^= bit(i)
-			left = sooner(left, rest) // mutation: only calls that wait need the time
+			left = sooner(left, rest)
 		}
 	}
 	if w.suspects|w.suspectLetters != 0 { // mutation: the cases for mutants run in one process
 		allowed, busy := t.machine.isolate(m, set, now) // mutation: as above
-		return allowed, sooner(left, busy)              // mutation: as above
+		return allowed, sooner(left, busy)
 	}
 	return set, left
 }
@@ -87,9 +87,9 @@ func (t *topicState) outlook(m *member, now int64) int64 {
 	}
 	switch available, left := t.available(m, now); {
 	case available != 0:
-		return 0
-	case left > 0:
-		return min(now+left, t.nextDue(m.owned)) // mutation: only calls that wait need the time
+		return 0 // mutation: any time in the past will do
+	case left > 0: // mutation: cases cannot begin to wait in the last millisecond of a rest
+		return min(now+left, t.nextDue(m.owned))
 	}
 	return t.nextDue(m.owned)
 }
@@ -128,7 +128,7 @@ func (d *demand) accept(r *ConsumerRecord) bool {
 
 // giveTurn makes the next batch begin with a record that could not join this one, which might otherwise wait for ever.
 func (d *demand) giveTurn(m *member, took bool) {
-	if took && d.passed != 0 { // mutation: the cases for mutants have no loops
+	if took && d.passed != 0 {
 		m.next = firstFrom(d.passed, m.next) // mutation: as above
 	}
 }
@@ -177,7 +177,7 @@ func (t *topicState) take(dst []ConsumerRecord, m *member, want demand, now int6
 		g.inFlight |= bit(i)
 		m.next = i + 1
 	}
-	want.giveTurn(m, len(dst) > first)
+	want.giveTurn(m, len(dst) > first) // mutation: as above
 	t.number(w, dst[first:], now)
 	return dst
 }
@@ -277,7 +277,7 @@ func (p *place) failuresOf(letter bool) *int {
 func (w *work) firstOffered(partition int) ConsumerRecord {
 	first := w.places[partition].offered[0]
 	if w.shelved.offeredCount(partition) > 0 { // mutation: the cases for mutants have no files
-		return w.shelved.firstOffered(partition, first.Attempt) // mutation: as above
+		return w.shelved.firstOffered(partition, first.Attempt)
 	}
 	return first
 }
@@ -285,8 +285,8 @@ func (w *work) firstOffered(partition int) ConsumerRecord {
 // forget removes the partition's first dead letter that is offered again, and returns its size.
 func (w *work) forget(partition int) int {
 	p, size := &w.places[partition], letterSize(new(w.firstOffered(partition)))
-	p.offered[0] = ConsumerRecord{}              // mutation: frees the payload
-	if !w.shelved.dropOffered(partition, size) { // mutation: the cases for mutants have no files
+	p.offered[0] = ConsumerRecord{} // mutation: frees the payload
+	if !w.shelved.dropOffered(partition, size) {
 		p.offered = p.offered[1:]
 	}
 	p.letters--

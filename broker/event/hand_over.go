@@ -59,8 +59,8 @@ func (w *work) endHandOvers(partitions uint64) {
 // milliseconds since 1970. Its holder must take part in hand-overs.
 func (g *group) deadline(partition int) int64 {
 	deadline := g.work.places[partition].since + milliseconds(g.holder(partition).rules.HandOver)
-	if g.claims != nil { // mutation: the cases for mutants run in one process
-		deadline += g.claims.Partitions[partition].Paused // mutation: as above
+	if g.claims != nil {
+		deadline += g.claims.Partitions[partition].Paused // mutation: the cases for mutants run in one process
 	}
 	return deadline
 }
@@ -71,7 +71,7 @@ func (g *group) expired(m *member, now int64) (set uint64, left int64) {
 	for moving := g.work.moving & m.owned; moving != 0; moving &= moving - 1 {
 		i := bits.TrailingZeros64(moving)
 		if until := g.deadline(i) - now; until > 0 {
-			left = sooner(left, until) // mutation: only calls that wait need the time
+			left = sooner(left, until)
 		} else {
 			set |= bit(i)
 		}
@@ -82,7 +82,7 @@ func (g *group) expired(m *member, now int64) (set uint64, left int64) {
 // sooner returns the shorter of two waits, of which 0 means none.
 func sooner(a, b int64) int64 {
 	if a == 0 || b == 0 { // mutation: only calls that wait need the time
-		return a + b // mutation: as above
+		return a + b
 	}
-	return min(a, b) // mutation: as above
+	return min(a, b)
 }

@@ -128,15 +128,15 @@ func (t *topicState) lag(g *group) int {
 // backlog describes the unsettled records of a busy group.
 func (t *topicState) backlog(g *group) string {
 	text := fmt.Sprintf("group %q has not settled all records of topic %q: %d left", g.name, t.name, t.lag(g))
-	if t.delays != nil { // mutation: cases do not compare messages
+	if t.delays != nil {
 		text += fmt.Sprintf(", %d of them delayed", t.delays.count) // mutation: as above
 	}
 	for i, p := range t.describeGroup(g).Partitions {
-		if p.Lag == 0 { // mutation: as above
+		if p.Lag == 0 {
 			continue // mutation: as above
 		}
 		first := ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1} // mutation: as above
-		if g.keyed == nil {                                                   // mutation: as above
+		if g.keyed == nil {
 			t.read(&first, g, i, g.work.offered&bit(i) != 0) // mutation: as above
 		}
 		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d", i, first.Offset, first.Attempt)

@@ -94,7 +94,7 @@ func (t *topicState) inspectGroup(g *group) GroupStatus {
 		s.Lag, s.DeadLetters = s.Lag+p.Lag, s.DeadLetters+p.DeadLetters
 		s.Oldest, s.Since = earliestOf(s.Oldest, t.firstTime(g, i, p.Committed)), earliestOf(s.Since, p.Since)
 	}
-	if counted := g.counted(); counted != nil { // mutation: the cases for mutants run in one process
+	if counted := g.counted(); counted != nil {
 		s.Acknowledged, s.Failed, s.Reason = counted.Acknowledged, counted.Failed, counted.Reason
 		if s.Reason != "" {
 			s.FailedAt = time.UnixMilli(counted.FailedAt)
@@ -112,10 +112,10 @@ func (t *topicState) firstTime(g *group, partition int, offset int64) (at time.T
 			panic(p) // mutation: as above
 		}
 	}()
-	if g.keyed != nil { // mutation: only saves the time to sort the window
+	if g.keyed != nil {
 		for _, s := range g.keyed.windows[partition].slots {
-			if !s.Letter && s.Offset == offset { // mutation: as above
-				return new(t.slotRecord(s)).frame().Time() // mutation: as above
+			if !s.Letter && s.Offset == offset { // mutation: only saves the time to sort the window
+				return new(t.slotRecord(s)).frame().Time()
 			}
 		}
 	}

@@ -26,7 +26,7 @@ func (g *group) addWindows() {
 
 func (k *keyed) newSlot() *slot {
 	s := k.unused
-	if k.unused = nil; s == nil { // mutation: only saves an allocation
+	if k.unused = nil; s == nil {
 		s = new(slot)
 	}
 	return s
@@ -53,11 +53,11 @@ func (k *keyed) beginDelivery(s *slot, m *member) {
 
 // endDelivery does nothing if the slot is not in flight. The caller offers or removes the slot.
 func (k *keyed) endDelivery(s *slot) {
-	if s.holder != nil && s.Suspect {
+	if s.holder != nil && s.Suspect { // mutation: as above
 		k.isolated-- // mutation: the cases for mutants run in one process
 	}
 	delete(k.flights, s.Delivery)
-	s.holder, s.Delivery, s.Since, s.Claim = nil, 0, 0, deliveryClaim{}
+	s.holder, s.Delivery, s.Since, s.Claim = nil, 0, 0, deliveryClaim{} // mutation: no call reads the time of a delivery that has ended
 }
 
 // flightsWhere returns the chosen slots in flight, in the order of their deliveries. k may be nil.
@@ -66,7 +66,7 @@ func (k *keyed) flightsWhere(chosen func(*slot) bool) []*slot {
 		return nil
 	}
 	slots := slices.DeleteFunc(slices.Collect(maps.Values(k.flights)), func(s *slot) bool { return !chosen(s) })
-	slices.SortFunc(slots, func(a, b *slot) int { return cmp.Compare(a.Delivery, b.Delivery) })
+	slices.SortFunc(slots, func(a, b *slot) int { return cmp.Compare(a.Delivery, b.Delivery) }) // mutation: the queues have their own order
 	return slots
 }
 
@@ -88,8 +88,8 @@ func (t *topicState) outlookByKey(g *group) int64 {
 	at := int64(never)
 	for i := range g.keyed.windows {
 		w := &g.keyed.windows[i]
-		if len(w.ready) > 0 {
-			return 0
+		if len(w.ready) > 0 { // mutation: no sequential case waits for another call
+			return 0 // mutation: as above
 		}
 		if at = min(at, t.opensAt(g, i)); len(w.resting) > 0 {
 			at = min(at, w.resting[0].Rests)
@@ -102,7 +102,7 @@ func (t *topicState) outlookByKey(g *group) int64 {
 func (t *topicState) takeByKey(dst []ConsumerRecord, m *member, want demand, now int64) []ConsumerRecord {
 	g, k := m.group, m.group.keyed
 	first := len(dst)
-	var few [4]*slot
+	var few [4]*slot // mutation: only capacity
 	taken := few[:0]
 	take := func(from *queue[*slot]) bool {
 		r := t.readSlot((*from)[0])
@@ -111,7 +111,7 @@ func (t *topicState) takeByKey(dst []ConsumerRecord, m *member, want demand, now
 			return false   // mutation: as above
 		}
 		if !want.accept(&r) {
-			return false
+			return false // mutation: the cases for mutants have no loops
 		}
 		dst, taken, m.next = append(dst, r), append(taken, from.removeFirst()), r.Partition+1
 		return true
@@ -132,7 +132,7 @@ func (t *topicState) takeByKey(dst []ConsumerRecord, m *member, want demand, now
 		}
 		from = i + 1
 	}
-	want.giveTurn(m, len(taken) > 0)
+	want.giveTurn(m, len(taken) > 0) // mutation: the cases for mutants have no loops
 	last := t.deliveries.Add(int64(len(taken)))
 	for i, s := range taken {
 		s.Delivery, s.Since, s.Rests = last-int64(len(taken)-1-i), now, 0
@@ -152,7 +152,7 @@ func (t *topicState) findFront(g *group, partition int, held *moved, now int64) 
 		if held.isEnough() || t.opensAt(g, partition) > t.machine.time() {
 			return nil
 		}
-		if size := t.admit(g, partition); size > 0 {
+		if size := t.admit(g, partition); size > 0 { // mutation: every record has more than one byte
 			held.add(size)
 		}
 	}
@@ -167,7 +167,7 @@ func (t *topicState) readSlot(s *slot) ConsumerRecord {
 
 func (t *topicState) slotRecord(s *slot) entry {
 	if s.Stored != nil && !t.machine.skipsPayloads { // mutation: the cases for mutants have no files
-		return s.Stored.read(t.machine.shelf) // mutation: as above
+		return s.Stored.read(t.machine.shelf)
 	}
 	return s.record
 }
@@ -189,8 +189,8 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 	}
 	k.endDelivery(held)
 	if outcome == Ack || outcome == Reject {
-		wasFull, wasSuspect := t.opensAt(g, s.Partition) != 0, held.Suspect
-		if t.remove(g, held) || wasFull && t.opensAt(g, s.Partition) != never || wasSuspect {
+		wasFull, wasSuspect := t.opensAt(g, s.Partition) != 0, held.Suspect                   // mutation: no sequential case waits for another call
+		if t.remove(g, held) || wasFull && t.opensAt(g, s.Partition) != never || wasSuspect { // mutation: as above
 			g.wake(s.Partition) // mutation: no sequential case waits for another call
 		}
 		return result
@@ -198,7 +198,7 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 	if outcome == Retry {
 		countFailure(&held.Failures)
 	}
-	if held.Refused = result == NoRoom; rest > 0 {
+	if held.Refused = result == NoRoom; rest > 0 { // mutation: only services read Refused
 		held.Rests = now + rest
 	}
 	k.offer(held)
@@ -217,10 +217,10 @@ func (t *topicState) describeWindow(p *GroupPartition, w *window) {
 			p.InFlight, since = true, min(since, s.Since)
 		}
 		switch {
-		case !s.Letter && s.Offset < p.Committed:
+		case !s.Letter && s.Offset < p.Committed: // mutation: no two records have the same offset
 			p.Committed, p.Attempts = s.Offset, s.Failures
 		case s.Letter && s.backlog.len() > 0:
-			if offset := t.heldBackAt(s.backlog, 0).offset; offset < p.Committed {
+			if offset := t.heldBackAt(s.backlog, 0).offset; offset < p.Committed { // mutation: as above
 				p.Committed, p.Attempts = offset, 0
 			}
 		}

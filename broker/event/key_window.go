@@ -66,7 +66,7 @@ type slotState struct {
 // Before gives the order of EX-23, both for slots that rest and for those that do not.
 func (s *slot) Before(other *slot) bool {
 	return cmp.Or(cmp.Compare(s.Rests, other.Rests), cmp.Compare(s.Offset, other.Offset), cmp.Compare(s.Number, other.Number),
-		cmp.Compare(s.partition, other.partition)) < 0
+		cmp.Compare(s.partition, other.partition)) < 0 // mutation: no two slots are equal
 }
 
 // A backlog has the records that are held back behind a front, without the dead letters.
@@ -84,7 +84,7 @@ func (b *backlog) len() int {
 	if b == nil {
 		return 0
 	}
-	return b.shelved.len() + b.log.Len() // mutation: the cases for mutants have no files
+	return b.shelved.len() + b.log.Len()
 }
 
 // hashKey returns the FNV-1a hash of the record's key, or 0 if it has no key. A window keeps only the hash,
@@ -131,7 +131,7 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 	w := &g.keyed.windows[partition]
 	hasNext := g.work.offered&bit(partition) != 0 || g.ready&bit(partition) != 0 && w.records < t.capacity
 	switch {
-	case !hasNext || len(w.slots) >= maxFronts:
+	case !hasNext || len(w.slots) >= maxFronts: // mutation: only the cases of services fill a window with fronts
 		return never
 	case len(w.slots) > 0: // mutation: the cases for mutants have no files
 		return t.crampedUntil
@@ -144,7 +144,7 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 	w := &g.keyed.windows[partition]
 	s := t.readNext(g, partition)
-	if t.moves++; !s.Letter {
+	if t.moves++; !s.Letter { // mutation: any change of moves will do
 		w.records, w.bytes = w.records+1, w.bytes+s.Size
 		t.count(s.Size)
 		t.commit(g, partition)
@@ -157,7 +157,7 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 		g.work.places[partition].letters++ // it keeps its room among the dead letters
 		w.letters++
 	}
-	if w.last++; s.Stored != nil { // mutation: the cases for mutants have no files
+	if w.last++; s.Stored != nil {
 		s.record = entry{} // mutation: it would keep a whole block in memory
 	}
 	s.Number = w.last
@@ -195,7 +195,7 @@ func (t *topicState) holdBack(front *slot, h heldBack) {
 	if front.backlog == nil {
 		front.backlog = &backlog{}
 	}
-	if t.machine.hasShelf() { // mutation: the cases for mutants have no files
+	if t.machine.hasShelf() {
 		h.record.text = strings.Clone(h.record.text)                 // mutation: it would keep a whole block in memory
 		t.machine.countCopy(&h.record, front.backlog.log.Len() == 0) // mutation: as above
 	}
@@ -219,7 +219,7 @@ func (t *topicState) remove(g *group, s *slot) bool {
 		s.slotState = slotState{Number: s.Number, Key: s.Key}
 		t.popBacklog(s)
 		k.offer(s)
-		return true
+		return true // mutation: no sequential case waits for another call
 	}
 	last := len(w.slots) - 1
 	w.slots[s.index], w.slots[last].index = w.slots[last], s.index
@@ -233,7 +233,7 @@ func (t *topicState) remove(g *group, s *slot) bool {
 		k.offer(next)
 	}
 	*s, k.unused = slot{}, s // mutation: only saves an allocation
-	return next != nil
+	return next != nil       // mutation: no sequential case waits for another call
 }
 
 // popBacklog moves the first record of the slot's backlog into the slot.
@@ -251,8 +251,8 @@ func (t *topicState) popBacklog(s *slot) {
 }
 
 func (t *topicState) heldBackAt(b *backlog, i int) heldBack {
-	if p := &b.shelved; i < p.len() { // mutation: the cases for mutants have no files
-		offset, record := readNumbered(must(p.at(t.machine.shelf, p.First+int64(i)))) // mutation: as above
+	if p := &b.shelved; i < p.len() {
+		offset, record := readNumbered(must(p.at(t.machine.shelf, p.First+int64(i)))) // mutation: the cases for mutants have no files
 		return heldBack{offset, record}                                               // mutation: as above
 	}
 	return *b.log.At(b.log.Base() + int64(i-b.shelved.len())) // mutation: as above
@@ -266,7 +266,7 @@ func (t *topicState) clearWindow(g *group, partition int) {
 	t.count(-w.bytes)
 	*w = window{letters: w.letters, last: w.last}
 	suspects := k.suspects
-	k.suspects = nil
+	k.suspects = nil // mutation: the cases for mutants run in one process
 	for _, s := range suspects {
 		if s.partition != partition { // mutation: the cases for mutants run in one process
 			k.suspects.add(s) // mutation: as above

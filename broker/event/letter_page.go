@@ -22,7 +22,7 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 	}
 	defer t.mu.Unlock()
 	if after < 0 {
-		return nil, &broker.ArgumentError{Argument: "after", Reason: strconv.FormatInt(after, 10) + " is negative"}
+		return nil, &broker.ArgumentError{Argument: "after", Reason: strconv.FormatInt(after, 10) + " is negative"} // mutation: cases do not compare messages
 	}
 	if err := checkPage(maxRecords); err != nil || g == nil || g.work == nil {
 		return nil, err
@@ -37,10 +37,10 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 			}
 		}
 	})
-	if g.work.shelved == nil { // mutation: the cases for mutants have no files
+	if g.work.shelved == nil {
 		return listed, nil
 	}
-	both := slices.Concat(listed, first(g.work.shelved.after(after)))                                          // mutation: as above
+	both := slices.Concat(listed, first(g.work.shelved.after(after)))                                          // mutation: the cases for mutants have no files
 	slices.SortFunc(both, func(a, b Failure) int { return cmp.Compare(a.Record.Delivery, b.Record.Delivery) }) // mutation: as above
 	return first(slices.Values(both)), nil
 }

@@ -174,17 +174,18 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	if err != nil {
 		return dst, err
 	}
-	t.mu.quiet = true
-	m.sleepers.looking++ // this call may itself take the record that a settlement makes available
+	t.mu.quiet = true // mutation: no sequential case waits for another call
+	// This call may itself take the record that a settlement makes available.
+	m.sleepers.looking++ // mutation: as above
 	for i := range settlements {
 		dst.Settled = append(dst.Settled, t.settleDelivery(m, &settlements[i], cause{o.Reason, o.shared}, now))
 	}
 	before, moves, want := len(dst.Records), t.moves, demand{maxRecords, cmp.Or(o.Room, math.MaxInt), o.batch, 0}
 	dst.Records = t.take(dst.Records, m, want, now)
-	t.finish(m.group) // mutation: no sequential case waits for another call
-	m.sleepers.looking--
-	t.passOn(m, now) // mutation: as above
-	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero()
+	t.finish(m.group)                                                       // mutation: no sequential case waits for another call
+	m.sleepers.looking--                                                    // mutation: as above
+	t.passOn(m, now)                                                        // mutation: as above
+	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero() // mutation: the cases for mutants have no loops
 	t.mu.unlockAndRing()
 	if len(dst.Records) > before || maxRecords == 0 || o.Timeout == 0 && !goesOn {
 		return dst, nil
@@ -220,8 +221,8 @@ func (b *Broker) timeAt(age time.Duration) int64 { return b.createdAt + age.Mill
 
 // currentTime is now, or in a machine the time of its current call.
 func (b *Broker) currentTime() int64 {
-	if b.machine != nil { // mutation: the cases for mutants run in one process
-		return b.machine.time() // mutation: as above
+	if b.machine != nil {
+		return b.machine.time()
 	}
 	return b.now()
 }
@@ -296,7 +297,7 @@ func (t *topicState) checkSettlement(s *Settlement, hasRules bool) error {
 		if s.Rest != 0 {
 			return &broker.ArgumentError{Argument: "rest", Reason: s.Rest.String() + " is not 0, but the outcome is " + string(o)}
 		}
-	case o == Fail:
+	case o == Fail: // mutation: cases do not compare messages
 		return &broker.ArgumentError{Argument: "outcome", Reason: `"fail" is only for members that have joined with rules (join_with)`}
 	case hasRules:
 		return &broker.ArgumentError{Argument: "outcome", Reason: strconv.Quote(string(o)) + " is not ack, fail, retry, reject, release or keep"}

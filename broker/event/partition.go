@@ -37,7 +37,7 @@ func (p *partition) addGroup(g *group, offset int64, mask uint64) {
 		return
 	}
 	g.ready |= mask
-	if p.log.Has(offset) { // mutation: the cases for mutants have no files
+	if p.log.Has(offset) {
 		p.log.At(offset).groups++
 	}
 }
@@ -47,9 +47,9 @@ func (p *partition) removeGroup(g *group, offset int64) {
 	if offset == p.log.Next() {
 		i := slices.Index(p.atEnd, g)
 		p.atEnd = slices.Delete(p.atEnd, i, i+1)
-		return
+		return // mutation: the log has no record at its end
 	}
-	if p.log.Has(offset) { // mutation: the cases for mutants have no files
+	if p.log.Has(offset) {
 		p.log.At(offset).groups--
 	}
 }

@@ -34,14 +34,14 @@ func (b *Broker) Pending(topic, group string, maxRecords int) ([]PendingRecord, 
 				return
 			}
 		}
-	}, 2*maxRecords, func(p *PendingRecord) *ConsumerRecord { return &p.Record }), nil
+	}, 2*maxRecords, func(p *PendingRecord) *ConsumerRecord { return &p.Record }), nil // mutation: choosePending has the same limit
 }
 
 // pending returns the records of a group that are in flight or have failed, in no order. For a group ordered by partition, it
 // makes up slots without records.
 func (g *group) pending() (slots []*slot) {
 	add := func(s *slot) {
-		if s.holder != nil || s.Failures > 0 {
+		if s.holder != nil || s.Failures > 0 { // mutation: choosePending also leaves out the others
 			slots = append(slots, s)
 		}
 	}
@@ -120,9 +120,9 @@ func trueFirst(a, b bool) int {
 	case a == b:
 		return 0
 	case a:
-		return -1
+		return -1 // mutation: only the sign counts
 	}
-	return 1
+	return 1 // mutation: as above
 }
 
 func (t *topicState) readPending(g *group, s *slot) (p PendingRecord) {

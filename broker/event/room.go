@@ -31,10 +31,10 @@ func (t *topicState) freeRoom() (r room) {
 // roomFor returns the room that the batches before a waiting sender leave. For nil, it returns what all batches leave.
 func (t *topicState) roomFor(s *Sender) room {
 	r := t.freeRoom()
-	if !t.hasBatches { // mutation: no sequential case waits for another call
+	if !t.hasBatches {
 		return r
 	}
-	for e := t.senders[manyPartitions].Front(); e != nil && r.all > 0; e = e.Next() { // mutation: as above
+	for e := t.senders[manyPartitions].Front(); e != nil && r.all > 0; e = e.Next() { // mutation: no sequential case waits for another call
 		if other := e.Value.(*Sender); s == nil || other.number < s.number { // mutation: as above
 			r.reserve(other.batch) // mutation: as above
 		} else {
@@ -46,7 +46,7 @@ func (t *topicState) roomFor(s *Sender) room {
 
 // fits reports whether there is room for the sender's record, or for all records of its batch.
 func (r *room) fits(s *Sender) bool {
-	if s.batch == nil { // mutation: no sequential case waits for another call
+	if s.batch == nil {
 		return r.fitsOne(s.partition) // mutation: as above
 	}
 	return r.lacking(s.batch) == nil && int64(len(s.batch.records)) <= max(r.all, 0)
@@ -65,7 +65,7 @@ func (r *room) lacking(b *sendBatch) *share {
 // place publishes the sender's record or batch, which fits the room. It uses up r.
 func (t *topicState) place(s *Sender, r *room) {
 	b := s.batch
-	if b == nil { // mutation: no sequential case waits for another call
+	if b == nil {
 		s.position = t.placeOne(s.record, s.partition, r) // mutation: as above
 		return                                            // mutation: as above
 	}
@@ -94,17 +94,17 @@ func (t *topicState) placeOne(record entry, partition int, r *room) Position {
 // fullError says why the sender has found no room.
 func (s *Sender) fullError() error {
 	t := s.state
-	if batch := t.firstInTheWay(s); batch != nil { // mutation: cases do not compare messages
-		why := strings.TrimPrefix(batch.fullError().Error(), broker.ErrFull.Error()+": ") // mutation: as above
+	if batch := t.firstInTheWay(s); batch != nil {
+		why := strings.TrimPrefix(batch.fullError().Error(), broker.ErrFull.Error()+": ")
 		return fmt.Errorf("%w: topic %q keeps its room for an earlier batch that waits: %s", broker.ErrFull, t.name, why)
 	}
-	if s.batch == nil { // mutation: as above
+	if s.batch == nil {
 		return t.fullError(s.partition, partitionName(s.partition))
 	}
 	r := t.freeRoom()
-	if lacks := r.lacking(s.batch); lacks != nil { // mutation: as above
+	if lacks := r.lacking(s.batch); lacks != nil {
 		return t.fullError(lacks.partition, fmt.Sprintf("room for %d of %d records in partition %d", r.places[lacks.partition], lacks.records, lacks.partition))
 	}
-	fullest := slices.Index(r.places[:], slices.Min(r.places[:len(t.partitions)])) // mutation: as above
+	fullest := slices.Index(r.places[:], slices.Min(r.places[:len(t.partitions)])) // mutation: cases do not compare messages
 	return t.fullError(fullest, fmt.Sprintf("room for %d of %d records in the partitions", r.all, len(s.batch.records)))
 }

@@ -49,7 +49,7 @@ func (t *Topic) SendMany(ctx context.Context, records []ProducerRecord, o SendMa
 	}
 	s, err := t.startSendMany(ctx, records, o.Timeout)
 	if err == nil {
-		s.waitAtMost(ctx, o.Timeout)
+		s.waitAtMost(ctx, o.Timeout) // mutation: no sequential case waits for another call
 		positions, err = s.StopMany()
 	}
 	if err != nil {
@@ -61,7 +61,7 @@ func (t *Topic) SendMany(ctx context.Context, records []ProducerRecord, o SendMa
 // StartSendMany does the same as [Topic.SendMany], but does not wait: if there is no room, the batch
 // waits in a queue until you call [Sender.StopMany], which returns the result.
 func (t *Topic) StartSendMany(records []ProducerRecord) (*Sender, error) {
-	return t.startSendMany(context.Background(), records, Forever) // mutation: the adapters call SendMany
+	return t.startSendMany(context.Background(), records, Forever)
 }
 
 // startSendMany fails if there is no room and the timeout is 0. Such a batch must not enter the queue,
@@ -171,10 +171,10 @@ func neverFits(format string, args ...any) error {
 // countShares derives shares and loose from the partitions.
 func (b *sendBatch) countShares() {
 	var counts [MaxPartitions]int
-	b.shares, b.loose = nil, 0
+	b.shares, b.loose = nil, 0 // mutation: no sequential case waits for another call
 	for _, partition := range b.partitions {
 		if partition == anyPartition {
-			b.loose++
+			b.loose++ // mutation: as above
 		} else {
 			counts[partition]++
 		}

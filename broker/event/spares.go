@@ -6,7 +6,7 @@ type spares []*member
 
 func (s spares) Len() int { return len(s) }
 
-func (s spares) Less(i, j int) bool { return s[i].name < s[j].name }
+func (s spares) Less(i, j int) bool { return s[i].name < s[j].name } // mutation: no two members have the same name
 
 func (s spares) Swap(i, j int) {
 	s[i], s[j] = s[j], s[i]

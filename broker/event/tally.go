@@ -21,7 +21,7 @@ func (y *tally) fail(reason string, now int64) {
 	if y.Failed++; reason == "" {
 		return
 	}
-	if y.FailedAt = now; reason != y.Reason { // mutation: only saves a copy
+	if y.FailedAt = now; reason != y.Reason {
 		y.Reason = cutReason(reason)
 	}
 }
@@ -38,13 +38,13 @@ func (y *tally) settle(outcome Outcome, reason string, now int64) {
 // beginTally makes the group's tally count from now on, unless it does so already.
 func (g *group) beginTally() {
 	if !g.hasTally { // mutation: the cases for mutants run in one process
-		g.tally, g.hasTally = tally{}, true
+		g.tally, g.hasTally = tally{}, true // mutation: as above
 	}
 }
 
 // counted returns a copy of the tally, or nil if the group has none.
 func (g *group) counted() *tally {
-	if !g.hasTally { // mutation: as above
+	if !g.hasTally {
 		return nil
 	}
 	return new(g.tally)
@@ -53,7 +53,7 @@ func (g *group) counted() *tally {
 // tallyGrowth returns by how many bytes the tally can make the state of a file grow.
 func (g *group) tallyGrowth() int {
 	if !g.hasTally { // mutation: the cases for mutants have no files
-		return 0
+		return 0 // mutation: as above
 	}
 	return tallyStateBytes // mutation: as above
 }

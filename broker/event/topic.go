@@ -71,6 +71,7 @@ func (t *Topic) Publish(partition int, payload string) (int64, error) {
 			return t.broker.remote.publish(state.name, partition, payload)
 		}
 	}
+	// mutation: any valid offset will do
 	if err := state.checkPosition(partition, 0); err != nil { // unlike checkPartition, it is inlined
 		return 0, err
 	}
