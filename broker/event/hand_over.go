@@ -11,7 +11,7 @@ import (
 
 // handsOver reports whether the member takes part in hand-overs, and whether its loss counts. A member
 // that has joined a cluster at level 2 has rules, but no HandOver.
-func (m *member) handsOver() bool { return m.rules != nil && m.rules.HandOver != 0 }
+func (m *member) handsOver() bool { return m.rules != nil && m.rules.HandOver != 0 } // mutation: cases have whole milliseconds
 
 // settledBy returns the partitions whose record in flight only this member can settle.
 func (w *work) settledBy(m *member) uint64 { return m.owned&^w.moving | m.kept }

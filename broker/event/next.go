@@ -182,7 +182,7 @@ func (c *Consumer) AppendNext(ctx context.Context, dst Taken, settlements []Sett
 	}
 	before, moves, want := len(dst.Records), t.moves, demand{maxRecords, cmp.Or(o.Room, math.MaxInt), o.batch, 0}
 	dst.Records = t.take(dst.Records, m, want, now)
-	t.finish(m.group)                                                       // mutation: no sequential case waits for another call
+	t.finish(m.group)
 	m.sleepers.looking--                                                    // mutation: as above
 	t.passOn(m, now)                                                        // mutation: as above
 	goesOn := (t.moves != moves || o.batch == begunBatch) && o.Now.IsZero() // mutation: the cases for mutants have no loops

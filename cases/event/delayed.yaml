@@ -289,19 +289,31 @@ cases:
 
   - id: delayed-records-follow-a-call-that-makes-room-in-two-partitions
     spec: [EX-28]
-    why: each partition gets the record that has found no room, but not a later one that is not due
-    new: [2]
+    why: each partition gets the record that has found no room
+    new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [join, t, g, m], returns: [0, 1]}
-      - {call: [publish_many, t, [[0, a], [0, b], [1, c], [1, d]]], returns: [0, 1, 0, 1]}
-      - {call: [send, t, e, {time: 5, not_before: 100, partition: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, f, {time: 5, not_before: 100, partition: 1}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, late, {time: 5, not_before: 200, partition: 1}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 2, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: c, attempt: 1, delivery: 2}]}}
+      - {call: [publish_many, t, [[0, a], [1, b]]], returns: [0, 0]}
+      - {call: [send, t, c, {time: 5, not_before: 100, partition: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, d, {time: 5, not_before: 100, partition: 1}], returns: {partition: 1, offset: -2}}
+      - {call: [next_at, t, g, m, [], 2, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2}]}}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0], [1, 2, ack, 0]], 0, 100], returns: {settled: [1, 1], records: []}}
-      - {call: [details, t], returns: {delayed: 1, next_due: 200, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
-      - {call: [seek, t, g, 1, 2], returns: true}
+      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+
+  - id: delayed-record-that-is-not-due-takes-no-room
+    spec: [EX-28]
+    why: only the record that has found no room follows the call that makes some
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
+      - {call: [send, t, c, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, d, {time: 5, not_before: 200}], returns: {partition: 0, offset: -2}}
+      - {call: [next_at, t, g, m, [], 1, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 100], returns: {settled: [1], records: []}}
+      - {call: [seek, t, g, 0, 2], returns: true}
       - {call: [details, t], returns: {delayed: 1, next_due: 200, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: delayed-records-are-published-262144-bytes-in-a-call

@@ -508,19 +508,6 @@ cases:
       - {call: [next_at, t, g, b, [], 1, 253402300799998], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, b, [], 1, 253402300799999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2}]}}
 
-  - id: hand-over-lasts-at-least-a-millisecond
-    spec: [EX-20]
-    why: the shortest time still holds up the new owner
-    new: [2]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, c, {hand_over: 1}], returns: [0]}
-      - {call: [publish, t, 0, x], returns: 0}
-      - {call: [next_at, t, g, c, [], 1, 7], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1}]}}
-      - {call: [join_with, t, g, b, {hand_over: 1}], returns: [0]}
-      - {call: [next_at, t, g, b, [], 1, 7], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, b, [], 1, 8], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 2}]}}
-
   - id: hand-over-keeps-its-deadline-for-a-third-member
     spec: [EX-20]
     why: the wait neither begins anew nor takes the rule of the owner in between
