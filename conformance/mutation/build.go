@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/adapter"
 )
@@ -50,17 +51,23 @@ func (p *program) build(ctx context.Context, dir string) error {
 	return p.compile(ctx, dir, []string{"cabi/build.sh", dir})
 }
 
-// compile runs a command that takes the flags of go build, until only mutants are left that compile.
+// compile runs a command that takes the flags of go build. It leaves out the mutants that do not compile, and retries.
 func (p *program) compile(ctx context.Context, dir string, command []string, packages ...string) error {
 	overlay := filepath.Join(dir, "overlay.json")
 	// -e names all errors. Optimizing thousands of copies would take longer than it saves.
-	flags := []string{"-overlay", overlay, "-gcflags=.../" + path.Dir(p.mutants[0].File) + "=-e -N -l"}
+	flags := []string{"-overlay", overlay}
+	for _, m := range p.mutants {
+		if flag := "-gcflags=.../" + path.Dir(m.File) + "=-e -N -l"; !slices.Contains(flags, flag) {
+			flags = append(flags, flag)
+		}
+	}
 	for {
 		if err := p.writeOverlay(overlay); err != nil {
 			return err
 		}
 		cmd := exec.CommandContext(ctx, command[0], slices.Concat(command[1:], flags, packages)...)
-		cmd.Dir = p.root
+		// After an interrupt, the command leaves its temporary files, and its children may keep the output open.
+		cmd.Dir, cmd.Env, cmd.WaitDelay = p.root, append(os.Environ(), "TMPDIR="+dir), time.Second
 		out, err := cmd.CombinedOutput()
 		if err == nil {
 			return nil
@@ -79,7 +86,7 @@ func (p *program) writeOverlay(overlay string) error {
 	}
 	replace := map[string]string{}
 	for file, source := range sources {
-		replace[file] = filepath.Join(filepath.Dir(overlay), filepath.Base(file))
+		replace[file] = filepath.Join(filepath.Dir(overlay), strconv.Itoa(len(replace))+".go")
 		if err := os.WriteFile(replace[file], source, 0o600); err != nil {
 			return err
 		}

@@ -97,6 +97,7 @@ type finder struct {
 	reasons  map[int]string // line => why no case can detect its mutants
 	function string
 	found    []Mutant
+	inHeader []ast.Stmt // statements in the header of an if, for or switch
 }
 
 // swaps has the replacements of each operator.
@@ -135,9 +136,13 @@ func (f *finder) visit(n ast.Node) bool {
 		if strings.Contains(string(f.source[f.file.Offset(n.If):f.file.Offset(n.Body.Lbrace)]), ".remote") {
 			return false // only a broker in a cluster gets here, and mutants run in one process
 		}
+		f.inHeader = append(f.inHeader, n.Init)
 		f.negate(n.Cond)
 	case *ast.ForStmt:
+		f.inHeader = append(f.inHeader, n.Init, n.Post)
 		f.negate(n.Cond)
+	case *ast.SwitchStmt:
+		f.inHeader = append(f.inHeader, n.Init)
 	case *ast.UnaryExpr:
 		f.unary(n)
 	case *ast.BasicLit:
@@ -174,7 +179,13 @@ func (f *finder) swap(pos token.Pos, op token.Token) {
 }
 
 // omit removes a statement. The variables in it still count as used.
-func (f *finder) omit(n ast.Stmt) { f.add(n.Pos(), n.End(), "if false { "+f.text(n)+" }") }
+func (f *finder) omit(n ast.Stmt) {
+	after := "if false { " + f.text(n) + " }"
+	if slices.Contains(f.inHeader, n) { // where an if is a syntax error
+		after = "func() { " + after + " }()"
+	}
+	f.add(n.Pos(), n.End(), after)
+}
 
 func (f *finder) negate(cond ast.Expr) {
 	if cond != nil {

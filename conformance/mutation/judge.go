@@ -44,7 +44,7 @@ type Judge struct {
 }
 
 // Control checks that results can be trusted: the unchanged broker must pass, and a
-// broker that panics in its constructor must fail on each surface.
+// broker that panics in its constructor must fail on each surface. The mutants are not used.
 func (j *Judge) Control(ctx context.Context, _ []Mutant, folder string) error {
 	panics, err := j.panicking(folder)
 	if err != nil {
@@ -71,7 +71,7 @@ func (j *Judge) withBuild(ctx context.Context, mutants []Mutant, use func(p *pro
 	p := &program{root: j.Root, mutants: mutants, stillborn: map[int]bool{}}
 	var r Result
 	if err = p.build(ctx, dir); err == nil {
-		r, err = j.judge(ctx, Mutant{File: mutants[0].File}, -1, dir, j.targets(), j.Cases)
+		r, err = j.judge(ctx, Mutant{File: mutants[0].File}, noMutant, dir, j.targets(), j.Cases)
 	}
 	if err := r.due(Survived, err); err != nil {
 		return fmt.Errorf("the unchanged %s %w", path.Dir(mutants[0].File), err)
@@ -92,7 +92,7 @@ func (r Result) due(fate Fate, err error) error {
 	return nil
 }
 
-// All runs the cases on all mutants, which are of one package. It calls done for each result, one at a time.
+// All runs the cases on all mutants. It calls done for each result, one at a time.
 func (j *Judge) All(ctx context.Context, mutants []Mutant, done func(Result)) error {
 	if len(mutants) == 0 {
 		return nil

@@ -17,7 +17,10 @@ import (
 // selector is the environment variable with the number of the active mutant. Without it, no mutant is active.
 const selector = "CONFORM_MUTANT"
 
-// A program is the source of one package with all its mutants, because a build for each of them would take hours.
+// noMutant is a number that selects the unchanged source.
+const noMutant = -1
+
+// A program is the source of packages with all their mutants, because a build for each of them would take hours.
 // Each function that has mutants becomes a switch over copies of its body. The number of a mutant is its index.
 type program struct {
 	root      string
@@ -60,7 +63,7 @@ func (p *program) rewrite(file *ast.File, source []byte, numbers []int) []byte {
 			continue
 		}
 		// Each copy is a function literal, so that it has its own labels, results and deferred calls.
-		// A deferred function with a name therefore cannot call recover.
+		// recover then has no effect in a named function that is deferred, because its body is one call deeper.
 		from, to := offset(fn.Type.Params.Pos()), offset(fn.End())
 		parameters, arguments := numbered(fn.Type.Params, "parameter")
 		results, _ := numbered(fn.Type.Results, "result")

@@ -31,9 +31,11 @@ all:
 	return
 }
 
-func spin() { for i := 8; i < 8; i++ {} }
+func idle(c chan int, i int) { select { case i = <-c: } }
 
-func main() { spin(); println(new(box).same("abc", 5).n, first("a", "b"), safe([]int{2, 4})) }
+func reset(n int) int { switch n = -n; {}; return n }
+
+func main() { println(reset(-7), new(box).same("abc", 5).n, first("a", "b"), safe([]int{2, 4})) }
 `
 
 func programOf(t *testing.T, source string) *program {
@@ -53,7 +55,7 @@ func TestProgram_RunsOneMutantAtATime(t *testing.T) {
 	for n, m := range append(p.mutants, Mutant{Function: "none"}) {
 		if p.stillborn[n] {
 			got[m.Function+" "+m.After] = "stillborn"
-		} else if m.Function != "spin" && m.Function != "main" {
+		} else if m.Function != "main" {
 			cmd := exec.Command(built)
 			cmd.Env = []string{selector + "=" + strconv.Itoa(n)}
 			out, _ := cmd.CombinedOutput()
@@ -61,16 +63,18 @@ func TestProgram_RunsOneMutantAtATime(t *testing.T) {
 		}
 	}
 	assert.Equal(t, map[string]string{
-		"none ":                                "3 a 6",
-		"box.same if false { b.n = len(box) }": "0 a 6",
-		"first 1":                              "3 b 6",
-		"safe if false { _ = recover() }":      "panic: runtime error: index out of range [2] with length 2",
-		"safe 10":                              "3 a 6",
-		"safe if false { sum += items[i] }":    "3 a 0",
-		"safe -=":                              "3 a -6",
-		"safe break":                           "3 a 2",
-		"safe if false { return }":             "stillborn", // for the compiler
-		"spin if false { i++ }":                "stillborn", // for the parser
+		"none ":                                  "7 3 a 6",
+		"box.same if false { b.n = len(box) }":   "7 0 a 6",
+		"first 1":                                "7 3 b 6",
+		"safe if false { _ = recover() }":        "panic: runtime error: index out of range [2] with length 2",
+		"safe 10":                                "7 3 a 6",
+		"safe if false { sum += items[i] }":      "7 3 a 0",
+		"safe -=":                                "7 3 a -6",
+		"safe break":                             "7 3 a 2",
+		"safe if false { return }":               "stillborn", // for the compiler
+		"reset func() { if false { n = -n } }()": "-7 3 a 6",
+		"reset ":                                 "-7 3 a 6",
+		"idle if false { i = <-c }":              "stillborn", // for the parser
 	}, got)
 }
 

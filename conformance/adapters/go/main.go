@@ -4,7 +4,7 @@
 // command follows, that adapter opens the file instead.
 //
 // With the build tag "cluster" it is adapter-cluster, which starts NATS servers and connects
-// to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go, which `conform mutate` links hundreds of times.
+// to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go.
 package main
 
 import (

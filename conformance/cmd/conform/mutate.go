@@ -123,8 +123,8 @@ func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
 	return f.page.write()
 }
 
-// system tests the mutants of one system. It returns nil if [mutation.Judge.Control] fails,
-// because the results would not be reliable.
+// system tests the mutants of one system. It returns nil if a build or the unchanged broker
+// fails, because the results would not be reliable.
 func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root, system, folder string) (*mutation.Score, error) {
 	judge, err := f.judge(root, system)
 	if err != nil {
@@ -134,9 +134,15 @@ func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root, system
 	if err != nil {
 		return nil, err
 	}
-	if err := judge.Control(ctx, mutants, folder); err != nil {
-		_, err = fmt.Fprintf(stdout, "%s: no result: %v\n", system, err)
+	noResult := func(cause error) (*mutation.Score, error) {
+		if ctx.Err() != nil {
+			return nil, cause
+		}
+		_, err := fmt.Fprintf(stdout, "%s: no result: %v\n", system, cause)
 		return nil, err
+	}
+	if err := judge.Control(ctx, mutants, folder); err != nil {
+		return noResult(err)
 	}
 	chosen := f.choose(stdout, mutants)
 	var results []mutation.Result
@@ -147,7 +153,7 @@ func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root, system
 		}
 	})
 	if err != nil {
-		return nil, err
+		return noResult(err)
 	}
 	score := mutation.NewScore(system, results, len(chosen) == len(mutants))
 	score.Text(stdout)
