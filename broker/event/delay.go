@@ -161,8 +161,8 @@ func (t *topicState) publishDue(now int64) {
 		d := t.delays
 		for published := (moved{}); !published.isEnough() && d.partitions[i].due() <= now && t.mayPublish(i); {
 			if t.retained(i) >= t.capacity {
-				if d.blocked&bit(i) == 0 { // mutation: only a file needs to know that the call has changed something
-					t.moves++ // mutation: as above
+				if d.blocked&bit(i) == 0 {
+					t.moves++ // mutation: any change of moves will do
 				}
 				d.blocked |= bit(i)
 				break
@@ -200,7 +200,7 @@ func (t *topicState) publishFirst(partition int) int {
 		record.text = strings.Clone(record.text) // mutation: it would keep a whole block in memory
 		t.machine.countCopy(&record, false)      // mutation: as above
 	}
-	t.moves++ // mutation: only a file needs to know that the call has changed something
+	t.moves++ // mutation: any change of moves will do
 	q.count, d.count, d.blocked = q.count-1, d.count-1, d.blocked&^bit(partition)
 	if d.count == 0 {
 		t.delays = nil
@@ -223,7 +223,7 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 	at := int64(never)
 	for i := 0; t.delays != nil && i < len(t.partitions); i++ {
 		n := t.retained(i)
-		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity { // mutation: a call that looks too early only takes time
+		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity {
 			continue
 		}
 		due := t.delays.partitions[i].due()

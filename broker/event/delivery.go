@@ -88,7 +88,7 @@ func (t *topicState) outlook(m *member, now int64) int64 {
 	switch available, left := t.available(m, now); {
 	case available != 0:
 		return 0 // mutation: any time in the past will do
-	case left > 0: // mutation: cases cannot begin to wait in the last millisecond of a rest
+	case left > 0:
 		return min(now+left, t.nextDue(m.owned))
 	}
 	return t.nextDue(m.owned)

@@ -53,8 +53,8 @@ func (k *keyed) beginDelivery(s *slot, m *member) {
 
 // endDelivery does nothing if the slot is not in flight. The caller offers or removes the slot.
 func (k *keyed) endDelivery(s *slot) {
-	if s.holder != nil && s.Suspect { // mutation: as above
-		k.isolated-- // mutation: the cases for mutants run in one process
+	if s.holder != nil && s.Suspect { // mutation: the cases for mutants run in one process
+		k.isolated-- // mutation: as above
 	}
 	delete(k.flights, s.Delivery)
 	s.holder, s.Delivery, s.Since, s.Claim = nil, 0, 0, deliveryClaim{} // mutation: no call reads the time of a delivery that has ended

@@ -131,7 +131,7 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 	w := &g.keyed.windows[partition]
 	hasNext := g.work.offered&bit(partition) != 0 || g.ready&bit(partition) != 0 && w.records < t.capacity
 	switch {
-	case !hasNext || len(w.slots) >= maxFronts: // mutation: only the cases of services fill a window with fronts
+	case !hasNext || len(w.slots) >= maxFronts: // mutation: a case would need 1,025 records in flight; a case of services has them
 		return never
 	case len(w.slots) > 0: // mutation: the cases for mutants have no files
 		return t.crampedUntil

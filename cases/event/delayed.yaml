@@ -115,7 +115,7 @@ cases:
 
   - id: delayed-record-leaves-its-room-when-it-is-published
     spec: [EX-27, EX-28]
-    why: it makes room for exactly one delayed record
+    why: a record that is published makes room for exactly one delayed record
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -258,6 +258,30 @@ cases:
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 5, delay: 20}], returns: {partition: 0, offset: -2}}
       - {call: [next, t, g, m, [], 1, 60000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
+
+  - id: delayed-record-that-is-held-up-does-not-end-the-wait
+    spec: [EX-28, EX-12]
+    why: it is published during the wait, but behind a record that rests
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [send, t, b, {time: 5, delay: 30}], returns: {partition: 0, offset: -2}}
+      - {call: [next, t, g, m, [[0, 1, retry, 150]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}}
+
+  - id: delayed-record-without-room-does-not-end-the-wait
+    spec: [EX-28, EX-12]
+    why: it is due during the wait, but the record that rests fills the partition
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [send, t, b, {time: 5, delay: 30}], returns: {partition: 0, offset: -2}}
+      - {call: [next, t, g, m, [[0, 1, retry, 150]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}}
 
   - id: delayed-record-takes-the-room-that-a-settlement-makes
     spec: [EX-28]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../case.schema.json
-# The lists of the calls for watching end at 4 MiB. This case has nearly all the bytes that a file may have.
+# The lists of the calls for watching end at 4 MiB. The case has its own file, because the strings
+# with repeat may have 16 MiB in each file.
 system: event
 cases:
   - id: large-pages-end-at-4-mib

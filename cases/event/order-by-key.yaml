@@ -106,7 +106,7 @@ cases:
       - {call: [next_at, t, g, o, [[0, 4, keep, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 5, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 1, payload: b1, attempt: 2, delivery: 6, attributes: {time: 5, key: b, headers: []}}]}}
 
   - id: order-by-key-refuses-a-member-that-has-left
-    spec: [EX-22, EB-10]
+    spec: [EX-22, EX-01]
     why: it gets no record, although the group has no owners
     new: [9]
     steps:
@@ -518,7 +518,7 @@ cases:
 
   - id: order-by-key-frees-the-bytes-of-a-window
     spec: [EX-24, OP-03]
-    why: after an acknowledged dead letter and a seek, the broker holds three records of 33 bytes again
+    why: after an acknowledged dead letter and a seek, the broker has room for three records of 33 bytes again
     new: [9, {max_bytes: 67}]
     steps:
       - {call: [create, t, 1], returns: true}

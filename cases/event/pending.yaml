@@ -169,7 +169,7 @@ cases:
       - {call: [leave, t, g, o], returns: true}
       - {call: [pending, t, g, 10], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 0, attributes: {time: 5, key: a, headers: []}}, member: "", since: 0, rests_until: 220}, {record: {topic: t, partition: 0, offset: 2, payload: b, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 0}, {record: {topic: t, partition: 0, offset: 3, payload: c, attempt: 2, delivery: 0}, member: "", since: 0, rests_until: 130}]}
 
-  - id: pending-shows-the-shortest-rest-of-a-key
+  - id: pending-shows-a-rest-of-1-ms-in-order-of-keys
     spec: [EX-30, EX-24]
     why: a rest of 1 ms has an end, and a rest of 0 is none
     new: [9]

@@ -423,7 +423,7 @@ cases:
 
   - id: rules-compute-jitter-exactly
     spec: [EX-19]
-    why: with this back-off, a factor that is larger by 1 ends the rest earlier
+    why: with this back-off, the multiplier 2,654,435,770 would end the rest 1 ms earlier
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -28,6 +28,21 @@ cases:
       - {call: [next, t, g, a, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: p0, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: p1, attempt: 1, delivery: 2}]}}
       - {call: [next, t, g, a, [[0, 1, retry, 20000], [1, 2, retry, 10]], 1, 60000], returns: {settled: [1, 1], records: [{topic: t, partition: 1, offset: 0, payload: p1, attempt: 2, delivery: 3}]}}
 
+  - id: next-waits-for-a-rest-of-1-ms
+    spec: [EX-12, EX-06]
+    why: the shortest rest also ends the wait; it is repeated, because it may be over before the wait begins
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [next, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      - {call: [next, t, g, m, [[0, 1, retry, 1]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}}
+      - {call: [next, t, g, m, [[0, 2, retry, 1]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 3, delivery: 3}]}}
+      - {call: [next, t, g, m, [[0, 3, retry, 1]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 4, delivery: 4}]}}
+      - {call: [next, t, g, m, [[0, 4, retry, 1]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 5, delivery: 5}]}}
+      - {call: [next, t, g, m, [[0, 5, retry, 1]], 1, 60000], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 6, delivery: 6}]}}
+
   - id: concurrent-next-waits-for-a-publish
     spec: [EX-12, EB-15]
     why: each record wakes a worker that waits, and only one of two that share a member
