@@ -223,7 +223,7 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 	at := int64(never)
 	for i := 0; t.delays != nil && i < len(t.partitions); i++ {
 		n := t.retained(i)
-		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity {
+		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity { // mutation: no case has a record that is due during a wait that takes nothing
 			continue
 		}
 		due := t.delays.partitions[i].due()
