@@ -361,3 +361,17 @@ cases:
       - {call: [next_at, t, g, a, [], 1, 50], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 4, delivery: 4}]}}
       - {call: [next_at, t, g, a, [[0, 4, retry, 86400000]], 1, 0], returns: {settled: [1], records: []}}
       - {call: [next_at, t, g, a, [], 1, 86400000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 5, delivery: 5}]}}
+
+  - id: next-at-takes-several-of-the-longest-records
+    spec: [EX-02, EB-01]
+    why: the first call of a member has room for all of them, although they are longer than by default
+    new: [1, {max_payload: 4096}]
+    steps:
+      - {call: [create, t, 4], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2, 3]}
+      - {call: [publish, t, 0, {repeat: x, times: 4096}], returns: 0}
+      - {call: [publish, t, 1, {repeat: x, times: 4096}], returns: 0}
+      - {call: [publish, t, 2, {repeat: x, times: 4096}], returns: 0}
+      - {call: [publish, t, 3, {repeat: x, times: 4096}], returns: 0}
+      - {call: [next_at, t, g, m, [], 4, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: {repeat: x, times: 4096}, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: {repeat: x, times: 4096}, attempt: 1, delivery: 2}, {topic: t, partition: 2, offset: 0, payload: {repeat: x, times: 4096}, attempt: 1, delivery: 3}, {topic: t, partition: 3, offset: 0, payload: {repeat: x, times: 4096}, attempt: 1, delivery: 4}]}}
+      - {call: [next, t, g, m, [[0, 1, retry, 0], [1, 2, retry, 0], [2, 3, retry, 0], [3, 4, retry, 0]], 4, 0], returns: {settled: [1, 1, 1, 1], records: [{topic: t, partition: 0, offset: 0, payload: {repeat: x, times: 4096}, attempt: 2, delivery: 5}, {topic: t, partition: 1, offset: 0, payload: {repeat: x, times: 4096}, attempt: 2, delivery: 6}, {topic: t, partition: 2, offset: 0, payload: {repeat: x, times: 4096}, attempt: 2, delivery: 7}, {topic: t, partition: 3, offset: 0, payload: {repeat: x, times: 4096}, attempt: 2, delivery: 8}]}}

@@ -38,7 +38,7 @@ typedef struct {
     PyObject *name;                          /* of the topic; NULL in a broker */
     PyObject *made;                          /* types of the objects that the methods make */
     long long max_payload;                   /* of a broker; 0 if it is borrowed */
-    long long room; /* size of the longest record; in a Consumer 0 as long as the usual size is enough */
+    long long room; /* size of the longest record; in a Consumer 0 until the library has said it */
     char binary;    /* whether payloads are bytes and not str */
 } Owner;
 

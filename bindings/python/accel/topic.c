@@ -1,8 +1,6 @@
 /* topic.c - methods of Topic, Consumer and Member. */
 #include "accel.h"
 
-#define USUAL_ROOM ((int64_t)sizeof(eb_event_consumer_record) + EB_EVENT_DEFAULT_PAYLOAD + EB_EVENT_MIN_ATTRIBUTES)
-
 METHOD(publish) {
     CALL;
     int64_t partition, offset = EB_INVALID_ARGUMENT;
@@ -96,14 +94,16 @@ static int get_next(PyObject *self, const Call *call, Next *next) {
 
 /* Settles and takes records, without waiting. */
 static int64_t take(Owner *self, Next *next, Buffer *buffer) {
-    int64_t found = EB_BUFFER_TOO_SMALL;
-    if (!buffer_reserve(buffer, self->room) || !buffer_reserve(buffer, next->max_records * USUAL_ROOM))
-        return found;
-    do
+    for (;;) {
+        int64_t found, size = next->max_records * self->room;
+        if (!buffer_reserve(buffer, size))
+            return EB_BUFFER_TOO_SMALL;
         UNLOCKED_IF_FILE(found = library.eb_event_consumer_next(self->handle, next->settlements, next->count,
-                                                                next->max_records, 0, buffer->data, buffer->size));
-    while (found == EB_BUFFER_TOO_SMALL && buffer_reserve(buffer, self->room = library.eb_needed()));
-    return found;
+                                                                next->max_records, 0, buffer->data, size));
+        if (found != EB_BUFFER_TOO_SMALL)
+            return found;
+        self->room = library.eb_needed();
+    }
 }
 
 static PyObject *make_settled(const Next *next) {

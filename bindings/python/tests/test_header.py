@@ -90,7 +90,6 @@ def test_version_and_limits() -> None:
     assert value("EB_EVENT_DEFAULT_PAYLOAD") == _broker.DEFAULT_PAYLOAD
     assert value("EB_EVENT_MAX_PAYLOAD") == _broker.MAX_PAYLOAD
     assert value("EB_EVENT_DELAYED") == DELAYED
-    assert value("EB_EVENT_MIN_ATTRIBUTES") == _topic.MIN_ATTRIBUTES
     assert value("EB_PUBSUB_DEFAULT_PAYLOAD") == _broker.DEFAULT_PAYLOAD
     assert value("EB_PUBSUB_MAX_PAYLOAD") == _broker.MAX_PAYLOAD
     assert value("EB_PUBSUB_NO_LIMIT") == _pubsub._NO_LIMIT

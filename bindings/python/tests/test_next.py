@@ -114,17 +114,13 @@ def test_a_timeout_that_cannot_be_added(consumer: Consumer) -> None:
 
 
 def test_payloads_of_every_length() -> None:
-    """If there is no room for all records, the others come with the next call."""
     with EventBroker(1, max_payload=1 << 20) as broker:
         broker.create("t", 64)
         consumer = broker.topic("t").join("g", "m")
         payloads = ["x" * (1 << 20), "", "é" * (1 << 19), *(str(n) * n for n in range(61))]
         broker.publish_many("t", [*enumerate(payloads)])
-        found: list[ConsumerRecord] = []
-        while records := consumer.next((), 64, 0).records:
-            found += records
+        found = consumer.next((), 64, 0).records
         assert [record.payload for record in found] == payloads
-        assert consumer._room > 1 << 20
         assert consumer.next([record.reject() for record in found], 0).settled == [1] * 64
         assert broker.dead_letters("t", "g") == found
         assert broker.discard("t", "g", []) == 0

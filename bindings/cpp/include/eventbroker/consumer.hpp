@@ -154,7 +154,7 @@ class Consumer : public detail::DeprecatedConsumer {
             detail::Scratch<eb_event_consumer_record, 256> frame(
                 static_cast<std::size_t>(size) / sizeof(eb_event_consumer_record) + 1);
             const std::int64_t records = function(handle(), list.data(), count, limit, time, frame.data(), size);
-            if (records == EB_BUFFER_TOO_SMALL) { // the broker accepts longer payloads
+            if (records == EB_BUFFER_TOO_SMALL) {
                 longest_ = eb_needed();
                 continue;
             }
@@ -188,9 +188,8 @@ class Consumer : public detail::DeprecatedConsumer {
 
     std::string topic_; // for the records
 
-    /// Size in bytes of the longest record. It grows when the library says that it needs more.
-    detail::MovableNumber longest_{sizeof(eb_event_consumer_record) + EB_EVENT_DEFAULT_PAYLOAD +
-                                   EB_EVENT_MIN_ATTRIBUTES};
+    /// Size in bytes of the longest record, or 0 until the library has said it.
+    detail::MovableNumber longest_{0};
 };
 
 } // namespace eventbroker

@@ -6,6 +6,7 @@ items without gaps.
 
 from __future__ import annotations
 
+import mmap
 from ctypes import addressof, c_char
 from functools import partial
 from itertools import accumulate
@@ -40,6 +41,13 @@ _RECORDS = [Struct("<" + "qii" * count) for count in range(MAX_RECORDS + 1)]
 # handler or another thread that calls meanwhile uses another one. pop and append
 # are atomic.
 _spare: list[tuple[Buffer, int]] = []
+
+
+def make_buffer(size: int) -> Buffer:
+    """Return a new buffer. A large one takes time and memory only for the pages that are used."""
+    if size <= 2 * _SIZE:
+        return (c_char * size)()
+    return (c_char * size).from_buffer(mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE))
 
 
 def call_with_buffer(
