@@ -130,6 +130,8 @@ func cCall(p *page, c call) string {
 		if p.Case.System == "pubsub" {
 			args = append(args, cRetain(c))
 		}
+	case "create_group": // cases with an order have no programs
+		args = append(args[:2], "EB_EVENT_BY_PARTITION")
 	case "drain":
 		return "integer(drain())"
 	case "wait_idle":
