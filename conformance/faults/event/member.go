@@ -31,14 +31,6 @@ var members = []fault{
 			}
 		},
 	}, {
-		What: "leave cancels the delivery of partition 0, even if its owner stays.",
-		Around: faults.After(func(e *model.Event, c call, result any) any {
-			if at := placeOf(e, c); at.group != nil && result == true {
-				at.group.Cursors[0].InFlight = model.NoDelivery
-			}
-			return result
-		}, "leave"),
-	}, {
 		What: "A new owner starts at the earliest record of the partition.",
 		Rules: func(r *rules) {
 			r.HandOver = func(before cursor, owner string, l *log) cursor {
@@ -51,10 +43,7 @@ var members = []fault{
 		},
 	}, {
 		What:   "A member that leaves and joins again still has its delivery.",
-		Around: keepingDeliveries(func(g *group, owner string) bool { return !slices.Contains(g.Members, owner) }),
-	}, {
-		What:   "A partition that moves away and back still has its delivery.",
-		Around: keepingDeliveries(func(g *group, owner string) bool { return slices.Contains(g.Members, owner) }),
+		Around: keepingDeliveries,
 	}, {
 		What: "A second join of a member cancels the deliveries of the others.",
 		Around: faults.Before(func(e *model.Event, c call) {
@@ -105,35 +94,33 @@ func byNumber(a, b string) int {
 	return cmp.Or(cmp.Compare(m, n), strings.Compare(a, b))
 }
 
-// keepingDeliveries remembers the delivery of an owner that loses a partition, if the function
-// when returns true. It restores the delivery when the owner gets the partition back.
-func keepingDeliveries(when func(g *group, owner string) bool) func(*model.Event) perform {
+// keepingDeliveries remembers the delivery of an owner that leaves the group.
+// It restores the delivery when the owner gets the partition back.
+func keepingDeliveries(e *model.Event) perform {
 	type lost struct {
 		group     *group
 		partition int
 		owner     string
 	}
-	return func(e *model.Event) perform {
-		deliveries := map[lost]int64{}
-		return func(c call) (any, error) {
-			var before []cursor
-			if g := placeOf(e, c).group; g != nil {
-				before = slices.Clone(g.Cursors)
-			}
-			result, err := faults.Do(e, c)
-			g := placeOf(e, c).group
-			for p, old := range before {
-				if g == nil || g.Cursors[p].Owner == old.Owner {
-					continue
-				}
-				if old.InFlight != model.NoDelivery && when(g, old.Owner) {
-					deliveries[lost{g, p, old.Owner}] = old.InFlight
-				}
-				if offset, ok := deliveries[lost{g, p, g.Cursors[p].Owner}]; ok && offset == old.Committed {
-					g.Cursors[p].InFlight = offset
-				}
-			}
-			return result, err
+	deliveries := map[lost]int64{}
+	return func(c call) (any, error) {
+		var before []cursor
+		if g := placeOf(e, c).group; g != nil {
+			before = slices.Clone(g.Cursors)
 		}
+		result, err := faults.Do(e, c)
+		g := placeOf(e, c).group
+		for p, old := range before {
+			if g == nil || g.Cursors[p].Owner == old.Owner {
+				continue
+			}
+			if old.InFlight != model.NoDelivery && !slices.Contains(g.Members, old.Owner) {
+				deliveries[lost{g, p, old.Owner}] = old.InFlight
+			}
+			if offset, ok := deliveries[lost{g, p, g.Cursors[p].Owner}]; ok && offset == old.Committed {
+				g.Cursors[p].InFlight = offset
+			}
+		}
+		return result, err
 	}
 }

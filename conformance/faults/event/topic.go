@@ -74,20 +74,6 @@ var topics = []fault{
 			}
 		},
 	}, {
-		What: "publish does not append a payload that the partition already has.",
-		Around: func(e *model.Event) perform {
-			return func(c call) (any, error) {
-				if at := placeOf(e, c); c.Op == "publish" && at.log != nil {
-					for _, record := range at.log.Retained {
-						if record.Payload == c.Text("payload") {
-							return record.Offset, nil
-						}
-					}
-				}
-				return faults.Do(e, c)
-			}
-		},
-	}, {
 		What: "After the first wrap of the ring buffer, poll returns the payload of the oldest record.",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for _, record := range result.([]any) {

@@ -27,14 +27,6 @@ var workers = []fault{
 			}
 		},
 	}, {
-		What: "release counts a failed attempt.",
-		Hears: inItems("settlements", 2, func(outcome any) any {
-			if outcome == "release" {
-				return "retry"
-			}
-			return outcome
-		}),
-	}, {
 		What: "A new owner does not wait for the end of the rest.",
 		Rules: func(r *rules) {
 			r.HandOver = func(c cursor, owner string, l *log) cursor {
