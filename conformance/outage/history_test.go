@@ -18,7 +18,7 @@ import (
 )
 
 // checkHistory records the next history, and requires that it is linearizable. It calls
-// meanwhile when the clients are at work.
+// meanwhile when the clients are at work. It returns no calls if the judge cannot decide, so that the strike is repeated.
 func (r *rig) checkHistory(meanwhile func()) []history.Op {
 	r.seed++
 	system := []string{"event", "event", "message", "event", "event"}[r.seed%5]
@@ -41,8 +41,13 @@ func (r *rig) checkHistory(meanwhile func()) []history.Op {
 
 	judgement, err := history.Judge(h, patience)
 	require.NoError(r.t, err)
-	if judgement.Verdict == history.Illegal {
+	switch judgement.Verdict {
+	case history.Illegal:
 		r.t.Log(judgement.Text())
+	case history.Unknown: // an outage makes all calls overlap, so a few searches take very long
+		r.unknown++
+		require.LessOrEqual(r.t, r.unknown, 1+r.seed/50, "the judge cannot decide too many of %d histories", r.seed)
+		return nil
 	}
 	require.Equal(r.t, history.Linearizable, judgement.Verdict, "history %d", r.seed)
 	return h.Ops

@@ -58,7 +58,7 @@ func (r *rig) endure(faults []fault) {
 	_, earliest := r.stream(historyLog)
 	require.Greater(r.t, earliest, 1, "snapshots must have shortened the log")
 	r.awaitReplicas(func(a, b natscluster.ReplicaStatus) bool { return a.Status == b.Status })
-	fmt.Printf("%d histories are linearizable, %d records arrived once, and the replicas are equal\n", r.seed, l.sent[0]+l.sent[1])
+	fmt.Printf("%d histories are linearizable and %d undecided, %d records arrived once, and the replicas are equal\n", r.seed-r.unknown, r.unknown, l.sent[0]+l.sent[1])
 }
 
 // survive strikes in one history, and repairs in the same or the next one. It returns the time of

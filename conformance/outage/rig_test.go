@@ -41,6 +41,7 @@ type rig struct {
 	clients  [processes]*natstest.Process
 	remotes  [processes]*rpc.Client
 	seed     uint64 // of the last history
+	unknown  uint64 // histories that the judge could not decide in time
 }
 
 func newRig(t *testing.T, o natstest.Options) *rig {
