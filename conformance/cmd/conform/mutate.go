@@ -26,7 +26,7 @@ comment that begins with "mutation:" and says why. A comment above the imports
 is about the whole file.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
-adapters. Without --sample it takes about twenty minutes on two cores.
+adapters. Without --sample it takes about an hour on two cores.
 
 Exit codes:
 
