@@ -149,6 +149,9 @@ func (j *Judge) targets() []target {
 
 // judge runs the cases on one surface after the other, until a case fails. The mutant has this number in the build in dir.
 func (j *Judge) judge(ctx context.Context, m Mutant, number int, dir string, targets []target, cases []corpus.Case) (Result, error) {
+	if m.Reason != "" { // it is expected to survive, and each further surface would run all cases again
+		targets = targets[:1]
+	}
 	for _, t := range targets {
 		s := runner.Process(t.surface, t.command(j.Root, dir, number), j.Timeout)
 		own, _ := surface.Find(t.surface)

@@ -11,7 +11,8 @@
 //
 //	slots := make([]slot, 8) // mutation: the table grows
 //
-// A comment above the imports is about the whole file.
+// The mutants of such a line run only on the Go adapter, by names, to check that the comment
+// is needed. A comment above the imports is about the whole file.
 //
 // There are no mutants of locks, panics, functions with the names Close and String, and
 // results that a caller ignores after an error.

@@ -22,11 +22,11 @@ they all pass, they also run on the C adapter. A change that no case detects is
 a behaviour that the cases do not describe.
 
 If a change cannot be detected from outside, the line or the line above it has a
-comment that begins with "mutation:" and says why. A comment above the imports
-is about the whole file.
+comment that begins with "mutation:" and says why. Changes of such a line run
+only on the Go adapter. A comment above the imports is about the whole file.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
-adapters. Without --sample it takes about an hour on two cores.
+adapters. Without --sample it takes about 45 minutes on two cores.
 
 Exit codes:
 
