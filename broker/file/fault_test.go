@@ -88,6 +88,7 @@ func TestKillDuringAWrite(t *testing.T) {
 		must(b.Topics())
 		stop(c)
 		require.NoError(t, c.store.write([]byte("half a frame"), c.view.base.offset(c.view.at)))
+		c.wrote = true // otherwise Close removes the portable lock file, which a kill leaves
 		c.mu.Unlock()
 		if kill(b, c); hasSurvivor {
 			assert.False(t, must(survivor.Create("t", 1)))
