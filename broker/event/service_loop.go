@@ -89,8 +89,8 @@ func (b *Broker) runLoop(ctx context.Context, topic, group string, o ConsumeOpti
 		MaxBackoff: o.MaxBackoff, Jitter: o.Jitter, HandlerTimeout: o.HandlerTimeout, Order: string(o.Order)}
 	options.SetDefaults()
 	loop, _, err := b.NewService(topic, group, options)
-	if err == nil && o.Timeout != Forever {
-		err = checkWait("timeout", o.Timeout)
+	if err == nil {
+		err = checkTimeout(o.Timeout)
 	}
 	if err == nil && batches != nil {
 		err = loop.CheckBatches(batches.Size, batches.Wait)
