@@ -19,7 +19,7 @@ import (
 // A target is a surface on which mutants run.
 type target struct {
 	surface string
-	adapter func(root, dir string) string // the path of the adapter; dir has what was built
+	adapter func(root, dir string) string // returns the adapter's path; dir is the folder of the build
 	flags   string                        // for the adapter
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // checkHistory records the next history, and requires that it is linearizable. It calls
-// meanwhile when the clients are at work. It returns no calls if the judge cannot decide, so that the strike is repeated.
+// meanwhile when the clients are at work. If the judge cannot decide, it returns no calls, so the history counts no hit.
 func (r *rig) checkHistory(meanwhile func()) []history.Op {
 	r.seed++
 	system := []string{"event", "event", "message", "event", "event"}[r.seed%5]
