@@ -1,0 +1,187 @@
+package file
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+// A sampleReader makes calls on a sample, and notes the answers. The samples have recorded them, so its calls and
+// its output must stay as they are. It names every field, so that a new field changes nothing.
+type sampleReader struct {
+	*event.Broker
+	level   codec.Level // of the sample
+	answers strings.Builder
+}
+
+// A viewClient answers calls that only look.
+type viewClient struct {
+	remote.Client
+	*view
+}
+
+func (c viewClient) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
+	result, _ := c.apply(&entry{callFrame, remote.Entry{Level: codec.Latest, Call: call}})
+	return result.Value, nil
+}
+
+// answersOf returns the whole content of a file, and its answers to later calls.
+func answersOf(t *testing.T, level codec.Level, file []byte) string {
+	r := sampleReader{level: level}
+	bubble.Test(t, func(t *testing.T) {
+		began := time.Now() // the same as for the writer
+		time.Sleep(time.Minute)
+		s, found := storeWith(t, file)
+		v := must(loadView(&cache{store: s}, found.base))
+		require.NoError(t, v.follow(found.at))
+		limits := v.saved.Settings.Limits
+		r.note("capacity", v.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary, limits.KafkaLimits, limits.MaxBytes)
+		r.Broker = event.NewRemote(viewClient{view: v}, limits)
+		r.describe("as the writer has left it")
+
+		var warnings bytes.Buffer
+		reopen := func() {
+			r.Broker = openTuned(t, s.path, Options{NoCreate: true, Logger: logTo(&warnings)}, small(&fakeDisk{}))
+		}
+		reopen()
+		r.describe("after open")
+		r.measureBudget()
+		r.eachGroup(func(topic, group string) { r.failOnce(topic, group, began) })
+		require.NoError(t, r.Close())
+		reopen()
+		r.eachGroup(func(topic, group string) { r.drain(topic, group, began.Add(48*time.Hour)) })
+		r.describe("at the end")
+		r.measureBudget()
+		assert.Empty(t, warnings.String())
+	})
+	return r.answers.String()
+}
+
+func (r *sampleReader) note(words ...any) { fmt.Fprintln(&r.answers, words...) }
+
+func (r *sampleReader) noteRecord(what any, record event.ConsumerRecord) {
+	text := fmt.Sprintf("%+.32q %08x", record.Payload, crc32.ChecksumIEEE([]byte(record.Payload)))
+	if record.Attributes != "" {
+		text += fmt.Sprintf(" key %q time %d", record.Key(), record.Time().UnixMilli())
+	}
+	for name, value := range record.Headers() {
+		text += fmt.Sprintf(" %s=%s", name, value)
+	}
+	r.note("   ", what, record.Topic, record.Partition, record.Offset, "attempt", record.Attempt, "delivery", record.Delivery, text)
+}
+
+func (r *sampleReader) eachGroup(do func(topic, group string)) {
+	for _, topic := range must(r.Topics()) {
+		for _, group := range must(r.Groups(topic)) {
+			do(topic, group)
+		}
+	}
+}
+
+func (r *sampleReader) describe(when string) {
+	r.note("\n#", when)
+	for _, topic := range must(r.Topics()) {
+		d, ranges := must(r.Describe(topic)), ""
+		for _, p := range d.Partitions {
+			ranges += fmt.Sprintf(" %d+%d=%d", p.Earliest, p.Retained, p.Next)
+		}
+		r.note("topic", topic+ranges)
+		for _, g := range d.Groups {
+			r.note("  group", g.Name, g.Members)
+			for i, p := range g.Partitions {
+				r.note("   ", i, *cmp.Or(p.Owner, new("-")), "committed", p.Committed, "lag", p.Lag, "attempts", p.Attempts,
+					"letters", p.DeadLetters, "in flight", p.InFlight, max(p.Since.UnixMilli(), 0))
+			}
+			for _, f := range must(r.Failures(topic, g.Name)) {
+				r.noteRecord(fmt.Sprintf("dead (%s, %s, %d)", f.Reason, f.Member, f.Time.UnixMilli()), f.Record)
+			}
+		}
+		if r.level >= 4 {
+			r.inspect(topic)
+		}
+	}
+}
+
+func (r *sampleReader) inspect(topic string) {
+	milliseconds := func(t time.Time) int64 { return max(t.UnixMilli(), 0) }
+	status := must(r.Inspect(topic))
+	r.note("  delayed", status.Delayed, "due", milliseconds(status.NextDue))
+	for _, g := range status.Groups {
+		r.note("  group", g.Name, "by", g.Order, "acknowledged", g.Acknowledged, "failed", g.Failed, fmt.Sprintf("%q", g.Reason), milliseconds(g.FailedAt))
+		for _, p := range must(r.Pending(topic, g.Name, 100)) {
+			r.noteRecord(fmt.Sprintf("pending (%s, %d, %d)", p.Member, milliseconds(p.Since), milliseconds(p.RestsUntil)), p.Record)
+		}
+	}
+}
+
+func (r *sampleReader) order(topic, group string) event.Order {
+	groups := must(r.Details(topic)).Groups
+	return groups[slices.IndexFunc(groups, func(g event.GroupDetails) bool { return g.Name == group })].Order
+}
+
+// measureBudget fills the budget with empty records, and deletes them.
+func (r *sampleReader) measureBudget() {
+	messages := make([]event.Message, event.MaxBatch)
+	for i := range messages {
+		messages[i].Partition = i % event.MaxPartitions
+	}
+	must(r.Create("budget", event.MaxPartitions))
+	r.note("room for", slices.Index(must(r.PublishMany("budget", messages)), event.Full), "empty records")
+	must(r.DeleteTopic("budget"))
+}
+
+// failOnce shows when each partition has its next record, which depends on rests and suspects.
+func (r *sampleReader) failOnce(topic, group string, from time.Time) {
+	r.note("\n# fail once:", topic, group, must(r.JoinWith(topic, group, "reader", event.Rules{MaxAttempts: 2, Order: r.order(topic, group)})))
+	var failures []event.Settlement
+	for minute := range 61 {
+		for _, record := range must(r.NextAt(topic, group, "reader", nil, event.MaxRecords, from.Add(time.Duration(minute)*time.Minute))).Records {
+			r.noteRecord(fmt.Sprint("minute ", minute), record)
+			failures = append(failures, record.Settle(event.Fail))
+		}
+	}
+	r.note("    settled", must(r.NextAt(topic, group, "reader", failures, 0, from.Add(time.Hour))).Settled)
+}
+
+// drain takes all records and dead letters, each delayed record when it is due, and then a new record.
+func (r *sampleReader) drain(topic, group string, now time.Time) {
+	r.note("\n# drain:", topic, group, must(r.Redeliver(topic, group, event.Deliveries(must(r.Failures(topic, group))))))
+	if order := r.order(topic, group); order == event.ByKey {
+		must(r.JoinWith(topic, group, "reader", event.Rules{Order: order}))
+	} else {
+		must(r.Join(topic, group, "reader"))
+	}
+	for sent, acks := false, []event.Settlement(nil); ; {
+		at := now
+		if details := must(r.Details(topic)); details.Delayed > 0 {
+			at = details.NextDue
+			r.note("    due", at.UnixMilli())
+		}
+		taken := must(r.NextAt(topic, group, "reader", acks, event.MaxRecords, at))
+		acks = nil
+		for _, record := range taken.Records {
+			r.noteRecord("took", record)
+			acks = append(acks, record.Settle(event.Ack))
+		}
+		if len(acks) == 0 && sent {
+			return
+		} else if len(acks) == 0 {
+			must(r.Send(context.Background(), topic, "new", event.SendOptions{Time: now}))
+			sent = true
+		}
+	}
+}
