@@ -108,13 +108,13 @@ tables:
     group: serve
     rounds: 3
     columns:
-      - {title: "start, memory", side: "serve {} memory 3 -> start"}
-      - {title: file, side: "serve {} file 3 -> start"}
-      - {title: cluster, side: "serve {} cluster 3 -> start"}
-      - {title: "resident, memory", side: "serve {} memory 3 -> rest", unit: MB}
-      - {title: at full speed, side: "serve {} memory 3 -> peak", unit: MB}
-      - {title: file, side: "serve {} file 3 -> peak", unit: MB}
-      - {title: cluster, side: "serve {} cluster 3 -> peak", unit: MB}
+      - {title: start in memory, side: "serve {} memory 3 -> start"}
+      - {title: start in a file, side: "serve {} file 3 -> start"}
+      - {title: start on a cluster, side: "serve {} cluster 3 -> start"}
+      - {title: size at the start, side: "serve {} memory 3 -> rest", unit: MB}
+      - {title: peak in memory, side: "serve {} memory 3 -> peak", unit: MB}
+      - {title: peak in a file, side: "serve {} file 3 -> peak", unit: MB}
+      - {title: peak on a cluster, side: "serve {} cluster 3 -> peak", unit: MB}
     rows:
       - {what: Go, ours: go}
       - {what: C++, ours: cpp}
