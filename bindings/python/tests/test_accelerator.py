@@ -144,6 +144,7 @@ def test_reference_counts_stay_the_same() -> None:
     assert all(abs(one - other) < 500 for one, other in zip(counts, after, strict=True))
 
 
+@needs_it
 def test_a_held_record_frees_its_fields() -> None:
     with EventBroker(1) as broker:
         broker.create("topic", 1)
