@@ -19,7 +19,8 @@
 #ifndef ACCEL_H
 #define ACCEL_H
 
-#define PY_SSIZE_T_CLEAN
+/* Use no '#' in a format: built with the headers of Python 3.13 or later, it fails in 3.10 to 3.12.
+ * PY_SSIZE_T_CLEAN stays undefined, so that it fails there with every header, and the tests show it. */
 #define Py_LIMITED_API 0x030A0000
 #include <Python.h>
 

@@ -60,9 +60,11 @@ PyObject *encode_records(PyObject *self, const Call *call) {
     int added = count > 0 && count <= EB_EVENT_MAX_BATCH;
     for (Py_ssize_t i = 0; added && i < count; i++)
         added = add_record(&records, self, get_item(call->args[0], i));
-    PyObject *result = added ? Py_BuildValue("y#n", records.data, (Py_ssize_t)records.size, count) : NULL;
+    PyObject *frame = added ? PyBytes_FromStringAndSize(records.data, (Py_ssize_t)records.size) : NULL;
     PyMem_Free(records.data);
-    return added ? result : call_python(self, call, "_encode_records");
+    if (!added)
+        return call_python(self, call, "_encode_records");
+    return frame ? Py_BuildValue("Nn", frame, count) : NULL;
 }
 
 /* Takes the topic, the frame, its number of records and the timeout. Returns None if it has not sent the records. */
