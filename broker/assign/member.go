@@ -21,9 +21,9 @@ func (m Member) Compare(other Member) int {
 	case m.InstanceID != nil && other.InstanceID != nil:
 		return compareUTF16(*m.InstanceID, *other.InstanceID)
 	case m.InstanceID != nil:
-		return -1 // mutation: only the sign counts
+		return -1
 	case other.InstanceID != nil:
-		return 1 // mutation: only the sign counts
+		return 1
 	}
 	return compareUTF16(m.ID, other.ID)
 }

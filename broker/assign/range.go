@@ -49,7 +49,7 @@ func subscribers(partitionsByTopic map[string]int, members []Member) map[string]
 		for _, topic := range m.Topics {
 			ids := byTopic[topic]
 			named := len(ids) > 0 && ids[len(ids)-1] == m.ID
-			if !named && partitionsByTopic[topic] > 0 { // mutation: with 0 partitions, no member gets any
+			if !named && partitionsByTopic[topic] > 0 {
 				byTopic[topic] = append(ids, m.ID)
 			}
 		}

@@ -41,7 +41,7 @@ func (r *reader) take(f field, size int) []byte {
 	}
 	taken := r.left[:size]
 	r.left = r.left[size:]
-	r.offset += size // mutation: only for error messages
+	r.offset += size
 	return taken
 }
 
@@ -49,14 +49,14 @@ func (r *reader) int16(f field) int16 {
 	if b := r.take(f, 2); b != nil {
 		return int16(binary.BigEndian.Uint16(b))
 	}
-	return 0 // mutation: after an error
+	return 0
 }
 
 func (r *reader) int32(f field) int32 {
 	if b := r.take(f, sizeInt32); b != nil {
 		return int32(binary.BigEndian.Uint32(b))
 	}
-	return 0 // mutation: after an error
+	return 0
 }
 
 func (r *reader) version() int16 {
@@ -76,11 +76,11 @@ func (r *reader) count(f field, minSize int) int {
 		r.fail("%v count %d at byte %d is negative", f, count, at)
 	}
 	// The product needs 64 bits, because int may have 32.
-	if need := int64(count) * int64(minSize); need > int64(len(r.left)) { // mutation: only fails earlier
+	if need := int64(count) * int64(minSize); need > int64(len(r.left)) {
 		r.fail("%v count %d at byte %d needs %d bytes or more but has %d", f, count, at, need, len(r.left))
 	}
 	if r.err != nil {
-		return 0 // mutation: after an error
+		return 0
 	}
 	return int(count)
 }

@@ -40,8 +40,8 @@ func (w *writer) version(version int16) {
 }
 
 func (w *writer) count(f field, n int) {
-	if n > math.MaxInt32 { // mutation: too large for a case
-		w.fail("%v count %d is over %d", f, n, math.MaxInt32) // mutation: too large for a case
+	if n > math.MaxInt32 {
+		w.fail("%v count %d is over %d", f, n, math.MaxInt32)
 		return
 	}
 	w.int32(int32(n))
@@ -73,8 +73,8 @@ func (w *writer) nullableBytes(f field, b []byte) {
 		w.int32(-1)
 		return
 	}
-	if len(b) > math.MaxInt32 { // mutation: too large for a case
-		w.fail("%v is %d bytes long; at most %d are allowed", f, len(b), math.MaxInt32) // mutation: too large for a case
+	if len(b) > math.MaxInt32 {
+		w.fail("%v is %d bytes long; at most %d are allowed", f, len(b), math.MaxInt32)
 		return
 	}
 	w.int32(int32(len(b)))

@@ -25,7 +25,7 @@ const (
 // NewAttributes returns the attributes for a record that you create yourself, for example to test
 // a handler.
 func NewAttributes(key string, headers []Header, at time.Time) Attributes {
-	return Attributes(appendAttributes(make([]byte, 0, attributesSize(key, headers)), key, headers, at)) // mutation: the adapters create no records
+	return Attributes(appendAttributes(make([]byte, 0, attributesSize(key, headers)), key, headers, at))
 }
 
 // appendAttributes needs a frame with enough capacity, which is filled with zeros.
@@ -90,7 +90,7 @@ func (a Attributes) Key() string {
 func (a Attributes) Headers() iter.Seq2[string, string] {
 	return func(yield func(name, value string) bool) {
 		if a == "" {
-			return // mutation: the adapters read only attributes that exist
+			return
 		}
 		_, rest := readText(a[word:])
 		count, rest := readNumber(rest)
@@ -99,7 +99,7 @@ func (a Attributes) Headers() iter.Seq2[string, string] {
 			name, rest = readText(rest)
 			value, rest = readText(rest)
 			if !yield(name, value) {
-				return // mutation: the adapters read all headers
+				return
 			}
 		}
 	}
@@ -108,7 +108,7 @@ func (a Attributes) Headers() iter.Seq2[string, string] {
 // Header returns the value of the first header with this name, or "" if no header has it.
 func (a Attributes) Header(name string) string {
 	for n, value := range a.Headers() {
-		if n == name { // mutation: the adapters read all headers
+		if n == name {
 			return value
 		}
 	}

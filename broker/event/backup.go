@@ -1,6 +1,5 @@
 package event
 
-// mutation: the cases for mutants have no files
 import "github.com/eventbroker/eventbroker/broker"
 
 // Backup writes the state of a broker of package file to another file, while the broker is in use. The

@@ -46,7 +46,7 @@ func (b *Broker) AppendPublishMany(dst []int64, topic string, messages []Message
 			return dst, batchError(err, "messages", "message", i)
 		}
 	}
-	dst = slices.Grow(dst, len(messages)) // mutation: only capacity
+	dst = slices.Grow(dst, len(messages))
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i := range messages {
@@ -96,7 +96,7 @@ func (b *Broker) AppendAckMany(dst []bool, topic, group, member string, position
 		acked = append(acked, m != nil && t.settle(m, p.Partition, p.Offset, true))
 	}
 	if m != nil {
-		t.finish(m.group) // mutation: no sequential case waits for another call
+		t.finish(m.group)
 	}
 	t.mu.Unlock()
 	if err := c.checkMissing(m); err != nil {

@@ -62,10 +62,10 @@ func (t *topicState) countLetters(bytes int) {
 // they came before the deletion, so they get a copy of the budget.
 func (t *topicState) leaveBudget() {
 	if b := t.budget; b != nil {
-		t.budget = &budget{max: b.max, stored: b.stored, waiting: map[*topicState]bool{}} // mutation: only concurrent calls use a deleted topic
+		t.budget = &budget{max: b.max, stored: b.stored, waiting: map[*topicState]bool{}}
 		b.stored = usage{b.stored.all - t.stored.all, b.stored.letters - t.stored.letters}
-		delete(b.waiting, t) // mutation: frees the topic
-		b.sendWaiting()      // mutation: no sequential case waits for another call
+		delete(b.waiting, t)
+		b.sendWaiting()
 	}
 }
 
@@ -74,15 +74,15 @@ func (b *budget) sendWaiting() {
 	for {
 		var next *Sender
 		for t := range b.waiting {
-			if len(t.senders) == 0 { // mutation: as above
-				delete(b.waiting, t) // mutation: as above
+			if len(t.senders) == 0 {
+				delete(b.waiting, t)
 			}
-			next = earlier(next, t.nextSender()) // mutation: as above
+			next = earlier(next, t.nextSender())
 		}
 		if next == nil {
 			return
 		}
-		next.publish() // mutation: as above
+		next.publish()
 	}
 }
 

@@ -1,6 +1,5 @@
 package event
 
-// mutation: the cases for mutants run in one process; see the tests of package cluster
 import "github.com/eventbroker/eventbroker/broker/internal/remote"
 
 // claims say what the clients of a cluster hold in a group.

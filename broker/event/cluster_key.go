@@ -1,6 +1,5 @@
 package event
 
-// mutation: the cases for mutants run in one process; see the tests of package cluster
 import (
 	"slices"
 

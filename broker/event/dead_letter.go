@@ -34,7 +34,7 @@ func (b *Broker) letters(topic, group string) (letters []*listedLetter, err erro
 }
 
 func recordsOf(letters []*listedLetter) []ConsumerRecord {
-	records := slices.Grow([]ConsumerRecord(nil), len(letters)) // mutation: only capacity
+	records := slices.Grow([]ConsumerRecord(nil), len(letters))
 	for _, letter := range letters {
 		records = append(records, letter.Record)
 	}
@@ -43,7 +43,7 @@ func recordsOf(letters []*listedLetter) []ConsumerRecord {
 
 // letterBytes returns what the dead letters count for the budget, including those that are offered again.
 func (w *work) letterBytes() int {
-	bytes := w.shelved.bytes() // mutation: the cases for mutants have no files
+	bytes := w.shelved.bytes()
 	for _, letter := range w.dead.all() {
 		bytes += letterSize(&letter.Record)
 	}
@@ -101,22 +101,22 @@ func (b *Broker) removeLetters(topic, name string, deliveries []int64, then func
 	if g == nil || g.work == nil {
 		return 0, nil
 	}
-	letters := append(g.work.shelved.remove(deliveries), g.work.dead.remove(deliveries)...) // mutation: the cases for mutants have no files
+	letters := append(g.work.shelved.remove(deliveries), g.work.dead.remove(deliveries)...)
 	for _, letter := range letters {
 		then(t, g, letter.Record)
 	}
-	t.finish(g) // mutation: no sequential case waits for another call
+	t.finish(g)
 	return len(letters), nil
 }
 
 // offer makes Next deliver a dead letter again.
 func offer(t *topicState, g *group, letter ConsumerRecord) {
-	t.machine.countLetter(&letter, 0) // mutation: the cases for mutants have no files
+	t.machine.countLetter(&letter, 0)
 	letter.Attempt = 0
 	p := &g.work.places[letter.Partition]
 	p.offered = append(p.offered, letter)
 	g.work.offered |= bit(letter.Partition)
-	g.wake(letter.Partition) // mutation: no sequential case waits for another call
+	g.wake(letter.Partition)
 }
 
 func discard(t *topicState, g *group, letter ConsumerRecord) {

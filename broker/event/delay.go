@@ -48,15 +48,15 @@ func (a dueTime) compare(b dueTime) int {
 	return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Number, b.Number))
 }
 
-func (r *delayedRecord) Before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 } // mutation: no two records are equal
+func (r *delayedRecord) Before(other *delayedRecord) bool { return r.compare(other.dueTime) < 0 }
 
 // first returns the time of the first record, which is never if the queue is empty, and whether a run has it.
 func (q *delayQueue) first() (first dueTime, inRun bool) {
 	if first.Due = never; len(q.recent) > 0 {
 		first = q.recent[0].dueTime
 	}
-	if len(q.runs) > 0 && q.runs[0].Next.compare(first) < 0 { // mutation: the cases for mutants have no files
-		return q.runs[0].Next, true // mutation: as above
+	if len(q.runs) > 0 && q.runs[0].Next.compare(first) < 0 {
+		return q.runs[0].Next, true
 	}
 	return first, false
 }
@@ -91,13 +91,13 @@ func (b *Broker) dueAt(o *SendOptions) (int64, error) {
 		if o.Delay == 0 {
 			return 0, nil
 		}
-		return b.currentTime() + 1 + milliseconds(o.Delay), nil // mutation: 1 makes up for the truncation of the current time
+		return b.currentTime() + 1 + milliseconds(o.Delay), nil
 	case o.Delay != 0:
 		return 0, &broker.ArgumentError{Argument: "delay", Reason: "cannot be combined with not_before"}
 	}
 	due, err := b.timeOf("not_before", o.NotBefore)
 	if o.NotBefore.After(time.UnixMilli(due)) {
-		due++ // mutation: cases have whole milliseconds
+		due++
 	}
 	return due, err
 }
@@ -119,11 +119,11 @@ func (t *topicState) delay(wanted int, record entry, due int64) (Position, error
 		t.turn = partition + 1
 	}
 	q := &d.partitions[partition]
-	if due < q.due() { // mutation: no sequential case waits for another call
-		t.wakeGroups(partition) // mutation: as above
+	if due < q.due() {
+		t.wakeGroups(partition)
 	}
 	t.delays, d.first = d, min(d.first, due)
-	d.last, d.count, q.count = d.last+1, d.count+1, q.count+1 // mutation: numbers may have gaps
+	d.last, d.count, q.count = d.last+1, d.count+1, q.count+1
 	q.recent.add(&delayedRecord{dueTime{due, d.last}, record})
 	t.count(record.size())
 	return Position{partition, Delayed}, nil
@@ -147,11 +147,11 @@ func (t *topicState) findDelayRoom(d *delays, wanted int) (int, error) {
 func (t *topicState) wakeGroups(partition int) {
 	for _, g := range t.groups {
 		if owner := g.owner(partition); owner != nil {
-			owner.wake()              // mutation: no sequential case waits for another call
-			g.watched &^= owner.owned // mutation: as above
+			owner.wake()
+			g.watched &^= owner.owned
 		}
-		g.wake(partition)   // mutation: as above
-		g.endIdleWait(true) // mutation: as above
+		g.wake(partition)
+		g.endIdleWait(true)
 	}
 }
 
@@ -162,7 +162,7 @@ func (t *topicState) publishDue(now int64) {
 		for published := (moved{}); !published.isEnough() && d.partitions[i].due() <= now && t.mayPublish(i); {
 			if t.retained(i) >= t.capacity {
 				if d.blocked&bit(i) == 0 {
-					t.moves++ // mutation: any change of moves will do
+					t.moves++
 				}
 				d.blocked |= bit(i)
 				break
@@ -174,7 +174,7 @@ func (t *topicState) publishDue(now int64) {
 
 // mayPublish reports false if a full disk keeps due records out of the partition (FI-06).
 func (t *topicState) mayPublish(partition int) bool {
-	return t.crampedUntil <= t.machine.time() || t.retained(partition) == 0 // mutation: the cases for mutants have no files
+	return t.crampedUntil <= t.machine.time() || t.retained(partition) == 0
 }
 
 // publishBlocked publishes the records that have waited for room, if they have some now.
@@ -182,7 +182,7 @@ func (t *topicState) publishBlocked() {
 	for blocked := t.delays.blocked; blocked != 0; blocked &= blocked - 1 {
 		if i := bits.TrailingZeros64(blocked); t.retained(i) < t.capacity && t.mayPublish(i) {
 			t.publishFirst(i)
-			t.wakeGroups(i) // mutation: no sequential case waits for another call
+			t.wakeGroups(i)
 		}
 	}
 }
@@ -196,11 +196,11 @@ func (t *topicState) publishFirst(partition int) int {
 	if !inRun {
 		record = q.recent.removeFirst().record
 	} else {
-		record = q.popRun(t.machine.shelf)       // mutation: the cases for mutants have no files
-		record.text = strings.Clone(record.text) // mutation: it would keep a whole block in memory
-		t.machine.countCopy(&record, false)      // mutation: as above
+		record = q.popRun(t.machine.shelf)
+		record.text = strings.Clone(record.text)
+		t.machine.countCopy(&record, false)
 	}
-	t.moves++ // mutation: any change of moves will do
+	t.moves++
 	q.count, d.count, d.blocked = q.count-1, d.count-1, d.blocked&^bit(partition)
 	if d.count == 0 {
 		t.delays = nil
@@ -223,12 +223,12 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 	at := int64(never)
 	for i := 0; t.delays != nil && i < len(t.partitions); i++ {
 		n := t.retained(i)
-		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity { // mutation: no case has a record that is due during a wait that takes nothing
+		if partitions&bit(i) == 0 || t.delays.blocked&bit(i) != 0 && n >= t.capacity {
 			continue
 		}
 		due := t.delays.partitions[i].due()
-		if n > 0 { // mutation: the cases for mutants have no files
-			due = max(due, t.crampedUntil) // mutation: as above
+		if n > 0 {
+			due = max(due, t.crampedUntil)
 		}
 		at = min(at, due)
 	}

@@ -64,8 +64,8 @@ func (t *topicState) available(m *member, now int64) (set uint64, left int64) {
 			left = sooner(left, rest)
 		}
 	}
-	if w.suspects|w.suspectLetters != 0 { // mutation: the cases for mutants run in one process
-		allowed, busy := t.machine.isolate(m, set, now) // mutation: as above
+	if w.suspects|w.suspectLetters != 0 {
+		allowed, busy := t.machine.isolate(m, set, now)
 		return allowed, sooner(left, busy)
 	}
 	return set, left
@@ -79,15 +79,15 @@ const never = math.MaxInt64
 func (t *topicState) outlook(m *member, now int64) int64 {
 	if k := m.group.keyed; k != nil {
 		at := t.outlookByKey(m.group)
-		if len(k.suspects) > 0 || k.isolated > 0 { // mutation: the cases for mutants run in one process
-			others, suspect := t.machine.isolateByKey(m, now) // mutation: as above
-			at = min(max(at, others), suspect)                // mutation: as above
+		if len(k.suspects) > 0 || k.isolated > 0 {
+			others, suspect := t.machine.isolateByKey(m, now)
+			at = min(max(at, others), suspect)
 		}
 		return min(at, t.nextDue(^uint64(0)))
 	}
 	switch available, left := t.available(m, now); {
 	case available != 0:
-		return 0 // mutation: any time in the past will do
+		return 0
 	case left > 0:
 		return min(now+left, t.nextDue(m.owned))
 	}
@@ -114,13 +114,13 @@ const (
 func (d *demand) accept(r *ConsumerRecord) bool {
 	switch {
 	case d.batch == noBatch:
-	case r.Attempt == 1: // mutation: the cases for mutants have no loops
-		d.batch = begunBatch // mutation: as above
-	case d.batch == begunBatch: // mutation: as above
-		d.passed |= bit(r.Partition) // mutation: as above
-		return false                 // mutation: as above
+	case r.Attempt == 1:
+		d.batch = begunBatch
+	case d.batch == begunBatch:
+		d.passed |= bit(r.Partition)
+		return false
 	default:
-		d.limit = 1 // mutation: as above
+		d.limit = 1
 	}
 	d.limit--
 	return true
@@ -129,7 +129,7 @@ func (d *demand) accept(r *ConsumerRecord) bool {
 // giveTurn makes the next batch begin with a record that could not join this one, which might otherwise wait for ever.
 func (d *demand) giveTurn(m *member, took bool) {
 	if took && d.passed != 0 {
-		m.next = firstFrom(d.passed, m.next) // mutation: as above
+		m.next = firstFrom(d.passed, m.next)
 	}
 }
 
@@ -148,27 +148,27 @@ func (t *topicState) take(dst []ConsumerRecord, m *member, want demand, now int6
 	g, w := m.group, m.group.worker()
 	first := len(dst)
 	set := m.owned & (g.ready | w.offered) &^ g.inFlight
-	if w.resting|w.moving|w.suspects|w.suspectLetters != 0 { // mutation: only saves time
+	if w.resting|w.moving|w.suspects|w.suspectLetters != 0 {
 		if expired, _ := g.expired(m, now); expired != 0 {
-			g.revoke(expired, 0) // mutation: only a machine reads what has moved
+			g.revoke(expired, 0)
 		}
 		set, _ = t.available(m, now)
 	}
-	dst = slices.Grow(dst, min(want.limit, bits.OnesCount64(set))) // mutation: only capacity
+	dst = slices.Grow(dst, min(want.limit, bits.OnesCount64(set)))
 	for set != 0 && want.limit > 0 {
 		i := firstFrom(set, m.next)
 		letter := w.offered&bit(i) != 0
 		dst = append(dst, ConsumerRecord{})
 		r := &dst[len(dst)-1]
 		t.read(r, g, i, letter)
-		want.room -= r.Size() // mutation: the buffers of the adapters are large enough
-		if want.room < 0 {    // mutation: as above
-			dst = dst[:len(dst)-1] // mutation: as above
-			break                  // mutation: as above
+		want.room -= r.Size()
+		if want.room < 0 {
+			dst = dst[:len(dst)-1]
+			break
 		}
 		if set &^= bit(i); !want.accept(r) {
-			dst = dst[:len(dst)-1] // mutation: the cases for mutants have no loops
-			continue               // mutation: as above
+			dst = dst[:len(dst)-1]
+			continue
 		}
 		w.numbered |= bit(i)
 		if letter {
@@ -177,7 +177,7 @@ func (t *topicState) take(dst []ConsumerRecord, m *member, want demand, now int6
 		g.inFlight |= bit(i)
 		m.next = i + 1
 	}
-	want.giveTurn(m, len(dst) > first) // mutation: as above
+	want.giveTurn(m, len(dst) > first)
 	t.number(w, dst[first:], now)
 	return dst
 }
@@ -252,7 +252,7 @@ func (t *topicState) settleDelivery(m *member, s *Settlement, why cause, now int
 	}
 	w.setRest(i, now, rest)
 	// Even if the partition rests: the waiter must know when the rest ends.
-	g.wake(i) // mutation: no sequential case waits for another call
+	g.wake(i)
 	return result
 }
 
@@ -261,7 +261,7 @@ func (p *place) fail(letter bool) { countFailure(p.failuresOf(letter)) }
 // countFailure counts a failed attempt. The count stops before Attempt exceeds the largest int32
 // (EX-05).
 func countFailure(failures *int) {
-	*failures = min(*failures+1, math.MaxInt32-1) // mutation: no case fails so often
+	*failures = min(*failures+1, math.MaxInt32-1)
 }
 
 // failuresOf returns the count of failed attempts of the record at the committed offset, or, if
@@ -276,7 +276,7 @@ func (p *place) failuresOf(letter bool) *int {
 // firstOffered returns the partition's first dead letter that is offered again.
 func (w *work) firstOffered(partition int) ConsumerRecord {
 	first := w.places[partition].offered[0]
-	if w.shelved.offeredCount(partition) > 0 { // mutation: the cases for mutants have no files
+	if w.shelved.offeredCount(partition) > 0 {
 		return w.shelved.firstOffered(partition, first.Attempt)
 	}
 	return first
@@ -285,12 +285,12 @@ func (w *work) firstOffered(partition int) ConsumerRecord {
 // forget removes the partition's first dead letter that is offered again, and returns its size.
 func (w *work) forget(partition int) int {
 	p, size := &w.places[partition], letterSize(new(w.firstOffered(partition)))
-	p.offered[0] = ConsumerRecord{} // mutation: frees the payload
+	p.offered[0] = ConsumerRecord{}
 	if !w.shelved.dropOffered(partition, size) {
 		p.offered = p.offered[1:]
 	}
 	p.letters--
-	w.suspectLetters &^= bit(partition) // mutation: the cases for mutants run in one process
+	w.suspectLetters &^= bit(partition)
 	if len(p.offered) == 0 {
 		w.offered &^= bit(partition)
 	}
@@ -308,5 +308,5 @@ func (w *work) setRest(partition int, now, rest int64) {
 
 // milliseconds converts a duration to milliseconds, rounded up.
 func milliseconds(d time.Duration) int64 {
-	return int64((d + time.Millisecond - 1) / time.Millisecond) // mutation: cases have whole milliseconds
+	return int64((d + time.Millisecond - 1) / time.Millisecond)
 }

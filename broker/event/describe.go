@@ -123,7 +123,7 @@ func (t *topicState) describeGroup(g *group) GroupDescription {
 // describe sets the fields that only workers change.
 func (w *work) describe(p *GroupPartition, partition int) {
 	place := &w.places[partition]
-	offered := len(place.offered) + max(w.shelved.offeredCount(partition)-1, 0) // mutation: the cases for mutants have no files
+	offered := len(place.offered) + max(w.shelved.offeredCount(partition)-1, 0)
 	p.Lag += offered
 	p.Attempts = place.failures
 	p.DeadLetters = place.letters - offered

@@ -25,7 +25,7 @@ func (b *Broker) Failures(topic, group string) ([]Failure, error) {
 		return ask[[]Failure](b.remote, call{Op: "failures", Topic: topic, Group: group})
 	}
 	letters, err := b.letters(topic, group)
-	failures := slices.Grow([]Failure(nil), len(letters)) // mutation: only capacity
+	failures := slices.Grow([]Failure(nil), len(letters))
 	for _, letter := range letters {
 		failures = append(failures, letter.Failure)
 	}
@@ -38,9 +38,9 @@ func Deliveries[Letter ConsumerRecord | Failure](letters []Letter) []int64 {
 	for i := range letters {
 		switch letter := any(&letters[i]).(type) {
 		case *ConsumerRecord:
-			numbers[i] = letter.Delivery // mutation: only the cases of services pass letters
+			numbers[i] = letter.Delivery
 		case *Failure:
-			numbers[i] = letter.Record.Delivery // mutation: as above
+			numbers[i] = letter.Record.Delivery
 		}
 	}
 	return numbers
@@ -69,7 +69,7 @@ func (t *topicState) bury(m *member, letter ConsumerRecord, reason string, now i
 	}
 	w := m.group.work
 	w.dead.add(f)
-	t.machine.countLetter(&letter, len(f.Reason)+len(f.Member)) // mutation: the cases for mutants have no files
+	t.machine.countLetter(&letter, len(f.Reason)+len(f.Member))
 	t.countLetters(letterSize(&letter))
 	w.places[letter.Partition].letters++
 }

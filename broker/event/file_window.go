@@ -1,6 +1,5 @@
 package event
 
-// mutation: the cases for mutants have no files
 import (
 	"encoding/binary"
 	"slices"

@@ -11,7 +11,7 @@ import (
 
 // handsOver reports whether the member takes part in hand-overs, and whether its loss counts. A member
 // that has joined a cluster at level 2 has rules, but no HandOver.
-func (m *member) handsOver() bool { return m.rules != nil && m.rules.HandOver != 0 } // mutation: cases have whole milliseconds
+func (m *member) handsOver() bool { return m.rules != nil && m.rules.HandOver != 0 }
 
 // settledBy returns the partitions whose record in flight only this member can settle.
 func (w *work) settledBy(m *member) uint64 { return m.owned&^w.moving | m.kept }
@@ -60,7 +60,7 @@ func (w *work) endHandOvers(partitions uint64) {
 func (g *group) deadline(partition int) int64 {
 	deadline := g.work.places[partition].since + milliseconds(g.holder(partition).rules.HandOver)
 	if g.claims != nil {
-		deadline += g.claims.Partitions[partition].Paused // mutation: the cases for mutants run in one process
+		deadline += g.claims.Partitions[partition].Paused
 	}
 	return deadline
 }
@@ -81,7 +81,7 @@ func (g *group) expired(m *member, now int64) (set uint64, left int64) {
 
 // sooner returns the shorter of two waits, of which 0 means none.
 func sooner(a, b int64) int64 {
-	if a == 0 || b == 0 { // mutation: only calls that wait need the time
+	if a == 0 || b == 0 {
 		return a + b
 	}
 	return min(a, b)

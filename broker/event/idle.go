@@ -43,9 +43,9 @@ func (b *Broker) waitIdle(ctx context.Context, topic, group string, untilDelayed
 			t.mu.Unlock()
 			return unknownGroup(group)
 		}
-		if untilDelayed && t.delays != nil { // mutation: the cases for mutants have no services
-			t.mu.Unlock()     // mutation: as above
-			return errDelayed // mutation: as above
+		if untilDelayed && t.delays != nil {
+			t.mu.Unlock()
+			return errDelayed
 		}
 		wait := t.watchIdle(g)
 		t.mu.Unlock()
@@ -93,8 +93,8 @@ func (t *topicState) watchIdle(g *group) *idleWait {
 // endIdleWait ends the calls of WaitIdle, or makes them look again.
 func (g *group) endIdleWait(repeat bool) {
 	if g.idle != nil {
-		g.idle.repeat = repeat // mutation: no sequential case waits for another call
-		close(g.idle.over)     // mutation: as above
+		g.idle.repeat = repeat
+		close(g.idle.over)
 		g.idle = nil
 	}
 }
@@ -120,7 +120,7 @@ func notIdleError(cause error, backlog string) error {
 func (t *topicState) lag(g *group) int {
 	records := t.delays.len()
 	for _, p := range t.describeGroup(g).Partitions {
-		records += p.Lag // mutation: cases do not compare messages
+		records += p.Lag
 	}
 	return records
 }
@@ -129,15 +129,15 @@ func (t *topicState) lag(g *group) int {
 func (t *topicState) backlog(g *group) string {
 	text := fmt.Sprintf("group %q has not settled all records of topic %q: %d left", g.name, t.name, t.lag(g))
 	if t.delays != nil {
-		text += fmt.Sprintf(", %d of them delayed", t.delays.count) // mutation: as above
+		text += fmt.Sprintf(", %d of them delayed", t.delays.count)
 	}
 	for i, p := range t.describeGroup(g).Partitions {
 		if p.Lag == 0 {
-			continue // mutation: as above
+			continue
 		}
-		first := ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1} // mutation: as above
+		first := ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1}
 		if g.keyed == nil {
-			t.read(&first, g, i, g.work.offered&bit(i) != 0) // mutation: as above
+			t.read(&first, g, i, g.work.offered&bit(i) != 0)
 		}
 		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d", i, first.Offset, first.Attempt)
 	}

@@ -36,7 +36,7 @@ func (k *keyed) newSlot() *slot {
 func (k *keyed) offer(s *slot) {
 	switch w := &k.windows[s.partition]; {
 	case s.Suspect:
-		k.suspects.add(s) // mutation: the cases for mutants run in one process
+		k.suspects.add(s)
 	case s.Rests != 0:
 		w.resting.add(s)
 	default:
@@ -47,17 +47,17 @@ func (k *keyed) offer(s *slot) {
 // beginDelivery needs a slot that has the number of its delivery.
 func (k *keyed) beginDelivery(s *slot, m *member) {
 	if s.holder, k.flights[s.Delivery] = m, s; s.Suspect {
-		k.isolated++ // mutation: the cases for mutants run in one process
+		k.isolated++
 	}
 }
 
 // endDelivery does nothing if the slot is not in flight. The caller offers or removes the slot.
 func (k *keyed) endDelivery(s *slot) {
-	if s.holder != nil && s.Suspect { // mutation: the cases for mutants run in one process
-		k.isolated-- // mutation: as above
+	if s.holder != nil && s.Suspect {
+		k.isolated--
 	}
 	delete(k.flights, s.Delivery)
-	s.holder, s.Delivery, s.Since, s.Claim = nil, 0, 0, deliveryClaim{} // mutation: no call reads the time of a delivery that has ended
+	s.holder, s.Delivery, s.Since, s.Claim = nil, 0, 0, deliveryClaim{}
 }
 
 // flightsWhere returns the chosen slots in flight, in the order of their deliveries. k may be nil.
@@ -66,7 +66,7 @@ func (k *keyed) flightsWhere(chosen func(*slot) bool) []*slot {
 		return nil
 	}
 	slots := slices.DeleteFunc(slices.Collect(maps.Values(k.flights)), func(s *slot) bool { return !chosen(s) })
-	slices.SortFunc(slots, func(a, b *slot) int { return cmp.Compare(a.Delivery, b.Delivery) }) // mutation: the queues have their own order
+	slices.SortFunc(slots, func(a, b *slot) int { return cmp.Compare(a.Delivery, b.Delivery) })
 	return slots
 }
 
@@ -88,8 +88,8 @@ func (t *topicState) outlookByKey(g *group) int64 {
 	at := int64(never)
 	for i := range g.keyed.windows {
 		w := &g.keyed.windows[i]
-		if len(w.ready) > 0 { // mutation: no sequential case waits for another call
-			return 0 // mutation: as above
+		if len(w.ready) > 0 {
+			return 0
 		}
 		if at = min(at, t.opensAt(g, i)); len(w.resting) > 0 {
 			at = min(at, w.resting[0].Rests)
@@ -102,25 +102,25 @@ func (t *topicState) outlookByKey(g *group) int64 {
 func (t *topicState) takeByKey(dst []ConsumerRecord, m *member, want demand, now int64) []ConsumerRecord {
 	g, k := m.group, m.group.keyed
 	first := len(dst)
-	var few [4]*slot // mutation: only capacity
+	var few [4]*slot
 	taken := few[:0]
 	take := func(from *queue[*slot]) bool {
 		r := t.readSlot((*from)[0])
-		if want.room -= r.Size(); want.room < 0 { // mutation: the buffers of the adapters are large enough
-			want.limit = 0 // mutation: as above
-			return false   // mutation: as above
+		if want.room -= r.Size(); want.room < 0 {
+			want.limit = 0
+			return false
 		}
 		if !want.accept(&r) {
-			return false // mutation: the cases for mutants have no loops
+			return false
 		}
 		dst, taken, m.next = append(dst, r), append(taken, from.removeFirst()), r.Partition+1
 		return true
 	}
 	set := ^uint64(0) >> (MaxPartitions - len(k.windows))
-	if len(k.suspects) > 0 || k.isolated > 0 { // mutation: the cases for mutants run in one process
-		if others, suspect := t.machine.isolateByKey(m, now); suspect <= now || others > now { // mutation: as above
-			if set = 0; suspect <= now { // mutation: as above
-				take(&k.suspects) // mutation: as above
+	if len(k.suspects) > 0 || k.isolated > 0 {
+		if others, suspect := t.machine.isolateByKey(m, now); suspect <= now || others > now {
+			if set = 0; suspect <= now {
+				take(&k.suspects)
 			}
 		}
 	}
@@ -132,7 +132,7 @@ func (t *topicState) takeByKey(dst []ConsumerRecord, m *member, want demand, now
 		}
 		from = i + 1
 	}
-	want.giveTurn(m, len(taken) > 0) // mutation: the cases for mutants have no loops
+	want.giveTurn(m, len(taken) > 0)
 	last := t.deliveries.Add(int64(len(taken)))
 	for i, s := range taken {
 		s.Delivery, s.Since, s.Rests = last-int64(len(taken)-1-i), now, 0
@@ -152,7 +152,7 @@ func (t *topicState) findFront(g *group, partition int, held *moved, now int64) 
 		if held.isEnough() || t.opensAt(g, partition) > t.machine.time() {
 			return nil
 		}
-		if size := t.admit(g, partition); size > 0 { // mutation: every record has more than one byte
+		if size := t.admit(g, partition); size > 0 {
 			held.add(size)
 		}
 	}
@@ -166,7 +166,7 @@ func (t *topicState) readSlot(s *slot) ConsumerRecord {
 }
 
 func (t *topicState) slotRecord(s *slot) entry {
-	if s.Stored != nil && !t.machine.skipsPayloads { // mutation: the cases for mutants have no files
+	if s.Stored != nil && !t.machine.skipsPayloads {
 		return s.Stored.read(t.machine.shelf)
 	}
 	return s.record
@@ -189,20 +189,20 @@ func (t *topicState) settleByKey(m *member, s *Settlement, why cause, now int64)
 	}
 	k.endDelivery(held)
 	if outcome == Ack || outcome == Reject {
-		wasFull, wasSuspect := t.opensAt(g, s.Partition) != 0, held.Suspect                   // mutation: no sequential case waits for another call
-		if t.remove(g, held) || wasFull && t.opensAt(g, s.Partition) != never || wasSuspect { // mutation: as above
-			g.wake(s.Partition) // mutation: no sequential case waits for another call
+		wasFull, wasSuspect := t.opensAt(g, s.Partition) != 0, held.Suspect
+		if t.remove(g, held) || wasFull && t.opensAt(g, s.Partition) != never || wasSuspect {
+			g.wake(s.Partition)
 		}
 		return result
 	}
 	if outcome == Retry {
 		countFailure(&held.Failures)
 	}
-	if held.Refused = result == NoRoom; rest > 0 { // mutation: only services read Refused
+	if held.Refused = result == NoRoom; rest > 0 {
 		held.Rests = now + rest
 	}
 	k.offer(held)
-	g.wake(s.Partition) // mutation: no sequential case waits for another call
+	g.wake(s.Partition)
 	return result
 }
 
@@ -217,10 +217,10 @@ func (t *topicState) describeWindow(p *GroupPartition, w *window) {
 			p.InFlight, since = true, min(since, s.Since)
 		}
 		switch {
-		case !s.Letter && s.Offset < p.Committed: // mutation: no two records have the same offset
+		case !s.Letter && s.Offset < p.Committed:
 			p.Committed, p.Attempts = s.Offset, s.Failures
 		case s.Letter && s.backlog.len() > 0:
-			if offset := t.heldBackAt(s.backlog, 0).offset; offset < p.Committed { // mutation: as above
+			if offset := t.heldBackAt(s.backlog, 0).offset; offset < p.Committed {
 				p.Committed, p.Attempts = offset, 0
 			}
 		}

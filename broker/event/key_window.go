@@ -66,7 +66,7 @@ type slotState struct {
 // Before gives the order of EX-23, both for slots that rest and for those that do not.
 func (s *slot) Before(other *slot) bool {
 	return cmp.Or(cmp.Compare(s.Rests, other.Rests), cmp.Compare(s.Offset, other.Offset), cmp.Compare(s.Number, other.Number),
-		cmp.Compare(s.partition, other.partition)) < 0 // mutation: no two slots are equal
+		cmp.Compare(s.partition, other.partition)) < 0
 }
 
 // A backlog has the records that are held back behind a front, without the dead letters.
@@ -94,11 +94,11 @@ func hashKey(e *entry) uint64 {
 	if key == "" {
 		return 0
 	}
-	hash := uint64(14695981039346656037) // mutation: any hash will do
+	hash := uint64(14695981039346656037)
 	for i := range len(key) {
-		hash = (hash ^ uint64(key[i])) * 1099511628211 // mutation: as above
+		hash = (hash ^ uint64(key[i])) * 1099511628211
 	}
-	return max(hash, 1) // mutation: as above
+	return max(hash, 1)
 }
 
 // sorted returns the slots in the order in which they came.
@@ -131,9 +131,9 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 	w := &g.keyed.windows[partition]
 	hasNext := g.work.offered&bit(partition) != 0 || g.ready&bit(partition) != 0 && w.records < t.capacity
 	switch {
-	case !hasNext || len(w.slots) >= maxFronts: // mutation: a case would need 1,025 records in flight; a case of services has them
+	case !hasNext || len(w.slots) >= maxFronts:
 		return never
-	case len(w.slots) > 0: // mutation: the cases for mutants have no files
+	case len(w.slots) > 0:
 		return t.crampedUntil
 	}
 	return 0
@@ -144,7 +144,7 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 	w := &g.keyed.windows[partition]
 	s := t.readNext(g, partition)
-	if t.moves++; !s.Letter { // mutation: any change of moves will do
+	if t.moves++; !s.Letter {
 		w.records, w.bytes = w.records+1, w.bytes+s.Size
 		t.count(s.Size)
 		t.commit(g, partition)
@@ -158,10 +158,10 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 		w.letters++
 	}
 	if w.last++; s.Stored != nil {
-		s.record = entry{} // mutation: it would keep a whole block in memory
+		s.record = entry{}
 	}
 	s.Number = w.last
-	t.machine.countSlots(1) // mutation: the cases for mutants have no files
+	t.machine.countSlots(1)
 	added := g.keyed.newSlot()
 	if *added = s; w.insert(added) {
 		g.keyed.offer(added)
@@ -177,11 +177,11 @@ func (t *topicState) readNext(g *group, partition int) slot {
 	case g.work.offered&bit(partition) != 0:
 		letter := g.work.firstOffered(partition)
 		s.Letter, s.Offset, s.record = true, letter.Offset, entryOf(&letter)
-		s.Stored = g.work.shelved.locateOffered(partition) // mutation: the cases for mutants have no files
-	case t.partitions[partition].log.Has(s.Offset): // mutation: as above
+		s.Stored = g.work.shelved.locateOffered(partition)
+	case t.partitions[partition].log.Has(s.Offset):
 		s.record = *t.partitions[partition].log.At(s.Offset)
 	default:
-		s.record, s.Stored = *t.readShelved(partition, s.Offset), t.shelved[partition].locate(s.Offset, recordKind) // mutation: as above
+		s.record, s.Stored = *t.readShelved(partition, s.Offset), t.shelved[partition].locate(s.Offset, recordKind)
 	}
 	s.Key, s.Size = hashKey(&s.record), s.record.size()
 	return s
@@ -196,8 +196,8 @@ func (t *topicState) holdBack(front *slot, h heldBack) {
 		front.backlog = &backlog{}
 	}
 	if t.machine.hasShelf() {
-		h.record.text = strings.Clone(h.record.text)                 // mutation: it would keep a whole block in memory
-		t.machine.countCopy(&h.record, front.backlog.log.Len() == 0) // mutation: as above
+		h.record.text = strings.Clone(h.record.text)
+		t.machine.countCopy(&h.record, front.backlog.log.Len() == 0)
 	}
 	front.backlog.log.Append(h)
 }
@@ -219,12 +219,12 @@ func (t *topicState) remove(g *group, s *slot) bool {
 		s.slotState = slotState{Number: s.Number, Key: s.Key}
 		t.popBacklog(s)
 		k.offer(s)
-		return true // mutation: no sequential case waits for another call
+		return true
 	}
 	last := len(w.slots) - 1
 	w.slots[s.index], w.slots[last].index = w.slots[last], s.index
 	w.slots = slices.Delete(w.slots, last, last+1)
-	t.machine.countSlots(-1) // mutation: the cases for mutants have no files
+	t.machine.countSlots(-1)
 	next := s.next
 	if next == nil {
 		delete(w.byKey, s.Key)
@@ -232,8 +232,8 @@ func (t *topicState) remove(g *group, s *slot) bool {
 		w.byKey[s.Key], next.backlog = next, s.backlog
 		k.offer(next)
 	}
-	*s, k.unused = slot{}, s // mutation: only saves an allocation
-	return next != nil       // mutation: no sequential case waits for another call
+	*s, k.unused = slot{}, s
+	return next != nil
 }
 
 // popBacklog moves the first record of the slot's backlog into the slot.
@@ -241,21 +241,21 @@ func (t *topicState) popBacklog(s *slot) {
 	b := s.backlog
 	first := t.heldBackAt(b, 0)
 	s.Offset, s.record, s.Size = first.offset, first.record, first.record.size()
-	if p := &b.shelved; p.len() > 0 { // mutation: the cases for mutants have no files
-		s.record, s.Stored = entry{}, p.locate(p.First, numberedKind) // mutation: as above
-		p.dropBefore(p.First + 1)                                     // mutation: as above
-		return                                                        // mutation: as above
+	if p := &b.shelved; p.len() > 0 {
+		s.record, s.Stored = entry{}, p.locate(p.First, numberedKind)
+		p.dropBefore(p.First + 1)
+		return
 	}
 	b.log.TrimFront()
-	b.log.Shrink() // mutation: only frees memory
+	b.log.Shrink()
 }
 
 func (t *topicState) heldBackAt(b *backlog, i int) heldBack {
 	if p := &b.shelved; i < p.len() {
-		offset, record := readNumbered(must(p.at(t.machine.shelf, p.First+int64(i)))) // mutation: the cases for mutants have no files
-		return heldBack{offset, record}                                               // mutation: as above
+		offset, record := readNumbered(must(p.at(t.machine.shelf, p.First+int64(i))))
+		return heldBack{offset, record}
 	}
-	return *b.log.At(b.log.Base() + int64(i-b.shelved.len())) // mutation: as above
+	return *b.log.At(b.log.Base() + int64(i-b.shelved.len()))
 }
 
 // clearWindow removes all records but the dead letters, and ends their deliveries (EX-24).
@@ -266,10 +266,10 @@ func (t *topicState) clearWindow(g *group, partition int) {
 	t.count(-w.bytes)
 	*w = window{letters: w.letters, last: w.last}
 	suspects := k.suspects
-	k.suspects = nil // mutation: the cases for mutants run in one process
+	k.suspects = nil
 	for _, s := range suspects {
-		if s.partition != partition { // mutation: the cases for mutants run in one process
-			k.suspects.add(s) // mutation: as above
+		if s.partition != partition {
+			k.suspects.add(s)
 		}
 	}
 	for _, s := range slots {
@@ -277,7 +277,7 @@ func (t *topicState) clearWindow(g *group, partition int) {
 		switch {
 		case !s.Letter:
 			k.endDelivery(s)
-			t.machine.countSlots(-1) // mutation: the cases for mutants have no files
+			t.machine.countSlots(-1)
 		case w.insert(s) && s.holder == nil:
 			k.offer(s)
 		}

@@ -43,9 +43,9 @@ func (l *letterList) remove(deliveries []int64) []*listedLetter {
 			removed, l.places[i].letter = append(removed, l.places[i].letter), nil
 		}
 	}
-	if l.gaps += len(removed); 2*l.gaps > len(l.places) { // mutation: only frees memory
+	if l.gaps += len(removed); 2*l.gaps > len(l.places) {
 		left := slices.DeleteFunc(l.places, func(p letterPlace) bool { return p.letter == nil })
-		l.places, l.gaps = append([]letterPlace(nil), left...), 0 // mutation: as above
+		l.places, l.gaps = append([]letterPlace(nil), left...), 0
 	}
 	return inOrder(removed)
 }

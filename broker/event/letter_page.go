@@ -22,7 +22,7 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 	}
 	defer t.mu.Unlock()
 	if after < 0 {
-		return nil, &broker.ArgumentError{Argument: "after", Reason: strconv.FormatInt(after, 10) + " is negative"} // mutation: cases do not compare messages
+		return nil, &broker.ArgumentError{Argument: "after", Reason: strconv.FormatInt(after, 10) + " is negative"}
 	}
 	if err := checkPage(maxRecords); err != nil || g == nil || g.work == nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int)
 	if g.work.shelved == nil {
 		return listed, nil
 	}
-	both := slices.Concat(listed, first(g.work.shelved.after(after)))                                          // mutation: the cases for mutants have no files
-	slices.SortFunc(both, func(a, b Failure) int { return cmp.Compare(a.Record.Delivery, b.Record.Delivery) }) // mutation: as above
+	both := slices.Concat(listed, first(g.work.shelved.after(after)))
+	slices.SortFunc(both, func(a, b Failure) int { return cmp.Compare(a.Record.Delivery, b.Record.Delivery) })
 	return first(slices.Values(both)), nil
 }

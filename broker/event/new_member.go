@@ -1,6 +1,5 @@
 package event
 
-// mutation: cases have no fixed consumers
 import (
 	"cmp"
 	"context"

@@ -47,7 +47,7 @@ func (p *partition) removeGroup(g *group, offset int64) {
 	if offset == p.log.Next() {
 		i := slices.Index(p.atEnd, g)
 		p.atEnd = slices.Delete(p.atEnd, i, i+1)
-		return // mutation: the log has no record at its end
+		return
 	}
 	if p.log.Has(offset) {
 		p.log.At(offset).groups--

@@ -17,7 +17,7 @@ func murmur2(data []byte) uint32 {
 		h = h*m ^ (k^k>>24)*m
 	}
 	if len(data) > 0 {
-		var rest [4]byte // mutation: may be longer
+		var rest [4]byte
 		copy(rest[:], data)
 		h = (h ^ binary.LittleEndian.Uint32(rest[:])) * m
 	}

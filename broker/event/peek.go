@@ -69,7 +69,7 @@ type keyCursor struct {
 	heldBack
 }
 
-func (c *keyCursor) Before(other *keyCursor) bool { return c.offset < other.offset } // mutation: no two records have the same offset
+func (c *keyCursor) Before(other *keyCursor) bool { return c.offset < other.offset }
 
 // walkWindow merges the records of all keys by their offsets. It returns false if yield has.
 func (t *topicState) walkWindow(w *window, from int64, yield func(int64, entry) bool) bool {

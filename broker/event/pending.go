@@ -34,14 +34,14 @@ func (b *Broker) Pending(topic, group string, maxRecords int) ([]PendingRecord, 
 				return
 			}
 		}
-	}, 2*maxRecords, func(p *PendingRecord) *ConsumerRecord { return &p.Record }), nil // mutation: choosePending has the same limit
+	}, 2*maxRecords, func(p *PendingRecord) *ConsumerRecord { return &p.Record }), nil
 }
 
 // pending returns the records of a group that are in flight or have failed, in no order. For a group ordered by partition, it
 // makes up slots without records.
 func (g *group) pending() (slots []*slot) {
 	add := func(s *slot) {
-		if s.holder != nil || s.Failures > 0 { // mutation: choosePending also leaves out the others
+		if s.holder != nil || s.Failures > 0 {
 			slots = append(slots, s)
 		}
 	}
@@ -96,8 +96,8 @@ func choosePending(slots []*slot, limit int) []*slot {
 
 // keepFirst adds the slot to a sorted list, and cuts that at the limit. To sort full windows would hold the lock for long.
 func keepFirst(list []*slot, s *slot, limit int, compare func(a, b *slot) int) []*slot {
-	if len(list) == limit && compare(s, list[limit-1]) > 0 { // mutation: only saves time
-		return list // mutation: as above
+	if len(list) == limit && compare(s, list[limit-1]) > 0 {
+		return list
 	}
 	i, _ := slices.BinarySearchFunc(list, s, compare)
 	return slices.Insert(list, i, s)[:min(len(list)+1, limit)]
@@ -120,9 +120,9 @@ func trueFirst(a, b bool) int {
 	case a == b:
 		return 0
 	case a:
-		return -1 // mutation: only the sign counts
+		return -1
 	}
-	return 1 // mutation: as above
+	return 1
 }
 
 func (t *topicState) readPending(g *group, s *slot) (p PendingRecord) {

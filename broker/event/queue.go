@@ -17,7 +17,7 @@ func (q *queue[T]) Pop() any {
 	var none T
 	last := len(*q) - 1
 	element := (*q)[last]
-	(*q)[last] = none // mutation: frees the element
+	(*q)[last] = none
 	*q = (*q)[:last]
 	return element
 }

@@ -1,6 +1,5 @@
 package event
 
-// mutation: cases do not wait for a rebalance; see idle_test.go
 import "context"
 
 // A Rebalance is a change of the partitions that a member owns, both in ascending order.

@@ -34,11 +34,11 @@ func (t *topicState) roomFor(s *Sender) room {
 	if !t.hasBatches {
 		return r
 	}
-	for e := t.senders[manyPartitions].Front(); e != nil && r.all > 0; e = e.Next() { // mutation: no sequential case waits for another call
-		if other := e.Value.(*Sender); s == nil || other.number < s.number { // mutation: as above
-			r.reserve(other.batch) // mutation: as above
+	for e := t.senders[manyPartitions].Front(); e != nil && r.all > 0; e = e.Next() {
+		if other := e.Value.(*Sender); s == nil || other.number < s.number {
+			r.reserve(other.batch)
 		} else {
-			break // mutation: as above
+			break
 		}
 	}
 	return r
@@ -47,7 +47,7 @@ func (t *topicState) roomFor(s *Sender) room {
 // fits reports whether there is room for the sender's record, or for all records of its batch.
 func (r *room) fits(s *Sender) bool {
 	if s.batch == nil {
-		return r.fitsOne(s.partition) // mutation: as above
+		return r.fitsOne(s.partition)
 	}
 	return r.lacking(s.batch) == nil && int64(len(s.batch.records)) <= max(r.all, 0)
 }
@@ -66,8 +66,8 @@ func (r *room) lacking(b *sendBatch) *share {
 func (t *topicState) place(s *Sender, r *room) {
 	b := s.batch
 	if b == nil {
-		s.position = t.placeOne(s.record, s.partition, r) // mutation: as above
-		return                                            // mutation: as above
+		s.position = t.placeOne(s.record, s.partition, r)
+		return
 	}
 	for _, s := range b.shares { // first, so that records without a key leave this room
 		r.places[s.partition] -= s.records
@@ -76,7 +76,7 @@ func (t *topicState) place(s *Sender, r *room) {
 	for i, record := range b.records {
 		b.positions[i] = t.placeOne(record, b.partitions[i], r)
 	}
-	b.records, b.partitions = nil, nil // mutation: only frees memory
+	b.records, b.partitions = nil, nil
 }
 
 func (t *topicState) placeOne(record entry, partition int, r *room) Position {
@@ -105,6 +105,6 @@ func (s *Sender) fullError() error {
 	if lacks := r.lacking(s.batch); lacks != nil {
 		return t.fullError(lacks.partition, fmt.Sprintf("room for %d of %d records in partition %d", r.places[lacks.partition], lacks.records, lacks.partition))
 	}
-	fullest := slices.Index(r.places[:], slices.Min(r.places[:len(t.partitions)])) // mutation: cases do not compare messages
+	fullest := slices.Index(r.places[:], slices.Min(r.places[:len(t.partitions)]))
 	return t.fullError(fullest, fmt.Sprintf("room for %d of %d records in the partitions", r.all, len(s.batch.records)))
 }

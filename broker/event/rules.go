@@ -66,7 +66,7 @@ func (r *Rules) check() error {
 func (r *Rules) backoffAfter(attempt int, delivery int64) int64 {
 	rest := milliseconds(r.Backoff)
 	longest := max(rest, milliseconds(cmp.Or(r.MaxBackoff, defaultMaxBackoff)))
-	for ; attempt > 1 && 0 < rest && rest < longest; attempt-- { // mutation: the bounds of rest only end the loop early
+	for ; attempt > 1 && 0 < rest && rest < longest; attempt-- {
 		rest *= 2
 	}
 	if rest = min(rest, longest); r.Jitter {

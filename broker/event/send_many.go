@@ -49,7 +49,7 @@ func (t *Topic) SendMany(ctx context.Context, records []ProducerRecord, o SendMa
 	}
 	s, err := t.startSendMany(ctx, records, o.Timeout)
 	if err == nil {
-		s.waitAtMost(ctx, o.Timeout) // mutation: no sequential case waits for another call
+		s.waitAtMost(ctx, o.Timeout)
 		positions, err = s.StopMany()
 	}
 	if err != nil {
@@ -91,7 +91,7 @@ func (t *Topic) startSendMany(ctx context.Context, records []ProducerRecord, tim
 	switch r := s.state.roomFor(nil); {
 	case r.fits(s):
 		s.state.place(s, &r)
-	case timeout == 0: // mutation: no sequential case waits for another call
+	case timeout == 0:
 		return nil, s.fullError()
 	default:
 		s.state.enqueue(s)
@@ -130,10 +130,10 @@ func (b *Broker) newSendBatch(records []ProducerRecord) (*sendBatch, error) {
 		}
 		o := records[i].options()
 		if o.Time.IsZero() {
-			if now.IsZero() { // mutation: cases always have a time
-				now = time.Now() // mutation: as above
+			if now.IsZero() {
+				now = time.Now()
 			}
-			o.Time = now // mutation: as above
+			o.Time = now
 		}
 		var err error
 		if batch.records[i], err = b.newRecord(records[i].Payload, &o); err != nil {
@@ -171,16 +171,16 @@ func neverFits(format string, args ...any) error {
 // countShares derives shares and loose from the partitions.
 func (b *sendBatch) countShares() {
 	var counts [MaxPartitions]int
-	b.shares, b.loose = nil, 0 // mutation: no sequential case waits for another call
+	b.shares, b.loose = nil, 0
 	for _, partition := range b.partitions {
 		if partition == anyPartition {
-			b.loose++ // mutation: as above
+			b.loose++
 		} else {
 			counts[partition]++
 		}
 	}
 	for partition, n := range counts {
-		if n > 0 { // mutation: an empty share takes only time
+		if n > 0 {
 			b.shares = append(b.shares, share{partition, n})
 		}
 	}

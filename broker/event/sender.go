@@ -1,6 +1,5 @@
 package event
 
-// mutation: sequential cases do not wait for room; see send_test.go
 import (
 	"container/list"
 	"context"

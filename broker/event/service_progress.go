@@ -1,6 +1,5 @@
 package event
 
-// mutation: the cases for mutants have no services
 import "time"
 
 // progress is what a service needs to know about its group.

@@ -6,7 +6,7 @@ type spares []*member
 
 func (s spares) Len() int { return len(s) }
 
-func (s spares) Less(i, j int) bool { return s[i].name < s[j].name } // mutation: no two members have the same name
+func (s spares) Less(i, j int) bool { return s[i].name < s[j].name }
 
 func (s spares) Swap(i, j int) {
 	s[i], s[j] = s[j], s[i]
@@ -21,7 +21,7 @@ func (s *spares) Push(m any) {
 func (s *spares) Pop() any {
 	last := len(*s) - 1
 	m := (*s)[last]
-	(*s)[last] = nil // mutation: frees the member
+	(*s)[last] = nil
 	*s = (*s)[:last]
 	return m
 }

@@ -103,7 +103,7 @@ func (t *table) add(made *topicState) (bool, error) {
 		return false, nil
 	}
 	slot.Store(made)
-	if t.used++; 2*t.used > len(*slots) { // mutation: any time before it is full
+	if t.used++; 2*t.used > len(*slots) {
 		t.rebuild()
 	}
 	return true, nil
@@ -125,7 +125,7 @@ func (t *table) remove(name string) (bool, error) {
 	defer found.mu.Unlock()
 	found.stale.Store(true)
 	slot.Store(tombstone)
-	found.wakeAll() // mutation: no sequential case waits for another call
+	found.wakeAll()
 	found.leaveBudget()
 	return true, nil
 }
@@ -137,10 +137,10 @@ func (t *table) remove(name string) (bool, error) {
 // passes at most seven other topics.
 func (t *table) slot(slots []atomic.Pointer[topicState], name string) (slot *atomic.Pointer[topicState], found *topicState) {
 	i, mask := uint64(len(name)), uint64(len(slots)-1)
-	if len(slots) > firstSlots { // mutation: any hash works
-		i = maphash.String(t.seed, name) // mutation: any hash works
+	if len(slots) > firstSlots {
+		i = maphash.String(t.seed, name)
 	}
-	for ; ; i++ { // mutation: any order works
+	for ; ; i++ {
 		slot = &slots[i&mask]
 		if found = slot.Load(); found == nil || found.name == name {
 			return slot, found
@@ -153,7 +153,7 @@ func (t *table) slot(slots []atomic.Pointer[topicState], name string) (slot *ato
 func (t *table) rebuild() {
 	topics := t.all()
 	size := len(*t.slots.Load())
-	if 4*len(topics) > size { // mutation: any size with free slots
+	if 4*len(topics) > size {
 		size *= 2
 	}
 	slots := make([]atomic.Pointer[topicState], size)
@@ -161,6 +161,6 @@ func (t *table) rebuild() {
 		slot, _ := t.slot(slots, topic.name)
 		slot.Store(topic)
 	}
-	t.used = len(topics) // mutation: only how soon it happens again
+	t.used = len(topics)
 	t.slots.Store(&slots)
 }

@@ -37,8 +37,8 @@ func (y *tally) settle(outcome Outcome, reason string, now int64) {
 
 // beginTally makes the group's tally count from now on, unless it does so already.
 func (g *group) beginTally() {
-	if !g.hasTally { // mutation: the cases for mutants run in one process
-		g.tally, g.hasTally = tally{}, true // mutation: as above
+	if !g.hasTally {
+		g.tally, g.hasTally = tally{}, true
 	}
 }
 
@@ -52,8 +52,8 @@ func (g *group) counted() *tally {
 
 // tallyGrowth returns by how many bytes the tally can make the state of a file grow.
 func (g *group) tallyGrowth() int {
-	if !g.hasTally { // mutation: the cases for mutants have no files
-		return 0 // mutation: as above
+	if !g.hasTally {
+		return 0
 	}
-	return tallyStateBytes // mutation: as above
+	return tallyStateBytes
 }

@@ -1,6 +1,5 @@
 package event
 
-// mutation: sequential cases do not wait for other calls; see waiter_test.go
 import (
 	"context"
 	"math/bits"

@@ -73,7 +73,7 @@ func (q *queue) tryTake() (c *cursor, open bool, woken chan struct{}) {
 	if q.ready.Len() > 0 && q.running < q.limit {
 		c = *q.ready.At(q.ready.Base())
 		q.ready.TrimFront()
-		q.ready.Shrink() // mutation: only frees memory
+		q.ready.Shrink()
 		q.running++
 		return c, true, nil
 	}

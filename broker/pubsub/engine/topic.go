@@ -71,7 +71,7 @@ func (t *topic) append(payload string) (int64, error) {
 	t.log.Append(payload)
 	if t.log.Base() < earliest {
 		t.log.TrimFront()
-		t.log.Shrink() // mutation: only frees memory
+		t.log.Shrink()
 	}
 	t.wakeAll()
 	return offset, nil
