@@ -34,8 +34,8 @@ type machineLooker struct {
 	machine       remote.Machine
 }
 
-func (l machineLooker) Look(_ context.Context, call []byte) ([]byte, error) {
-	result := l.machine.Look(codec.Latest, call)
+func (l machineLooker) Query(_ context.Context, call []byte) ([]byte, error) {
+	result := l.machine.Query(codec.Latest, call)
 	if result.Error != nil {
 		return nil, result.Error
 	}

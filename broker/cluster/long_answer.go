@@ -72,7 +72,7 @@ func (r *Replica) startLook(p pending, l look) {
 	if m == nil { // after a reset, until the client has opened its next session
 		return
 	}
-	result := m.Look(p.level, l.Call)
+	result := m.Query(p.level, l.Call)
 	if len(result.Value) <= smallPart {
 		p.answer(&answer{Error: result.Error, Data: result.Value})
 		return

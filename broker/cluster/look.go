@@ -26,15 +26,15 @@ type look struct {
 	ID        uint64 // random; the same in all requests of one look
 	Position  uint64 // that the replica must have reached
 	System    string // whose machine gets Call; empty for a snapshot of the whole state
-	Call      []byte // for [remote.Machine.Look]
+	Call      []byte // for [remote.Machine.Query]
 	Occupants bool   // asks only which brokers exist
 
 	Source uint64 // from the first part of a long answer
 	Skip   int64  // bytes of the answer that the client already has
 }
 
-// Look starts again if the replica is lost between two parts of its answer.
-func (c *client) Look(ctx context.Context, call []byte) ([]byte, error) {
+// Query starts again if the replica is lost between two parts of its answer.
+func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 	limited, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	defer context.AfterFunc(c.open, cancel)()

@@ -52,7 +52,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 }
 
 // Occupants returns the brokers of the cluster, by name.
-func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.Occupant, err error) {
+func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.ExistingBroker, err error) {
 	var data bytes.Buffer
 	if err := m.courier.look(ctx, look{Occupants: true}, m.timeout, &data); err != nil {
 		return nil, err
@@ -60,10 +60,10 @@ func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.Occupant
 	return found, m.courier.level.Decode(data.Bytes(), &found)
 }
 
-func (s *state) occupants() map[string]*remote.Occupant {
-	found := map[string]*remote.Occupant{}
+func (s *state) occupants() map[string]*remote.ExistingBroker {
+	found := map[string]*remote.ExistingBroker{}
 	for name, m := range s.machines {
-		found[name] = &remote.Occupant{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
+		found[name] = &remote.ExistingBroker{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
 	}
 	return found
 }
@@ -104,7 +104,7 @@ func (m *Move) fetchState(ctx context.Context, read remote.Meter) (*state, error
 }
 
 // Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if
-// [remote.Occupant.Admit] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have happened.
+// [remote.ExistingBroker.CheckReplace] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have happened.
 func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Meter) error {
 	to := &partSender{Move: m, ctx: ctx}
 	parts := bufio.NewWriterSize(written.Writer(to), maxPart)
@@ -174,7 +174,7 @@ func (s *state) importArchive(level codec.Level, data []byte) error {
 	}
 	found := s.occupants()
 	for _, name := range a.Names() {
-		if err := found[name].Admit(name, a.Settings[name]); err != nil {
+		if err := found[name].CheckReplace(name, a.Settings[name]); err != nil {
 			return err
 		} else if _, err := a.Check(name); err != nil {
 			return refusal(err)

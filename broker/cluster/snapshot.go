@@ -34,7 +34,7 @@ func (s *state) snapshot() snapshot {
 	}
 	parts := []any{l}
 	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
-		parts = append(parts, s.machines[name].Image())
+		parts = append(parts, s.machines[name].Snapshot())
 	}
 	return snapshot{s.level, parts}
 }
@@ -88,7 +88,7 @@ func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
 		if err := s.ensureMachine(name, s.Settings[name]); err != nil {
 			return nil, err
 		}
-		images[name] = s.machines[name].Image()
+		images[name] = s.machines[name].Snapshot()
 		if err := s.level.Read(r, images[name]); err != nil {
 			return nil, err
 		}

@@ -78,7 +78,7 @@ type batchImage struct {
 	Positions  []Position
 }
 
-func (m *machine) Image() any {
+func (m *machine) Snapshot() any {
 	copied := &image{m.stamp, m.broker.deliveries.Load(), map[string]topicImage{}, map[int64]senderImage{}}
 	for _, t := range m.broker.topics.all() {
 		copied.Topics[t.name] = t.image()

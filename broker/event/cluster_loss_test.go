@@ -125,8 +125,8 @@ func (x *trial) step(change func(*machine) remote.Result) remote.Result {
 	result := change(x.straight)
 	require.Equal(x.t, result, change(x.restored))
 	var want, got bytes.Buffer
-	require.NoError(x.t, x.level.Write(&want, x.straight.Image()))
-	require.NoError(x.t, x.level.Write(&got, x.restored.Image()))
+	require.NoError(x.t, x.level.Write(&want, x.straight.Snapshot()))
+	require.NoError(x.t, x.level.Write(&got, x.restored.Snapshot()))
 	require.Equal(x.t, want.Bytes(), got.Bytes(), "snapshots")
 	require.NoError(x.t, x.straight.broker.check())
 	saved := new(image)

@@ -21,10 +21,10 @@ type machine struct {
 	senders map[int64]ownedSender // by stamp: senders that had to wait and are not stopped yet
 	changes changes
 
-	shelf           remote.Shelf  // nil unless this is a [fileMachine]
-	unsaved, growth int64         // see [remote.FileMachine]
-	rung            []remote.Bell // see [remote.FileMachine]
-	freeSlots       int           // slots that growth has counted, and that no window has now
+	shelf           remote.BlockReader // nil unless this is a [fileMachine]
+	unsaved, growth int64              // see [remote.FileMachine]
+	rung            []remote.WakeUp    // see [remote.FileMachine]
+	freeSlots       int                // slots that growth has counted, and that no window has now
 
 	// Of the current call.
 	level         codec.Level

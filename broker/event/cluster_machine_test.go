@@ -124,7 +124,7 @@ func TestMachine_AMemberReturnsWithItsRules(t *testing.T) {
 
 	b, client, err := connectDirectly(1, Options{})
 	require.NoError(t, err)
-	client.machine.Restore(m.Image())
+	client.machine.Restore(m.Snapshot())
 	client.machine.SetPresence(1, remote.Present, time.Time{})
 	taken, err := b.NextAt("t", "g", "m", nil, 1, time.Now())
 	require.NoError(t, err)

@@ -7,8 +7,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// Bell gives the members of groups ordered by key their own bells, so that a record need not wake them all.
-func (m fileMachine) Bell(level codec.Level, condition []byte) remote.Bell {
+// WakeUpFor gives the members of groups ordered by key their own bells, so that a record need not wake them all.
+func (m fileMachine) WakeUpFor(level codec.Level, condition []byte) remote.WakeUp {
 	var c call
 	_ = level.Decode(condition, &c) // any condition is harmless
 	switch g := m.group(&c); {
@@ -22,11 +22,11 @@ func (m fileMachine) Bell(level codec.Level, condition []byte) remote.Bell {
 }
 
 // bellOf must stay the same, because the processes of several versions share a file.
-func bellOf(topic, group string) remote.Bell {
-	return remote.Bell(crc32.ChecksumIEEE([]byte(topic+"/"+group))>>1) + remote.RareChange + 1
+func bellOf(topic, group string) remote.WakeUp {
+	return remote.WakeUp(crc32.ChecksumIEEE([]byte(topic+"/"+group))>>1) + remote.RareChange + 1
 }
 
-func (m fileMachine) Rung() []remote.Bell { return m.rung }
+func (m fileMachine) WakeUps() []remote.WakeUp { return m.rung }
 
 // noteBells sets rung after a call that has had an effect. hadSenders says whether records have waited for room, because the
 // call may have published those of other topics.

@@ -27,22 +27,22 @@ func readUint32(data string) int { return int(binary.LittleEndian.Uint32([]byte(
 
 func readInt64(data string) int64 { return int64(binary.LittleEndian.Uint64([]byte(data[:8]))) }
 
-// must returns the value, or ends the call; see [remote.ShelfError].
+// must returns the value, or ends the call; see [remote.BlockError].
 func must[T any](value T, err error) T {
 	if err != nil {
-		panic(remote.ShelfError{Err: err})
+		panic(remote.BlockError{Err: err})
 	}
 	return value
 }
 
 // A packer writes items into new blocks. It reuses its memory.
 type packer struct {
-	to         remote.Saver
+	to         remote.BlockWriter
 	data, ends []byte
 	kept       map[remote.Block]remote.Block // an old block => where it is now
 }
 
-// keep is [remote.Saver.Keep], but may be repeated for a block, because slots share blocks.
+// keep is [remote.BlockWriter.Keep], but may be repeated for a block, because slots share blocks.
 func (p *packer) keep(b remote.Block) remote.Block {
 	now, found := p.kept[b]
 	if !found {
@@ -69,7 +69,7 @@ func (p *packer) put() (remote.Block, int) {
 
 // continues reports whether the items of an old block should be written again with the new ones. Otherwise a
 // slow topic would get a block for each record.
-func (p *packer) continues(from remote.Shelf, b remote.Block) bool {
+func (p *packer) continues(from remote.BlockReader, b remote.Block) bool {
 	if _, small := p.to.Sizes(); b.Size >= small {
 		return false
 	}
@@ -99,7 +99,7 @@ func (p *blockQueue) blockOf(number int64) *queueBlock {
 	return &p.Blocks[sort.Search(len(p.Blocks), func(i int) bool { return p.Blocks[i].end() > number })]
 }
 
-func (p *blockQueue) at(from remote.Shelf, number int64) (string, error) {
+func (p *blockQueue) at(from remote.BlockReader, number int64) (string, error) {
 	b := p.blockOf(number)
 	data, err := from.Get(b.Block)
 	if err != nil {
@@ -123,7 +123,7 @@ func (p *blockQueue) stored() (bytes int64) {
 }
 
 // extend returns a blockQueue that also has count new items, which appendItem encodes. It does not change p.
-func (p *blockQueue) extend(from remote.Shelf, to *packer, count int, appendItem func(dst []byte, i int) []byte) blockQueue {
+func (p *blockQueue) extend(from remote.BlockReader, to *packer, count int, appendItem func(dst []byte, i int) []byte) blockQueue {
 	kept, next := p.Blocks, p.End
 	if last := len(kept) - 1; count > 0 && last >= 0 && to.continues(from, kept[last].Block) {
 		kept, next = kept[:last], max(kept[last].First, p.First)

@@ -22,7 +22,7 @@ func (r *delayedImage) appendItem(dst []byte) []byte {
 	return numberedImage{r.Time.Number, r.Record}.appendItem(binary.LittleEndian.AppendUint64(dst, uint64(r.Time.Due)))
 }
 
-func (r *run) read(from remote.Shelf, number int64) delayedImage {
+func (r *run) read(from remote.BlockReader, number int64) delayedImage {
 	item := must(r.Records.at(from, number))
 	sent, record := readNumbered(item[numberBytes:])
 	return delayedImage{dueTime{readInt64(item), sent}, record.image()}
@@ -31,7 +31,7 @@ func (r *run) read(from remote.Shelf, number int64) delayedImage {
 func (r *run) Before(other *run) bool { return r.Next.compare(other.Next) < 0 }
 
 // popRun removes the first record of the runs.
-func (q *delayQueue) popRun(from remote.Shelf) entry {
+func (q *delayQueue) popRun(from remote.BlockReader) entry {
 	r := q.runs.removeFirst()
 	first := r.read(from, r.Records.First)
 	if r.Records.dropBefore(r.Records.First + 1); r.Records.len() > 0 {
@@ -43,7 +43,7 @@ func (q *delayQueue) popRun(from remote.Shelf) entry {
 
 // shelve moves the records into a new run. The runs that are no longer than the new one go into it, so a record is
 // written again only when its run doubles.
-func (q *delayQueueImage) shelve(from remote.Shelf, to *packer) {
+func (q *delayQueueImage) shelve(from remote.BlockReader, to *packer) {
 	complete, small := to.to.Sizes()
 	records, size := q.Records, int64(0)
 	for i := range records {
@@ -70,7 +70,7 @@ func (q *delayQueueImage) shelve(from remote.Shelf, to *packer) {
 }
 
 // isReadable keeps a damaged block from stopping all checkpoints.
-func (r *run) isReadable(from remote.Shelf) bool {
+func (r *run) isReadable(from remote.BlockReader) bool {
 	return !slices.ContainsFunc(r.Records.Blocks, func(b queueBlock) bool {
 		_, err := from.Get(b.Block)
 		return err != nil

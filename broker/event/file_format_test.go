@@ -9,9 +9,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A lastBlock is a [remote.Saver] that keeps only the block that it got last.
+// A lastBlock is a [remote.BlockWriter] that keeps only the block that it got last.
 type lastBlock struct {
-	remote.Saver
+	remote.BlockWriter
 	data string
 }
 

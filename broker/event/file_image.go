@@ -24,7 +24,7 @@ type shelvedImage struct {
 
 // NewFileMachine is for package file. It returns a machine with a state that Save has returned at this
 // level, or without topics if the state is empty. It fails like [New].
-func NewFileMachine(capacityPerPartition int, options Options, shelf remote.Shelf, level codec.Level, state []byte) (remote.FileMachine, error) {
+func NewFileMachine(capacityPerPartition int, options Options, shelf remote.BlockReader, level codec.Level, state []byte) (remote.FileMachine, error) {
 	plain, err := NewMachine(capacityPerPartition, options)
 	if err != nil {
 		return nil, err
@@ -57,17 +57,17 @@ func (t *topicState) unshelve(saved shelvedImage) {
 	t.count(int(saved.Bytes - t.stored.all))
 }
 
-func (m fileMachine) Save(level codec.Level, to remote.Saver) (_ []byte, err error) {
+func (m fileMachine) Save(level codec.Level, to remote.BlockWriter) (_ []byte, err error) {
 	defer func() {
 		switch p := recover().(type) {
 		case nil:
-		case remote.ShelfError: // the machine is unchanged, so the caller may try again
+		case remote.BlockError: // the machine is unchanged, so the caller may try again
 			err = p.Err
 		default:
 			panic(p)
 		}
 	}()
-	saved, blocks := fileImage{m.Image().(*image), map[string]shelvedImage{}}, &packer{to: to, kept: map[remote.Block]remote.Block{}}
+	saved, blocks := fileImage{m.Snapshot().(*image), map[string]shelvedImage{}}, &packer{to: to, kept: map[remote.Block]remote.Block{}}
 	for _, name := range slices.Sorted(maps.Keys(saved.Image.Topics)) { // so that the blocks of a topic stay together
 		t, _ := m.broker.topics.find(name)
 		saved.Shelved[name] = t.shelve(saved.Image.Topics[name], blocks, level)

@@ -16,7 +16,7 @@ import (
 // firstOffered and after accept nil.
 type shelvedLetters struct {
 	lettersImage
-	shelf remote.Shelf
+	shelf remote.BlockReader
 }
 
 type lettersImage struct {
@@ -62,7 +62,7 @@ func letterError(err error) error {
 }
 
 // each calls do with the letters that are not removed.
-func (b *letterBlock) each(from remote.Shelf, do func(i int, item string)) {
+func (b *letterBlock) each(from remote.BlockReader, do func(i int, item string)) {
 	data, err := from.Get(b.Block)
 	content := items{must(data, letterError(err)), b.Count}
 	for i := range b.Count {

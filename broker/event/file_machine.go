@@ -71,7 +71,7 @@ func (m fileMachine) carryOut(e *remote.Entry, isReplay bool) (any, remote.Effec
 	case effect == remote.Added || effect == remote.Joined:
 		m.countAdded(c, value)
 	case !e.NoRoom && (m.unsaved > unsaved || m.growth > growth):
-		effect = remote.Buried
+		effect = remote.DeadLettered
 	}
 	if !isReplay && effect != remote.Nothing {
 		m.noteBells(c, hadSenders)
@@ -118,7 +118,7 @@ func (m fileMachine) effect(c *call, value any, err error) remote.Effect {
 	case "send_many", "start_send_many":
 		return effectIf(len(c.Records) > 0, remote.Added)
 	case "redeliver":
-		return effectIf(value != 0, remote.Buried)
+		return effectIf(value != 0, remote.DeadLettered)
 	case "discard":
 		return effectIf(value != 0, remote.Changed)
 	case "ack_many":
@@ -161,7 +161,7 @@ func (m fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 		m.SetPresence(e.Session, remote.Absent, e.Time)
 	}
 	m.SetPresence(e.Session, remote.Gone, e.Time)
-	return max(remote.Changed, effectIf(m.unsaved > unsaved && !e.NoRoom, remote.Buried))
+	return max(remote.Changed, effectIf(m.unsaved > unsaved && !e.NoRoom, remote.DeadLettered))
 }
 
 func (m fileMachine) Unsaved() int64 { return m.unsaved }

@@ -50,7 +50,7 @@ func (s *shelvedLetters) locateOffered(partition int) *storedItem {
 	return s.Offered[partition].locate(s.Offered[partition].First, letterKind)
 }
 
-func (s *storedItem) read(from remote.Shelf) entry {
+func (s *storedItem) read(from remote.BlockReader) entry {
 	item := items{must(from.Get(s.Block)), s.Count}.at(s.Index)
 	switch s.Kind {
 	case numberedKind:

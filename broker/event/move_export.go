@@ -11,7 +11,7 @@ import (
 
 // Export returns an image like that of a replica.
 func (m fileMachine) Export() any {
-	copied := m.Image().(*image)
+	copied := m.Snapshot().(*image)
 	m.skipsPayloads = false
 	for _, t := range m.broker.topics.all() {
 		topic := copied.Topics[t.name]
@@ -55,7 +55,7 @@ func (t *topicState) exportGroup(g *group, copied groupImage) groupImage {
 }
 
 // all yields the delayed records in no order.
-func (q *delayQueue) all(from remote.Shelf) iter.Seq[delayedImage] {
+func (q *delayQueue) all(from remote.BlockReader) iter.Seq[delayedImage] {
 	return func(yield func(delayedImage) bool) {
 		more := true
 		for _, r := range q.recent {

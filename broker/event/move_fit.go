@@ -13,27 +13,27 @@ import (
 // A fitting compares the topics of a machine with the settings of another broker, and counts them.
 type fitting struct {
 	target *Broker
-	census remote.Census
+	census remote.Counts
 
 	stored usage // by the current topic
 	err    error // about the first of its records that does not fit
 }
 
-func (m *machine) Fit(wanted remote.Settings) (remote.Census, error) {
+func (m *machine) Fit(wanted remote.Settings) (remote.Counts, error) {
 	target, err := New(wanted.Limit, Options(wanted.Limits))
 	if err != nil {
-		return remote.Census{}, err
+		return remote.Counts{}, err
 	}
 	topics := m.broker.topics.all()
 	slices.SortFunc(topics, func(a, b *topicState) int { return cmp.Compare(a.name, b.name) })
 	if err := target.checkRoom(topics); err != nil { // first, because it reads no record
-		return remote.Census{}, err
+		return remote.Counts{}, err
 	}
 	f := fitting{target: target}
 	m.skipsPayloads = false
 	for _, t := range topics {
 		if f.readTopic(t); f.err != nil {
-			return remote.Census{}, fmt.Errorf("a record of topic %q does not fit: %w", t.name, f.err)
+			return remote.Counts{}, fmt.Errorf("a record of topic %q does not fit: %w", t.name, f.err)
 		}
 		if m.shelf != nil {
 			t.recount(f.stored)

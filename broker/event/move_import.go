@@ -22,7 +22,7 @@ var anyName = broker.Limits{KafkaLimits: true}
 
 func (m *machine) HasTopics() bool { return len(m.broker.topics.all()) > 0 }
 
-func (m *machine) Export() any { return m.Image() }
+func (m *machine) Export() any { return m.Snapshot() }
 
 func (m *machine) Import(from any) error {
 	saved := from.(*image)

@@ -37,7 +37,7 @@ func richImage(t *testing.T) []byte {
 		must(b.Redeliver("t", group, Deliveries(must(b.DeadLetters("t", group)))[1:]))
 		must(b.NextAt("t", group, "m", nil, 4, now))
 	}
-	return codec.Latest.Append(nil, d.machine.Image())
+	return codec.Latest.Append(nil, d.machine.Snapshot())
 }
 
 // eachFault changes one part of the value after the other, calls try, and undoes the change.

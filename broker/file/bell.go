@@ -7,7 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A bell is a place of the board at which connections sleep until a change; see [remote.Bell].
+// A bell is a place of the board at which connections sleep until a change; see [remote.WakeUp].
 type bell struct {
 	rings   atomic.Uint32 // counts the times that sleepers were woken
 	sleeper atomic.Uint32 // who sleeps there: 0, one session or group, or several
@@ -16,7 +16,7 @@ type bell struct {
 const several = math.MaxUint32
 
 // find returns the place of a bell, and the name under which the session sleeps there. Groups may share a place.
-func (b *board) find(which remote.Bell, session uint32) (place *bell, name uint32) {
+func (b *board) find(which remote.WakeUp, session uint32) (place *bell, name uint32) {
 	switch which {
 	case remote.AnyChange:
 		return &b.bell, session
@@ -51,7 +51,7 @@ func (b *bell) ring(session uint32, s system) {
 
 // ringOne wakes the connection that has waited longest for a record of the group. If that connection is stopped,
 // the others find the record after checkInterval.
-func (b *board) ringOne(group remote.Bell, s system) {
+func (b *board) ringOne(group remote.WakeUp, s system) {
 	switch place, name := b.find(group, 0); place.sleeper.Load() {
 	case several:
 		place.wake(s, math.MaxInt32)

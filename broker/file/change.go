@@ -27,7 +27,7 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 			if err := c.reclaim(); endsConnection(err) {
 				return result, effect, err
 			}
-		case effect == remote.Buried && !e.NoRoom: // the same call, but without a dead letter
+		case effect == remote.DeadLettered && !e.NoRoom: // the same call, but without a dead letter
 			e.NoRoom = true
 		default:
 			return result, effect, err
@@ -44,7 +44,7 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 		if result, effect = c.view.apply(e); effect == remote.Nothing {
 			return nil
 		}
-		c.rung = append(c.rung, c.view.machine.Rung()...)
+		c.rung = append(c.rung, c.view.machine.WakeUps()...)
 		return c.commit(e, effect)
 	})
 	if err == nil {

@@ -64,7 +64,7 @@ type client struct {
 	wrote    bool     // ever
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
-	rung     []remote.Bell // by the changes since the write lock was taken
+	rung     []remote.WakeUp // by the changes since the write lock was taken
 }
 
 // A signal wakes a goroutine, now or when it waits the next time.
@@ -268,7 +268,7 @@ func (c *client) recovering(do func() error) (err error) {
 // panicError needs no lock.
 func (c *client) panicError(p any) error {
 	switch p := p.(type) {
-	case remote.ShelfError:
+	case remote.BlockError:
 		return p.Err
 	case interface{ Addr() uintptr }:
 		return c.lockFileError()

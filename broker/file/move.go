@@ -14,7 +14,7 @@ import (
 
 // An Instant is for package transfer. It is the state of a file at one instant, without members.
 type Instant struct {
-	Machine  remote.Mover // its methods read the file
+	Machine  remote.Copyable // its methods read the file
 	Settings remote.Settings
 	Size     int64     // about the bytes of its records in the file
 	Time     time.Time // zero for a backup
@@ -82,7 +82,7 @@ func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBac
 	return true, readClosed(s, anchors[0], info.Size(), func(v *view) error { return use(v.instant(info)) })
 }
 
-// NewInstant is for package transfer. It returns the state of an image, and fails like [remote.Mover.Import]. size
+// NewInstant is for package transfer. It returns the state of an image, and fails like [remote.Copyable.Import]. size
 // becomes its Size.
 func NewInstant(s remote.Settings, image any, size int64) (*Instant, error) {
 	v, err := newView(&cache{store: &store{}}, base{Start: 1}, checkpoint{Settings: settings{s.Limit, s.Limits}}, codec.Latest)

@@ -39,7 +39,7 @@ func (c *client) need(effect remote.Effect) reserve {
 		next += c.secondExtent()
 		return reserve{next, next}
 	}
-	if next += c.leastExtent() + room + t.block; effect == remote.Buried {
+	if next += c.leastExtent() + room + t.block; effect == remote.DeadLettered {
 		return reserve{next, next}
 	}
 	next += state + room + t.letters // every other checkpoint may be in this extent

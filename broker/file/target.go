@@ -110,7 +110,7 @@ func (t *target) checkOld(old *store, size int64) error {
 		return err
 	case !t.isBackup:
 		return readClosed(old, anchors[0], size, func(v *view) error {
-			return (&remote.Occupant{Settings: v.settings(), HasTopics: v.machine.HasTopics()}).Admit("event", t.wanted)
+			return (&remote.ExistingBroker{Settings: v.settings(), HasTopics: v.machine.HasTopics()}).CheckReplace("event", t.wanted)
 		})
 	case !anchors[0].IsBackup || !old.endsAt(anchors[0]):
 		return invalidPath(t.path, "has a broker that was in use, and a backup replaces only an earlier backup; delete it first")

@@ -15,20 +15,20 @@ type watch struct {
 	view      *view // to which due belongs
 	due       func() int64
 	when      int64 // the last result of due, until that is 0
-	bell      remote.Bell
+	bell      remote.WakeUp
 	changed   signal
 }
 
 // watchers are the watches of a connection.
 type watchers struct {
 	all       map[*watch]bool
-	listening map[remote.Bell]bool // for which a goroutine runs listen
-	news      bool                 // a watch has changed since listen has looked
-	vain      int                  // how often in a row listen was woken at once, and without news
+	listening map[remote.WakeUp]bool // for which a goroutine runs listen
+	news      bool                   // a watch has changed since listen has looked
+	vain      int                    // how often in a row listen was woken at once, and without news
 }
 
 // has reports whether a watch waits for this bell.
-func (w *watchers) has(which remote.Bell) bool {
+func (w *watchers) has(which remote.WakeUp) bool {
 	for watch := range w.all {
 		if watch.bell == which && watch.when != 0 {
 			return true
@@ -51,7 +51,7 @@ func (c *client) checkWatches() {
 	for w := range c.watchers.all {
 		if w.view != c.view {
 			w.view, w.due = c.view, c.view.machine.Watch(codec.Latest, w.condition)
-			if which := c.view.machine.Bell(codec.Latest, w.condition); which != w.bell {
+			if which := c.view.machine.WakeUpFor(codec.Latest, w.condition); which != w.bell {
 				w.bell = which
 				w.changed.raise()
 			}
@@ -73,7 +73,7 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 	}()
 	_ = c.attempt(func() error {
 		if c.watchers.all == nil {
-			c.watchers.all, c.watchers.listening = map[*watch]bool{}, map[remote.Bell]bool{}
+			c.watchers.all, c.watchers.listening = map[*watch]bool{}, map[remote.WakeUp]bool{}
 		}
 		c.watchers.all[w] = true
 		return c.look()
@@ -127,7 +127,7 @@ func (c *client) look() error {
 
 // listen follows the file while watches wait for the bell. If it is woken in vain again and again, it pauses, so that the
 // traffic of others costs this process little. It takes mu.
-func (c *client) listen(which remote.Bell) {
+func (c *client) listen(which remote.WakeUp) {
 	place, name := c.board.find(which, c.session)
 	var rings uint32
 	for quick, slept := false, false; ; slept = true {
@@ -155,7 +155,7 @@ func (c *client) listen(which remote.Bell) {
 }
 
 // keepListening takes mu.
-func (c *client) keepListening(which remote.Bell, quick bool) (goOn bool, vain int) {
+func (c *client) keepListening(which remote.WakeUp, quick bool) (goOn bool, vain int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	w := &c.watchers

@@ -12,7 +12,7 @@ import (
 
 func (m machine) HasTopics() bool { return len(m.broker.topics) > 0 }
 
-func (m machine) Export() any { return m.Image() }
+func (m machine) Export() any { return m.Snapshot() }
 
 // Import keeps the deliveries in flight, because no client holds them: the next poll returns the same attempt.
 func (m machine) Import(from any) error {
@@ -44,7 +44,7 @@ func (c *cursorImage) isValid(messages int64, maxAttempts int) bool {
 }
 
 // Fit ignores max_attempts, which a move does not change.
-func (m machine) Fit(wanted remote.Settings) (c remote.Census, err error) {
+func (m machine) Fit(wanted remote.Settings) (c remote.Counts, err error) {
 	limits := &wanted.Limits
 	for _, name := range slices.Sorted(maps.Keys(m.broker.topics)) {
 		t := m.broker.topics[name]

@@ -62,7 +62,7 @@ func (machine) SetPresence(remote.Session, remote.Presence, time.Time) {}
 
 func (machine) Pause(time.Duration) {}
 
-func (machine) Look(level codec.Level, _ []byte) remote.Result {
+func (machine) Query(level codec.Level, _ []byte) remote.Result {
 	return remote.NewResult(level, nil, remote.ErrMalformed)
 }
 
@@ -109,7 +109,7 @@ type cursorImage struct {
 	DeadLetters []int64 // offsets
 }
 
-func (m machine) Image() any {
+func (m machine) Snapshot() any {
 	topics := image{}
 	for name, t := range m.broker.topics {
 		copied := topicImage{make([]string, t.log.Len()), map[string]cursorImage{}}

@@ -69,7 +69,7 @@ func nextLevel(t *testing.T) string {
 		},
 		"broker/event/file_image.go": {
 			{"type fileImage struct {", "type fileImage struct {" + field},
-			{"fileImage{m.Image()", "fileImage{m.probe, m.Image()"},
+			{"fileImage{m.Snapshot()", "fileImage{m.probe, m.Snapshot()"},
 			{"m.Restore(saved.Image)", "m.Restore(saved.Image)\nm.probe = saved.Probe"},
 		},
 		"broker/event/file_letter.go": {

@@ -84,7 +84,7 @@ func ofTarget(err error) error {
 }
 
 // plan returns the settings of the target's brokers, or the reason why the target cannot take the source's.
-func (j *job) plan(source map[string]*remote.Occupant) (map[string]remote.Settings, error) {
+func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.Settings, error) {
 	wanted := map[string]remote.Settings{}
 	if found := source[archive.Event]; found != nil {
 		wanted[archive.Event] = j.changes.apply(found.Settings)
@@ -118,7 +118,7 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 		found, err := m.Occupants(ctx)
 		for _, name := range (&archive.Head{Settings: wanted}).Names() {
 			if err == nil {
-				err = found[name].Admit(name, wanted[name])
+				err = found[name].CheckReplace(name, wanted[name])
 			}
 		}
 		return err
@@ -126,7 +126,7 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 }
 
 // count adds a broker to the summary. It fails if a new limit of bytes is too low; the old one may be exceeded in the source, too.
-func (j *job) count(name string, c remote.Census, had, wanted remote.Settings) error {
+func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) error {
 	if most := wanted.Limits.MaxBytes; most != 0 && most != had.Limits.MaxBytes && c.Bytes > most {
 		return ofTarget(&broker.ArgumentError{Argument: "max_bytes", Reason: fmt.Sprintf("is %d, but the source stores %d bytes", most, c.Bytes)})
 	}
@@ -149,7 +149,7 @@ func (j *job) copyFile() error {
 	}
 	err := file.ReadInstant(j.from.Path, file.Options{Timeout: j.options.Timeout, Logger: j.options.Logger}, read, func(source *file.Instant) error {
 		j.summary.Time, j.summary.Clients = source.Time, source.Clients
-		all, err := j.plan(map[string]*remote.Occupant{archive.Event: {Settings: source.Settings}})
+		all, err := j.plan(map[string]*remote.ExistingBroker{archive.Event: {Settings: source.Settings}})
 		if err != nil {
 			return err
 		}
@@ -182,13 +182,13 @@ func (j *job) copyArchive() error {
 	if err := j.begin(Checking, 0)(0); err != nil { // which includes the wait for the target
 		return err
 	}
-	source, machines := map[string]*remote.Occupant{}, map[string]remote.Machine{}
+	source, machines := map[string]*remote.ExistingBroker{}, map[string]remote.Machine{}
 	for _, name := range a.Names() {
 		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
 		if err := m.Import(a.Images[name]); err != nil {
 			return err
 		}
-		source[name], machines[name] = &remote.Occupant{Settings: a.Settings[name], HasTopics: m.HasTopics()}, m
+		source[name], machines[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}, m
 	}
 	if a.Settings, err = j.plan(source); err != nil {
 		return err

@@ -267,7 +267,7 @@ func TestCopy_GivesADeadLetterOfTheFirstReleaseNoTime(t *testing.T) {
 	must(b.SettleWith("t", "g", "m", r.Settle(event.Reject), "", time.Time{}))
 	old := asArchive(t, source)
 	a := must(archive.Read(bytes.NewReader(must(os.ReadFile(old.Path))), codec.Latest))
-	image := must(archive.NewMachine(archive.Event, a.Settings[archive.Event])).Image()
+	image := must(archive.NewMachine(archive.Event, a.Settings[archive.Event])).Snapshot()
 	require.NoError(t, codec.First.Decode(codec.First.Append(nil, a.Images[archive.Event]), image))
 	a.Images[archive.Event] = image
 	require.NoError(t, writeArchiveFile(old.Path, a, func(int64) error { return nil }))

@@ -69,14 +69,14 @@ func NewMachine(name string, s remote.Settings) (remote.Machine, error) {
 }
 
 // Check validates the image of a broker, and returns its census if it fits the settings. It fails
-// like Import and Fit of [remote.Mover].
-func (a *Archive) Check(name string) (remote.Census, error) {
+// like Import and Fit of [remote.Copyable].
+func (a *Archive) Check(name string) (remote.Counts, error) {
 	m, err := NewMachine(name, a.Settings[name])
 	if err == nil {
 		err = m.Import(a.Images[name])
 	}
 	if err != nil {
-		return remote.Census{}, err
+		return remote.Counts{}, err
 	}
 	return m.Fit(a.Settings[name])
 }
@@ -136,7 +136,7 @@ func (a *Archive) read(r *bufio.Reader, level codec.Level) error {
 		if a.Settings[name].Limits.MaxPayload == 0 { // a client would never ask for these settings
 			return errors.New("max_payload is missing")
 		}
-		a.Images[name] = m.Image()
+		a.Images[name] = m.Snapshot()
 		if err := level.Read(r, a.Images[name]); err != nil {
 			return err
 		}

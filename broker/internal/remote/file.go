@@ -7,11 +7,11 @@ import (
 )
 
 // A FileMachine is the broker in a file, as one process sees it. It is as deterministic as a [Machine].
-// Its older records and dead letters stay in the blocks of a [Shelf].
+// Its older records and dead letters stay in blocks, which a [BlockReader] reads.
 //
-// A method that needs the shelf may panic with a [ShelfError]. The machine is then unusable.
+// A method that reads a block may panic with a [BlockError]. The state machine is then unusable.
 type FileMachine interface {
-	Mover
+	Copyable
 	// Try is [Machine.Apply], but a call without an effect leaves no trace, so it needs no entry.
 	Try(e Entry) (Result, Effect)
 	// Replay carries out a call that has had an effect.
@@ -19,31 +19,33 @@ type FileMachine interface {
 	// End ends the entry's session. If lost is true, that counts like the end of a lease.
 	End(e Entry, lost bool) Effect
 	// Watch is [Machine.Watch].
-	Watch(level codec.Level, condition []byte) (due func() int64) // Bell returns the bell that rings when the result of Watch may have changed.
-	Bell(level codec.Level, condition []byte) Bell
-	// Rung returns the bells beside [AnyChange] that the last Try or End rings. The next call reuses the slice.
-	Rung() []Bell
+	Watch(level codec.Level, condition []byte) (due func() int64)
+	// WakeUpFor returns the wake-up that is sent when the result of Watch may have changed.
+	WakeUpFor(level codec.Level, condition []byte) WakeUp
+	// WakeUps returns the wake-ups that the last Try or End causes, in addition to [AnyChange]. The next call reuses
+	// the slice.
+	WakeUps() []WakeUp
 
 	// Stored returns the size of the blocks in use.
 	Stored() int64
 	// Unsaved returns at most how many bytes Save adds to the blocks.
 	Unsaved() int64
-	// Growth returns at most by how many bytes the rest of the state can exceed the one that was loaded, if no call with
-	// the effect Joined or a later one follows.
+	// Growth returns at most by how many bytes the rest of the state can exceed the loaded state, if no call
+	// with the effect Joined or a later one follows.
 	Growth() int64
 	// Save puts the records and dead letters that are in memory into blocks, and returns the rest of the
-	// state. The machine stays as it was.
-	Save(level codec.Level, to Saver) ([]byte, error)
+	// state. The state machine is unchanged.
+	Save(level codec.Level, to BlockWriter) ([]byte, error)
 }
 
-// A Bell wakes the processes that wait for one kind of change. Each higher value stands for the records of a group,
-// and wakes only one process.
-type Bell uint32
+// A WakeUp names a kind of change for which processes wait. Each value above [RareChange] stands for the records of
+// a group, and wakes only one process.
+type WakeUp uint32
 
-// The bells that wake all their processes.
+// The wake-ups that wake all their processes.
 const (
-	AnyChange  Bell = iota
-	RareChange      // any change but the publishing, taking and settling of records; it also rings all other bells
+	AnyChange  WakeUp = iota
+	RareChange        // any change but the publishing, taking and settling of records; it implies all other wake-ups
 )
 
 // An Entry is a call with everything on which its result depends.
@@ -66,9 +68,9 @@ const (
 	Nothing Effect = iota
 	Took           // it has only taken records, which a crash would give back anyway
 	Changed
-	Joined // it has added a member or a group
-	Buried // it has made dead letters, or has offered them again
-	Added  // it has added a topic or records
+	Joined       // it has added a member or a group
+	DeadLettered // it has made dead letters, or has redelivered them
+	Added        // it has added a topic or records
 )
 
 // A Block is a part of a file that never changes while a state refers to it. It can get no further field, because
@@ -78,13 +80,13 @@ type Block struct {
 	Sum          uint64
 }
 
-// A Shelf returns the content of blocks.
-type Shelf interface {
+// A BlockReader returns the content of blocks.
+type BlockReader interface {
 	Get(Block) (string, error)
 }
 
-// A Saver writes the blocks of a new state.
-type Saver interface {
+// A BlockWriter writes the blocks of a new state.
+type BlockWriter interface {
 	// Put writes a new block.
 	Put(data []byte) (Block, error)
 	// Keep tells that the new state needs an old block, and returns where the block is now.
@@ -94,6 +96,6 @@ type Saver interface {
 	Sizes() (complete, small int64)
 }
 
-// A ShelfError is the panic with which a call ends if its [Shelf] or [Saver] fails. Otherwise every
+// A BlockError is the panic with which a call ends if its [BlockReader] or [BlockWriter] fails. Otherwise every
 // step of a broker in memory would have to return an error.
-type ShelfError struct{ Err error }
+type BlockError struct{ Err error }

@@ -15,38 +15,38 @@ type Settings struct {
 	Limits broker.Limits
 }
 
-// A Census counts what a broker stores.
-type Census struct {
+// Counts says how much a broker stores.
+type Counts struct {
 	Topics, Groups                int
 	Records, Delayed, DeadLetters int64
 	Bytes                         int64 // that count for the option MaxBytes
 }
 
-// A Mover is a machine whose topics can move to another home.
-type Mover interface {
-	// HasTopics reports whether the machine has a topic.
+// A Copyable is a state machine whose topics can be copied to another home.
+type Copyable interface {
+	// HasTopics reports whether the state machine has a topic.
 	HasTopics() bool
-	// Export is [Machine.Image]. It also has everything that is in the blocks of a file.
+	// Export is [Machine.Snapshot]. It also has everything that is in the blocks of a file.
 	Export() any
-	// Import gives a machine without topics the topics of an image. It first removes from the image what clients
-	// hold: members, deliveries in flight, and senders. If the image is malformed, Import fails with
-	// [broker.ErrDamaged], and the machine is unchanged.
-	Import(image any) error
+	// Import adds the topics of a snapshot to a state machine without topics. It first removes from the snapshot what
+	// clients hold: members, deliveries in flight, and senders. If the snapshot is malformed, Import fails with
+	// [broker.ErrDamaged], and the state machine is unchanged.
+	Import(snapshot any) error
 	// Fit reads all records, and fails with [broker.ErrInvalidArgument] unless a broker with these settings can hold
 	// them. It leaves MaxBytes to the caller, because a broker may exceed that limit. A [FileMachine] then saves its
 	// state for these settings, and must get no further call.
-	Fit(Settings) (Census, error)
+	Fit(Settings) (Counts, error)
 }
 
-// An Occupant is a broker that the target of a move has already.
-type Occupant struct {
+// An ExistingBroker is a broker that the target of a copy has already.
+type ExistingBroker struct {
 	Settings  Settings
 	HasTopics bool
 }
 
-// Admit returns an error unless a broker with these settings may take the place of o. If o is nil, the place is
-// free. system is "event" or "message".
-func (o *Occupant) Admit(system string, wanted Settings) error {
+// CheckReplace returns an error unless a broker with these settings may replace o. If o is nil, the target is
+// empty. system is "event" or "message".
+func (o *ExistingBroker) CheckReplace(system string, wanted Settings) error {
 	switch {
 	case o == nil:
 	case o.HasTopics:
@@ -70,7 +70,7 @@ func (s *Settings) list(system string) []string {
 		fmt.Sprint("kafka_limits ", l.KafkaLimits), fmt.Sprint("max_bytes ", l.MaxBytes)}
 }
 
-// A Meter gets the number of bytes of each step of a move. An error ends the move.
+// A Meter gets the number of bytes of each step of a copy. An error ends the copy.
 type Meter func(bytes int64) error
 
 // Writer returns a writer that tells the meter before each write to w.

@@ -31,11 +31,11 @@ type Client interface {
 	Close(ctx context.Context)
 }
 
-// A Looker is a [Client] that can read without an entry in the log.
-type Looker interface {
-	// Look returns the value or the error of [Machine.Look], or an error of the connection. The machine has
+// A Querier is a [Client] that can read without an entry in the log.
+type Querier interface {
+	// Query returns the value or the error of [Machine.Query], or an error of the connection. The state machine has
 	// applied the client's earlier calls, but may lack the latest calls of others.
-	Look(ctx context.Context, call []byte) ([]byte, error)
+	Query(ctx context.Context, call []byte) ([]byte, error)
 }
 
 // Room for a call and for a result without a payload.
@@ -49,9 +49,9 @@ func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (
 	return decode[Value](c.Call(ctx, codec.Latest.Append(make([]byte, 0, usualCall), call), keepTrying))
 }
 
-// Look is [Call] for a [Looker].
-func Look[Value any](ctx context.Context, l Looker, call any) (Value, error) {
-	return decode[Value](l.Look(ctx, codec.Latest.Append(nil, call)))
+// Query is [Call] for a [Querier].
+func Query[Value any](ctx context.Context, q Querier, call any) (Value, error) {
+	return decode[Value](q.Query(ctx, codec.Latest.Append(nil, call)))
 }
 
 func decode[Value any](data []byte, err error) (Value, error) {
@@ -68,26 +68,26 @@ func decode[Value any](data []byte, err error) (Value, error) {
 // A Session identifies one connection of a client.
 type Session = uint64
 
-// A Machine is the broker of a replica. Its results depend only on the calls of its methods: it
+// A Machine is the state machine of a replica. Its results depend only on the calls of its methods: it
 // reads no clock, and the order of maps never shows. It is not safe for concurrent use.
 type Machine interface {
-	Mover
+	Copyable
 	// Apply carries out a call at the log's time. The call may be malformed. The call and the
 	// result have the level of the client.
 	Apply(from Session, now time.Time, level codec.Level, call []byte) Result
-	// Look answers a call that changes nothing, and leaves no trace. It refuses other calls.
-	Look(level codec.Level, call []byte) Result
+	// Query answers a call that changes nothing, and leaves no trace. It refuses other calls.
+	Query(level codec.Level, call []byte) Result
 	// Watch returns a function that tells from when a condition holds if no more calls come, in
-	// milliseconds since 1970: 0, the end of a rest or another deadline, or [Never]. It changes nothing.
+	// milliseconds since 1970: 0, the end of a back-off or another deadline, or [Never]. It changes nothing.
 	Watch(level codec.Level, condition []byte) (due func() int64)
 	// SetPresence tells that the presence of a client has changed, at the log's time.
 	SetPresence(Session, Presence, time.Time)
 	// Pause tells that the cluster has not worked for this long, before the next call.
 	Pause(outage time.Duration)
-	// Image returns a pointer to a copy of the whole state, for package codec.
-	Image() any
-	// Restore gives a new machine the state of an image.
-	Restore(image any)
+	// Snapshot returns a pointer to a copy of the whole state, for package codec.
+	Snapshot() any
+	// Restore gives a new state machine the state of a snapshot.
+	Restore(snapshot any)
 }
 
 // Never is the due time of a condition that only another call can fulfil.
