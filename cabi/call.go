@@ -72,7 +72,8 @@ func readOptions(maxPayload, binary, kafkaLimits, maxBytes C.int64_t) (broker.Op
 
 // putOptions writes the options of a broker to *out, which is 0.
 func putOptions(out *C.eb_event_options, o broker.Options) {
-	out.max_payload, out.max_bytes = C.int64_t(o.MaxPayload), C.int64_t(o.MaxBytes)
+	out.max_payload = C.int64_t(o.MaxPayload)
+	out.max_bytes = C.int64_t(o.MaxBytes)
 	if o.Binary {
 		out.binary = 1
 	}

@@ -64,7 +64,8 @@ func connect[Broker any](open connector[Broker], url, name string, o *C.eb_conne
 		}
 		return copyString(text)
 	}
-	url, name = keep("url", url), keep("name", name)
+	url = keep("url", url)
+	name = keep("name", name)
 	security := natscluster.Security{
 		Credentials: keep("credentials", optionalString(o.credentials, o.credentials_len)),
 		CA:          keep("ca", optionalString(o.ca, o.ca_len)),

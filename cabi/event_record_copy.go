@@ -31,14 +31,16 @@ func copyRecord(e *entry, partition C.int64_t, payload, attributes string) (*rec
 		return nil, &broker.ArgumentError{Argument: "attributes", Reason: "key and headers are longer than the option max_payload allows"}
 	}
 	r := recordCopies.Get().(*recordCopy)
-	r.bytes, r.payload = append(r.bytes[:0], attributes...), payload
+	r.bytes = append(r.bytes[:0], attributes...)
+	r.payload = payload
 	if len(payload) <= broker.MaxMaxPayload { // the broker refuses a longer payload unread
 		r.bytes = append(r.bytes, payload...)
 		r.payload = unsafe.String(unsafe.SliceData(r.bytes[len(attributes):]), len(payload))
 	}
 	r.options = event.SendOptions{Headers: r.options.Headers[:0]}
 	if partition != -1 {
-		r.partition, r.options.Partition = int(partition), &r.partition
+		r.partition = int(partition)
+		r.options.Partition = &r.partition
 	}
 	return r, readAttributes(&r.options, r.bytes[:len(attributes)])
 }
@@ -47,7 +49,8 @@ func (r *recordCopy) setTimes(delay, notBefore, timeout C.int64_t) {
 	if notBefore != 0 {
 		r.options.NotBefore = timeOf(int64(notBefore))
 	}
-	r.options.Delay, r.options.Timeout = duration(delay), readTimeout(timeout)
+	r.options.Delay = duration(delay)
+	r.options.Timeout = readTimeout(timeout)
 }
 
 // release lets a later call use the copy, if the broker is in memory. Such a broker stores the payload and the

@@ -107,8 +107,10 @@ func withRecords(e *entry, frame string, count C.int64_t, send func([]event.Prod
 }
 
 func (c *batchCopy) read(frame string, count int) error {
-	c.frame, c.headers = append(c.frame[:0], frame...), c.headers[:0]
-	c.records, c.partitions = slices.Grow(c.records[:0], count)[:count], slices.Grow(c.partitions[:0], count)[:count]
+	c.frame = append(c.frame[:0], frame...)
+	c.headers = c.headers[:0]
+	c.records = slices.Grow(c.records[:0], count)[:count]
+	c.partitions = slices.Grow(c.partitions[:0], count)[:count]
 	r := wordReader{name: "records", left: c.frame}
 	for i := range c.records {
 		record := &c.records[i]
@@ -120,7 +122,8 @@ func (c *batchCopy) read(frame string, count int) error {
 			}
 			return unsafe.String(unsafe.SliceData(bytes), len(bytes))
 		}
-		if c.partitions[i] = int(r.readNumber()); c.partitions[i] != -1 {
+		c.partitions[i] = int(r.readNumber())
+		if c.partitions[i] != -1 {
 			record.Partition = &c.partitions[i]
 		}
 		record.Payload = text("payload")

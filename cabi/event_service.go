@@ -78,8 +78,10 @@ func shim_go_event_service_join(handle C.uint64_t, log *C.eb_log) C.int64_t {
 		putEntry(log, entry)
 		if err == nil && !s.supervised {
 			go func() {
-				for next := (service.Notice{}); !next.End; putEntry(nil, next.Entry) {
+				var next service.Notice
+				for !next.End {
 					next = s.Supervise(service.Forever)
+					putEntry(nil, next.Entry)
 				}
 			}()
 		}
@@ -217,7 +219,8 @@ const longestError = 1000
 func shim_go_event_service_fail(handle C.uint64_t, source, delivery C.int64_t, text string, log *C.eb_log) C.int64_t {
 	return call(handle, func(s *eventService) (int64, error) {
 		failure := errors.New(strings.Clone(shorten(text, longestError)))
-		verdict, entry := service.Counted, (*notice.Entry)(nil)
+		verdict := service.Counted
+		var entry *notice.Entry
 		switch source {
 		case C.EB_EVENT_IN_HANDLER:
 			verdict, entry = s.FailHandler(int64(delivery), failure, failure.Error())
@@ -248,7 +251,8 @@ func shim_go_event_service_next_callback(handle C.uint64_t, slice C.int64_t, par
 		case next.Partitions == nil:
 			return C.EB_EVENT_AGAIN, nil
 		}
-		if *partitions = partitionSet(next.Partitions); next.Revoked {
+		*partitions = partitionSet(next.Partitions)
+		if next.Revoked {
 			return C.EB_EVENT_REVOKED, nil
 		}
 		return C.EB_EVENT_ASSIGNED, nil

@@ -36,7 +36,8 @@ func newServiceWait(s *eventService, thread C.uint64_t, until, timeout C.int64_t
 	}
 	if e := handles.get(uint64(caller)); e != nil { // nothing waits for the handlers of a closed service
 		if calling, ok := e.value.(*eventService); ok {
-			w.caller.Service, w.caller.Delivery = calling.Service, int64(delivery)
+			w.caller.Service = calling.Service
+			w.caller.Delivery = int64(delivery)
 		}
 	}
 	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_CALLBACK),
@@ -172,7 +173,8 @@ func shim_go_event_waiter_check(handle C.uint64_t) C.int64_t {
 func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, log *C.eb_log) C.int64_t {
 	return callEntry(handle, func(e *entry, w *serviceWait) (int64, error) {
 		return within(e.open, "slice", slice, func(ctx context.Context) (int64, error) {
-			if _ = w.Wait(ctx); e.open.Err() != nil {
+			_ = w.Wait(ctx)
+			if e.open.Err() != nil {
 				return 0, closedError[*serviceWait]()
 			}
 			if !w.isOver() {

@@ -43,7 +43,8 @@ func next(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecor
 			records     [1]event.ConsumerRecord
 		}
 		given := unsafe.Slice(settlements, count)
-		options.Room, options.BlockThread = int(room), true
+		options.Room = int(room)
+		options.BlockThread = true
 		taken, err := c.AppendNext(e.open, event.Taken{Settled: scratch.settled[:0], Records: scratch.records[:0]},
 			readSettlements(scratch.settlements[:0], given), int(maxRecords), options)
 		for i, result := range taken.Settled {
@@ -63,8 +64,11 @@ var outcomes = []event.Outcome{
 func readSettlements(dst []event.Settlement, settlements []C.eb_event_settlement) []event.Settlement {
 	dst = slices.Grow(dst, len(settlements))[:len(settlements)]
 	for i := range dst {
-		s, copied := &settlements[i], &dst[i] // set field by field, because a composite literal would be copied
-		copied.Partition, copied.Delivery, copied.Rest = int(s.partition), int64(s.delivery), duration(s.rest_ms)
+		s := &settlements[i]
+		copied := &dst[i] // set field by field, because a composite literal would be copied
+		copied.Partition = int(s.partition)
+		copied.Delivery = int64(s.delivery)
+		copied.Rest = duration(s.rest_ms)
 		if outcome := int(s.outcome); 0 <= outcome && outcome < len(outcomes) {
 			copied.Outcome = outcomes[outcome]
 		} else {
@@ -124,7 +128,8 @@ func shim_go_event_consumer_next_rebalance(handle C.uint64_t, timeout C.int64_t,
 				}
 				return 0, err
 			}
-			*revoked, *assigned = partitionSet(r.Revoked), partitionSet(r.Assigned)
+			*revoked = partitionSet(r.Revoked)
+			*assigned = partitionSet(r.Assigned)
 			return 1, nil
 		})
 	})

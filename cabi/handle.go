@@ -125,7 +125,8 @@ func (t *handleTable) remove(handle uint64) *entry {
 	if e.close != nil {
 		e.close()
 	}
-	if t.generations[slot]++; t.generations[slot] <= lastGeneration {
+	t.generations[slot]++
+	if t.generations[slot] <= lastGeneration {
 		t.free = append(t.free, slot) // otherwise the slot has no generation left
 	}
 	return e
@@ -133,7 +134,8 @@ func (t *handleTable) remove(handle uint64) *entry {
 
 // all returns the entries of all open handles.
 func (t *handleTable) all() (entries []*entry) {
-	for slots, i := *t.slots.Load(), 0; i < len(slots); i++ {
+	slots := *t.slots.Load()
+	for i := range slots {
 		if e := slots[i].Load(); e != nil {
 			entries = append(entries, e)
 		}

@@ -28,7 +28,8 @@ func putLine(log *C.eb_log, level slog.Level, text string) {
 		_, _ = syscall.Write(syscall.Stderr, []byte("eventbroker: "+text+"\n")) // os.Stderr would end the process on a broken pipe
 		return
 	}
-	log.level, log.len = C.EB_LOG_WARNING, C.int64_t(len(text))
+	log.level = C.EB_LOG_WARNING
+	log.len = C.int64_t(len(text))
 	if level >= slog.LevelError {
 		log.level = C.EB_LOG_ERROR
 	}
@@ -64,7 +65,8 @@ func (callLog) Enabled(_ context.Context, level slog.Level) bool { return level 
 
 func (l callLog) Handle(_ context.Context, r slog.Record) error {
 	e := notice.Entry{Message: r.Message, Attributes: slices.AppendSeq(slices.Clone(l.attributes), r.Attrs)}
-	if line := strings.TrimSuffix(e.String(), ":"); *l.lines == nil {
+	line := strings.TrimSuffix(e.String(), ":")
+	if *l.lines == nil {
 		putLine(nil, slog.LevelWarn, line)
 	} else {
 		*l.lines = append(*l.lines, line)

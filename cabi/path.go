@@ -18,7 +18,10 @@ func copyPath(path string) (string, error) {
 	return copyString(path), nil
 }
 
-func init() { disk.OnLock, file.OnLock = closeInChildren, closeInChildren }
+func init() {
+	disk.OnLock = closeInChildren
+	file.OnLock = closeInChildren
+}
 
 // closeInChildren makes forked children close the descriptor while it holds a lock.
 func closeInChildren(descriptor uintptr, held bool) {

@@ -55,7 +55,8 @@ func (p *poller) Close() error {
 	for _, cancel := range p.watched {
 		cancel()
 	}
-	p.watched, p.ready = nil, nil
+	p.watched = nil
+	p.ready = nil
 	return nil
 }
 
@@ -101,7 +102,8 @@ func (p *poller) add(handle uint64) {
 		return
 	}
 	delete(p.watched, handle)
-	if p.ready = append(p.ready, handle); len(p.ready) == 1 {
+	p.ready = append(p.ready, handle)
+	if len(p.ready) == 1 {
 		_, _ = syscall.Write(p.fd, binary.NativeEndian.AppendUint64(nil, 1)) // if a pipe is full, it is readable anyway
 	}
 }

@@ -109,9 +109,9 @@ func readNarrow[T int16 | int32](r *wordReader, argument, field string) T {
 // readCount reads the number of elements that follow. Each has at least size
 // bytes.
 func (r *wordReader) readCount(size int) int {
-	at, n := r.read, r.readNumber()
+	n := r.readNumber()
 	if n < 0 || n > int64(len(r.left)/size) {
-		r.failFrame("counts %d elements at byte %d, with %d bytes left", n, at, len(r.left))
+		r.failFrame("counts %d elements at byte %d, with %d bytes left", n, r.read, len(r.left))
 		return 0
 	}
 	return int(n)
@@ -119,12 +119,12 @@ func (r *wordReader) readCount(size int) int {
 
 // readBytes returns the bytes of a string without copying them. ok is false for null, and after an error.
 func (r *wordReader) readBytes() (bytes []byte, ok bool) {
-	at, n := r.read, r.readNumber()
+	n := r.readNumber()
 	switch {
 	case n == -1 || r.err != nil:
 		return nil, false
 	case n < -1 || n > int64(len(r.left)):
-		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, at, len(r.left))
+		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, r.read, len(r.left))
 		return nil, false
 	}
 	bytes = r.take(int(n))

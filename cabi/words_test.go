@@ -34,7 +34,8 @@ func frameOf(s assign.Subscription) []byte {
 
 func TestWordFrame_RoundTrip(t *testing.T) {
 	withNulls := subscription
-	withNulls.UserData, withNulls.RackID = nil, nil
+	withNulls.UserData = nil
+	withNulls.RackID = nil
 	for _, want := range []assign.Subscription{subscription, withNulls} {
 		frame := frameOf(want)
 		assert.Zero(t, len(frame)%wordSize, "the length is a multiple of 8")
@@ -65,9 +66,12 @@ func TestWordFrame_ExtremeNumbers(_ *testing.T) {
 			frame := frameOf(subscription)
 			binary.LittleEndian.PutUint64(frame[at:], number)
 			r := wordReader{left: frame}
-			_, _ = r.readSubscription(), r.end()
+			_ = r.readSubscription()
+			_ = r.end()
 			g := wordReader{left: frame}
-			_, _, _ = g.readCounts(), g.readMembers(), g.end()
+			_ = g.readCounts()
+			_ = g.readMembers()
+			_ = g.end()
 		}
 	}
 }

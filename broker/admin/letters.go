@@ -64,7 +64,8 @@ func inChunks(ctx context.Context, numbers []int64, change func([]int64) (int, e
 			return found, err
 		}
 		n, err := change(some)
-		if found += n; err != nil {
+		found += n
+		if err != nil {
 			return found, err
 		}
 	}

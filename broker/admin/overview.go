@@ -80,7 +80,8 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 // optional returns nil for a missing time, and for one that JSON cannot hold.
 func optional(t time.Time) *time.Time {
 	const lastYear = 9999
-	if t = t.UTC(); t.IsZero() || t.Year() > lastYear {
+	t = t.UTC()
+	if t.IsZero() || t.Year() > lastYear {
 		return nil
 	}
 	return &t

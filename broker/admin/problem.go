@@ -84,13 +84,16 @@ func (f *finder) checkTopic(t *Topic) {
 	p := Problem{Topic: t.Name}
 	switch {
 	case t.Full > 0:
-		p.Kind, p.Text = Full, fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.", figure.Count(t.Full, "partition"), t.Partitions, figure.Count(t.Capacity, "record"))
-		if p.Advice = "No group reads the topic. Start a worker."; len(t.Groups) > 0 {
+		p.Kind = Full
+		p.Text = fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.", figure.Count(t.Full, "partition"), t.Partitions, figure.Count(t.Capacity, "record"))
+		p.Advice = "No group reads the topic. Start a worker."
+		if len(t.Groups) > 0 {
 			slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
 			p.Advice = fmt.Sprintf("A record stays until every group has settled it, and %s has the highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name)
 		}
 	case len(t.Groups) == 0 && t.Retained > 0:
-		p.Kind, p.Text = NoGroups, fmt.Sprintf("The topic has %s, but no group.", figure.Count(t.Retained, "record"))
+		p.Kind = NoGroups
+		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(t.Retained, "record"))
 		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
 	default:
 		return
@@ -100,7 +103,8 @@ func (f *finder) checkTopic(t *Topic) {
 
 func (f *finder) checkGroup(t *Topic, g *Group) {
 	add := func(p Problem) {
-		p.Topic, p.Group = t.Name, g.Name
+		p.Topic = t.Name
+		p.Group = g.Name
 		f.problems = append(f.problems, p)
 	}
 	before := len(f.problems)
@@ -162,20 +166,23 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 	if g.Order == event.ByKey {
 		behind = "later records of its key"
 	}
-	p.Text, p.Record = fmt.Sprintf("A record has had %s, and %s wait for it.", figure.Count(worst.Record.Attempt-1, "failed attempt"), behind), new(NewPending(worst, shownBytes))
+	p.Text = fmt.Sprintf("A record has had %s, and %s wait for it.", figure.Count(worst.Record.Attempt-1, "failed attempt"), behind)
+	p.Record = new(NewPending(worst, shownBytes))
 	return p, true
 }
 
 func (f *finder) addLetter(p *Problem) {
 	if first := read(f, func() ([]event.Failure, error) { return f.broker.FailuresAfter(p.Topic, p.Group, 0, 1) }); len(first) > 0 {
-		p.Reason, p.Record = first[0].Reason, new(NewLetter(first[0], shownBytes))
+		p.Reason = first[0].Reason
+		p.Record = new(NewLetter(first[0], shownBytes))
 	}
 }
 
 // read makes a call for records, unless the look has made too many. A topic that was deleted meanwhile and a damaged
 // record do not fail the look.
 func read[Item any](f *finder, call func() ([]Item, error)) []Item {
-	if f.reads++; f.reads > maxReads || f.err != nil {
+	f.reads++
+	if f.reads > maxReads || f.err != nil {
 		return nil
 	}
 	items, err := call()

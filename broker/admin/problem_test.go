@@ -77,7 +77,8 @@ func TestLook_FindsAHungHandler(t *testing.T) {
 }
 
 func TestLook_NamesTheProcessOfAHungHandler(t *testing.T) {
-	s, member := newShop(t, 10), "web-2-4711-vvuqw6ascwty"
+	s := newShop(t, 10)
+	member := "web-2-4711-vvuqw6ascwty"
 	must(s.JoinWith("t", "g", member, event.Rules{}))
 	s.send("yacht")
 	must(s.NextAt("t", "g", member, nil, 1, time.Now().Add(-time.Hour)))
@@ -141,9 +142,11 @@ func TestLook_ReadsFewRecordsButHidesNoProblem(t *testing.T) {
 	for i := range 2 * (maxReads + 5) {
 		s.settle(fmt.Sprint(i/2), event.Fail, "")
 	}
-	problems, records := must(Look(s.Broker)).Problems, 0
+	problems := must(Look(s.Broker)).Problems
+	records := 0
 	for _, p := range problems {
-		if assert.Equal(t, Failing, p.Kind); p.Record != nil {
+		assert.Equal(t, Failing, p.Kind)
+		if p.Record != nil {
 			records++
 		}
 	}

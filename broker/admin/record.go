@@ -43,16 +43,19 @@ func NewRecord(r event.ConsumerRecord, limit int) Record {
 		if limit == 0 || len(text) <= room {
 			return text
 		}
-		for least := max(room-utf8.UTFMax+1, 0); room > least && !utf8.RuneStart(text[room]); {
+		least := max(room-utf8.UTFMax+1, 0)
+		for room > least && !utf8.RuneStart(text[room]) {
 			room--
 		}
 		made.Cut = true
 		return text[:room]
 	}
-	made.Key, made.Payload = cut(r.Key(), limit), cut(r.Payload, limit)
+	made.Key = cut(r.Key(), limit)
+	made.Payload = cut(r.Payload, limit)
 	room := limit
 	for name, value := range r.Headers() {
-		if room -= len(name); limit != 0 && room < 0 {
+		room -= len(name)
+		if limit != 0 && room < 0 {
 			made.Cut = true
 			break
 		}
@@ -84,13 +87,17 @@ func (r *Record) encode() {
 // NewPending is [NewRecord] for a pending record.
 func NewPending(p event.PendingRecord, limit int) Record {
 	r := NewRecord(p.Record, limit)
-	r.Member, r.Since, r.RestsUntil = p.Member, optional(p.Since), optional(p.RestsUntil)
+	r.Member = p.Member
+	r.Since = optional(p.Since)
+	r.RestsUntil = optional(p.RestsUntil)
 	return r
 }
 
 // NewLetter is [NewRecord] for a dead letter. It keeps the whole reason.
 func NewLetter(f event.Failure, limit int) Record {
 	r := NewRecord(f.Record, limit)
-	r.Member, r.Reason, r.FailedAt = f.Member, f.Reason, optional(f.Time)
+	r.Member = f.Member
+	r.Reason = f.Reason
+	r.FailedAt = optional(f.Time)
 	return r
 }

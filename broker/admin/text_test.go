@@ -17,12 +17,18 @@ func TestNewRecord(t *testing.T) {
 	assert.Equal(t, whole, NewRecord(r, 8))
 
 	cut := whole
-	cut.Cut, cut.Payload, cut.Headers = true, "aä", []Header{{"a", "123"}}
+	cut.Cut = true
+	cut.Payload = "aä"
+	cut.Headers = []Header{{"a", "123"}}
 	assert.Equal(t, cut, NewRecord(r, 4), "no character is split")
 
 	r.Payload = "\xff"
 	binary := whole
-	binary.Encoding, binary.Size, binary.Payload, binary.Key, binary.Headers = "base64", 1, "/w==", "a2V5", []Header{{"a", "MTIz"}, {"b", "NDU2"}}
+	binary.Encoding = "base64"
+	binary.Size = 1
+	binary.Payload = "/w=="
+	binary.Key = "a2V5"
+	binary.Headers = []Header{{"a", "MTIz"}, {"b", "NDU2"}}
 	assert.Equal(t, binary, NewRecord(r, 0))
 }
 

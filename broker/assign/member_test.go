@@ -49,7 +49,8 @@ func TestCompareUTF16(t *testing.T) {
 	text := rapid.StringOf(rapid.OneOf(edges, rapid.Rune()))
 	rapid.Check(t, func(t *rapid.T) {
 		common := text.Draw(t, "common")
-		a, b := common+text.Draw(t, "a"), common+text.Draw(t, "b")
+		a := common + text.Draw(t, "a")
+		b := common + text.Draw(t, "b")
 		want := slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b)))
 		assert.Equal(t, want, compareUTF16(a, b), "%+q %+q", a, b)
 	})

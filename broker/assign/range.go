@@ -64,7 +64,8 @@ func ranges(n, m int) [][]int32 {
 	for p := range all {
 		all[p] = int32(p)
 	}
-	share, extra := n/m, n%m
+	share := n / m
+	extra := n % m
 	cut := make([][]int32, min(n, m))
 	for i := range cut {
 		start := share*i + min(i, extra)

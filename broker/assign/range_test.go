@@ -88,7 +88,8 @@ func TestRangeOfManyMembers(t *testing.T) {
 		}
 		got, err := Range(map[string]int{"t": 213}, members)
 		require.NoError(t, err)
-		start, ids := int32(0), slices.Sorted(maps.Keys(got))
+		start := int32(0)
+		ids := slices.Sorted(maps.Keys(got))
 		for i, id := range ids {
 			size := 3
 			if i < 15 {

@@ -133,15 +133,19 @@ func TestDecodeTruncatedSubscription(t *testing.T) {
 	whole, err := EncodeSubscription(s)
 	require.NoError(t, err)
 	beforeOwned := len(whole) - (2 + 6) - 4 - (4 + 2 + 1 + 4 + 3*4)
-	beforeGeneration, beforeRack := len(whole)-(2+6)-4, len(whole)-(2+6)
+	beforeGeneration := len(whole) - (2 + 6) - 4
+	beforeRack := len(whole) - (2 + 6)
 	for size := range len(whole) {
 		got, err := DecodeSubscription(whole[:size])
 		want := s
 		switch size {
 		case beforeOwned:
-			want.OwnedPartitions, want.GenerationID, want.RackID = nil, NoGeneration, nil
+			want.OwnedPartitions = nil
+			want.GenerationID = NoGeneration
+			want.RackID = nil
 		case beforeGeneration:
-			want.GenerationID, want.RackID = NoGeneration, nil
+			want.GenerationID = NoGeneration
+			want.RackID = nil
 		case beforeRack:
 			want.RackID = nil
 		default:

@@ -41,14 +41,38 @@ func TestErrorsNameTheArgument(t *testing.T) {
 		argument string
 		call     func() error
 	}{
-		{"topic", func() error { _, err := b.CreateTopic("a b"); return err }},
-		{"topic", func() error { _, err := b.Publish("unknown", ""); return err }},
-		{"payload", func() error { _, err := b.Publish("t", strings.Repeat("x", 1025)); return err }},
-		{"group", func() error { _, _, err := b.Poll("t", ""); return err }},
-		{"group", func() error { _, err := b.DeadLetters("t", "é"); return err }},
-		{"offset", func() error { _, err := b.Ack("t", "g", -1, 1); return err }},
-		{"attempt", func() error { _, err := b.Ack("t", "g", 0, 0); return err }},
-		{"attempt", func() error { _, err := b.Nack("t", "g", 0, 1<<32+1); return err }},
+		{"topic", func() error {
+			_, err := b.CreateTopic("a b")
+			return err
+		}},
+		{"topic", func() error {
+			_, err := b.Publish("unknown", "")
+			return err
+		}},
+		{"payload", func() error {
+			_, err := b.Publish("t", strings.Repeat("x", 1025))
+			return err
+		}},
+		{"group", func() error {
+			_, _, err := b.Poll("t", "")
+			return err
+		}},
+		{"group", func() error {
+			_, err := b.DeadLetters("t", "é")
+			return err
+		}},
+		{"offset", func() error {
+			_, err := b.Ack("t", "g", -1, 1)
+			return err
+		}},
+		{"attempt", func() error {
+			_, err := b.Ack("t", "g", 0, 0)
+			return err
+		}},
+		{"attempt", func() error {
+			_, err := b.Nack("t", "g", 0, 1<<32+1)
+			return err
+		}},
 	}
 	for _, test := range calls {
 		err := test.call()
@@ -115,7 +139,8 @@ func TestPollWithinNegativeRoomDeliversNothing(t *testing.T) {
 // rejected once, and each message becomes a dead letter after exactly
 // maxAttempts nacks (MB-06 to MB-08).
 func TestConcurrentConsumersSettleEachDeliveryOnce(t *testing.T) {
-	const messages, maxAttempts = 500, 3
+	const messages = 500
+	const maxAttempts = 3
 	b := brokerWith(t, maxAttempts)
 	var wg sync.WaitGroup
 	var published, acked, nacked atomic.Int64
@@ -134,9 +159,11 @@ func TestConcurrentConsumersSettleEachDeliveryOnce(t *testing.T) {
 				if !assert.NoError(t, err) || !waits {
 					continue
 				}
-				settle, count := b.Ack, &acked
+				settle := b.Ack
+				count := &acked
 				if d.Offset%2 == 1 { // reject odd offsets in every attempt
-					settle, count = b.Nack, &nacked
+					settle = b.Nack
+					count = &nacked
 				}
 				if ok, _ := settle("t", "g", d.Offset, d.Attempt); ok {
 					count.Add(1)

@@ -56,7 +56,9 @@ func (m machine) Fit(wanted remote.Settings) (c remote.Counts, err error) {
 			err = cmp.Or(err, limits.CheckName("group", group))
 			c.DeadLetters += int64(len(t.groups[group].deadLetters))
 		}
-		c.Topics, c.Groups, c.Records = c.Topics+1, c.Groups+len(t.groups), c.Records+t.log.Next()
+		c.Topics++
+		c.Groups += len(t.groups)
+		c.Records += t.log.Next()
 	}
 	c.Bytes = m.broker.stored.Load()
 	return c, err

@@ -33,7 +33,8 @@ func openFull(t *testing.T, o Options) (*Broker, chan error) {
 
 func TestPublishWaitsAndFails_PS13(t *testing.T) {
 	withFakeClock(t, func(t *testing.T, o Options) {
-		o.BlockTimeout, o.HandlerTimeout = 300*time.Millisecond, 0
+		o.BlockTimeout = 300 * time.Millisecond
+		o.HandlerTimeout = 0
 		b, result := openFull(t, o)
 		began := time.Now()
 		_, err := b.TryPublish("t", "y")
@@ -65,7 +66,8 @@ func TestPublishWaitsUntilThereIsRoom_PS13(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFakeClock(t, func(t *testing.T, o Options) {
-				o.MaxAttempts, o.HandlerTimeout = 1, 0
+				o.MaxAttempts = 1
+				o.HandlerTimeout = 0
 				b, result := openFull(t, o)
 				published := make(chan error)
 				go func() {

@@ -170,9 +170,18 @@ func TestErrorsNameTheArgument_PS16(t *testing.T) {
 		argument string
 		call     func() error
 	}{
-		{"topic", func() error { _, err := b.CreateTopic("a b"); return err }},
-		{"retain", func() error { _, err := b.CreateTopic("u", Retain(-1)); return err }},
-		{"retain", func() error { _, err := b.CreateTopic("t", Retain(math.MaxInt32+1)); return err }},
+		{"topic", func() error {
+			_, err := b.CreateTopic("a b")
+			return err
+		}},
+		{"retain", func() error {
+			_, err := b.CreateTopic("u", Retain(-1))
+			return err
+		}},
+		{"retain", func() error {
+			_, err := b.CreateTopic("t", Retain(math.MaxInt32+1))
+			return err
+		}},
 		{"topic", subscribe("unknown", "b", handler)},
 		{"name", subscribe("t", "", handler)},
 		{"name", subscribe("t", "a", handler)},
@@ -182,15 +191,42 @@ func TestErrorsNameTheArgument_PS16(t *testing.T) {
 		{"filter", subscribe("t", "b", handler, InGroup("g"), Where(func(Message) bool { return true }))},
 		{"policy", subscribe("t", "b", handler, WithPolicy(Block))},
 		{"policy", subscribe("t", "b", handler, WithPolicy(3))},
-		{"payload", func() error { _, err := b.Publish("t", strings.Repeat("x", 1025)); return err }},
-		{"payload", func() error { _, err := b.TryPublish("t", "\xff"); return err }},
-		{"name", func() error { _, err := b.Unsubscribe("unknown", "é"); return err }},
-		{"offset", func() error { _, err := b.Seek("unknown", "a", -1); return err }},
-		{"offset", func() error { _, err := b.Seek("t", "a", 1); return err }},
-		{"name", func() error { _, err := b.Offset("t", "a\x00b"); return err }},
-		{"name", func() error { _, err := b.DeadLetters("t", ""); return err }},
-		{"topic", func() error { _, err := b.Redeliver("", "a"); return err }},
-		{"name", func() error { _, err := b.Status("t", ""); return err }},
+		{"payload", func() error {
+			_, err := b.Publish("t", strings.Repeat("x", 1025))
+			return err
+		}},
+		{"payload", func() error {
+			_, err := b.TryPublish("t", "\xff")
+			return err
+		}},
+		{"name", func() error {
+			_, err := b.Unsubscribe("unknown", "é")
+			return err
+		}},
+		{"offset", func() error {
+			_, err := b.Seek("unknown", "a", -1)
+			return err
+		}},
+		{"offset", func() error {
+			_, err := b.Seek("t", "a", 1)
+			return err
+		}},
+		{"name", func() error {
+			_, err := b.Offset("t", "a\x00b")
+			return err
+		}},
+		{"name", func() error {
+			_, err := b.DeadLetters("t", "")
+			return err
+		}},
+		{"topic", func() error {
+			_, err := b.Redeliver("", "a")
+			return err
+		}},
+		{"name", func() error {
+			_, err := b.Status("t", "")
+			return err
+		}},
 	}
 	for i, test := range calls {
 		err := test.call()

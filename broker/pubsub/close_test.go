@@ -17,7 +17,8 @@ import (
 
 // hangingHandler returns a handler that closes begun and then waits for release.
 func hangingHandler() (handler Handler, begun, release chan struct{}) {
-	begun, release = make(chan struct{}), make(chan struct{})
+	begun = make(chan struct{})
+	release = make(chan struct{})
 	return func(context.Context, Message) error {
 		close(begun)
 		<-release
@@ -52,7 +53,8 @@ func TestCloseWaitsForCalls_PS08(t *testing.T) {
 					}()
 				}
 				<-begun
-				first, second := startClose(b), startClose(b)
+				first := startClose(b)
+				second := startClose(b)
 				synctest.Wait()
 				select {
 				case <-first:

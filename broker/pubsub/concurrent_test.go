@@ -80,7 +80,8 @@ func (w *checker) handle(_ context.Context, m Message) error {
 // Each subscription gets every message once, in order and one at a time, and
 // exactly one Drain counts it.
 func TestConcurrentDrains_PS05_PS10(t *testing.T) {
-	const messages, subscribers = 2000, 5
+	const messages = 2000
+	const subscribers = 5
 	b := open(t, Options{})
 	for i := range subscribers {
 		require.NoError(t, b.Subscribe("t", fmt.Sprint("s", i), newChecker(t, messages, nil).handle))
@@ -208,7 +209,8 @@ func TestConcurrentUse_PS16(t *testing.T) {
 		"pool, limited": {Dispatcher: Pool, Workers: 2, HandlerTimeout: time.Millisecond},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o.MaxAttempts, o.BlockTimeout = 2, time.Millisecond
+			o.MaxAttempts = 2
+			o.BlockTimeout = time.Millisecond
 			b := open(t, o, Retain(3))
 			var wg sync.WaitGroup
 			for seed := range 6 {

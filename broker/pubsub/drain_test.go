@@ -72,7 +72,8 @@ func TestDrainInAHandler_PS05_PS10(t *testing.T) {
 // Drain skips a subscription that another goroutine serves.
 func TestDrainSkipsBusySubscriptions_PS10(t *testing.T) {
 	b := open(t, Options{})
-	begun, release := make(chan struct{}), make(chan struct{})
+	begun := make(chan struct{})
+	release := make(chan struct{})
 	slow := record(t, b, "slow", func(_ context.Context, m Message) error {
 		if m.Payload == "x" {
 			close(begun)

@@ -34,7 +34,10 @@ func (f *faultyJournal) Load() ([]engine.KeptTopic, error)             { return 
 func (f *faultyJournal) CreateTopic(string, engine.TopicOptions) error { return f.result() }
 func (f *faultyJournal) Append(string, int64, string, int64) error     { return f.result() }
 func (f *faultyJournal) Forget(string, engine.CursorID) error          { return f.result() }
-func (f *faultyJournal) Close() error                                  { f.closed.Add(1); return f.result() }
+func (f *faultyJournal) Close() error {
+	f.closed.Add(1)
+	return f.result()
+}
 func (f *faultyJournal) Save(string, engine.CursorID, engine.Progress, []engine.DeadLetter, []int64) error {
 	return f.result()
 }

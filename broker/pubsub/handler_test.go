@@ -27,7 +27,10 @@ func (p selfPanic) String() string { panic(p) }
 
 type goexitString struct{}
 
-func (goexitString) String() string { runtime.Goexit(); return "" }
+func (goexitString) String() string {
+	runtime.Goexit()
+	return ""
+}
 
 // However a handler fails, the message is offered again, other subscriptions are
 // served, and the dead letter has the error text (PS-03, PS-06, PS-07).
@@ -92,7 +95,8 @@ func checkGoexit(t *testing.T, exit func()) {
 	})
 	other := record(t, b, "other", nil)
 	publish(t, b, "x")
-	returned, ended := false, make(chan struct{})
+	returned := false
+	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		_, _ = b.Drain()

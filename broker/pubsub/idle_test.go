@@ -42,9 +42,18 @@ func TestWaitIdleBeforeClose_PS18(t *testing.T) {
 // Synchronous, so nothing else can wake WaitIdle.
 func TestWaitIdleEndsWithTheLastMessage_PS18(t *testing.T) {
 	for name, end := range map[string]func(*Broker) error{
-		"drain":       func(b *Broker) error { _, err := b.Drain(); return err },
-		"seek":        func(b *Broker) error { _, err := b.Seek("t", "a", 1); return err },
-		"unsubscribe": func(b *Broker) error { _, err := b.Unsubscribe("t", "a"); return err },
+		"drain": func(b *Broker) error {
+			_, err := b.Drain()
+			return err
+		},
+		"seek": func(b *Broker) error {
+			_, err := b.Seek("t", "a", 1)
+			return err
+		},
+		"unsubscribe": func(b *Broker) error {
+			_, err := b.Unsubscribe("t", "a")
+			return err
+		},
 		"disconnect": func(b *Broker) error {
 			_, err := b.Publish("t", "2")
 			_, lost := b.Drain()

@@ -87,7 +87,10 @@ type Filter func(Message) bool
 // Where makes the subscription skip messages that do not match the filter. It is
 // not allowed together with [InGroup].
 func Where(filter Filter) SubscribeOption {
-	return func(o *engine.SubscribeOptions, s *subscriber) { o.Filtered, s.filter = filter != nil, filter }
+	return func(o *engine.SubscribeOptions, s *subscriber) {
+		o.Filtered = filter != nil
+		s.filter = filter
+	}
 }
 
 // A Policy decides what happens if a topic with [Retain] has removed messages

@@ -17,7 +17,8 @@ import (
 func TestPublishDelivers_PS11(t *testing.T) {
 	withFakeClock(t, func(t *testing.T, o Options) {
 		b := open(t, o)
-		a, c := record(t, b, "a", nil), record(t, b, "c", nil)
+		a := record(t, b, "a", nil)
+		c := record(t, b, "c", nil)
 		publish(t, b, "x", "y")
 		require.Zero(t, drain(t, b))
 		synctest.Wait()

@@ -129,7 +129,8 @@ func TestHandler_ABrokerThatHangsGetsOneCall(t *testing.T) {
 			return nil, nil
 		}, nil)
 		for range 2 {
-			began, answers := time.Now(), make(chan *httptest.ResponseRecorder)
+			began := time.Now()
+			answers := make(chan *httptest.ResponseRecorder)
 			for _, path := range []string{"/metrics", "/healthz"} {
 				for range maxRequests + 1 {
 					go func() { answers <- get(h, path) }()

@@ -50,7 +50,8 @@ func (j *job) readArchiveFile() (*archive.Archive, error) {
 // checkArchivePath returns an error unless the path is free, or has an empty file or an earlier backup of a cluster.
 func checkArchivePath(path string) error {
 	reason := "exists, and a backup of a cluster replaces only an earlier one"
-	switch info, err := os.Stat(path); {
+	info, err := os.Stat(path)
+	switch {
 	case path == "":
 		reason = "is empty"
 	case errors.Is(err, fs.ErrNotExist):
@@ -79,15 +80,18 @@ func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) (er
 	if err != nil {
 		return err
 	}
-	if err = a.Write(written.Writer(f), codec.Latest); err == nil {
+	err = a.Write(written.Writer(f), codec.Latest)
+	if err == nil {
 		err = f.Sync()
 	}
-	if err = errors.Join(err, f.Close()); err == nil && os.Link(f.Name(), path) != nil { // a link replaces no file
+	err = errors.Join(err, f.Close())
+	if err == nil && os.Link(f.Name(), path) != nil { // a link replaces no file
 		if err = checkArchivePath(path); err == nil {
 			err = os.Rename(f.Name(), path)
 		}
 	}
-	if _ = os.Remove(f.Name()); err != nil {
+	_ = os.Remove(f.Name())
+	if err != nil {
 		return err
 	}
 	return osfile.SyncFolder(path)

@@ -71,7 +71,8 @@ func requireMessages(t *testing.T, b *message.Broker) {
 
 // The last file must behave like the first. A new replica serves each export, so the import must be in the log (MV-01).
 func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
-	large, small := servers(t, 3), natstest.New(t, 1, natstest.Options{})
+	large := servers(t, 3)
+	small := natstest.New(t, 1, natstest.Options{})
 	for seed := range 1 + rounds {
 		source, b := create(t, file.Options{Capacity: capacity})
 		work(b, seed, 0)

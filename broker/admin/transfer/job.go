@@ -33,7 +33,8 @@ func (j *job) run() (Summary, error) {
 		return Summary{}, ofTarget(&broker.ArgumentError{Argument: "path", Reason: fmt.Sprintf("%q is the source; choose a new path", j.to.Path)})
 	}
 	var err error
-	if j.isArchive = j.from.URL != "" || isArchive(j.from.Path); j.isArchive {
+	j.isArchive = j.from.URL != "" || isArchive(j.from.Path)
+	if j.isArchive {
 		err = j.copyArchive()
 	} else {
 		err = j.copyFile()
@@ -61,7 +62,8 @@ func (j *job) begin(step Step, total int64) remote.Meter {
 
 func (j *job) meter(bytes int64) error {
 	p := &j.progress
-	if p.Done += bytes; p.Total != 0 {
+	p.Done += bytes
+	if p.Total != 0 {
 		p.Done = min(p.Done, p.Total)
 	}
 	if j.options.Progress != nil {
@@ -92,7 +94,8 @@ func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.
 			return nil, ofTarget(err)
 		}
 	}
-	switch found := source[archive.Message]; {
+	found := source[archive.Message]
+	switch {
 	case found == nil || j.changes.WithoutMessages:
 	case j.isBackup || j.to.URL != "":
 		wanted[archive.Message] = found.Settings
@@ -148,7 +151,8 @@ func (j *job) copyFile() error {
 		return j.meter(bytes)
 	}
 	err := file.ReadInstant(j.from.Path, file.Options{Timeout: j.options.Timeout, Logger: j.options.Logger}, read, func(source *file.Instant) error {
-		j.summary.Time, j.summary.Clients = source.Time, source.Clients
+		j.summary.Time = source.Time
+		j.summary.Clients = source.Clients
 		all, err := j.plan(map[string]*remote.ExistingBroker{archive.Event: {Settings: source.Settings}})
 		if err != nil {
 			return err
@@ -158,9 +162,11 @@ func (j *job) copyFile() error {
 		census, err := source.Machine.Fit(wanted)
 		if err != nil {
 			return ofTarget(err)
-		} else if err := j.count(archive.Event, census, source.Settings, wanted); err != nil {
+		}
+		if err := j.count(archive.Event, census, source.Settings, wanted); err != nil {
 			return err
-		} else if j.to.URL == "" {
+		}
+		if j.to.URL == "" {
 			return ofTarget(source.Write(j.to.Path, wanted, j.isBackup, j.begin(Writing, source.Size)))
 		}
 		j.begin(Reading, source.Size)
@@ -179,16 +185,19 @@ func (j *job) copyArchive() error {
 	if err != nil {
 		return err
 	}
-	if err := j.begin(Checking, 0)(0); err != nil { // which includes the wait for the target
+	meter := j.begin(Checking, 0) // this step includes the wait for the target
+	if err := meter(0); err != nil {
 		return err
 	}
-	source, machines := map[string]*remote.ExistingBroker{}, map[string]remote.Machine{}
+	source := map[string]*remote.ExistingBroker{}
+	machines := map[string]remote.Machine{}
 	for _, name := range a.Names() {
 		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
 		if err := m.Import(a.Images[name]); err != nil {
 			return err
 		}
-		source[name], machines[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}, m
+		source[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}
+		machines[name] = m
 	}
 	if a.Settings, err = j.plan(source); err != nil {
 		return err
@@ -198,7 +207,8 @@ func (j *job) copyArchive() error {
 		census, err := machines[name].Fit(a.Settings[name])
 		if err != nil {
 			return ofTarget(err)
-		} else if err := j.count(name, census, source[name].Settings, a.Settings[name]); err != nil {
+		}
+		if err := j.count(name, census, source[name].Settings, a.Settings[name]); err != nil {
 			return err
 		}
 	}
@@ -225,7 +235,8 @@ func (j *job) readArchive() (a *archive.Archive, err error) {
 // write writes an archive that fits its settings.
 func (j *job) write(a *archive.Archive) error {
 	size := j.summary.Event.size() + j.summary.Message.size()
-	switch written := j.begin(Writing, size); {
+	written := j.begin(Writing, size)
+	switch {
 	case j.isBackup:
 		return writeArchiveFile(j.to.Path, a, written)
 	case j.to.URL != "":

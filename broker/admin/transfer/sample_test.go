@@ -63,7 +63,8 @@ func TestRecordSample(t *testing.T) {
 	work(b, 0, 0)
 	h, _ := startReplica(t, servers(t, 1), "orders")
 	fillMessages(t, connectMessages(t, copyTo(t, source, h, Changes{})))
-	backup, name := newFile(t), fmt.Sprint("level-", codec.Latest)
+	backup := newFile(t)
+	name := fmt.Sprint("level-", codec.Latest)
 	must(Backup(t.Context(), h, backup.Path, Options{Timeout: patience}))
 	require.NoError(t, b.Close())
 	codectest.WriteSample(t, name+".backup", must(os.ReadFile(backup.Path)))
@@ -94,7 +95,8 @@ func TestSamples_AreNoBrokersFiles(t *testing.T) {
 
 // MV-05
 func TestCopy_RefusesABackupOfANewerVersion(t *testing.T) {
-	data, from := must(os.ReadFile(firstSample.Path)), newFile(t)
+	data := must(os.ReadFile(firstSample.Path))
+	from := newFile(t)
 	data = data[:len(data)-crc32.Size]
 	data[len(archive.Magic)] = byte(codec.Latest + 1)
 	require.NoError(t, os.WriteFile(from.Path, binary.LittleEndian.AppendUint32(data, crc32.ChecksumIEEE(data)), 0o600))

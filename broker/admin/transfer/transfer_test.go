@@ -60,7 +60,8 @@ func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			source, b := create(t, file.Options{Capacity: capacity, MaxBytes: int64(seed % 2 * 12_000)})
 			work(b, seed, 0)
-			backup, limited := newFile(t), Changes{Capacity: new(10 * capacity)}
+			backup := newFile(t)
+			limited := Changes{Capacity: new(10 * capacity)}
 			require.Equal(t, 1, must(Backup(t.Context(), source, backup.Path, Options{})).Clients)
 			flat := asArchive(t, source)
 			require.NoError(t, b.Close())
@@ -127,7 +128,8 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 		}}))
 		allowed.Store(0)
 		restored := open(t, copyTo(t, backup, newFile(t), Changes{WithoutMessages: true}))
-		first, second := must(restored.Inspect("first")), must(restored.Inspect("second"))
+		first := must(restored.Inspect("first"))
+		second := must(restored.Inspect("second"))
 		g := first.Groups[0]
 		require.GreaterOrEqual(t, second.Sent, before)
 		require.Contains(t, []int64{0, 1}, first.Sent-second.Sent)
@@ -215,13 +217,18 @@ func TestCopy_NeverOverwritesABroker(t *testing.T) {
 		},
 	} {
 		for _, isRace := range []bool{false, true} {
-			to, before := newFile(t), ""
-			appear := sync.OnceFunc(func() { prepare(to.Path); before = filesOf(to)["orders.db"] })
+			to := newFile(t)
+			before := ""
+			appear := sync.OnceFunc(func() {
+				prepare(to.Path)
+				before = filesOf(to)["orders.db"]
+			})
 			if !isRace {
 				appear()
 			}
 			_, err := Copy(t.Context(), source, to, Changes{}, Options{Progress: func(p Progress) {
-				if assert.True(t, isRace, "the work has begun"); p.Step == Writing {
+				assert.True(t, isRace, "the work has begun")
+				if p.Step == Writing {
 					appear()
 				}
 			}})
@@ -240,7 +247,8 @@ func TestCopy_NeverOverwritesABroker(t *testing.T) {
 }
 
 func TestCopy_RefusesItsSourceAsTheTarget(t *testing.T) {
-	source, link := worked(t), newFile(t)
+	source := worked(t)
+	link := newFile(t)
 	require.NoError(t, os.Symlink(source.Path, link.Path))
 	for _, to := range []Home{source, link} {
 		require.ErrorContains(t, copyError(t, source, to), "is the source")
@@ -291,15 +299,18 @@ func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
 		func(ctx context.Context, to Home, o Options) (Summary, error) { return Backup(ctx, flat, to.Path, o) },
 	} {
 		for at := 1; ; at += 1 + at/4 {
-			to, calls := newFile(t), 0
+			to := newFile(t)
+			calls := 0
 			ctx, interrupt := context.WithCancel(t.Context())
 			_, err := run(ctx, to, Options{Progress: func(Progress) {
-				if assert.NoFileExists(t, to.Path); calls+1 == at {
+				assert.NoFileExists(t, to.Path)
+				if calls+1 == at {
 					interrupt()
 				}
 				calls++
 			}})
-			if interrupt(); calls < at {
+			interrupt()
+			if calls < at {
 				require.NoError(t, err)
 				require.Greater(t, at, 2)
 				break
@@ -312,10 +323,12 @@ func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
 
 // MV-04
 func TestCopy_RefusesADamagedBackup(t *testing.T) {
-	source, backup := worked(t), newFile(t)
+	source := worked(t)
+	backup := newFile(t)
 	must(Backup(t.Context(), source, backup.Path, Options{}))
 	for _, from := range []Home{backup, asArchive(t, source)} {
-		intact, wanted := must(os.ReadFile(from.Path)), must(os.ReadFile(asArchive(t, copyTo(t, from, newFile(t), Changes{})).Path))
+		intact := must(os.ReadFile(from.Path))
+		wanted := must(os.ReadFile(asArchive(t, copyTo(t, from, newFile(t), Changes{})).Path))
 		used := len(strings.TrimRight(string(intact), "\x00"))
 		for at := 1; at < used; at += 1 + used/(30+500*rounds) {
 			flipped := []byte(string(intact))
@@ -360,7 +373,8 @@ func TestCopy_BetweenFilesHoldsFewRecordsInMemory(t *testing.T) {
 		runtime.ReadMemStats(&m)
 		return int(m.HeapAlloc)
 	}
-	before, measured := heap(), map[Step]int{}
+	before := heap()
+	measured := map[Step]int{}
 	must(Copy(t.Context(), source, newFile(t), Changes{MaxBytes: new(int64(1e9))}, Options{Progress: func(p Progress) {
 		if measured[p.Step] == 0 && p.Done > p.Total*9/10 {
 			measured[p.Step] = heap()

@@ -117,7 +117,8 @@ func (w *workload) describe(group string) {
 
 func (w *workload) step(group string) {
 	payload := fmt.Sprint(len(w.results), strings.Repeat(".", w.IntN(150)))
-	switch n := w.IntN(100); {
+	n := w.IntN(100)
+	switch {
 	case n < 3:
 		w.note(w.Publish("t", w.IntN(partitions), payload))
 	case n < 38:

@@ -166,9 +166,11 @@ func (h *Handler) answer(r *http.Request) (any, error) {
 		return nil, invalid("the query is malformed: %v", err)
 	}
 	endpoint, ok := endpoints[query.Get("api")]
-	method, limit := http.MethodGet, readTime
+	method := http.MethodGet
+	limit := readTime
 	if endpoint.changes {
-		method, limit = http.MethodPost, changeTime
+		method = http.MethodPost
+		limit = changeTime
 	}
 	switch {
 	case !ok:

@@ -93,7 +93,8 @@ func (s site) pages(query string) (payloads []string, lengths []int) {
 		for _, record := range a.Records {
 			payloads = append(payloads, record.Payload)
 		}
-		lengths, from = append(lengths, len(a.Records)), a.Next
+		lengths = append(lengths, len(a.Records))
+		from = a.Next
 	}
 	return payloads, lengths
 }
@@ -364,7 +365,8 @@ func TestSilentBroker_CollectsFewCalls(t *testing.T) {
 	for query, calls := range map[string]int64{"overview": 1, "pending" + billing: 8} {
 		bubble.Test(t, func(t *testing.T) {
 			client := &silentClient{release: make(chan struct{})}
-			s, start := siteOf(t, event.NewRemote(client, broker.Limits{}), web.Options{}), time.Now()
+			s := siteOf(t, event.NewRemote(client, broker.Limits{}), web.Options{})
+			start := time.Now()
 			for range 2 {
 				var tabs sync.WaitGroup
 				for range 20 {

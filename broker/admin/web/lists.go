@@ -80,7 +80,8 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 			return nil, err
 		}
 		if len(records) == 0 { // a short answer is not the end, because answers have a limit in bytes
-			partition, offset = partition+1, 0
+			partition++
+			offset = 0
 		}
 		for _, record := range records {
 			if len(page.Records) == pageSize {

@@ -20,10 +20,12 @@ func (a *app) complete(cmd *cobra.Command, args []string, prefix string) ([]cobr
 	var names []string
 	if use := strings.Fields(cmd.Use)[1:]; len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
 		quiet := *a // a shell has no place for errors, and the user is waiting
-		quiet.err, quiet.timeout = io.Discard, min(a.timeout, 2*time.Second)
+		quiet.err = io.Discard
+		quiet.timeout = min(a.timeout, 2*time.Second)
 		_ = quiet.withBroker(cmd.Context(), expandTilde(args[0]), func(b *event.Broker, _ home) error {
 			topics, err := b.InspectAll()
-			if names = topicNames(topics); len(args) == 2 {
+			names = topicNames(topics)
+			if len(args) == 2 {
 				names = groupNames(topics[args[1]])
 			}
 			return err

@@ -31,7 +31,8 @@ func (a *app) confirm(ctx context.Context, consequence string) error {
 		if !strings.HasSuffix(answer, "\n") { // Ctrl-D
 			fmt.Fprintln(a.err)
 		}
-		if answer = strings.ToLower(strings.TrimSpace(answer)); answer != "y" && answer != "yes" {
+		answer = strings.ToLower(strings.TrimSpace(answer))
+		if answer != "y" && answer != "yes" {
 			return errors.New("not confirmed; nothing was changed")
 		}
 		return nil

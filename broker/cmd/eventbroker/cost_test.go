@@ -25,7 +25,8 @@ type meter struct {
 
 func (m *meter) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
 	result := m.machine.Apply(1, time.Now(), codec.Latest, call)
-	m.calls, m.bytes = m.calls+1, m.bytes+len(result.Value)
+	m.calls++
+	m.bytes += len(result.Value)
 	if result.Error != nil {
 		return nil, result.Error
 	}
@@ -34,7 +35,8 @@ func (m *meter) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
 
 // cost returns the calls that work makes, and the bytes of their answers.
 func (m *meter) cost(work func()) (calls, bytes int) {
-	m.calls, m.bytes = 0, 0
+	m.calls = 0
+	m.bytes = 0
 	work()
 	return m.calls, m.bytes
 }

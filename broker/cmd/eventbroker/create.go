@@ -73,7 +73,8 @@ settings as the new broker has.`,
 	settings.Int64Var(&f.limits.MaxBytes, "max-bytes", 0, "`BYTES` of all records (default: no limit)")
 	settings.BoolVar(&f.limits.Binary, "binary", false, "allow payloads that are not UTF-8")
 	settings.BoolVar(&f.limits.KafkaLimits, "kafka-limits", false, "allow dots, longer names and a capacity above 1,000 (file: on)")
-	flags.SortFlags, settings.SortFlags = false, false
+	flags.SortFlags = false
+	settings.SortFlags = false
 	flags.AddFlagSet(settings)
 	_ = cmd.RegisterFlagCompletionFunc("order", cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
@@ -89,7 +90,8 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	}
 	defer b.Close() //nolint:errcheck // always nil
 	t, err := findTarget(b, h, []string{topic})
-	switch missing := errors.As(err, new(*nameError)); {
+	missing := errors.As(err, new(*nameError))
+	switch {
 	case missing && !f.given("partitions"):
 		return fmt.Errorf("%w\nTo create the topic, add --partitions N", err)
 	case missing:
@@ -108,7 +110,8 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		if created {
 			format = "Created the %s %s."
 		}
-		done, text = append(done, creation{name, created}), append(text, fmt.Sprintf(format, noun, name))
+		done = append(done, creation{name, created})
+		text = append(text, fmt.Sprintf(format, noun, name))
 	}
 	created := false
 	if t == nil {
@@ -156,12 +159,18 @@ func (a *app) openForCreate(ctx context.Context, h home, f *createFlags, topic s
 	}
 	if h.isCluster() {
 		o := a.clusterOptions()
-		o.MaxPayload, o.MaxBytes, o.Binary, o.KafkaLimits = f.limits.MaxPayload, f.limits.MaxBytes, f.limits.Binary, f.limits.KafkaLimits
+		o.MaxPayload = f.limits.MaxPayload
+		o.MaxBytes = f.limits.MaxBytes
+		o.Binary = f.limits.Binary
+		o.KafkaLimits = f.limits.KafkaLimits
 		b, err := natscluster.Connect(ctx, h.servers, h.name, f.capacity, o)
 		return b, h.explain(err)
 	}
 	o := a.fileOptions()
-	o.NoCreate, o.Capacity, o.MaxPayload, o.MaxBytes = false, f.capacity, f.limits.MaxPayload, f.limits.MaxBytes
+	o.NoCreate = false
+	o.Capacity = f.capacity
+	o.MaxPayload = f.limits.MaxPayload
+	o.MaxBytes = f.limits.MaxBytes
 	if f.given("binary") {
 		o.Binary = &f.limits.Binary
 	}

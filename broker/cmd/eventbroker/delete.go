@@ -74,9 +74,12 @@ func (a *app) delete(ctx context.Context, t *target) (err error) {
 }
 
 func lossOf(t *target) loss {
-	l, groups := loss{Topic: t.topic, Group: t.group, sent: t.status.Sent}, []event.GroupStatus{t.groupStatus}
+	l := loss{Topic: t.topic, Group: t.group, sent: t.status.Sent}
+	groups := []event.GroupStatus{t.groupStatus}
 	if t.group == "" {
-		l.Records, l.Delayed, groups = t.status.Retained, t.status.Delayed, t.status.Groups
+		l.Records = t.status.Retained
+		l.Delayed = t.status.Delayed
+		groups = t.status.Groups
 	}
 	for _, g := range groups {
 		l.Groups++

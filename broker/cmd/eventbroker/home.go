@@ -49,7 +49,8 @@ func parseHome(argument string) (home, error) {
 	}
 	h.shown = scheme[0] + withoutLogins(h.servers[len(scheme[0]):]) + "/" + h.name
 	if h.servers == scheme[0] {
-		if h.servers = os.Getenv("NATS_URL"); h.servers == "" {
+		h.servers = os.Getenv("NATS_URL")
+		if h.servers == "" {
 			return home{}, usagef("BROKER has no server, and NATS_URL is not set")
 		}
 	}

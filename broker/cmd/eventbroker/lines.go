@@ -61,7 +61,8 @@ func (r *lineReader) read(limit int) (string, error) {
 		} else if err != nil {
 			return "", err
 		}
-		afterCR, ends := r.afterCR, c == '\n' || c == '\r'
+		afterCR := r.afterCR
+		ends := c == '\n' || c == '\r'
 		r.afterCR = c == '\r'
 		switch {
 		case afterCR && c == '\n':
@@ -102,7 +103,8 @@ func interruptible(ctx context.Context, payloads iter.Seq2[string, error]) iter.
 		err     error
 	}
 	return func(yield func(string, error) bool) {
-		results, done := make(chan result, 16), make(chan struct{})
+		results := make(chan result, 16)
+		done := make(chan struct{})
 		defer close(done)
 		go func() {
 			defer close(results)

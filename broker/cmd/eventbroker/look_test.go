@@ -32,7 +32,8 @@ func (f *fixture) makeTrouble() {
 
 // checkTrouble compares the status after makeTrouble with the text that the manual quotes, and runs the commands that show more.
 func (f *fixture) checkTrouble(expected []byte) {
-	t, before := f.t, f.status()
+	t := f.t
+	before := f.status()
 	printed := ok(t, "status", f.home)
 	assert.Equal(t, string(expected), strings.NewReplacer(f.home, "orders.db", f.then.UTC().Format(time.RFC3339), "TIME").Replace(printed))
 

@@ -37,7 +37,10 @@ func main() {
 		fmt.Fprintln(os.Stderr, "eventbroker: waiting for the broker; press Ctrl-C again to end at once")
 	})
 	signal.Ignore(syscall.SIGPIPE) // the write fails instead, so the command still closes its broker
-	file.Sleep = func(d time.Duration) bool { time.Sleep(d); return ctx.Err() == nil }
+	file.Sleep = func(d time.Duration) bool {
+		time.Sleep(d)
+		return ctx.Err() == nil
+	}
 	a := &app{in: os.Stdin, out: os.Stdout, err: os.Stderr,
 		interactive: term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stderr.Fd()))}
 	os.Exit(a.execute(ctx, os.Args[1:]))
@@ -70,7 +73,8 @@ func usagef(format string, args ...any) error { return usageError{fmt.Errorf(for
 func (a *app) execute(ctx context.Context, args []string) int {
 	out := &checkedWriter{Writer: a.out}
 	a.out = out
-	root, started := a.rootCommand(), false
+	root := a.rootCommand()
+	started := false
 	root.PersistentPreRunE = func(*cobra.Command, []string) error {
 		started = true
 		return a.checkFlags()

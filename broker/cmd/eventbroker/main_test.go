@@ -23,7 +23,8 @@ type result struct {
 
 func runWith(ctx context.Context, a *app, args ...string) result {
 	var out, err strings.Builder
-	if a.err = &err; a.out == nil {
+	a.err = &err
+	if a.out == nil {
 		a.out = &out
 	}
 	code := a.execute(ctx, append([]string{}, args...))

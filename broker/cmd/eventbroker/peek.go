@@ -46,9 +46,11 @@ With --json it prints one line for each record.`,
 			if *pending {
 				return a.peekPending(t, list)
 			}
-			first, last := 0, t.status.Partitions-1
+			first := 0
+			last := t.status.Partitions - 1
 			if flags.Changed("partition") {
-				first, last = *partition, *partition
+				first = *partition
+				last = *partition
 			}
 			err := t.checkPartition(first)
 			for p := first; p <= last && err == nil; p++ {
@@ -64,7 +66,8 @@ With --json it prints one line for each record.`,
 }
 
 func (a *app) peekPartition(ctx context.Context, t *target, list *listing, partition int, offset int64) error {
-	size, n := event.MaxPage, 0
+	size := event.MaxPage
+	n := 0
 	if list.limit > 0 && list.limit < size {
 		size = list.limit + 1 // the extra record shows that there are more
 	}
@@ -72,7 +75,8 @@ func (a *app) peekPartition(ctx context.Context, t *target, list *listing, parti
 		if err != nil {
 			return err
 		}
-		if n++; list.limit > 0 && n > list.limit {
+		n++
+		if list.limit > 0 && n > list.limit {
 			fmt.Fprintf(a.err, "More: %s\n\n", a.commandLine("peek", t.home, t.names(),
 				"--partition", strconv.Itoa(partition), "--offset", strconv.FormatInt(record.Offset, 10)))
 			break

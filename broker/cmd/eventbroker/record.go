@@ -45,8 +45,10 @@ func (l *listing) cut() int {
 
 // print prints a record after the title. It returns the error of the output, so that a closed pipe ends a long list.
 func (l *listing) print(title string, r admin.Record) error {
-	a, now := l.app, time.Now()
-	if l.printed++; a.json {
+	a := l.app
+	now := time.Now()
+	l.printed++
+	if a.json {
 		return a.printJSON(r)
 	}
 	fmt.Fprintln(a.out, title+position(&r, now))

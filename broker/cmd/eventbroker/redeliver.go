@@ -58,7 +58,9 @@ arrive after the count stay.`,
 // withLetters completes a command that acts on the chosen dead letters. The argument which describes the choice.
 func (a *app) withLetters(cmd *cobra.Command, act func(ctx context.Context, t *target, numbers []int64, which string) error) *cobra.Command {
 	reason := cmd.Flags().String("reason", "", "only dead letters whose reason contains this `TEXT`")
-	cmd.GroupID, cmd.Args, cmd.ValidArgsFunction = groupMend, arguments, a.complete
+	cmd.GroupID = groupMend
+	cmd.Args = arguments
+	cmd.ValidArgsFunction = a.complete
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		which := ""
 		if *reason != "" {

@@ -61,7 +61,8 @@ You can go back only to records that the topic still keeps for another group.`,
 // planSeek returns a step for each partition in which the seek changes something.
 func planSeek(ctx context.Context, t *target, only *int, to string) ([]seekStep, error) {
 	offset, err := strconv.ParseInt(to, 10, 64)
-	switch isNumber := err == nil; {
+	isNumber := err == nil
+	switch {
 	case !isNumber && to != "end" && to != "earliest":
 		return nil, usagef("--to must be an offset, end or earliest")
 	case isNumber && only == nil && t.status.Partitions > 1:
@@ -90,7 +91,8 @@ func planSeek(ctx context.Context, t *target, only *int, to string) ([]seekStep,
 		if s.To < log.Earliest || s.To > log.Next {
 			return nil, usagef("--to %d: partition %d allows %d (earliest) through %d (end)", s.To, p, log.Earliest, log.Next)
 		}
-		s.Skipped, s.Repeated = max(s.To-s.From, 0), max(s.From-s.To, 0)
+		s.Skipped = max(s.To-s.From, 0)
+		s.Repeated = max(s.From-s.To, 0)
 		if t.groupStatus.Order == event.ByKey {
 			if err := s.countByKey(ctx, t, log.Next); err != nil {
 				return nil, err
@@ -105,7 +107,8 @@ func planSeek(ctx context.Context, t *target, only *int, to string) ([]seekStep,
 
 // countByKey counts record by record, because a group that is ordered by key settles them in any order.
 func (s *seekStep) countByKey(ctx context.Context, t *target, end int64) error {
-	s.Skipped, s.Repeated = 0, end-s.To
+	s.Skipped = 0
+	s.Repeated = end - s.To
 	for record, err := range t.records(ctx, s.Partition, s.From, event.MaxPage) {
 		switch {
 		case err != nil, record.Offset >= end:
@@ -157,7 +160,8 @@ func (a *app) seek(ctx context.Context, t *target, steps []seekStep) error {
 func seekEffect(steps []seekStep) string {
 	var skipped, repeated int64
 	for _, s := range steps {
-		skipped, repeated = skipped+s.Skipped, repeated+s.Repeated
+		skipped += s.Skipped
+		repeated += s.Repeated
 	}
 	var effects []string
 	if skipped > 0 {

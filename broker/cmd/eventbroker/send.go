@@ -114,7 +114,8 @@ func (f *sendFlags) check(cmd *cobra.Command, hasPayloads bool) error {
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) error {
 	var payloads iter.Seq2[string, error]
 	unit := "payload"
-	switch limit := t.Options().MaxPayload; {
+	limit := t.Options().MaxPayload
+	switch {
 	case len(args) > 0:
 		payloads = func(yield func(string, error) bool) {
 			for _, payload := range args {
@@ -126,7 +127,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 	case f.whole:
 		payloads = whole(a.in, limit)
 	default:
-		payloads, unit = lines(a.in, limit), "line"
+		payloads = lines(a.in, limit)
+		unit = "line"
 	}
 	if len(args) == 0 && a.interactive {
 		fmt.Fprintln(a.err, "Reading standard input; end it with Ctrl-D.")
@@ -134,7 +136,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 	var result sendResult
 	n := 0
 	for payload, err := range interruptible(ctx, payloads) {
-		if n++; n < f.fromLine && (err == nil || errors.As(err, new(longLineError))) {
+		n++
+		if n < f.fromLine && (err == nil || errors.As(err, new(longLineError))) {
 			continue
 		}
 		if err == nil && unit == "line" && strings.Trim(payload, " \t") == "" {
@@ -148,7 +151,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		if err != nil {
 			return a.sendFailed(result, unit, n, max(n, f.fromLine), err)
 		}
-		result.Sent, result.Partition = result.Sent+1, &at.Partition
+		result.Sent++
+		result.Partition = &at.Partition
 		if at.Offset != event.Delayed {
 			result.Offset = &at.Offset
 		}
@@ -171,7 +175,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 
 // sendFailed returns the error for line or payload n. next is the first one that is still to be sent.
 func (a *app) sendFailed(result sendResult, unit string, n, next int, cause error) error {
-	result.StoppedAt, result.Uncertain = &next, errors.Is(cause, broker.ErrUnknownOutcome)
+	result.StoppedAt = &next
+	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)
 	if a.json {
 		_ = a.printJSON(result) // the cause is more important
 	}

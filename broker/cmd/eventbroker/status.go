@@ -107,11 +107,13 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	default:
 		fmt.Fprintf(a.out, "%s:\n", figure.Count(len(problems), "problem"))
 	}
-	printed, troubled := 0, map[string]bool{} // the topics of the printed problems
+	printed := 0
+	troubled := map[string]bool{} // the topics of the printed problems
 	for i, p := range problems {
 		if all || i < shownProblems || p.Kind != problems[i-1].Kind {
 			a.printProblem(p, o.Time)
-			printed, troubled[p.Topic] = printed+1, true
+			printed++
+			troubled[p.Topic] = true
 		}
 	}
 	if printed < len(problems) {
@@ -221,7 +223,8 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 		}
 		topics = append(topics, strings.Join([]string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent)}, "\t"))
 		for _, g := range t.Groups {
-			oldest, inFlight := "-", figure.Number(g.InFlight)
+			oldest := "-"
+			inFlight := figure.Number(g.InFlight)
 			if g.Oldest != nil {
 				oldest = admin.Age(now.Sub(*g.Oldest))
 			} else if g.Lag > 0 {

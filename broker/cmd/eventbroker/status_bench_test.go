@@ -26,7 +26,8 @@ func BenchmarkStatus(b *testing.B) {
 		for _, waiting := range []int{1000, 1_000_000} {
 			b.Run(fmt.Sprint(home, "/", waiting), func(b *testing.B) {
 				address, open := benchHome(b, home)
-				worker, watcher := open(), open()
+				worker := open()
+				watcher := open()
 				fillBacklog(b, worker, waiting)
 				var status, page time.Duration
 				began := time.Now()
@@ -35,7 +36,8 @@ func BenchmarkStatus(b *testing.B) {
 						start := time.Now()
 						r := runWith(b.Context(), &app{}, "status", address)
 						require.Zero(b, r.code, r.err)
-						status, page = max(status, time.Since(start)), max(page, loadPage(b, watcher))
+						status = max(status, time.Since(start))
+						page = max(page, loadPage(b, watcher))
 					}
 				})
 				alone := longestTurn(b, worker, func() { time.Sleep(time.Since(began)) })
@@ -123,7 +125,8 @@ func loadPage(b *testing.B, watcher *event.Broker) time.Duration {
 	require.NoError(b, err)
 	start := time.Now()
 	for _, query := range []string{"overview", "letters&topic=orders&group=billing"} {
-		request, answer := httptest.NewRequestWithContext(b.Context(), http.MethodGet, "http://127.0.0.1/?api="+query, nil), httptest.NewRecorder()
+		request := httptest.NewRequestWithContext(b.Context(), http.MethodGet, "http://127.0.0.1/?api="+query, nil)
+		answer := httptest.NewRecorder()
 		request.Header.Set("Eventbroker-Token", token)
 		page.ServeHTTP(answer, request)
 		require.Equal(b, http.StatusOK, answer.Code, answer.Body)

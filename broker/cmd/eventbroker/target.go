@@ -65,7 +65,8 @@ func (t *target) inspect() (err error) {
 		return t.home.explain(err)
 	}
 	var exists bool // if another program has created it just now
-	if t.status, exists = topics[t.topic]; !exists {
+	t.status, exists = topics[t.topic]
+	if !exists {
 		return &nameError{t.home.String(), "topic", t.topic, topicNames(topics)}
 	}
 	return nil
@@ -113,7 +114,8 @@ func (t *target) records(ctx context.Context, partition int, offset int64, size 
 				return
 			}
 			for _, record := range page {
-				if offset = record.Offset + 1; !yield(record, nil) {
+				offset = record.Offset + 1
+				if !yield(record, nil) {
 					return
 				}
 			}

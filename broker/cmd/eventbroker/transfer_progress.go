@@ -21,9 +21,11 @@ type progressLine struct {
 
 func startProgress(to io.Writer, isTerminal bool) *progressLine {
 	const eraseLine = "\r\x1b[K"
-	interval, format := 2*time.Second, "%s\n"
+	interval := 2 * time.Second
+	format := "%s\n"
 	if isTerminal {
-		interval, format = 250*time.Millisecond, eraseLine+"%s"
+		interval = 250 * time.Millisecond
+		format = eraseLine + "%s"
 	}
 	p := &progressLine{done: make(chan struct{})}
 	p.shown.Go(func() {

@@ -18,10 +18,13 @@ import (
 )
 
 func TestBackupRestoreAndCopy(t *testing.T) {
-	f, folder := newFixture(t, 1, "billing"), t.TempDir()
+	f := newFixture(t, 1, "billing")
+	folder := t.TempDir()
 	f.deadLetters("declined")
 	f.send("", "a pen", "a yacht")
-	backup, restored, larger := filepath.Join(folder, "orders.backup"), filepath.Join(folder, "restored.db"), filepath.Join(folder, "larger.db")
+	backup := filepath.Join(folder, "orders.backup")
+	restored := filepath.Join(folder, "restored.db")
+	larger := filepath.Join(folder, "larger.db")
 	const contents = "event broker:   1 topic, 1 group, 2 records, 0 delayed, 1 dead letter\n"
 	assert.Contains(t, ok(t, "backup", f.home, backup), contents)
 
@@ -37,7 +40,8 @@ func TestBackupRestoreAndCopy(t *testing.T) {
 	require.NoError(t, err, "it has the new settings")
 	require.NoError(t, b.Close())
 
-	missing, cut := filepath.Join(folder, "missing.db"), filepath.Join(folder, "cut.backup")
+	missing := filepath.Join(folder, "missing.db")
+	cut := filepath.Join(folder, "cut.backup")
 	require.NoError(t, os.WriteFile(cut, []byte("eventbroker backup\n\x04"), 0o600))
 	for message, c := range map[string]struct {
 		code int

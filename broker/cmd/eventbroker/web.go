@@ -46,7 +46,8 @@ The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS
 				}
 			}
 			return a.withBroker(cmd.Context(), args[0], func(b *event.Broker, h home) error {
-				options.Title, options.Token = h.String(), os.Getenv(tokenVariable)
+				options.Title = h.String()
+				options.Token = os.Getenv(tokenVariable)
 				return a.serveWeb(cmd.Context(), b, options, address, metricsAddress)
 			})
 		},
@@ -74,7 +75,9 @@ func (a *app) serveWeb(ctx context.Context, b *event.Broker, options web.Options
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	mux, monitor, metricsHost := http.NewServeMux(), metrics.Handler(b.InspectAll, nil), host
+	mux := http.NewServeMux()
+	monitor := metrics.Handler(b.InspectAll, nil)
+	metricsHost := host
 	mux.Handle("/{$}", page)
 	metricsEnd := make(chan error, 1)
 	if metricsAddress == "" {
@@ -95,7 +98,8 @@ func (a *app) serveWeb(ctx context.Context, b *event.Broker, options web.Options
 	if !listener.Addr().(*net.TCPAddr).IP.IsLoopback() {
 		fmt.Fprintln(a.err, "Warning: other machines can reach this page, and it has no TLS. It refuses names that --host does not list.")
 	}
-	link, monitorURL := page.Link("http://"+host+"/"), "http://"+metricsHost
+	link := page.Link("http://" + host + "/")
+	monitorURL := "http://" + metricsHost
 	a.report(map[string]string{"page": link, "metrics": monitorURL + "/metrics", "health": monitorURL + "/healthz"},
 		"Open %s\nServing %s/metrics and %[2]s/healthz. Ctrl-C stops.", link, monitorURL)
 	err = a.serve(ctx, listener, mux)

@@ -48,7 +48,8 @@ func webStatus(t *testing.T, method, address, token, host string) int {
 	request, err := http.NewRequestWithContext(t.Context(), method, address, nil)
 	require.NoError(t, err)
 	request.Header.Set("Eventbroker-Token", token)
-	request.Host, request.Close = host, true
+	request.Host = host
+	request.Close = true
 	response, err := http.DefaultClient.Do(request)
 	require.NoError(t, err)
 	require.NoError(t, response.Body.Close())

@@ -101,15 +101,19 @@ func (a *Archive) Write(w io.Writer, level codec.Level) error {
 // Read reads an archive. It fails with the reader's error, with [broker.ErrDamaged], or with
 // [broker.ErrInvalidArgument] if the level is above latest. It does not validate the images; see [Archive.Check].
 func Read(from io.Reader, latest codec.Level) (*Archive, error) {
-	sum, watched := crc32.NewIEEE(), &Source{Reader: from}
-	r, first := bufio.NewReaderSize(io.TeeReader(watched, sum), 64<<10), make([]byte, len(Magic)+1)
+	sum := crc32.NewIEEE()
+	watched := &Source{Reader: from}
+	r := bufio.NewReaderSize(io.TeeReader(watched, sum), 64<<10)
+	first := make([]byte, len(Magic)+1)
 	_, err := io.ReadFull(r, first)
-	a, level := &Archive{Images: map[string]any{}}, codec.Level(first[len(Magic)])
+	a := &Archive{Images: map[string]any{}}
+	level := codec.Level(first[len(Magic)])
 	if err == nil && FirstLevel <= level && level <= latest {
 		err = a.read(r, level)
 	}
 	rest, _ := io.Copy(io.Discard, r)
-	switch isIntact := sum.Sum32() == residue; {
+	isIntact := sum.Sum32() == residue
+	switch {
 	case watched.Err != nil:
 		return nil, watched.Err
 	case !isIntact && (errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || rest < crc32.Size):

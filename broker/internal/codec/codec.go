@@ -106,7 +106,8 @@ func (e *encoder) encode(p *plan, at unsafe.Pointer) {
 
 // encodeSlice gets a slice of any type as one of bytes, with the same address and length.
 func (e *encoder) encodeSlice(p *plan, slice []byte) {
-	if e.number(int64(len(slice))); p.isBytes {
+	e.number(int64(len(slice)))
+	if p.isBytes {
 		e.bytes = append(e.bytes, slice...)
 		return
 	}

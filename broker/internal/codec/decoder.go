@@ -19,7 +19,8 @@ type Reader interface {
 // Decode is [Level.Read] for data that holds exactly one value.
 func (l Level) Decode(data []byte, pointer any) error {
 	d := decoder{level: l, data: data}
-	if d.value(pointer); d.err != nil || len(d.data) == 0 {
+	d.value(pointer)
+	if d.err != nil || len(d.data) == 0 {
 		return d.err
 	}
 	return errors.New("bytes after the end")
@@ -54,7 +55,8 @@ func (d *decoder) number() (n int64) {
 		n, d.err = binary.ReadVarint(d.r)
 	default:
 		var size int
-		if n, size = binary.Varint(d.data); size <= 0 {
+		n, size = binary.Varint(d.data)
+		if size <= 0 {
 			d.err = errors.New("a number is cut off or too large")
 			return 0
 		}
@@ -68,8 +70,10 @@ func (d *decoder) text() (text []byte) {
 	left := max(d.number(), 0)
 	switch {
 	case d.r != nil:
-		for d.data = d.data[:0]; left > 0 && d.err == nil; left -= block {
-			have, more := len(d.data), int(min(left, block))
+		d.data = d.data[:0]
+		for ; left > 0 && d.err == nil; left -= block {
+			have := len(d.data)
+			more := int(min(left, block))
 			d.data = slices.Grow(d.data, more)[:have+more]
 			_, d.err = io.ReadFull(d.r, d.data[have:])
 		}
@@ -77,7 +81,8 @@ func (d *decoder) text() (text []byte) {
 	case left > int64(len(d.data)):
 		d.err = io.ErrUnexpectedEOF
 	default:
-		text, d.data = d.data[:left], d.data[left:]
+		text = d.data[:left]
+		d.data = d.data[left:]
 	}
 	return text
 }
@@ -118,7 +123,8 @@ func (d *decoder) decodeSlice(p *plan, at unsafe.Pointer) {
 	if left <= 0 {
 		return
 	}
-	for v := reflect.NewAt(p.typ, at).Elem(); left > 0 && d.err == nil; left-- {
+	v := reflect.NewAt(p.typ, at).Elem()
+	for ; left > 0 && d.err == nil; left-- {
 		v.Grow(1)
 		v.SetLen(v.Len() + 1)
 		d.decode(p.element, unsafe.Add(v.UnsafePointer(), uintptr(v.Len()-1)*p.element.typ.Size()))
@@ -128,7 +134,8 @@ func (d *decoder) decodeSlice(p *plan, at unsafe.Pointer) {
 func (d *decoder) decodeMap(p *plan, v reflect.Value) {
 	v.Set(reflect.MakeMap(p.typ))
 	for left := d.number(); left > 0 && d.err == nil; left-- {
-		key, value := reflect.New(p.key.typ), reflect.New(p.element.typ)
+		key := reflect.New(p.key.typ)
+		value := reflect.New(p.element.typ)
 		d.decode(p.key, key.UnsafePointer())
 		d.decode(p.element, value.UnsafePointer())
 		v.SetMapIndex(key.Elem(), value.Elem())

@@ -35,9 +35,11 @@ func planOf(t reflect.Type) *plan {
 	switch p.kind {
 	case reflect.Int, reflect.Int32, reflect.Int64, reflect.Uint64, reflect.String, reflect.Bool:
 	case reflect.Map:
-		p.key, p.element = planOf(t.Key()), planOf(t.Elem())
+		p.key = planOf(t.Key())
+		p.element = planOf(t.Elem())
 	case reflect.Pointer, reflect.Slice:
-		if p.isBytes = p.kind == reflect.Slice && t.Elem().Kind() == reflect.Uint8; !p.isBytes {
+		p.isBytes = p.kind == reflect.Slice && t.Elem().Kind() == reflect.Uint8
+		if !p.isBytes {
 			p.element = planOf(t.Elem())
 		}
 	default:

@@ -9,7 +9,11 @@ import (
 // Supported reports whether this system has futexes.
 const Supported = true
 
-const waitPrivate, wakePrivate = 128, 129
+// Operations of the system call futex.
+const (
+	waitPrivate = 128
+	wakePrivate = 129
+)
 
 // Wait waits until the flag is set, and clears it. It also returns after the limit, or after a signal.
 func (f *Flag) Wait(limit time.Duration) {
@@ -47,7 +51,11 @@ func (f *Flag) Set() {
 }
 
 // Values of Flag.state.
-const unset, awaited, set = 0, 1, 2
+const (
+	unset   = 0
+	awaited = 1
+	set     = 2
+)
 
 // longest keeps a limit within the seconds that a system with 32 bits can count.
 const longest = 365 * 24 * time.Hour

@@ -32,7 +32,10 @@ func (l *Log[T]) Len() int { return int(l.next - l.base) }
 func (l *Log[T]) Has(offset int64) bool { return l.base <= offset && offset < l.next }
 
 // StartAt sets the offset at which an empty log begins.
-func (l *Log[T]) StartAt(offset int64) { l.base, l.next = offset, offset }
+func (l *Log[T]) StartAt(offset int64) {
+	l.base = offset
+	l.next = offset
+}
 
 // Append adds an entry at the end and returns its offset. It takes amortized
 // constant time.

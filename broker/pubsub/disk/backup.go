@@ -137,7 +137,8 @@ func (w *writer) commit() {
 }
 
 func (w *writer) put(bucket, key, body []byte) {
-	if w.size += len(key) + len(body); w.size > maxChange {
+	w.size += len(key) + len(body)
+	if w.size > maxChange {
 		w.commit()
 		w.begin()
 	}

@@ -42,7 +42,9 @@ func TestBackup(t *testing.T) {
 
 // The longest payloads fill pages that are as long as a page can be.
 func TestBackup_LongPayloads(t *testing.T) {
-	path, copied, payload := newPath(t), newPath(t), strings.Repeat("x", broker.MaxMaxPayload)
+	path := newPath(t)
+	copied := newPath(t)
+	payload := strings.Repeat("x", broker.MaxMaxPayload)
 	b := must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{}), MaxPayload: len(payload)}))
 	must(b.CreateTopic("t"))
 	for many := 1; many < 9; many++ {
@@ -84,7 +86,8 @@ func TestBackup_WhileOthersPublish(t *testing.T) {
 		require.NoError(t, disk.Backup(b, path))
 		j, kept := reopen(t, open(t, path, disk.Options{}), path)
 		require.NoError(t, j.Close())
-		first, second := kept[0].Payloads, kept[1].Payloads
+		first := kept[0].Payloads
+		second := kept[1].Payloads
 		require.Contains(t, []int{0, 1}, len(first)-len(second), "messages of one instant")
 		for i, payload := range first {
 			require.Equal(t, fmt.Sprint(i), payload)

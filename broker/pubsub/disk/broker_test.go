@@ -27,7 +27,8 @@ const (
 func init() {
 	// Publishes and delivers messages, and prints each step.
 	roles["publisher"] = func(args []string) {
-		lanes, sync := args[1] == "lanes", args[2] == "true"
+		lanes := args[1] == "lanes"
+		sync := args[2] == "true"
 		options := pubsub.Options{MaxAttempts: attempts, Journal: must(disk.Open(args[0], disk.Options{Sync: sync}))}
 		if lanes {
 			options.Dispatcher = pubsub.Lanes
@@ -77,7 +78,8 @@ func (p progress) read(t *testing.T, lines *bufio.Scanner, many int) {
 		var offset int64
 		_, err := fmt.Sscan(lines.Text(), &event, &name, &offset)
 		require.NoError(t, err)
-		p.last[name], p.running[name] = offset, event == "began"
+		p.last[name] = offset
+		p.running[name] = event == "began"
 	}
 }
 
@@ -90,7 +92,8 @@ func TestKill_Broker(t *testing.T) {
 	for round := range rounds(t, 8) {
 		mode := []string{"synchronous", "lanes"}[round/4%2]
 		if round%4 == 0 {
-			path, printed = newPath(t), newProgress()
+			path = newPath(t)
+			printed = newProgress()
 		}
 		p := start(t, roleCommand(t, "publisher", path, mode, fmt.Sprint(round%4 == 1)))
 		lines := bufio.NewScanner(p.output)
@@ -116,7 +119,8 @@ func (p progress) verify(t *testing.T, path string, failing bool) {
 		}
 	}
 	p.checkOffset(t, b, single, single)
-	if letters, err := b.DeadLetters(kept, single); failing && p.last[single] > 0 {
+	if failing && p.last[single] > 0 {
+		letters, err := b.DeadLetters(kept, single)
 		require.NoError(t, err)
 		require.Len(t, letters, int(must(b.Offset(kept, single))+4)/5, "one in five")
 		require.Equal(t, pubsub.DeadLetter{Topic: "kept", Offset: 0, Payload: kept, Attempts: attempts, Error: "no"}, letters[0])

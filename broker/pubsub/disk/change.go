@@ -14,7 +14,8 @@ type change struct {
 
 // put adds a record or replaces the one with the same key.
 func (c *change) put(bucket, key, body []byte) error {
-	b, record := c.tx.Bucket(bucket), seal(key, body)
+	b := c.tx.Bucket(bucket)
+	record := seal(key, body)
 	c.total += weight(record) - weight(b.Get(key))
 	return b.Put(key, record)
 }

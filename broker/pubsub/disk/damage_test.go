@@ -27,14 +27,16 @@ type sample struct {
 // newSample returns the file after a script with this number of calls.
 func newSample(t testing.TB, seed uint64, calls int) sample {
 	path := newPath(t)
-	j, s := open(t, path, disk.Options{}), newScript(seed)
+	j := open(t, path, disk.Options{})
+	s := newScript(seed)
 	var v sample
 	for s.calls < calls {
 		v.earlier = must(s.memory.Load())
 		require.NoError(t, s.step().make(j))
 	}
 	require.NoError(t, j.Close())
-	v.content, v.now = must(os.ReadFile(path)), must(s.memory.Load())
+	v.content = must(os.ReadFile(path))
+	v.now = must(s.memory.Load())
 	return v
 }
 
@@ -88,7 +90,8 @@ func checkState(path string, file []byte, states [][]engine.KeptTopic) error {
 
 // A truncated file is refused, or has lost only its last call (PS-15).
 func TestDamage_CutOff(t *testing.T) {
-	v, path := newSample(t, 1, 60), newPath(t)
+	v := newSample(t, 1, 60)
+	path := newPath(t)
 	lengths := []int{1, 79, 80, 81}
 	for page := 4096; page < len(v.content); page += 4096 {
 		lengths = append(lengths, page-1, page, page+1)
@@ -103,9 +106,11 @@ func TestDamage_CutOff(t *testing.T) {
 
 // A file with a flipped bit is refused, or has lost only its last call (PS-15).
 func TestDamage_BitFlips(t *testing.T) {
-	rng, path := rand.New(rand.NewPCG(rand.Uint64(), 0)), newPath(t)
+	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
+	path := newPath(t)
 	flip := func(v sample, at int) {
-		damaged, bit := slices.Clone(v.content), rng.IntN(8)
+		damaged := slices.Clone(v.content)
+		bit := rng.IntN(8)
 		damaged[at] ^= 1 << bit
 		require.NoError(t, v.checkDamaged(path, damaged), "bit %d of byte %d of %d", bit, at, len(damaged))
 	}
@@ -127,10 +132,14 @@ func TestDamage_BitFlips(t *testing.T) {
 
 // The same for words and pages that are overwritten or copied.
 func TestDamage_Overwritten(t *testing.T) {
-	rng, path := rand.New(rand.NewPCG(rand.Uint64(), 0)), newPath(t)
+	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
+	path := newPath(t)
 	v := newSample(t, 5, 300)
 	pages := len(v.content) / 4096
-	page := func(content []byte) []byte { at := 4096 * rng.IntN(pages); return content[at : at+4096] }
+	page := func(content []byte) []byte {
+		at := 4096 * rng.IntN(pages)
+		return content[at : at+4096]
+	}
 	for kind, damage := range map[string]func(content []byte){
 		"a page of zeros":   func(c []byte) { clear(page(c)) },
 		"a page of ones":    func(c []byte) { copy(page(c), slices.Repeat([]byte{0xFF}, 4096)) },
@@ -152,17 +161,23 @@ func TestDamage_Overwritten(t *testing.T) {
 // missing, only that call is undone (PS-15).
 func TestDamage_OldPages(t *testing.T) {
 	const most = 10 // calls of which pages may be missing
-	path, rng := newPath(t), rand.New(rand.NewPCG(rand.Uint64(), 0))
+	path := newPath(t)
+	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	for range rounds(t, 4) {
-		seed, original := rng.Uint64(), newPath(t)
-		j, s := open(t, original, disk.Options{}), newScript(seed)
-		files, states := [][]byte{must(os.ReadFile(original))}, [][]engine.KeptTopic{nil}
+		seed := rng.Uint64()
+		original := newPath(t)
+		j := open(t, original, disk.Options{})
+		s := newScript(seed)
+		files := [][]byte{must(os.ReadFile(original))}
+		states := [][]engine.KeptTopic{nil}
 		for s.calls < 60 {
 			require.NoError(t, s.step().make(j))
-			files, states = append(files, must(os.ReadFile(original))), append(states, must(s.memory.Load()))
+			files = append(files, must(os.ReadFile(original)))
+			states = append(states, must(s.memory.Load()))
 			files = files[max(0, len(files)-most):]
 
-			before, now := files[len(files)-2], files[len(files)-1]
+			before := files[len(files)-2]
+			now := files[len(files)-1]
 			changed := slices.DeleteFunc(pagesOf(before), func(page int) bool { return slices.Equal(pageOf(before, page), pageOf(now, page)) })
 			missing := changed[rng.IntN(len(changed))]
 			torn := slices.Clone(now)
@@ -215,7 +230,8 @@ func TestDamage_WhileOpen(t *testing.T) {
 
 func damageWhileOpen(t *testing.T, damage func(page []byte)) {
 	path := newPath(t)
-	j, s := open(t, path, disk.Options{}), newScript(7)
+	j := open(t, path, disk.Options{})
+	s := newScript(7)
 	for range 500 {
 		require.NoError(t, s.step().make(j))
 	}

@@ -166,7 +166,8 @@ var (
 
 // checkUnchanged fails if the file is not as the last change left it.
 func (j *Journal) checkUnchanged(tx *bbolt.Tx) error {
-	format, last := tx.Bucket(formatBucket), totalBody(j.transaction, j.total)
+	format := tx.Bucket(formatBucket)
+	last := totalBody(j.transaction, j.total)
 	if format == nil || string(format.Get(totalKey)) != string(seal(totalKey, last)) {
 		return errChanged
 	}

@@ -21,7 +21,9 @@ import (
 
 func TestOpen_Path(t *testing.T) {
 	folder := t.TempDir()
-	file, pipe, loop := filepath.Join(folder, "file"), filepath.Join(folder, "pipe"), filepath.Join(folder, "loop")
+	file := filepath.Join(folder, "file")
+	pipe := filepath.Join(folder, "pipe")
+	loop := filepath.Join(folder, "loop")
 	require.NoError(t, os.WriteFile(file, []byte("text"), 0o600))
 	require.NoError(t, exec.Command("mkfifo", pipe).Run())
 	require.NoError(t, os.Symlink(loop, loop))
@@ -168,7 +170,8 @@ func TestOpen_Race(t *testing.T) {
 
 // Open creates a journal in place of an empty file, and where a link leads.
 func TestOpen_New(t *testing.T) {
-	path, link := newPath(t), newPath(t)
+	path := newPath(t)
+	link := newPath(t)
 	require.NoError(t, os.WriteFile(path, nil, 0o600))
 	require.NoError(t, os.Symlink(path+"-target", link))
 	for _, name := range []string{path, link} {

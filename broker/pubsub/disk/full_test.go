@@ -22,7 +22,9 @@ type space struct{ fill, free func() }
 
 func init() {
 	roles["full"] = func(args []string) {
-		kind, folder, sync := args[0], args[1], args[2] == "true"
+		kind := args[0]
+		folder := args[1]
+		sync := args[2] == "true"
 		r := map[string]func(string) space{"file system": smallFileSystem, "file size": limitedSize}[kind](folder)
 		fillUp(r, folder, disk.Options{Sync: sync})
 		fmt.Print("done")
@@ -78,7 +80,8 @@ func fillUp(r space, folder string, options disk.Options) {
 		panic(fmt.Sprint("left behind: ", left))
 	}
 	r.free()
-	j, s := must(disk.Open(path, options)), newScript(1)
+	j := must(disk.Open(path, options))
+	s := newScript(1)
 	for range 3 {
 		if _, failed := s.makeSome(j, func(made, _ int) bool { return made == 100 }); failed > 0 {
 			panic("no room, but there is")

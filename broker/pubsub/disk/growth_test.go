@@ -17,7 +17,8 @@ import (
 // messages as the topic keeps, the file is at most 1.5 times as large as after 4
 // times.
 func TestGrowth(t *testing.T) {
-	const retain, times = 100, 16
+	const retain = 100
+	const times = 16
 	rng := rand.New(rand.NewPCG(1, 0)) // a fixed seed, because with some sizes the file grows later
 	for name, payload := range map[string]func() string{
 		"small": func() string { return strings.Repeat("-", 100) },
@@ -47,7 +48,8 @@ func TestGrowth(t *testing.T) {
 // A publish writes as many bytes after many dead letters were redelivered as before, and
 // redelivering takes one small change (PS-17).
 func TestGrowth_Redelivered(t *testing.T) {
-	const many, atOnce = 30_000, 100
+	const many = 30_000
+	const atOnce = 100
 	j := open(t, newPath(t), disk.Options{})
 	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
 	offset := int64(0)
@@ -56,7 +58,8 @@ func TestGrowth_Redelivered(t *testing.T) {
 		offset++
 	}
 	publish()
-	cursor, progress := engine.CursorID{Name: "s"}, engine.Progress{}
+	cursor := engine.CursorID{Name: "s"}
+	progress := engine.Progress{}
 	before := written(t, publish)
 	for first := int64(1); first < many; first += atOnce {
 		var letters []engine.DeadLetter

@@ -213,7 +213,8 @@ func (j *Journal) run(do func(*bbolt.DB) error) error {
 	}
 	err := recoverPanic(func() error { return do(j.db) })
 	if errors.Is(err, errPanic) {
-		j.db, j.broken = nil, damagedError(j.path, err)
+		j.db = nil
+		j.broken = damagedError(j.path, err)
 		return j.broken
 	}
 	return err

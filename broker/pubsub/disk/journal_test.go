@@ -46,7 +46,8 @@ func TestJournalAgreesWithMemory(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		path := filepath.Join(folder, "journal")
 		defer func() { require.NoError(t, os.Remove(path)) }()
-		m, j := newMemory(), open(t, path, disk.Options{})
+		m := newMemory()
+		j := open(t, path, disk.Options{})
 		defer func() { _ = j.Close() }()
 		t.Repeat(map[string]func(*rapid.T){
 			"call": func(t *rapid.T) {
@@ -71,7 +72,8 @@ func TestJournalAgreesWithMemory(t *testing.T) {
 // page.
 func TestLargeJournalAgreesWithMemory(t *testing.T) {
 	path := newPath(t)
-	m, j := newMemory(), open(t, path, disk.Options{})
+	m := newMemory()
+	j := open(t, path, disk.Options{})
 	rng := rand.New(rand.NewPCG(1, 1))
 	for range 4 {
 		for range 600 {

@@ -57,7 +57,9 @@ func (s *script) diff(kept []engine.KeptTopic) string {
 
 func init() {
 	roles["caller"] = func(args []string) {
-		seed, done, last := must(strconv.ParseUint(args[1], 10, 64)), must(strconv.Atoi(args[2])), must(strconv.Atoi(args[3]))
+		seed := must(strconv.ParseUint(args[1], 10, 64))
+		done := must(strconv.Atoi(args[2]))
+		last := must(strconv.Atoi(args[3]))
 		say := func() { must(os.Stdout.Write([]byte{'.'})) }
 		s := newScript(seed)
 		for s.calls < done {
@@ -115,7 +117,8 @@ func TestKill(t *testing.T) {
 	var s *script
 	for round := range rounds(t, 12) {
 		if round%6 == 0 { // a new file, so that some processes die while they create it
-			path, seed = newPath(t), rng.Uint64()
+			path = newPath(t)
+			seed = rng.Uint64()
 			s = newScript(seed)
 		}
 		before := s.calls

@@ -22,9 +22,13 @@ func putSealed(tx *bbolt.Tx, bucket string, key, body []byte) {
 
 // editFile changes a file in one transaction of bbolt.
 func editFile(path string, options bbolt.Options, edit func(*bbolt.Tx)) {
-	options.PageSize, options.NoSync = 4096, true
+	options.PageSize = 4096
+	options.NoSync = true
 	db := must(bbolt.Open(path, 0o600, &options))
-	check(db.Update(func(tx *bbolt.Tx) error { edit(tx); return nil }))
+	check(db.Update(func(tx *bbolt.Tx) error {
+		edit(tx)
+		return nil
+	}))
 	check(db.Close())
 }
 

@@ -29,7 +29,8 @@ type loader struct {
 const maxLetter = 1 << 62
 
 func (l *loader) load(tx *bbolt.Tx) ([]engine.KeptTopic, error) {
-	l.names, l.cursors = map[string]bool{}, map[string]int{}
+	l.names = map[string]bool{}
+	l.cursors = map[string]int{}
 	for _, step := range []struct {
 		bucket []byte
 		take   func(key, body *reader) error
@@ -59,7 +60,8 @@ func each(tx *bbolt.Tx, bucket []byte, take func(key, body *reader) error) error
 }
 
 func (l *loader) topic(key, body *reader) error {
-	number, retain := key.int(), body.int()
+	number := key.int()
+	retain := body.int()
 	if key.failed || body.failed {
 		return errTooShort
 	}
@@ -81,7 +83,8 @@ func isName(name string) bool {
 
 // message adds a message. The offsets of a topic must have no gap.
 func (l *loader) message(key, body *reader) error {
-	topic, offset := l.readTopic(key), key.int()
+	topic := l.readTopic(key)
+	offset := key.int()
 	if key.failed {
 		return errTooShort
 	}
@@ -100,7 +103,9 @@ func (l *loader) message(key, body *reader) error {
 
 func (l *loader) cursor(key, body *reader) error {
 	name := string(key.rest)
-	topic, id, progress := l.readTopic(key), key.cursor(), body.progress()
+	topic := l.readTopic(key)
+	id := key.cursor()
+	progress := body.progress()
 	if key.failed || body.failed {
 		return errTooShort
 	}
@@ -115,7 +120,9 @@ func (l *loader) cursor(key, body *reader) error {
 
 func (l *loader) letter(key, body *reader) error {
 	name := string(key.rest[:max(0, len(key.rest)-8)])
-	topic, _, id := l.readTopic(key), key.cursor(), key.int()
+	topic := l.readTopic(key)
+	key.cursor() // skips the cursor, which name holds
+	id := key.int()
 	letter := body.letter(id)
 	if key.failed || body.failed {
 		return errTooShort

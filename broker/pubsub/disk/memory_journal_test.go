@@ -42,7 +42,8 @@ func (m *memory) CreateTopic(topic string, options engine.TopicOptions) error {
 
 func (m *memory) Append(topic string, offset int64, payload string, earliest int64) error {
 	t := m.topics[topic]
-	t.payloads[offset], t.end = payload, offset+1
+	t.payloads[offset] = payload
+	t.end = offset + 1
 	maps.DeleteFunc(t.payloads, func(offset int64, _ string) bool { return offset < earliest })
 	return nil
 }
@@ -115,11 +116,13 @@ func (m *memory) next(draw func(below int) int) call {
 	case 0:
 		return call{"forget", func(j engine.Journal) error { return j.Forget(topic, cursor) }}
 	case 1, 2, 3:
-		add, drop := m.letters(draw), []int64{int64(draw(9))}
+		add := m.letters(draw)
+		drop := []int64{int64(draw(9))}
 		progress := engine.Progress{Next: int64(draw(int(t.end) + 1)), Attempts: draw(3), Lost: int64(draw(3)), Again: int64(draw(3))}
 		return call{"save", func(j engine.Journal) error { return j.Save(topic, cursor, progress, add, drop) }}
 	default:
-		offset, earliest := t.end, int64(0)
+		offset := t.end
+		earliest := int64(0)
 		if t.options.Retain > 0 {
 			earliest = max(0, offset+1-int64(t.options.Retain))
 		}

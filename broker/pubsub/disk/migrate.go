@@ -39,7 +39,8 @@ func (j *Journal) migrate() error {
 		return transact(db, func(tx *bbolt.Tx) error {
 			c := change{tx: tx, total: j.total}
 			damage = c.convert()
-			j.transaction, j.total = uint64(tx.ID()), c.total
+			j.transaction = uint64(tx.ID())
+			j.total = c.total
 			return damage
 		})
 	})
@@ -120,9 +121,11 @@ func (c *checker) freelist(id uint64) error {
 	if err != nil {
 		return err
 	}
-	count, ids := uint64(p.count), p.bytes[headerSize:]
+	count := uint64(p.count)
+	ids := p.bytes[headerSize:]
 	if count == 0xFFFF { // the header is too small for the count, so the list begins with it
-		count, ids = order.Uint64(ids), ids[idSize:]
+		count = order.Uint64(ids)
+		ids = ids[idSize:]
 	}
 	if p.flags != freelistFlag || count > uint64(len(ids))/idSize {
 		return fmt.Errorf("page %d: it is no list of free pages", id)

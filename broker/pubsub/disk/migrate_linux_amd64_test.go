@@ -30,7 +30,9 @@ func requireWhole(t *testing.T, path string, file []byte, state []engine.KeptTop
 func TestMigrate_KillOrLossOfPower(t *testing.T) {
 	path, state := newOldFile(t, 30)
 	d := simulatedDisk{flushed: must(os.ReadFile(path))}
-	rng, crashed, versions := rand.New(rand.NewPCG(rand.Uint64(), 0)), newPath(t), map[string]int{}
+	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
+	crashed := newPath(t)
+	versions := map[string]int{}
 	for _, e := range trace(t, roleCommand(t, "maker", path), filepath.Dir(path), nil) {
 		d.take(e)
 		for _, file := range d.crashes(rng, rounds(t, 1)) {
@@ -61,7 +63,8 @@ func TestMigrate_FailedWrite(t *testing.T) {
 func init() {
 	roles["full migration"] = func(args []string) {
 		r := map[string]func(string) space{"file system": smallFileSystem, "file size": limitedSize}[args[0]](args[1])
-		path, state := filepath.Join(args[1], "journal"), oldState(300)
+		path := filepath.Join(args[1], "journal")
+		state := oldState(300)
 		writeOld(path, state)
 		r.fill()
 		if _, err := disk.Open(path, disk.Options{}); !errors.Is(err, broker.ErrDiskFull) {

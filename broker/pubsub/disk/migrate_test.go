@@ -52,7 +52,8 @@ func writeOld(path string, topics []engine.KeptTopic) {
 				putSealed(tx, "messages", numbers(number, t.Earliest+int64(k)), []byte(payload))
 			}
 			for _, c := range t.Cursors {
-				key, p := oldCursorKey(number, c.ID), c.Progress
+				key := oldCursorKey(number, c.ID)
+				p := c.Progress
 				putSealed(tx, "cursors", key, numbers(p.Next, int64(p.Attempts), p.Lost))
 				for _, l := range c.Letters {
 					putOldLetter(tx, key, l, l.ID <= p.Again)
@@ -87,7 +88,8 @@ func oldState(letters int) []engine.KeptTopic {
 }
 
 func newOldFile(t testing.TB, letters int) (path string, state []engine.KeptTopic) {
-	path, state = newPath(t), oldState(letters)
+	path = newPath(t)
+	state = oldState(letters)
 	writeOld(path, state)
 	return path, state
 }
@@ -126,7 +128,8 @@ func TestMigrate(t *testing.T) {
 // The file stays the same one, so it keeps its permissions and all its names.
 func TestMigrate_Links(t *testing.T) {
 	path, state := newOldFile(t, 2)
-	hard, symbolic := newPath(t), newPath(t)
+	hard := newPath(t)
+	symbolic := newPath(t)
 	require.NoError(t, errors.Join(os.Chmod(path, 0o640), os.Link(path, hard), os.Symlink(path, symbolic)))
 	j, kept := reopen(t, open(t, symbolic, disk.Options{}), symbolic)
 	same(t, state, kept)
@@ -196,9 +199,11 @@ func newestMeta(content []byte) int {
 // state. If the last meta page is damaged, that is the state before.
 func TestMigrate_Damaged(t *testing.T) {
 	original, state := newOldFile(t, 20)
-	v, path := sample{content: must(os.ReadFile(original)), now: state}, newPath(t)
+	v := sample{content: must(os.ReadFile(original)), now: state}
+	path := newPath(t)
 	flip := func(at int) {
-		damaged, bit := slices.Clone(v.content), rand.IntN(8)
+		damaged := slices.Clone(v.content)
+		bit := rand.IntN(8)
 		damaged[at] ^= 1 << bit
 		if at/4096 == newestMeta(v.content) {
 			require.NoError(t, v.checkDamaged(path, damaged), "bit %d of byte %d", bit, at)
@@ -236,7 +241,8 @@ func TestMigrate_WrongRecords(t *testing.T) {
 
 // A list of free pages that names a page with records would make the conversion overwrite them.
 func TestMigrate_WrongFreelist(t *testing.T) {
-	path, payload := newPath(t), strings.Repeat("payload ", 300)
+	path := newPath(t)
+	payload := strings.Repeat("payload ", 300)
 	writeOld(path, []engine.KeptTopic{{Name: "t", Payloads: []string{payload}}})
 	content := must(os.ReadFile(path))
 	list := binary.NativeEndian.Uint64(pageOf(content, newestMeta(content))[48:])

@@ -308,7 +308,9 @@ func (p page) elements(low, high []byte) ([]element, error) {
 		if !above || high != nil && bytes.Compare(e.key, high) >= 0 {
 			return nil, errOrder
 		}
-		elements, low, at = append(elements, e), e.key, at+size
+		elements = append(elements, e)
+		low = e.key
+		at += size
 	}
 	return elements, nil
 }
@@ -322,14 +324,20 @@ func (p page) element(head, data uint64) (e element, size uint64, ok bool) {
 	h := p.bytes[head:]
 	var at, keySize, valueSize uint32
 	if p.flags == branchFlag {
-		at, keySize, e.child = order.Uint32(h), order.Uint32(h[4:]), order.Uint64(h[8:])
+		at = order.Uint32(h)
+		keySize = order.Uint32(h[4:])
+		e.child = order.Uint64(h[8:])
 	} else {
-		e.flags, at, keySize, valueSize = order.Uint32(h), order.Uint32(h[4:]), order.Uint32(h[8:]), order.Uint32(h[12:])
+		e.flags = order.Uint32(h)
+		at = order.Uint32(h[4:])
+		keySize = order.Uint32(h[8:])
+		valueSize = order.Uint32(h[12:])
 	}
 	size = uint64(keySize) + uint64(valueSize)
 	if head+uint64(at) != data || size > uint64(len(p.bytes))-data || keySize == 0 || e.flags > bucketFlag {
 		return e, 0, false
 	}
-	e.key, e.value = p.bytes[data:data+uint64(keySize)], p.bytes[data+uint64(keySize):data+size]
+	e.key = p.bytes[data : data+uint64(keySize)]
+	e.value = p.bytes[data+uint64(keySize) : data+size]
 	return e, size, true
 }

@@ -56,7 +56,8 @@ func (d *simulatedDisk) after(wantEvent, wantSector func() bool) []byte {
 			file = resize(file, int(e.offset))
 		default:
 			for i, piece := range slices.Collect(slices.Chunk(e.data, sector)) {
-				if at := int(e.offset) + i*sector; wantSector() {
+				at := int(e.offset) + i*sector
+				if wantSector() {
 					file = resize(file, max(len(file), at+len(piece)))
 					copy(file[at:], piece)
 				}
@@ -76,7 +77,8 @@ func (d *simulatedDisk) crashes(rng *rand.Rand, many int) [][]byte {
 	if len(d.since) == 0 {
 		return [][]byte{d.flushed}
 	}
-	always, never := func() bool { return true }, func() bool { return false }
+	always := func() bool { return true }
+	never := func() bool { return false }
 	coin := func() bool { return rng.IntN(2) == 0 }
 	files := [][]byte{d.after(never, never), d.after(always, always)}
 	for range many {
@@ -96,7 +98,8 @@ func checkLossOfPower(t *testing.T, events []event, seed uint64, many int) error
 	for s := newScript(seed); len(memories) < len(events); s.step() {
 		memories = append(memories, must(s.memory.Load()))
 	}
-	path, rng := newPath(t), rand.New(rand.NewPCG(rand.Uint64(), 0))
+	path := newPath(t)
+	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	var d simulatedDisk
 	for i, e := range events {
 		d.take(e)
@@ -186,7 +189,8 @@ func init() {
 		fmt.Print(err)
 	}
 	roles["appender"] = func(args []string) {
-		j, offset := must(disk.Open(args[0], disk.Options{Sync: true})), int64(0)
+		j := must(disk.Open(args[0], disk.Options{Sync: true}))
+		offset := int64(0)
 		check(j.CreateTopic("t", engine.TopicOptions{}))
 		for range 20 {
 			err := j.Append("t", offset, fmt.Sprint(offset), 0)

@@ -116,7 +116,8 @@ type reader struct {
 
 func (r *reader) bytes(n int64) []byte {
 	if n < 0 || n > int64(len(r.rest)) {
-		r.failed, n = true, 0
+		r.failed = true
+		n = 0
 	}
 	field := r.rest[:n]
 	r.rest = r.rest[n:]

@@ -127,7 +127,8 @@ func (tr *tracer) systemCall(thread int) {
 		}
 	case info.op == 2 && tr.refused[thread]:
 		setRegister(thread, func(r *syscall.PtraceRegs) { r.Rax = ^uint64(syscall.EIO) + 1 })
-		tr.pending[thread], tr.refused[thread] = nil, false
+		tr.pending[thread] = nil
+		tr.refused[thread] = false
 	case info.op == 2 && tr.pending[thread] != nil && int64(info.number) >= 0:
 		tr.events = append(tr.events, *tr.pending[thread])
 		delete(tr.pending, thread)

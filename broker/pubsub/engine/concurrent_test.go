@@ -29,7 +29,8 @@ func TestConcurrentUseKeepsTheInvariants(t *testing.T) {
 
 func useConcurrently(t *testing.T, o Options) {
 	j := &memoryJournal{}
-	o.MaxAttempts, o.Journal = 2, j
+	o.MaxAttempts = 2
+	o.Journal = j
 	e := open(t, o)
 	for topic, retain := range map[string]int{"r": 2, "u": 0} {
 		_, err := e.CreateTopic(topic, TopicOptions{Retain: retain})
@@ -69,7 +70,8 @@ func useConcurrently(t *testing.T, o Options) {
 	e.Close()
 	<-e.Done()
 	host.threads.Wait()
-	e.order, e.closed = topics, false
+	e.order = topics
+	e.closed = false
 	require.Equal(t, 1, j.closed)
 	assert.Empty(t, cmp.Diff(j.state(), e.state(), cmpopts.EquateEmpty()))
 }

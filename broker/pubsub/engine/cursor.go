@@ -56,10 +56,14 @@ func (c *cursor) nextDelivery(log *offsetlog.Log[string]) *Delivery {
 	d.Tag = d.to.tag
 	if c.hasRedelivery() {
 		l := c.letters[0]
-		d.letter, d.Offset, d.Payload, d.Attempt = l.ID, l.Offset, l.Payload, c.progress.Retries+1
+		d.letter = l.ID
+		d.Offset = l.Offset
+		d.Payload = l.Payload
+		d.Attempt = c.progress.Retries + 1
 		return d
 	}
-	d.Offset, d.Attempt = c.progress.Next, c.progress.Attempts+1
+	d.Offset = c.progress.Next
+	d.Attempt = c.progress.Attempts + 1
 	d.Payload = *log.At(d.Offset)
 	return d
 }
@@ -102,9 +106,11 @@ func (c *cursor) changeAfter(d *Delivery, outcome Outcome, text string, limit in
 func (c *cursor) advance(ch *change, d *Delivery) {
 	switch {
 	case d.letter != noLetter:
-		ch.drop, ch.progress.Retries = []int64{d.letter}, 0
+		ch.drop = []int64{d.letter}
+		ch.progress.Retries = 0
 	case d.seeks == c.seeks:
-		ch.progress.Next, ch.progress.Attempts = d.Offset+1, 0
+		ch.progress.Next = d.Offset + 1
+		ch.progress.Attempts = 0
 	}
 }
 
@@ -136,7 +142,8 @@ func (c *cursor) changeToSkip(earliest int64) change {
 // changeToMove returns the change that makes the cursor continue at the offset.
 func (c *cursor) changeToMove(offset int64) change {
 	ch := change{progress: c.progress}
-	ch.progress.Next, ch.progress.Attempts = offset, 0
+	ch.progress.Next = offset
+	ch.progress.Attempts = 0
 	return ch
 }
 

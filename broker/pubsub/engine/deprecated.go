@@ -76,7 +76,8 @@ func (j *markingJournal) unmark(kept []KeptTopic) []KeptTopic {
 	for i, t := range kept {
 		kept[i].Cursors = nil
 		for _, c := range t.Cursors {
-			c.Progress, c.Letters = c.Progress.WithLetters(c.Letters), slices.Clone(c.Letters)
+			c.Progress = c.Progress.WithLetters(c.Letters)
+			c.Letters = slices.Clone(c.Letters)
 			for k := range c.Letters {
 				c.Letters[k].Again = false
 			}
@@ -97,14 +98,16 @@ func (j *markingJournal) Save(topic string, cursor CursorID, progress Progress, 
 		c.Letters[0] = Letter{} // releases the payload
 		c.Letters = c.Letters[1:]
 	}
-	c.Progress, c.Letters = progress, append(c.Letters, add...)
+	c.Progress = progress
+	c.Letters = append(c.Letters, add...)
 	return nil
 }
 
 // marks returns the letters that change if the cursor gets this progress.
 func marks(c *KeptCursor, progress Progress) (changed []Letter) {
 	mark := func(l Letter, attempts int) {
-		l.Again, l.Attempts = true, attempts
+		l.Again = true
+		l.Attempts = attempts
 		changed = append(changed, l)
 	}
 	if progress.Retries > c.Progress.Retries && len(c.Letters) > 0 {

@@ -130,7 +130,8 @@ func TestJournalsOfReleases(t *testing.T) {
 		"377815b": func(m *memoryJournal) Journal { return progressJournal{m} },
 	} {
 		for seed := range uint64(10) {
-			plain, store := &memoryJournal{}, &memoryJournal{}
+			plain := &memoryJournal{}
+			store := &memoryJournal{}
 			want := newSession(t, func() Journal { return plain }).play(seed, plain, false)
 			got := newSession(t, func() Journal { return adapt(store) }).play(seed, store, true)
 			require.Equal(t, want, got, "%s, seed %d", name, seed)

@@ -101,7 +101,8 @@ func (e *Engine) removeTopics() []*topic {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	topics := e.order
-	e.topics, e.order = nil, nil
+	e.topics = nil
+	e.order = nil
 	e.closed = true
 	return topics
 }

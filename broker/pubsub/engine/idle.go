@@ -79,7 +79,9 @@ func (e *Engine) backlog() (left backlog) {
 				continue
 			}
 			if len(left.done) == 0 {
-				left.topic, left.name, left.messages = t.name, c.members[0].name, n
+				left.topic = t.name
+				left.name = c.members[0].name
+				left.messages = n
 			}
 			if c.done == nil {
 				c.done = make(chan struct{})

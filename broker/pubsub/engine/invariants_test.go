@@ -165,7 +165,8 @@ func (e *Engine) checkIdle(underWay []*Delivery, walks []*Walk) error {
 	if err := e.check(); err != nil {
 		return err
 	}
-	running, held := map[*queue]int{}, map[*cursor]bool{}
+	running := map[*queue]int{}
+	held := map[*cursor]bool{}
 	for _, d := range underWay {
 		if held[d.cursor] {
 			return fmt.Errorf("cursor %+v has two calls at once", d.cursor.id)

@@ -65,7 +65,8 @@ func (r *memoryJournal) begin() error {
 	if r.failIn == 0 {
 		return nil
 	}
-	if r.failIn--; r.failIn > 0 {
+	r.failIn--
+	if r.failIn > 0 {
 		return nil
 	}
 	return errDisk
@@ -76,7 +77,8 @@ func (r *memoryJournal) begin() error {
 func (r *memoryJournal) failOn(call int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.failIn, r.calls = call, nil
+	r.failIn = call
+	r.calls = nil
 }
 
 func (r *memoryJournal) CreateTopic(topic string, options TopicOptions) error {

@@ -101,9 +101,15 @@ func (m *machine) actions() map[string]func(*rapid.T) {
 		"publish": m.publish, "settle": m.settle, "seek": m.seek, "redeliver": m.redeliver,
 	}
 	if m.engine.hasWorkers() {
-		actions["wait"], often["drain"], often["work"], often["serve"] = m.wait, m.resume, m.work, m.serve
+		actions["wait"] = m.wait
+		often["drain"] = m.resume
+		often["work"] = m.work
+		often["serve"] = m.serve
 	} else {
-		actions["drain"], actions["end"], often["next"], often["walk"] = m.drain, m.end, m.next, m.walk
+		actions["drain"] = m.drain
+		actions["end"] = m.end
+		often["next"] = m.next
+		often["walk"] = m.walk
 	}
 	for name, action := range often {
 		for i := range 3 {
@@ -179,7 +185,8 @@ func (m *machine) subscribe(t *rapid.T) {
 	if o.Policy == Block && !m.engine.hasWorkers() {
 		argument = "policy"
 	}
-	if same(t, argument, argumentOf(err)); argument != "" || failed(t, err) {
+	same(t, argument, argumentOf(err))
+	if argument != "" || failed(t, err) {
 		return
 	}
 	same(t, m.model.options.Dispatcher == Lanes, lane != nil)
@@ -196,7 +203,8 @@ func (m *machine) unsubscribe(t *rapid.T) {
 	c := topic.cursor(name)
 	same(t, c != nil, ended)
 	delete(topic.reasons, name)
-	switch s := topic.sub(name); {
+	s := topic.sub(name)
+	switch {
 	case c == nil:
 	case s != nil && c.id.Group:
 		topic.remove(s)
@@ -210,7 +218,8 @@ func (m *machine) publish(t *rapid.T) {
 	topic, _ := m.place(t)
 	payload := fmt.Sprint(topic.end())
 	offset, err := m.engine.TryPublish(topic.name, payload)
-	if same(t, topic.blocked(), errors.Is(err, broker.ErrTimedOut)); topic.blocked() || failed(t, err) {
+	same(t, topic.blocked(), errors.Is(err, broker.ErrTimedOut))
+	if topic.blocked() || failed(t, err) {
 		return
 	}
 	same(t, topic.end(), offset)
@@ -232,7 +241,9 @@ func (m *machine) seek(t *rapid.T) {
 	}
 	same(t, c != nil, found)
 	if c != nil {
-		c.progress.Next, c.progress.Attempts, c.waitsUntil = offset, 0, 0
+		c.progress.Next = offset
+		c.progress.Attempts = 0
+		c.waitsUntil = 0
 		c.seeks++
 	}
 }
@@ -254,7 +265,8 @@ func (m *machine) redeliver(t *rapid.T) {
 		l.Attempts = 0
 		c.again = append(c.again, &l)
 	}
-	c.dead, c.waitsUntil = nil, 0
+	c.dead = nil
+	c.waitsUntil = 0
 }
 
 // idle asks whether a message is left. Later steps must wake the calls that would wait now; see
@@ -404,7 +416,8 @@ func (m *machine) work(t *rapid.T) {
 	room := rapid.SampledFrom([]int{1, 1000, 1000, 1000}).Draw(t, "room")
 	d, err := worker.Next(0, room)
 	m.applyJournalCalls(t)
-	if same(t, ended(), errors.Is(err, broker.ErrClosed)); err != nil && ended() {
+	same(t, ended(), errors.Is(err, broker.ErrClosed))
+	if err != nil && ended() {
 		return // the policy ended the subscription in this call
 	}
 	var waiting []*naiveCursor
@@ -517,9 +530,15 @@ func (m *machine) restart(t *rapid.T) {
 	m.walks = nil
 	defer m.subscribe(t)
 	for _, topic := range m.model.topics {
-		topic.subs, topic.reasons = nil, map[string]bool{}
+		topic.subs = nil
+		topic.reasons = map[string]bool{}
 		for _, c := range topic.cursors {
-			c.members, c.turn, c.seeks, c.serving, c.backoff, c.waitsUntil = nil, nil, 0, false, 0, 0
+			c.members = nil
+			c.turn = nil
+			c.seeks = 0
+			c.serving = false
+			c.backoff = 0
+			c.waitsUntil = 0
 		}
 	}
 }

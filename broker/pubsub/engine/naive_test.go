@@ -195,9 +195,12 @@ func (c *naiveCursor) expected() naiveCall {
 	d := Delivery{Topic: c.topic.name, Tag: call.sub.name}
 	if len(c.again) > 0 {
 		call.letter = c.again[0]
-		d.Offset, d.Payload, d.Attempt = call.letter.Offset, call.letter.Payload, call.letter.Attempts+1
+		d.Offset = call.letter.Offset
+		d.Payload = call.letter.Payload
+		d.Attempt = call.letter.Attempts + 1
 	} else {
-		d.Offset, d.Attempt = c.progress.Next, c.progress.Attempts+1
+		d.Offset = c.progress.Next
+		d.Attempt = c.progress.Attempts + 1
 		d.Payload = c.topic.log[d.Offset]
 	}
 	call.Delivery = &d
@@ -240,7 +243,8 @@ func (call *naiveCall) take() {
 	if call.letter != nil {
 		c.again = slices.DeleteFunc(c.again, func(l *DeadLetter) bool { return l == call.letter })
 	} else if call.seeks == c.seeks {
-		c.progress.Next, c.progress.Attempts = call.Offset+1, 0
+		c.progress.Next = call.Offset + 1
+		c.progress.Attempts = 0
 	}
 }
 
@@ -277,20 +281,27 @@ func (t *naiveTopic) activeCursors() []*naiveCursor {
 	return cursors
 }
 
+func (w *naiveWalk) nextTopic() {
+	w.topics = w.topics[1:]
+	w.begun = false
+}
+
 // next returns the walk's next call. need is the room that it needs, if there is
 // not enough. lost is whether the journal failed to save the effect of the
 // policy.
 func (w *naiveWalk) next(room int, refused func(*naiveCursor) bool) (call *naiveCall, need int, lost bool) {
-	for ; !w.over && len(w.topics) > 0; w.topics, w.begun = w.topics[1:], false {
+	for ; !w.over && len(w.topics) > 0; w.nextTopic() {
 		if !w.begun {
-			w.cursors, w.begun = w.topics[0].activeCursors(), true
+			w.cursors = w.topics[0].activeCursors()
+			w.begun = true
 		}
 		for len(w.cursors) > 0 {
 			call, need, lost = w.turn(w.cursors[0], room, refused)
 			if call != nil || need > 0 {
 				return call, need, lost
 			}
-			w.last, w.cursors = nil, w.cursors[1:]
+			w.last = nil
+			w.cursors = w.cursors[1:]
 			if lost {
 				return nil, 0, true
 			}
@@ -319,7 +330,9 @@ func (w *naiveWalk) turn(c *naiveCursor, room int, refused func(*naiveCursor) bo
 		c.serving = was
 		return nil, need, false
 	}
-	c.serving, call.walk, w.last = true, w, &call
+	c.serving = true
+	call.walk = w
+	w.last = &call
 	return &call, 0, false
 }
 

@@ -35,7 +35,8 @@ func (e *Engine) load() error {
 // checkLimits returns an error if a broker with other options has stored what this one cannot
 // return. Longer payloads are no problem.
 func (e *Engine) checkLimits(k *KeptTopic) error {
-	names, payloads := []string{k.Name}, slices.Clone(k.Payloads)
+	names := []string{k.Name}
+	payloads := slices.Clone(k.Payloads)
 	for _, c := range k.Cursors {
 		names = append(names, c.ID.Name)
 		for _, letter := range c.Letters {

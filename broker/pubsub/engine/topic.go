@@ -61,7 +61,8 @@ func (t *topic) lock() error {
 
 // append appends the payload to the log and wakes the idle cursors.
 func (t *topic) append(payload string) (int64, error) {
-	offset, earliest := t.log.Next(), t.log.Base()
+	offset := t.log.Next()
+	earliest := t.log.Base()
 	if t.full() {
 		earliest++
 	}
@@ -251,7 +252,8 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 	if size := len(d.Topic) + len(d.Payload); size > room {
 		return nil, RoomError(size)
 	}
-	c.busy, c.calling = true, true
+	c.busy = true
+	c.calling = true
 	t.engine.calls.begin()
 	return d, nil
 }

@@ -36,8 +36,10 @@ func (t *topic) removeIdle(c *cursor) {
 	}
 	last := len(t.idle) - 1
 	moved := t.idle[last]
-	t.idle[c.idleIndex-1], moved.idleIndex = moved, c.idleIndex
-	t.idle[last], c.idleIndex = nil, 0
+	t.idle[c.idleIndex-1] = moved
+	moved.idleIndex = c.idleIndex
+	t.idle[last] = nil
+	c.idleIndex = 0
 	t.idle = t.idle[:last]
 }
 

@@ -44,7 +44,8 @@ func (w *Walk) offer(room int) (*Delivery, error) {
 	}
 	defer t.mu.Unlock()
 	if w.fresh {
-		w.fresh, w.cursors = false, t.activeCursors()
+		w.fresh = false
+		w.cursors = t.activeCursors()
 	}
 	for len(w.cursors) > 0 {
 		d, err := w.offerFrom(t, w.cursors[0], room)

@@ -42,7 +42,8 @@ func readGroup(source string, from io.Reader) (*group, error) {
 	lines := textfile.NewLines(from, maxLine)
 	for end := false; !end; {
 		line, err := lines.Next()
-		switch end = errors.Is(err, io.EOF); {
+		end = errors.Is(err, io.EOF)
+		switch {
 		case errors.Is(err, textfile.ErrLongLine):
 			err = fmt.Errorf("has more than %d bytes", maxLine)
 		case err == nil || end:
@@ -76,11 +77,12 @@ func (g *group) readLine(number int, line string) error {
 	if len(fields) == 0 {
 		return nil
 	}
-	switch keyword, fields := fields[0], fields[1:]; keyword {
+	keyword := fields[0]
+	switch keyword {
 	case "topic":
-		return g.readTopic(number, fields)
+		return g.readTopic(number, fields[1:])
 	case "member":
-		return g.readMember(number, fields)
+		return g.readMember(number, fields[1:])
 	default:
 		return fmt.Errorf("begins with %.32q in place of topic or member", keyword)
 	}
@@ -98,7 +100,8 @@ func (g *group) readTopic(number int, fields []string) error {
 	if err != nil || count < 0 || count > assign.MaxPartitions {
 		return fmt.Errorf("COUNT: %.32q is not an integer from 0 through %d", fields[1], assign.MaxPartitions)
 	}
-	if g.total += int(count); g.total > assign.MaxPartitions {
+	g.total += int(count)
+	if g.total > assign.MaxPartitions {
 		return fmt.Errorf("COUNT: there are more than %d partitions in all", assign.MaxPartitions)
 	}
 	g.partitions[name] = int(count)

@@ -19,7 +19,8 @@ func (g *group) warn(w io.Writer) {
 	}
 	count := 0
 	warn := func(member, format, name string) {
-		if count++; count <= maxWarnings {
+		count++
+		if count <= maxWarnings {
 			fmt.Fprintf(w, "rangeassign: warning: %s: line %d: %s\n", g.source, g.memberLines[member], fmt.Sprintf(format, name))
 		}
 	}

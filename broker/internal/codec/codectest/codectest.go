@@ -103,7 +103,8 @@ func lines(level codec.Level, part any) (all []string) {
 
 // layout returns a line for each number or string in a value, in the order of the bytes.
 func layout(level codec.Level, path string, t reflect.Type) (all []string) {
-	switch kind := t.Kind(); {
+	kind := t.Kind()
+	switch {
 	case t == reflect.TypeFor[time.Time]():
 		return []string{path + " time"}
 	case kind == reflect.Pointer:

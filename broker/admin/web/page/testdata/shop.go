@@ -58,8 +58,10 @@ func main() {
 	http.Handle("/ops/broker", page)
 	go func() { panic(http.Serve(listener, nil)) }()
 	fmt.Println(page.Link("http://" + listener.Addr().String() + "/ops/broker"))
-	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); fmt.Println(lines.Text()) {
+	lines := bufio.NewScanner(os.Stdin)
+	for lines.Scan() {
 		commands[lines.Text()]()
+		fmt.Println(lines.Text())
 	}
 }
 
