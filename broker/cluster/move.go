@@ -78,9 +78,9 @@ func (m *Move) Export(ctx context.Context, read remote.Meter) (a *archive.Archiv
 	if err != nil {
 		return nil, 0, err
 	}
-	a = &archive.Archive{Head: archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}}, Images: map[string]any{}}
+	a = &archive.Archive{Head: archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}}, Snapshots: map[string]any{}}
 	for name, machine := range s.machines {
-		a.Settings[name], a.Images[name] = remote.Settings(s.Settings[name]), machine.Export()
+		a.Settings[name], a.Snapshots[name] = remote.Settings(s.Settings[name]), machine.Export()
 	}
 	for _, c := range s.Sessions {
 		if c.System != "" && !c.Absent {
@@ -182,7 +182,7 @@ func (s *state) importArchive(level codec.Level, data []byte) error {
 	}
 	for _, name := range a.Names() { // Check has done the same with machines of its own
 		_ = s.ensureMachine(name, settings(a.Settings[name]))
-		_ = s.machines[name].Import(a.Images[name])
+		_ = s.machines[name].Import(a.Snapshots[name])
 	}
 	return nil
 }

@@ -52,7 +52,7 @@ func (w *world) emptied() *archive.Archive {
 func imagesOf(a *archive.Archive) (images []any) {
 	for _, name := range a.Names() {
 		must(a.Check(name))
-		images = append(images, name, a.Settings[name], codec.Latest.Append(nil, a.Images[name]))
+		images = append(images, name, a.Settings[name], codec.Latest.Append(nil, a.Snapshots[name]))
 	}
 	return images
 }
@@ -132,7 +132,7 @@ func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
 		require.NoError(t, a.Write(&intact, codec.Latest))
 		tooSmall, fewAttempts := must(archive.Read(bytes.NewReader(intact.Bytes()), codec.Latest)), a
 		tooSmall.Settings["event"] = remote.Settings{Limit: 2, Limits: broker.Limits{MaxPayload: 10}}
-		require.NoError(t, codec.Latest.Decode(bytes.Replace(codec.Latest.Append(nil, a.Images["message"]), []byte("g\x00\x02"), []byte("g\x00\x08"), 1), a.Images["message"]))
+		require.NoError(t, codec.Latest.Decode(bytes.Replace(codec.Latest.Append(nil, a.Snapshots["message"]), []byte("g\x00\x02"), []byte("g\x00\x08"), 1), a.Snapshots["message"]))
 		for text, data := range map[string]*archive.Archive{"max_payload is 10": tooSmall, "wrong offset or attempt": fewAttempts} {
 			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
 		}

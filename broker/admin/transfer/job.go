@@ -170,7 +170,7 @@ func (j *job) copyFile() error {
 			return ofTarget(source.Write(j.to.Path, wanted, j.isBackup, j.begin(Writing, source.Size)))
 		}
 		j.begin(Reading, source.Size)
-		exported = &archive.Archive{Head: archive.Head{Time: source.Time, Settings: all}, Images: map[string]any{archive.Event: source.Machine.Export()}}
+		exported = &archive.Archive{Head: archive.Head{Time: source.Time, Settings: all}, Snapshots: map[string]any{archive.Event: source.Machine.Export()}}
 		return nil
 	})
 	if err != nil || exported == nil {
@@ -193,7 +193,7 @@ func (j *job) copyArchive() error {
 	machines := map[string]remote.Machine{}
 	for _, name := range a.Names() {
 		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
-		if err := m.Import(a.Images[name]); err != nil {
+		if err := m.Import(a.Snapshots[name]); err != nil {
 			return err
 		}
 		source[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}
@@ -242,7 +242,7 @@ func (j *job) write(a *archive.Archive) error {
 	case j.to.URL != "":
 		return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error { return m.Import(ctx, a, written) })
 	default:
-		state, err := file.NewInstant(a.Settings[archive.Event], a.Images[archive.Event], size)
+		state, err := file.NewInstant(a.Settings[archive.Event], a.Snapshots[archive.Event], size)
 		if err != nil {
 			return err
 		}

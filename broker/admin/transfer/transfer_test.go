@@ -276,8 +276,8 @@ func TestCopy_GivesADeadLetterOfTheFirstReleaseNoTime(t *testing.T) {
 	old := asArchive(t, source)
 	a := must(archive.Read(bytes.NewReader(must(os.ReadFile(old.Path))), codec.Latest))
 	image := must(archive.NewMachine(archive.Event, a.Settings[archive.Event])).Snapshot()
-	require.NoError(t, codec.First.Decode(codec.First.Append(nil, a.Images[archive.Event]), image))
-	a.Images[archive.Event] = image
+	require.NoError(t, codec.First.Decode(codec.First.Append(nil, a.Snapshots[archive.Event]), image))
+	a.Snapshots[archive.Event] = image
 	require.NoError(t, writeArchiveFile(old.Path, a, func(int64) error { return nil }))
 
 	failures := must(open(t, copyTo(t, old, newFile(t), Changes{})).Failures("t", "g"))

@@ -71,7 +71,7 @@ func copyTo(t *testing.T, from, to Home, changes Changes) Home {
 func asArchive(t *testing.T, from Home) Home {
 	to := newFile(t)
 	require.NoError(t, file.ReadInstant(from.Path, file.Options{}, nil, func(i *file.Instant) error {
-		a := &archive.Archive{Images: map[string]any{archive.Event: i.Machine.Export()}}
+		a := &archive.Archive{Snapshots: map[string]any{archive.Event: i.Machine.Export()}}
 		a.Settings = map[string]remote.Settings{archive.Event: i.Settings}
 		f := must(os.Create(to.Path))
 		require.NoError(t, a.Write(f, codec.Latest))

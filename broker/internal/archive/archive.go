@@ -3,7 +3,7 @@
 //	"eventbroker backup\n"
 //	one byte for the [codec.Level] of the rest
 //	the head: the time, and the settings of each broker by its name
-//	the image of each broker, in the order of the names
+//	the snapshot of each broker, in the order of the names
 //	the CRC-32 of everything before, little-endian
 //
 // The format is a promise: every level stays readable.
@@ -45,10 +45,10 @@ const residue = 0x2144df1c
 // An Archive has the brokers of one instant.
 type Archive struct {
 	Head
-	Images map[string]any // by name
+	Snapshots map[string]any // by name
 }
 
-// A Head is an archive without the images.
+// A Head is an archive without the snapshots.
 type Head struct {
 	Time     time.Time
 	Settings map[string]remote.Settings // by name
@@ -68,12 +68,12 @@ func NewMachine(name string, s remote.Settings) (remote.Machine, error) {
 	return nil, fmt.Errorf("%.64q is not the name of a broker", name)
 }
 
-// Check validates the image of a broker, and returns its census if it fits the settings. It fails
+// Check validates the snapshot of a broker, and returns its counts if it fits the settings. It fails
 // like Import and Fit of [remote.Copyable].
 func (a *Archive) Check(name string) (remote.Counts, error) {
 	m, err := NewMachine(name, a.Settings[name])
 	if err == nil {
-		err = m.Import(a.Images[name])
+		err = m.Import(a.Snapshots[name])
 	}
 	if err != nil {
 		return remote.Counts{}, err
@@ -91,7 +91,7 @@ func (a *Archive) Write(w io.Writer, level codec.Level) error {
 		return err
 	}
 	for _, name := range a.Names() {
-		if err := level.Write(w, a.Images[name]); err != nil {
+		if err := level.Write(w, a.Snapshots[name]); err != nil {
 			return err
 		}
 	}
@@ -99,14 +99,14 @@ func (a *Archive) Write(w io.Writer, level codec.Level) error {
 }
 
 // Read reads an archive. It fails with the reader's error, with [broker.ErrDamaged], or with
-// [broker.ErrInvalidArgument] if the level is above latest. It does not validate the images; see [Archive.Check].
+// [broker.ErrInvalidArgument] if the level is above latest. It does not validate the snapshots; see [Archive.Check].
 func Read(from io.Reader, latest codec.Level) (*Archive, error) {
 	sum := crc32.NewIEEE()
 	watched := &Source{Reader: from}
 	r := bufio.NewReaderSize(io.TeeReader(watched, sum), 64<<10)
 	first := make([]byte, len(Magic)+1)
 	_, err := io.ReadFull(r, first)
-	a := &Archive{Images: map[string]any{}}
+	a := &Archive{Snapshots: map[string]any{}}
 	level := codec.Level(first[len(Magic)])
 	if err == nil && FirstLevel <= level && level <= latest {
 		err = a.read(r, level)
@@ -140,8 +140,8 @@ func (a *Archive) read(r *bufio.Reader, level codec.Level) error {
 		if a.Settings[name].Limits.MaxPayload == 0 { // a client would never ask for these settings
 			return errors.New("max_payload is missing")
 		}
-		a.Images[name] = m.Snapshot()
-		if err := level.Read(r, a.Images[name]); err != nil {
+		a.Snapshots[name] = m.Snapshot()
+		if err := level.Read(r, a.Snapshots[name]); err != nil {
 			return err
 		}
 	}
