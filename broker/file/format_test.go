@@ -90,9 +90,7 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 			calls, kinds[body[0]] = append(calls, string(readEntry(body).Call)), true
 		}
 		assert.Equal(t, map[byte]bool{byte(callFrame): true, byte(callFrame) | noRoomBit: true, byte(closeFrame): true, byte(lossFrame): true}, kinds)
-		_, operations, _ := strings.Cut(codectest.ReadText(t, filepath.Join(filepath.Dir(path), "event-layout.txt")), "\noperations:\n")
-		operations, _, _ = strings.Cut(operations, "\n\n")
-		for operation := range strings.SplitSeq(strings.TrimSpace(operations), "\n") {
+		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
 			head := firstLevel.Append(nil, operation)
 			assert.True(t, event.IsQuery(&remote.Entry{Call: head}) || strings.Contains("\n"+strings.Join(calls, "\n"), "\n"+string(head)), "%s lacks %s", path, operation)
 		}

@@ -22,21 +22,37 @@ import (
 // Record is the folder for new samples, or "". The folder must exist:
 //
 //	go test ./broker/{cluster,event,message} -run Released -record "$PWD/conformance/released/testdata/COMMIT/cluster"
+//	go test ./broker/admin/transfer -run RecordSample -record "$PWD/conformance/released/testdata/COMMIT/cluster"
 //	go test ./broker/{event,file} -run FileFormat -record "$PWD/conformance/released/testdata/file-LEVEL"
 var Record = flag.String("record", "", "write new samples into this folder")
 
-// Samples returns the paths of the file with this name in all releases. The test must run in a
-// folder directly below broker.
+// Samples returns the paths of the file with this name in all releases.
 func Samples(t *testing.T, name string) []string { return find(t, "*/cluster/"+name) }
 
 // FileSamples is [Samples] for all levels of the file of an event broker.
 func FileSamples(t *testing.T, name string) []string { return find(t, "file-*/"+name) }
 
+// maxDepth is how far the folder of a test may be below the root of the module.
+const maxDepth = 4
+
 func find(t *testing.T, pattern string) []string {
-	paths, err := filepath.Glob("../../conformance/released/testdata/" + pattern)
-	require.NoError(t, err)
-	require.NotEmpty(t, paths, "no sample matches %s", pattern)
-	return paths
+	for depth := range maxDepth + 1 {
+		paths, err := filepath.Glob(strings.Repeat("../", depth) + "conformance/released/testdata/" + pattern)
+		require.NoError(t, err)
+		if len(paths) > 0 {
+			return paths
+		}
+	}
+	require.FailNow(t, "no sample matches "+pattern)
+	return nil
+}
+
+// Operations returns the operations in a sample of a layout.
+func Operations(t *testing.T, path string) []string {
+	_, list, found := strings.Cut(ReadText(t, path), "\noperations:\n")
+	require.True(t, found, "%s has no operations", path)
+	list, _, _ = strings.Cut(list, "\n\n")
+	return strings.Fields(list)
 }
 
 // ReadText returns the content of a sample that is text.
