@@ -3,9 +3,12 @@ package cluster
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -26,6 +29,7 @@ func TestReleasedLayout(t *testing.T) {
 		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{}, "ledger": ledger{},
 		"kinds":   fmt.Sprint(openRequest, partRequest, callsRequest, closeRequest, resetRequest, watchRequest),
 		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention, "longResults": longResults, "maxPart": maxPart,
+		"look": look{}, "kinds of level 4": fmt.Sprint(lookRequest, importRequest),
 	})
 }
 
@@ -35,6 +39,35 @@ func TestReleasedLog(t *testing.T) {
 	for _, path := range codectest.Samples(t, sampleName) {
 		replayFromEverySnapshot(t, readSample(t, path))
 	}
+}
+
+// Otherwise a change of an operation could go unnoticed, although it changes what a replica makes of a log.
+func TestReleasedLog_HasEveryOperation(t *testing.T) {
+	withoutEntry := []string{"failures_after", "inspect", "inspect_all", "peek", "pending"}
+	for _, path := range codectest.Samples(t, sampleName) {
+		var used []string
+		for _, recorded := range readSample(t, path) {
+			used = append(used, operationsOf(recorded.Entry)...)
+		}
+		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
+			assert.True(t, slices.Contains(used, operation) || slices.Contains(withoutEntry, operation), "%s lacks %s", path, operation)
+		}
+	}
+}
+
+// operationsOf returns the operations of the calls in an entry. Each call begins with its operation.
+func operationsOf(e Entry) (operations []string) {
+	for _, r := range must(decodeBatch(codec.Latest, e.Data)).Requests {
+		var calls [][]byte
+		if r.Kind != callsRequest || e.level().Decode(r.Data, &calls) != nil {
+			continue
+		}
+		for _, call := range calls {
+			length, width := binary.Varint(call)
+			operations = append(operations, string(call[width:][:length]))
+		}
+	}
+	return operations
 }
 
 func replayFromEverySnapshot(t *testing.T, steps []step) {

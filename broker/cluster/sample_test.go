@@ -31,7 +31,7 @@ type step struct {
 func TestReleasedLog_OfThisVersion(t *testing.T) {
 	var steps []step
 	s := newState()
-	for i, e := range record(t, everyOperation, randomCalls, longCalls) {
+	for i, e := range record(t, everyOperation, randomCalls, services, randomWork, longCalls) {
 		next := step{Entry: e, Answers: encode(e.level(), s.apply(e, must(decodeBatch(codec.Latest, e.Data)).Requests))}
 		if i < 100 || i%100 == 0 {
 			next.Snapshot = written(t, s.snapshot())
@@ -68,7 +68,7 @@ func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) 
 	return entries
 }
 
-// everyOperation uses every operation and every field, and makes calls that are refused.
+// everyOperation uses every operation and every field of the first level, and makes calls that are refused.
 func everyOperation(t *testing.T, w *world) {
 	ctx := t.Context()
 	m := must(ConnectMessage(ctx, &cable{world: w}, 2, Options{}))
