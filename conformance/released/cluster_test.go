@@ -3,6 +3,7 @@
 package released_test
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -39,6 +40,9 @@ func TestCluster(t *testing.T) {
 		}
 		for _, name := range []string{"log.json.gz", "cluster-layout.txt", "event-layout.txt", "message-layout.txt"} {
 			assert.FileExists(t, filepath.Join("testdata", release.name, "cluster", name), "see codectest.Record")
+		}
+		if release.has("broker/admin/transfer") {
+			assert.FileExists(t, fmt.Sprintf("testdata/%s/cluster/level-%d.backup", release.name, levelOf(t, release)), "see codectest.Record")
 		}
 		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > levelOf(t, release)
 		for name, test := range map[string]func(*clusterRig){

@@ -43,6 +43,12 @@ var kitReleases = map[string]kitRelease{
 		},
 		require: "event,message,pubsub,assign,threads,long_integers,block_timeout", ownCases: 1190, floor: 1216,
 	},
+	"a94940a": {
+		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
+			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,pending,peek,failures_after," +
+			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,services,close_warning,cancellation,batches",
+		ownCases: 1845, floor: 1845,
+	},
 }
 
 // A kit is today's conform.

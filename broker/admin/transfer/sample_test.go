@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -54,7 +53,7 @@ func drain(b *event.Broker) string {
 	return text.String()
 }
 
-// To add the sample of a new level, set NATS_SERVER and run: go test -run RecordSample -record testdata
+// This test writes the sample of a release. It needs NATS_SERVER; see [codectest.Record].
 func TestRecordSample(t *testing.T) {
 	if *codectest.Record == "" {
 		t.Skip("needs -record")
@@ -73,9 +72,7 @@ func TestRecordSample(t *testing.T) {
 
 // MV-05
 func TestSamples_StayReadable(t *testing.T) {
-	paths := must(filepath.Glob("testdata/*.backup"))
-	require.Contains(t, paths, firstSample.Path)
-	for _, path := range paths {
+	for _, path := range append(codectest.Samples(t, "*.backup"), firstSample.Path) {
 		restored := copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})
 		assert.Equal(t, codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt"), drain(open(t, restored)), path)
 
