@@ -19,6 +19,7 @@ func schema() object {
 		"string":  spelled(),
 		"integer": object{"type": "integer", "description": "An integer in plain digits."},
 		"bytes":   bytesOnly(),
+		"loop":    loop(),
 	}
 	var systems, rules list
 	for _, s := range surface.Systems {
@@ -77,6 +78,22 @@ func spelled() object {
 		"times":  object{"type": "integer", "minimum": 2, "description": "The number of repetitions."},
 	})
 	return object{"anyOf": list{object{"type": "string"}, bytesOnly(), repeat}}
+}
+
+// loop leaves its items open, because they can have $(i) in place of any number.
+func loop() object {
+	bound := object{"anyOf": list{ref("integer"), object{"type": "string", "pattern": `^\$\(.+\)$`}}}
+	return closed([]string{"for", "from", "to", "each"}, object{
+		"for":    object{"type": "string", "pattern": "^[a-z]+$", "description": "The name of the variable."},
+		"from":   describe(bound, "The first value of the variable."),
+		"to":     describe(bound, "The last value of the variable. It can be below the first."),
+		"digits": object{"type": "integer", "minimum": 1, "maximum": 9, "description": "A number inside a longer string gets zeros in front, up to this length."},
+		"each":   object{"type": "array", "minItems": 1, "description": "The items for each value. In them, $(i) or $(i+1) is a number."},
+	})
+}
+
+func orLoop(item object) object {
+	return object{"anyOf": list{item, ref("loop")}}
 }
 
 func bytesOnly() object {
@@ -246,7 +263,7 @@ func value(t surface.Type, side side) object {
 	case surface.Scalar:
 		return scalar(t)
 	case surface.List:
-		return array(value(t.Of, side), nil)
+		return array(orLoop(value(t.Of, side)), nil)
 	case surface.Map:
 		return object{"type": "object", "additionalProperties": value(t.Of, side)}
 	case surface.Optional:
@@ -392,7 +409,7 @@ func constructorOf(s surface.System) object {
 }
 
 func caseOf(s surface.System) object {
-	steps := array(ref(s.Name+"_step"), object{"minItems": 1})
+	steps := array(orLoop(ref(s.Name+"_step")), object{"minItems": 1})
 	calls := array(ref(s.Name+"_call"), object{"minItems": 1})
 	required := []string{"id", "spec", "why"}
 	if len(s.New) > 0 {

@@ -14,9 +14,9 @@ import (
 
 const callsOf = "calls_of"
 
-// resultType returns the type of a result as the case writes it.
+// resultType returns the type of a result as the case writes it. A result that begins with a loop has the long form.
 func resultType(op *surface.Operation, n *yaml.Node) surface.Type {
-	if op.Name == callsOf && len(n.Content) > 0 && n.Content[0].Kind != yaml.SequenceNode {
+	if op.Name == callsOf && len(n.Content) > 0 && n.Content[0].Kind != yaml.SequenceNode && !isLoop(n.Content[0]) {
 		return surface.List{Of: surface.Text}
 	}
 	return op.Returns

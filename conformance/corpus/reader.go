@@ -28,6 +28,7 @@ type reader struct {
 	file     string
 	problems []error
 	expanded int // length of all strings with repeat
+	looped   int // length of all items that loops have made
 
 	needed map[string]bool // the features that the current case uses
 	fails  bool            // the current call must fail

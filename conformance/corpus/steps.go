@@ -86,7 +86,7 @@ func (r *reader) arguments(line int, of string, nodes []*yaml.Node, params []sur
 
 func (r *reader) steps(n *yaml.Node, what string, system surface.System) []Step {
 	var steps []Step
-	for _, node := range r.items(n, what) {
+	for _, node := range r.expand(r.items(n, what)) {
 		steps = append(steps, r.step(node, system))
 	}
 	return steps

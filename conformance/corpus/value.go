@@ -65,8 +65,9 @@ func (r *reader) list(n *yaml.Node, of surface.Type, side side) any {
 		r.fail(n.Line, "list expected, not %s", describe(n))
 		return nil
 	}
-	list := make([]any, len(n.Content))
-	for i, element := range n.Content {
+	elements := r.expand(n.Content)
+	list := make([]any, len(elements))
+	for i, element := range elements {
 		list[i] = r.value(element, of, side)
 	}
 	return list
