@@ -9,7 +9,7 @@ import (
 // Limits of names and payloads.
 const (
 	MaxIdentifier     = 64      // maximum length of a name in bytes
-	MaxKafkaName      = 249     // the same with the option KafkaLimits
+	MaxKafkaName      = 249     // maximum length of a name with the option KafkaLimits
 	DefaultMaxPayload = 1 << 10 // default of the option MaxPayload in bytes
 	MaxMaxPayload     = 1 << 20 // maximum of the option MaxPayload
 	RecordBytes       = 32      // what the option MaxBytes counts for a record beside its content

@@ -82,8 +82,8 @@ func putOptions(out *C.eb_event_options, o broker.Options) {
 	}
 }
 
-// closeBroker closes a broker, or another object with a method Close, and then its handle:
-// while a broker is open to the handles of its topics, it must not be closed to others. It does nothing
+// closeBroker closes a broker, or another object with a method Close, and then its handle. In the other order,
+// the handles of its topics would still work while its own handle reports it closed. It does nothing
 // if the handle is closed or belongs to something else.
 func closeBroker[T io.Closer](handle C.uint64_t) (result C.int64_t) {
 	if e := handles.get(uint64(handle)); e != nil {

@@ -57,7 +57,7 @@ func adopting[Broker interface{ Options() broker.Options }](open connector[Broke
 // connect connects to a broker in a cluster and writes its handle to *handle.
 func connect[Broker any](open connector[Broker], url, name string, o *C.eb_connect_options, handle *C.uint64_t) (result C.int64_t) {
 	defer recoverPanic(&result)
-	usual, err := readOptions(o.max_payload, o.binary, o.kafka_limits, o.max_bytes)
+	common, err := readOptions(o.max_payload, o.binary, o.kafka_limits, o.max_bytes)
 	keep := func(argument, text string) string { // the connection needs its strings again when it reconnects
 		if len(text) > broker.MaxMaxPayload {
 			err = cmp.Or[error](err, &broker.ArgumentError{Argument: argument, Reason: "is too long"})
@@ -78,7 +78,7 @@ func connect[Broker any](open connector[Broker], url, name string, o *C.eb_conne
 	warnings := newCallLog()
 	defer warnings.put(o.log)
 	b, err := open(context.Background(), url, name, natscluster.Options{
-		MaxPayload: usual.MaxPayload, Binary: usual.Binary, KafkaLimits: usual.KafkaLimits, MaxBytes: usual.MaxBytes,
+		MaxPayload: common.MaxPayload, Binary: common.Binary, KafkaLimits: common.KafkaLimits, MaxBytes: common.MaxBytes,
 		Timeout: duration(o.timeout), Lease: duration(o.lease), Security: security, Logger: slog.New(warnings),
 	})
 	if err != nil {

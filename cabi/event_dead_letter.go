@@ -31,11 +31,11 @@ func shim_go_event_settle_with(handle C.uint64_t, topic, group, member string, s
 //export shim_go_event_dead_letters
 func shim_go_event_dead_letters(handle C.uint64_t, topic, group string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
-		letters, err := b.DeadLetters(topic, group)
+		deadLetters, err := b.DeadLetters(topic, group)
 		if err != nil {
 			return 0, err
 		}
-		return putAllRecords(buf, room, letters)
+		return putAllRecords(buf, room, deadLetters)
 	})
 }
 

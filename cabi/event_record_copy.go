@@ -14,10 +14,10 @@ import (
 // A recordCopy holds the arguments of a send. They are copied before the broker validates them, because
 // the caller's memory may change meanwhile. Copies are used again, so that the stored record is the only allocation.
 type recordCopy struct {
-	payload   string            // in bytes
-	options   event.SendOptions // its strings are in bytes, and its pointer is to partition
+	payload   string            // shares the memory of bytes, unless it is too long to copy
+	options   event.SendOptions // its strings share the memory of bytes; its Partition is nil or &partition
 	partition int
-	bytes     []byte
+	bytes     []byte // the attributes, and then the payload
 }
 
 var recordCopies = sync.Pool{New: func() any { return new(recordCopy) }}

@@ -67,7 +67,7 @@ func putPositions(positions *C.eb_event_position, room C.int64_t, sent []event.P
 	copy(unsafe.Slice((*event.Position)(unsafe.Pointer(positions)), min(int(room), len(sent))), sent)
 }
 
-// A batchCopy is to a batch what a recordCopy is to a record.
+// A batchCopy holds the records of a send_many. They are copied before the broker validates them, because the caller's memory may change meanwhile.
 type batchCopy struct {
 	records    []event.ProducerRecord // they point into the other fields
 	headers    []event.Header
@@ -100,7 +100,8 @@ func withRecords(e *entry, frame string, count C.int64_t, send func([]event.Prod
 	if err == nil {
 		err = send(c.records)
 	}
-	if e.handle&connected == 0 && len(frame) <= maxPooledFrame { // see recordCopy.release
+	// Only a broker in memory has finished with the strings. A file or a cluster may keep them for a later call.
+	if e.handle&connected == 0 && len(frame) <= maxPooledFrame {
 		batchCopies.Put(c)
 	}
 	return err

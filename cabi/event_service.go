@@ -21,8 +21,8 @@ import (
 // An eventService is a service behind a handle.
 type eventService struct {
 	*service.Service
-	maxRecord  int
-	supervised bool // by a thread of the caller; otherwise by a goroutine
+	maxRecord  int  // bytes of the longest record, which a worker's buffer must hold
+	supervised bool // whether a thread of the caller supervises the service; otherwise a goroutine does
 }
 
 // Wait makes the service a waiter for pollers.

@@ -20,13 +20,13 @@ type serviceWait struct {
 	service *service.Service
 	until   C.int64_t
 	caller  service.Caller
-	limit   time.Time // zero if there is none
+	limit   time.Time // when the wait ends; zero without a timeout
 
-	done    chan struct{} // closed when the results below are set
-	stopped service.Stopped
-	failure *service.Failure
-	err     error
-	told    atomic.Bool // the caller has got the result
+	done     chan struct{} // closed when the results below are set
+	stopped  service.Stopped
+	failure  *service.Failure
+	err      error
+	reported atomic.Bool // whether the caller has got the result
 }
 
 func newServiceWait(s *eventService, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t) (*serviceWait, error) {
@@ -71,7 +71,7 @@ func (w *serviceWait) run(ctx context.Context) {
 
 // result returns the result of a wait that is over. Only the first call gets the entry.
 func (w *serviceWait) result(log *C.eb_log) (flags int64, err error) {
-	if !w.told.Swap(true) {
+	if !w.reported.Swap(true) {
 		putEntry(log, w.stopped.Entry)
 	}
 	var crash *service.Crash
@@ -114,7 +114,7 @@ func (w *serviceWait) isOver() bool {
 
 // Close forgets a failure that the caller has got. It always returns nil.
 func (w *serviceWait) Close() error {
-	if w.told.Load() && w.failure != nil {
+	if w.reported.Load() && w.failure != nil {
 		w.service.ClearFailure(w.failure)
 	}
 	return nil

@@ -27,7 +27,7 @@ type entry struct {
 	broker uint64                  // handle of the broker that value is or belongs to
 	poison *atomic.Pointer[string] // message of the panic that made the broker unusable
 
-	// Only waiters have these: close ends open, and with it the calls that wait.
+	// open and close are nil unless the value is a waiter. close cancels open, which ends the calls that wait.
 	open  context.Context
 	close context.CancelFunc
 }

@@ -10,10 +10,10 @@ import (
 // Consuming a backlog allocates almost nothing, so Go's collector would notice the free memory only after
 // minutes. The host cannot ask for a collection, so the library does, as long as its heap is large.
 const (
-	largeHeap    = 64 << 20
-	shortestRest = 5 * time.Second
-	longestRest  = 20 * time.Second
-	restsPerWork = 50 // between these two, the collections take 2 % of the time
+	largeHeap     = 64 << 20
+	shortestPause = 5 * time.Second
+	longestPause  = 20 * time.Second
+	pauseFactor   = 50 // pause per time of a collection; within these limits, collections take 2 % of the time
 )
 
 func init() { watchMemory() }
@@ -25,11 +25,11 @@ func watchMemory() {
 
 func returnMemory() {
 	defer watchMemory()
-	for rest := shortestRest; heapSize() > largeHeap; {
-		time.Sleep(rest)
+	for pause := shortestPause; heapSize() > largeHeap; {
+		time.Sleep(pause)
 		began := time.Now()
 		debug.FreeOSMemory()
-		rest = min(max(shortestRest, restsPerWork*time.Since(began)), longestRest)
+		pause = min(max(shortestPause, pauseFactor*time.Since(began)), longestPause)
 	}
 }
 

@@ -20,9 +20,9 @@ func putDelivery(frame []byte, token uint64, d *engine.Delivery) {
 // deadLetterSize is sizeof(eb_pubsub_dead_letter).
 const deadLetterSize = 24
 
-func putDeadLetters(frame []byte, letters []engine.DeadLetter) {
-	texts := frame[len(letters)*deadLetterSize:]
-	for i, l := range letters {
+func putDeadLetters(frame []byte, deadLetters []engine.DeadLetter) {
+	texts := frame[len(deadLetters)*deadLetterSize:]
+	for i, l := range deadLetters {
 		header := frame[i*deadLetterSize:]
 		binary.LittleEndian.PutUint64(header, uint64(l.Offset))
 		binary.LittleEndian.PutUint64(header[8:], uint64(l.Attempts))

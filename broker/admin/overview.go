@@ -12,7 +12,7 @@ import (
 
 // An Overview is the state of a broker. Its lists are never nil, and a missing time is nil.
 type Overview struct {
-	Time     time.Time `json:"time"`     // of the look
+	Time     time.Time `json:"time"`     // when the broker was queried
 	Problems []Problem `json:"problems"` // the worst first
 	Topics   []Topic   `json:"topics"`   // sorted by name
 }

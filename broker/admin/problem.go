@@ -19,12 +19,12 @@ type Problem struct {
 	Topic string `json:"topic"`
 	Group string `json:"group"` // empty if the problem belongs to the topic
 
-	// Sentences that have no text of users but names.
+	// Text and Advice are sentences. They contain names, but no other text from users.
 	Text   string `json:"text"`
 	Advice string `json:"advice"`
 
-	Reason string  `json:"reason"` // that a handler gave; may be empty
-	Record *Record `json:"record"` // that shows the problem, with texts of at most 200 bytes; may be nil
+	Reason string  `json:"reason"` // the reason that a handler gave; may be empty
+	Record *Record `json:"record"` // shows the problem, with texts of at most 200 bytes; may be nil
 }
 
 // A Kind is a kind of problem.
@@ -33,10 +33,10 @@ type Kind string
 // The kinds, the worst first.
 const (
 	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
-	Failing     Kind = "failing"      // a record has failed twice, or rests for 5 more seconds after a failure
+	Failing     Kind = "failing"      // a record has failed twice, or its back-off lasts 5 more seconds
 	NoMembers   Kind = "no_members"   // records wait for a group without members
 	Full        Kind = "full"         // a partition has no room
-	DeadLetters Kind = "dead_letters" // a group has some
+	DeadLetters Kind = "dead_letters" // a group has dead letters
 	Behind      Kind = "behind"       // a record is 5 minutes old and waits, for none of the causes above
 	NoGroups    Kind = "no_groups"    // a topic has records but no group
 )
@@ -46,15 +46,15 @@ var kinds = []Kind{Stuck, Failing, NoMembers, Full, DeadLetters, Behind, NoGroup
 const (
 	stuckAfter   = 10 * time.Second
 	failingAfter = 2 // failed attempts
-	longRest     = 5 * time.Second
+	longBackoff  = 5 * time.Second
 	behindAfter  = 5 * time.Minute
 	shownBytes   = 200
-	maxReads     = 100 // calls that one look makes for the records of its problems
+	maxReads     = 100 // calls that one overview makes for the records of its problems
 
 	pendingRecords = 4 // more than one, because records from poll come first and have no time
 )
 
-// A finder collects the problems of one look.
+// A finder collects the problems of one overview.
 type finder struct {
 	broker   *event.Broker
 	now      time.Time
@@ -74,7 +74,7 @@ func findProblems(b *event.Broker, topics []Topic, now time.Time) ([]Problem, er
 	slices.SortStableFunc(f.problems, func(a, b Problem) int { return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)) })
 	for i := range f.problems { // last, so that the worse problems get their records first
 		if p := &f.problems[i]; p.Kind == DeadLetters {
-			f.addLetter(p)
+			f.addDeadLetter(p)
 		}
 	}
 	return f.problems, f.err
@@ -156,7 +156,7 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 		return p, g.Retrying > 0 && f.reads > maxReads
 	}
 	pending = slices.DeleteFunc(slices.Clone(pending), func(r event.PendingRecord) bool {
-		return r.Record.Attempt <= failingAfter && (r.Record.Attempt == 1 || r.RestsUntil.Sub(f.now) < longRest)
+		return r.Record.Attempt <= failingAfter && (r.Record.Attempt == 1 || r.RestsUntil.Sub(f.now) < longBackoff)
 	})
 	if len(pending) == 0 {
 		return p, false
@@ -171,15 +171,15 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 	return p, true
 }
 
-func (f *finder) addLetter(p *Problem) {
+func (f *finder) addDeadLetter(p *Problem) {
 	if first := read(f, func() ([]event.Failure, error) { return f.broker.FailuresAfter(p.Topic, p.Group, 0, 1) }); len(first) > 0 {
 		p.Reason = first[0].Reason
 		p.Record = new(NewLetter(first[0], shownBytes))
 	}
 }
 
-// read makes a call for records, unless the look has made too many. A topic that was deleted meanwhile and a damaged
-// record do not fail the look.
+// read makes a call for records, unless the finder has made too many. A topic that was deleted meanwhile and a damaged
+// record do not fail the overview.
 func read[Item any](f *finder, call func() ([]Item, error)) []Item {
 	f.reads++
 	if f.reads > maxReads || f.err != nil {

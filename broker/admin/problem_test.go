@@ -104,7 +104,7 @@ func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
 	})
 }
 
-func TestLook_FindsALongRest(t *testing.T) {
+func TestLook_FindsALongBackoff(t *testing.T) {
 	inEachOrder(t, func(t *testing.T, order event.Order) {
 		s := newShop(t, 10)
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: order, Backoff: time.Minute}))
@@ -114,7 +114,7 @@ func TestLook_FindsALongRest(t *testing.T) {
 	})
 }
 
-func TestLook_FindsWhoDoesNotRead(t *testing.T) {
+func TestLook_FindsRecordsWithoutAReader(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newShop(t, 2)
 		assert.Empty(t, s.problems())

@@ -16,9 +16,9 @@ type Record struct {
 	Key       string     `json:"key"`
 	Headers   []Header   `json:"headers"`
 	Payload   string     `json:"payload"`
-	Size      int        `json:"size"`     // of the whole payload, in bytes
+	Size      int        `json:"size"`     // bytes of the whole payload
 	Cut       bool       `json:"cut"`      // a text or the list of headers is incomplete
-	Encoding  string     `json:"encoding"` // of the key, the payload and the values of headers: "utf-8", or "base64" if one of them is no text
+	Encoding  string     `json:"encoding"` // "utf-8", or "base64" if the key, payload or a header's value is binary
 
 	Attempt    int        `json:"attempt,omitempty"`
 	Delivery   int64      `json:"delivery,omitempty"`

@@ -25,8 +25,7 @@ func Printable(text string) string {
 	return printed.String()
 }
 
-// Age returns a duration in its largest unit that has at least two, such as "90 s" or "3 min". A negative one, from
-// clocks that differ, is "0 s".
+// Age returns a duration in the largest unit of which it has at least two, such as "90 s" or "3 min". A negative duration is "0 s"; it can occur because clocks differ.
 func Age(d time.Duration) string {
 	const day = 24 * time.Hour
 	switch {

@@ -25,7 +25,7 @@ func TestRange(t *testing.T) {
 		members    []Member
 		want       map[string]owns
 	}{
-		{"the front members get the extra partition of every topic",
+		{"the first members get the extra partition of every topic",
 			map[string]int{"a": 3, "b": 3, "c": 3},
 			[]Member{member("m1", "a", "b", "c"), member("m0", "a", "b", "c")},
 			map[string]owns{"m0": {"a": {0, 1}, "b": {0, 1}, "c": {0, 1}}, "m1": {"a": {2}, "b": {2}, "c": {2}}}},

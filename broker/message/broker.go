@@ -1,4 +1,4 @@
-// Package message is an in-process message broker. A topic is a log that keeps
+// Package message is a message broker, in memory or on a cluster. A topic is a log that keeps
 // every message. Each group reads it from the beginning, one message at a time,
 // and acknowledges the message (ack) or rejects it (nack). A rejected message is
 // delivered again, up to a maximum number of attempts; then it becomes a dead
@@ -53,7 +53,7 @@ type DeadLetter struct {
 // value has the defaults.
 type Options = broker.Options
 
-// A Broker is an in-process message broker. Create it with [New]; the zero
+// A Broker is a message broker in memory, or a connection to a cluster. Create it with [New]; the zero
 // Broker is closed. It must not be copied.
 type Broker struct {
 	maxAttempts int
@@ -103,7 +103,7 @@ func (b *Broker) Close() error {
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) CreateTopic(topic string) (bool, error) {
 	if b.remote != nil {
-		return ask[bool](b, call{Op: "create_topic", Topic: topic})
+		return callCluster[bool](b, call{Op: "create_topic", Topic: topic})
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -129,7 +129,7 @@ func (b *Broker) CreateTopic(topic string) (bool, error) {
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Publish(topic, payload string) (int64, error) {
 	if b.remote != nil {
-		return ask[int64](b, call{Op: "publish", Topic: topic, Payload: payload})
+		return callCluster[int64](b, call{Op: "publish", Topic: topic, Payload: payload})
 	}
 	t, err := b.find(topic)
 	if err != nil {
@@ -180,7 +180,7 @@ func (b *Broker) Poll(topic, group string) (d Delivery, waits bool, err error) {
 // empty payload is too long.
 func (b *Broker) PollWithin(topic, group string, room int) (d Delivery, waits bool, err error) {
 	if b.remote != nil {
-		p, err := ask[polled](b, call{Op: "poll", Topic: topic, Group: group, Room: room})
+		p, err := callCluster[polled](b, call{Op: "poll", Topic: topic, Group: group, Room: room})
 		return p.Delivery, p.Waits, err
 	}
 	t, err := b.findFor(topic, group)
@@ -201,7 +201,7 @@ func (b *Broker) PollWithin(topic, group string, room int) (d Delivery, waits bo
 // and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Ack(topic, group string, offset int64, attempt int) (bool, error) {
 	if b.remote != nil {
-		return ask[bool](b, call{Op: "ack", Topic: topic, Group: group, Offset: offset, Attempt: attempt})
+		return callCluster[bool](b, call{Op: "ack", Topic: topic, Group: group, Offset: offset, Attempt: attempt})
 	}
 	return b.settle(topic, group, offset, attempt, (*cursor).ack)
 }
@@ -216,7 +216,7 @@ func (b *Broker) Ack(topic, group string, offset int64, attempt int) (bool, erro
 // and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Nack(topic, group string, offset int64, attempt int) (bool, error) {
 	if b.remote != nil {
-		return ask[bool](b, call{Op: "nack", Topic: topic, Group: group, Offset: offset, Attempt: attempt})
+		return callCluster[bool](b, call{Op: "nack", Topic: topic, Group: group, Offset: offset, Attempt: attempt})
 	}
 	return b.settle(topic, group, offset, attempt, func(c *cursor) { c.nack(b.maxAttempts) })
 }
@@ -242,7 +242,7 @@ func (b *Broker) settle(topic, group string, offset int64, attempt int, end func
 // group's name is malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeadLetters(topic, group string) ([]DeadLetter, error) {
 	if b.remote != nil {
-		return ask[[]DeadLetter](b, call{Op: "dead_letters", Topic: topic, Group: group})
+		return callCluster[[]DeadLetter](b, call{Op: "dead_letters", Topic: topic, Group: group})
 	}
 	t, err := b.findFor(topic, group)
 	if err != nil {

@@ -174,11 +174,11 @@ func TestConcurrentConsumersSettleEachDeliveryOnce(t *testing.T) {
 	wg.Wait()
 	assert.EqualValues(t, messages/2, acked.Load())
 	assert.EqualValues(t, maxAttempts*messages/2, nacked.Load())
-	letters, err := b.DeadLetters("t", "g")
+	deadLetters, err := b.DeadLetters("t", "g")
 	require.NoError(t, err)
-	require.Len(t, letters, messages/2)
-	for i, letter := range letters {
-		assert.Equal(t, DeadLetter{"t", int64(2*i + 1), "x", maxAttempts}, letter)
+	require.Len(t, deadLetters, messages/2)
+	for i, dead := range deadLetters {
+		assert.Equal(t, DeadLetter{"t", int64(2*i + 1), "x", maxAttempts}, dead)
 	}
 }
 
@@ -189,10 +189,10 @@ func TestDeadLettersAreCopies(t *testing.T) {
 	_, err = b.Nack("t", "g", 0, 1)
 	require.NoError(t, err)
 	for range 2 {
-		letters, err := b.DeadLetters("t", "g")
+		deadLetters, err := b.DeadLetters("t", "g")
 		require.NoError(t, err)
-		require.Equal(t, []DeadLetter{{"t", 0, "payload", 1}}, letters)
-		letters[0].Payload = "changed"
+		require.Equal(t, []DeadLetter{{"t", 0, "payload", 1}}, deadLetters)
+		deadLetters[0].Payload = "changed"
 	}
 }
 

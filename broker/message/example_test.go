@@ -53,8 +53,8 @@ func ExampleBroker_Nack() {
 			log.Fatal(err)
 		}
 	}
-	letters, _ := b.DeadLetters("orders", "billing")
-	fmt.Printf("%+v\n", letters)
+	deadLetters, _ := b.DeadLetters("orders", "billing")
+	fmt.Printf("%+v\n", deadLetters)
 	// Output:
 	// {Topic:orders Offset:0 Payload:bad Attempt:1}
 	// {Topic:orders Offset:0 Payload:bad Attempt:2}

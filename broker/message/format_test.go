@@ -12,10 +12,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// The list has every struct that the machine reads, returns or stores.
+// The list has every struct that the state machine reads, returns or stores.
 func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "message", map[string]any{
-		"operations": operations, "call": call{}, "image": image{}, "poll": polled{}, "dead_letters": DeadLetter{},
+		"operations": operations, "call": call{}, "image": snapshot{}, "poll": polled{}, "dead_letters": DeadLetter{},
 	})
 }
 

@@ -27,13 +27,13 @@ type polled struct {
 	Waits    bool
 }
 
-// NewRemote is for package cluster. It returns a broker that hands all calls to the client.
+// NewRemote is for package cluster. It returns a broker that passes all calls to the client.
 func NewRemote(client remote.Client, limits broker.Limits) *Broker {
 	return &Broker{limits: limits, remote: client, topics: map[string]*topic{}}
 }
 
-// ask makes a call in the cluster.
-func ask[Value any](b *Broker, c call) (none Value, err error) {
+// callCluster makes a call in the cluster.
+func callCluster[Value any](b *Broker, c call) (none Value, err error) {
 	b.mu.RLock()
 	if b.topics == nil {
 		err = broker.ErrClosed
@@ -46,27 +46,29 @@ func ask[Value any](b *Broker, c call) (none Value, err error) {
 	return remote.Call[Value](context.Background(), b.remote, &c, false)
 }
 
-// A machine is a [remote.Machine]. No call waits, and a client holds nothing, because every poll
+// A stateMachine is a [remote.Machine]. No call waits, and a client holds nothing, because every poll
 // returns the delivery that is in flight.
-type machine struct{ broker *Broker }
+type stateMachine struct{ broker *Broker }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
 func NewMachine(maxAttempts int, options Options) (remote.Machine, error) {
 	b, err := New(maxAttempts, options)
-	return machine{b}, err
+	return stateMachine{b}, err
 }
 
-func (machine) Watch(codec.Level, []byte) func() int64 { return func() int64 { return remote.Never } }
+func (stateMachine) Watch(codec.Level, []byte) func() int64 {
+	return func() int64 { return remote.Never }
+}
 
-func (machine) SetPresence(remote.Session, remote.Presence, time.Time) {}
+func (stateMachine) SetPresence(remote.Session, remote.Presence, time.Time) {}
 
-func (machine) Pause(time.Duration) {}
+func (stateMachine) Pause(time.Duration) {}
 
-func (machine) Query(level codec.Level, _ []byte) remote.Result {
+func (stateMachine) Query(level codec.Level, _ []byte) remote.Result {
 	return remote.NewResult(level, nil, remote.ErrMalformed)
 }
 
-func (m machine) Apply(_ remote.Session, _ time.Time, level codec.Level, data []byte) remote.Result {
+func (m stateMachine) Apply(_ remote.Session, _ time.Time, level codec.Level, data []byte) remote.Result {
 	var c call
 	if level.Decode(data, &c) != nil || !level.Has(operations, c.Op) {
 		return remote.NewResult(level, nil, remote.ErrMalformed)
@@ -94,53 +96,53 @@ func (c *call) apply(b *Broker) (any, error) {
 	return nil, remote.ErrMalformed
 }
 
-// An image is the whole state of a machine, by topic.
-type image map[string]topicImage
+// A snapshot is the whole state of a stateMachine, by topic.
+type snapshot map[string]topicSnapshot
 
-type topicImage struct {
+type topicSnapshot struct {
 	Payloads []string
-	Groups   map[string]cursorImage
+	Groups   map[string]cursorSnapshot
 }
 
-type cursorImage struct {
+type cursorSnapshot struct {
 	Position    int64
 	Attempt     int
 	InFlight    bool
 	DeadLetters []int64 // offsets
 }
 
-func (m machine) Snapshot() any {
-	topics := image{}
+func (m stateMachine) Snapshot() any {
+	topics := snapshot{}
 	for name, t := range m.broker.topics {
-		copied := topicImage{make([]string, t.log.Len()), map[string]cursorImage{}}
+		copied := topicSnapshot{make([]string, t.log.Len()), map[string]cursorSnapshot{}}
 		for offset := range t.log.Next() {
 			copied.Payloads[offset] = *t.log.At(offset)
 		}
 		for group, c := range t.groups {
-			var letters []int64
-			for _, letter := range c.deadLetters {
-				letters = append(letters, letter.offset)
+			var deadLetters []int64
+			for _, dead := range c.deadLetters {
+				deadLetters = append(deadLetters, dead.offset)
 			}
-			copied.Groups[group] = cursorImage{c.position, c.attempt, c.inFlight, letters}
+			copied.Groups[group] = cursorSnapshot{c.position, c.attempt, c.inFlight, deadLetters}
 		}
 		topics[name] = copied
 	}
 	return &topics
 }
 
-func (m machine) Restore(from any) {
-	for name, saved := range *from.(*image) {
+func (m stateMachine) Restore(from any) {
+	for name, saved := range *from.(*snapshot) {
 		t := newTopic(name)
 		for _, payload := range saved.Payloads {
 			t.log.Append(payload)
 			m.broker.stored.Add(size(payload))
 		}
 		for group, c := range saved.Groups {
-			var letters []deadLetter
+			var deadLetters []deadLetter
 			for _, offset := range c.DeadLetters {
-				letters = append(letters, deadLetter{offset, m.broker.maxAttempts})
+				deadLetters = append(deadLetters, deadLetter{offset, m.broker.maxAttempts})
 			}
-			t.groups[group] = &cursor{c.Position, c.Attempt, c.InFlight, letters}
+			t.groups[group] = &cursor{c.Position, c.Attempt, c.InFlight, deadLetters}
 		}
 		m.broker.topics[name] = t
 	}

@@ -60,9 +60,9 @@ func (t *topic) deadLetters(group string) []DeadLetter {
 	if c == nil {
 		return nil
 	}
-	letters := make([]DeadLetter, len(c.deadLetters))
+	deadLetters := make([]DeadLetter, len(c.deadLetters))
 	for i, p := range c.deadLetters {
-		letters[i] = DeadLetter{t.name, p.offset, *t.log.At(p.offset), p.attempts}
+		deadLetters[i] = DeadLetter{t.name, p.offset, *t.log.At(p.offset), p.attempts}
 	}
-	return letters
+	return deadLetters
 }

@@ -23,7 +23,7 @@ const batch = 100
 func BenchmarkDeliveryBesideIdleSubscribers(b *testing.B) {
 	for _, n := range subscribers {
 		b.Run(fmt.Sprintf("subscribers=%d", n), func(b *testing.B) {
-			s := newStage(b, Options{Dispatcher: Pool, Workers: 2})
+			s := newBenchBroker(b, Options{Dispatcher: Pool, Workers: 2})
 			for i := range n {
 				s.subscribe(fmt.Sprint("t", i), "a")
 			}
@@ -36,7 +36,7 @@ func BenchmarkDeliveryBesideIdleSubscribers(b *testing.B) {
 func BenchmarkDeliveryBesideIdleMembers(b *testing.B) {
 	for _, n := range subscribers {
 		b.Run(fmt.Sprintf("members=%d", n), func(b *testing.B) {
-			s := newStage(b, Options{Dispatcher: Pool, Workers: 2})
+			s := newBenchBroker(b, Options{Dispatcher: Pool, Workers: 2})
 			for i := range n {
 				s.subscribe("t", fmt.Sprint("s", i), InGroup("g"))
 			}
@@ -49,9 +49,9 @@ func BenchmarkDeliveryBesideIdleMembers(b *testing.B) {
 func BenchmarkDeliveryBesideDeadLetters(b *testing.B) {
 	for _, n := range []int{0, 1000, 30000} {
 		b.Run(fmt.Sprintf("letters=%d", n), func(b *testing.B) {
-			s := newStage(b, Options{MaxAttempts: 1})
+			s := newBenchBroker(b, Options{MaxAttempts: 1})
 			s.subscribe("t", "a")
-			s.park("t", n)
+			s.addDeadLetters("t", n)
 			s.deliver("t", 1)
 		})
 	}
@@ -65,13 +65,13 @@ func BenchmarkPublishToFile(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			s := newStage(b, Options{MaxAttempts: 1, Journal: journal})
+			s := newBenchBroker(b, Options{MaxAttempts: 1, Journal: journal})
 			s.subscribe("t", "a")
 			for range 1000 { // then the topic has as many messages in both cases
 				s.publish("t", 1)
 			}
 			s.drain()
-			s.park("t", n)
+			s.addDeadLetters("t", n)
 			if _, err := s.broker.Redeliver("t", "a"); err != nil {
 				b.Fatal(err)
 			}
@@ -92,7 +92,7 @@ func BenchmarkFanOut(b *testing.B) {
 	for dispatcher, name := range []string{"synchronous", "lanes", "pool"} {
 		for _, n := range subscribers {
 			b.Run(fmt.Sprintf("%s/subscribers=%d", name, n), func(b *testing.B) {
-				s := newStage(b, Options{Dispatcher: engine.Dispatcher(dispatcher)})
+				s := newBenchBroker(b, Options{Dispatcher: engine.Dispatcher(dispatcher)})
 				for i := range n {
 					s.subscribe("t", fmt.Sprint("s", i))
 				}
@@ -102,8 +102,8 @@ func BenchmarkFanOut(b *testing.B) {
 	}
 }
 
-// A stage is a broker whose handlers count deliveries.
-type stage struct {
+// A benchBroker is a broker whose handlers count deliveries.
+type benchBroker struct {
 	*testing.B
 	broker *Broker
 	drains bool           // whether the dispatcher is Synchronous
@@ -111,16 +111,16 @@ type stage struct {
 	owed   sync.WaitGroup // deliveries that have not happened yet
 }
 
-func newStage(b *testing.B, o Options) *stage {
+func newBenchBroker(b *testing.B, o Options) *benchBroker {
 	broker, err := New(o)
 	if err != nil {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = broker.Close() })
-	return &stage{B: b, broker: broker, drains: o.Dispatcher == Synchronous}
+	return &benchBroker{B: b, broker: broker, drains: o.Dispatcher == Synchronous}
 }
 
-func (s *stage) subscribe(topic, name string, options ...SubscribeOption) {
+func (s *benchBroker) subscribe(topic, name string, options ...SubscribeOption) {
 	_, err := s.broker.CreateTopic(topic, Retain(1000))
 	if err != nil {
 		s.Fatal(err)
@@ -137,8 +137,8 @@ func (s *stage) subscribe(topic, name string, options ...SubscribeOption) {
 	}
 }
 
-// park adds n dead letters to the only subscription of the topic.
-func (s *stage) park(topic string, n int) {
+// addDeadLetters adds n dead letters to the only subscription of the topic.
+func (s *benchBroker) addDeadLetters(topic string, n int) {
 	s.fails = true
 	for range n {
 		s.publish(topic, 1)
@@ -149,7 +149,7 @@ func (s *stage) park(topic string, n int) {
 
 // deliver makes b.N deliveries, in batches. each is the number of subscribers of the
 // topic, so each message causes that many deliveries.
-func (s *stage) deliver(topic string, each int) {
+func (s *benchBroker) deliver(topic string, each int) {
 	s.ResetTimer()
 	for left := s.N; left > 0; {
 		for range batch {
@@ -166,14 +166,14 @@ func (s *stage) deliver(topic string, each int) {
 	}
 }
 
-func (s *stage) publish(topic string, each int) {
+func (s *benchBroker) publish(topic string, each int) {
 	s.owed.Add(each)
 	if _, err := s.broker.Publish(topic, "x"); err != nil {
 		s.Fatal(err)
 	}
 }
 
-func (s *stage) drain() {
+func (s *benchBroker) drain() {
 	if _, err := s.broker.Drain(); err != nil {
 		s.Fatal(err)
 	}

@@ -74,13 +74,13 @@ type DeadLetter struct {
 	Offset   int64
 	Payload  string
 	Attempts int    // number of attempts
-	Error    string // of the last attempt
+	Error    string // the error of the last attempt
 }
 
 // A Status is the state of a subscription.
 type Status struct {
 	Subscribed bool   // whether the subscription has a handler
-	Offset     int64  // of the next message, or Absent
+	Offset     int64  // offset of the next message, or Absent
 	Attempts   int    // failed attempts of that message
 	Lost       int64  // messages that the topic removed before the subscription got them
 	Reason     string // why the policy Disconnect ended the subscription; "" otherwise
@@ -255,17 +255,17 @@ func (b *Broker) Drain() (confirmed int, err error) {
 	}
 	defer walk.End() // also if a handler calls Goexit
 	for {
-		d, lost := walk.Next(math.MaxInt)
-		if d == nil && lost == nil || errors.Is(lost, broker.ErrClosed) {
+		d, saveErr := walk.Next(math.MaxInt)
+		if d == nil && saveErr == nil || errors.Is(saveErr, broker.ErrClosed) {
 			return confirmed, err
 		}
 		if d != nil {
 			c := call{delivery: d}
 			c.run(0)
 			confirmed += c.confirmed()
-			lost = c.err
+			saveErr = c.err
 		}
-		err = errors.Join(err, lost)
+		err = errors.Join(err, saveErr)
 	}
 }
 
@@ -308,11 +308,11 @@ func (b *Broker) Offset(topic, name string) (int64, error) { return b.engine.Off
 // oldest first. A subscription that does not exist has none.
 func (b *Broker) DeadLetters(topic, name string) ([]DeadLetter, error) {
 	kept, err := b.engine.DeadLetters(topic, name)
-	letters := make([]DeadLetter, len(kept))
+	deadLetters := make([]DeadLetter, len(kept))
 	for i, l := range kept {
-		letters[i] = DeadLetter{topic, l.Offset, l.Payload, l.Attempts, l.Error}
+		deadLetters[i] = DeadLetter{topic, l.Offset, l.Payload, l.Attempts, l.Error}
 	}
-	return letters, err
+	return deadLetters, err
 }
 
 // Redeliver offers all dead letters of a subscription, or of its group, again,

@@ -247,9 +247,9 @@ func TestUnknownNames_PS16(t *testing.T) {
 		offset, err := b.Offset(topic, "a")
 		require.NoError(t, err)
 		assert.EqualValues(t, Absent, offset)
-		letters, err := b.DeadLetters(topic, "a")
+		deadLetters, err := b.DeadLetters(topic, "a")
 		require.NoError(t, err)
-		assert.Empty(t, letters)
+		assert.Empty(t, deadLetters)
 		count, err := b.Redeliver(topic, "a")
 		require.NoError(t, err)
 		assert.Zero(t, count)
@@ -307,10 +307,10 @@ func TestDeadLettersAreCopies_PS16(t *testing.T) {
 	publish(t, b, "x")
 	require.Zero(t, drain(t, b))
 	for range 2 {
-		letters, err := b.DeadLetters("t", "a")
+		deadLetters, err := b.DeadLetters("t", "a")
 		require.NoError(t, err)
-		require.Equal(t, []DeadLetter{{Topic: "t", Offset: 0, Payload: "x", Attempts: 1, Error: "no"}}, letters)
-		letters[0].Payload = "changed"
+		require.Equal(t, []DeadLetter{{Topic: "t", Offset: 0, Payload: "x", Attempts: 1, Error: "no"}}, deadLetters)
+		deadLetters[0].Payload = "changed"
 	}
 }
 

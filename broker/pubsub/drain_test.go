@@ -114,9 +114,9 @@ func TestSeekInACall_PS09(t *testing.T) {
 		publish(t, b, "x", "y")
 		require.Equal(t, test.first, drain(t, b))
 		require.Equal(t, test.calls, a.String())
-		letters, err := b.DeadLetters("t", "a")
+		deadLetters, err := b.DeadLetters("t", "a")
 		require.NoError(t, err)
-		require.Empty(t, letters, "a failure after a seek is not counted")
+		require.Empty(t, deadLetters, "a failure after a seek is not counted")
 	}
 }
 
@@ -137,9 +137,9 @@ func TestRedeliver_PS17(t *testing.T) {
 	count, err := b.Redeliver("t", "a")
 	require.NoError(t, err)
 	require.Equal(t, 2, count)
-	letters, err := b.DeadLetters("t", "a")
+	deadLetters, err := b.DeadLetters("t", "a")
 	require.NoError(t, err)
-	require.Empty(t, letters)
+	require.Empty(t, deadLetters)
 	require.Zero(t, drain(t, b), "x fails, which ends the turn before z")
 	failing = false
 	require.Equal(t, 3, drain(t, b))

@@ -115,8 +115,8 @@ func ExampleBroker_Redeliver() {
 	})
 	b.Publish("orders", "order-1")
 	b.Drain()
-	letters, _ := b.DeadLetters("orders", "billing")
-	fmt.Printf("%+v\n", letters)
+	deadLetters, _ := b.DeadLetters("orders", "billing")
+	fmt.Printf("%+v\n", deadLetters)
 
 	bankAnswers = true
 	count, _ := b.Redeliver("orders", "billing")

@@ -53,10 +53,10 @@ func TestHandlerFails_PS03(t *testing.T) {
 		require.Equal(t, 0, drain(t, b), text)
 		assert.Equal(t, "x1 x2", bad.String())
 		assert.Equal(t, "x1", good.String())
-		letters, err := b.DeadLetters("t", "bad")
+		deadLetters, err := b.DeadLetters("t", "bad")
 		require.NoError(t, err)
-		require.Len(t, letters, 1)
-		assert.Contains(t, letters[0].Error, text)
+		require.Len(t, deadLetters, 1)
+		assert.Contains(t, deadLetters[0].Error, text)
 	}
 }
 
@@ -66,10 +66,10 @@ func TestErrorTextIsCut_PS07(t *testing.T) {
 		record(t, b, "a", func(context.Context, Message) error { return errors.New(text) })
 		publish(t, b, "x")
 		drain(t, b)
-		letters, err := b.DeadLetters("t", "a")
+		deadLetters, err := b.DeadLetters("t", "a")
 		require.NoError(t, err)
-		assert.Equal(t, text[:len(letters[0].Error)], letters[0].Error)
-		assert.InDelta(t, 1024, len(letters[0].Error), 1)
+		assert.Equal(t, text[:len(deadLetters[0].Error)], deadLetters[0].Error)
+		assert.InDelta(t, 1024, len(deadLetters[0].Error), 1)
 	}
 }
 
@@ -272,9 +272,9 @@ func TestFilter_PS12(t *testing.T) {
 	require.Equal(t, 1, drain(t, b))
 	assert.Equal(t, "x1 y1", some.String())
 	assert.Equal(t, "x1 other1 bad1 y1", all.String())
-	letters, err := b.DeadLetters("t", "some")
+	deadLetters, err := b.DeadLetters("t", "some")
 	require.NoError(t, err)
-	assert.Equal(t, []DeadLetter{{"t", 2, "bad", 2, "panic: no"}}, letters)
+	assert.Equal(t, []DeadLetter{{"t", 2, "bad", 2, "panic: no"}}, deadLetters)
 }
 
 func TestContextIsDone_PS08_PS11(t *testing.T) {

@@ -144,9 +144,9 @@ func TestTimedOutWorkersAreReplaced_PS11(t *testing.T) {
 		require.Equal(t, "x1", last.String())
 		for _, hangs := range recorders {
 			require.Equal(t, "x1", hangs.String())
-			letters, err := b.DeadLetters("t", "hangs0")
+			deadLetters, err := b.DeadLetters("t", "hangs0")
 			require.NoError(t, err)
-			require.Equal(t, []DeadLetter{{"t", 0, "x", 1, "the handler took longer than 1s"}}, letters)
+			require.Equal(t, []DeadLetter{{"t", 0, "x", 1, "the handler took longer than 1s"}}, deadLetters)
 		}
 		time.Sleep(2 * time.Hour)
 		synctest.Wait()

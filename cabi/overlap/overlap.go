@@ -12,10 +12,10 @@ import (
 	"time"
 )
 
-// patience is how long a call waits for another one to start. Without it, calls
+// maxWait is how long a call waits for another call to start. Without it, calls
 // would rarely overlap: a call takes less than a microsecond, but an adapter
 // needs several microseconds between two calls.
-const patience = 40 * time.Microsecond
+const maxWait = 40 * time.Microsecond
 
 // spread limits the random number of loops that a call waits after that, so
 // that overlapping calls continue in any order.
@@ -29,9 +29,9 @@ const maxAlone = 4
 
 // A Meter counts overlapping calls. The zero Meter is ready to use.
 type Meter struct {
-	inside atomic.Int64 // calls that have not ended
-	met    atomic.Int64
-	alone  atomic.Int64 // calls in a row that waited without success
+	inside   atomic.Int64 // calls that have not ended
+	overlaps atomic.Int64 // calls that began during another call
+	alone    atomic.Int64 // calls in a row that waited without success
 }
 
 // slowUnlocks turns on the profiling of mutexes, which makes the unlocking of a
@@ -46,9 +46,9 @@ var slowUnlocks = sync.OnceFunc(func() { runtime.SetMutexProfileFraction(1) })
 func (m *Meter) Enter() {
 	slowUnlocks()
 	if m.inside.Add(1) > 1 {
-		m.met.Add(1)
+		m.overlaps.Add(1)
 	}
-	for began := time.Now(); m.inside.Load() == 1 && time.Since(began) < patience; {
+	for began := time.Now(); m.inside.Load() == 1 && time.Since(began) < maxWait; {
 		if runtime.GOMAXPROCS(0) == 1 {
 			runtime.Gosched()
 		}
@@ -56,7 +56,7 @@ func (m *Meter) Enter() {
 	if m.inside.Load() > 1 {
 		m.alone.Store(0)
 	} else if m.alone.Add(1)%maxAlone == 0 {
-		time.Sleep(patience)
+		time.Sleep(maxWait)
 	}
 	for range rand.IntN(spread) {
 		m.inside.Load()
@@ -67,4 +67,4 @@ func (m *Meter) Enter() {
 func (m *Meter) Leave() { m.inside.Add(-1) }
 
 // Met returns how many calls began during another call.
-func (m *Meter) Met() int64 { return m.met.Load() }
+func (m *Meter) Met() int64 { return m.overlaps.Load() }

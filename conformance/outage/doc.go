@@ -2,7 +2,7 @@
 // network and disks fail. It has only tests, which run on Linux; fault_test.go has the table of
 // faults.
 //
-// Each fault strikes in the middle of a history of 12 clients in 4 processes, which must be
+// Each fault is injected in the middle of a history of 12 clients in 4 processes, which must be
 // linearizable. Meanwhile a ledger checks that numbered records reach waiting consumers exactly
 // once. At the end the replicas must have the same state.
 //

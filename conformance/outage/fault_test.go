@@ -24,11 +24,11 @@ type fault struct {
 	// may stand still, and the fault is repaired after this time.
 	lasts time.Duration
 
-	// strike causes the fault. It returns nil if nothing needs a repair.
-	strike func(r *rig, v victim) (repair func())
+	// inject causes the fault. It returns nil if nothing needs a repair.
+	inject func(r *rig, v victim) (repair func())
 }
 
-// A victim says where a fault strikes. The first server is the leader of the histories' log.
+// A victim says where a fault is injected. The first server is the leader of the histories' log.
 type victim struct{ server, replica, process int }
 
 var faults = []fault{

@@ -36,7 +36,7 @@ func rounds(t *testing.T) int {
 // with the times without answers.
 func (r *rig) endure(faults []fault) {
 	l := startLedger(r)
-	fmt.Println("| fault | strikes | hit calls | histories | median wait | longest wait |")
+	fmt.Println("| fault | injections | hit calls | histories | median wait | longest wait |")
 	for _, f := range faults {
 		var waits []time.Duration
 		hits, first := 0, r.seed
@@ -61,14 +61,14 @@ func (r *rig) endure(faults []fault) {
 	fmt.Printf("%d histories are linearizable and %d undecided, %d records arrived once, and the replicas are equal\n", r.seed-r.unknown, r.unknown, l.sent[0]+l.sent[1])
 }
 
-// survive strikes in one history, and repairs in the same or the next one. It returns the time of
+// survive injects the fault in one history, and repairs it in the same or the next history. It returns the time of
 // the longest call, and whether the fault hit a call of the history.
 func (r *rig) survive(f fault, v victim, l *ledger) (wait time.Duration, hit bool) {
 	var repair func()
-	var struck int64
+	var injectedAt int64
 	ops := r.checkHistory(func() {
-		repair = f.strike(r, v)
-		struck = now()
+		repair = f.inject(r, v)
+		injectedAt = now()
 		if f.lasts > 0 {
 			time.Sleep(f.lasts)
 			repair()
@@ -84,7 +84,7 @@ func (r *rig) survive(f fault, v victim, l *ledger) (wait time.Duration, hit boo
 	for _, op := range ops {
 		wait = max(wait, time.Duration(op.To-op.From))
 	}
-	return max(wait, l.awaitProgress()), slices.ContainsFunc(ops, func(op history.Op) bool { return op.From < struck && struck < op.To })
+	return max(wait, l.awaitProgress()), slices.ContainsFunc(ops, func(op history.Op) bool { return op.From < injectedAt && injectedAt < op.To })
 }
 
 func TestKilledClient_LosesItsRecordAfterTheLease(t *testing.T) {

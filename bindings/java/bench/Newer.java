@@ -38,7 +38,7 @@ final class Newer extends Side {
         Arrays.setAll(keyed, i -> new SendOptions().key("customer-" + i));
         return (payload, count) -> {
             for (int i = 0; i < count; i++) {
-                broker.send(TOPIC, payload, keyed[++sent % keyed.length], PATIENCE);
+                broker.send(TOPIC, payload, keyed[++sent % keyed.length], TIMEOUT);
             }
         };
     }

@@ -23,7 +23,7 @@ class Side {
     static final String MEMBER = "m1";
     static final int PARTITIONS = 6;
     static final int CAPACITY = 1000;
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final long BEGAN = System.nanoTime();
     private static final AtomicLong handled = new AtomicLong();
@@ -112,7 +112,7 @@ class Side {
         var none = new SendOptions();
         return (payload, count) -> {
             for (int i = 0; i < count; i++) {
-                broker.send(TOPIC, payload, none, PATIENCE);
+                broker.send(TOPIC, payload, none, TIMEOUT);
             }
         };
     }

@@ -116,7 +116,7 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-// collect needs labels that are UTF-8, which all valid names are.
+// collect sends the known values of the metrics. The labels must be UTF-8; all valid names are.
 func collect[Status any](to chan<- prometheus.Metric, metrics []metric[Status], status Status, labels ...string) {
 	for _, m := range metrics {
 		if value := m.value(status); value >= 0 {

@@ -16,7 +16,7 @@ import (
 // maxRequests is how many requests each path serves at once.
 const maxRequests = 8
 
-// Handler serves the paths /metrics and /healthz, to anybody. The metrics are those of [NewCollector]
+// Handler serves the paths /metrics and /healthz, without authentication. The metrics are those of [NewCollector]
 // and of the other collectors; Handler panics if their names collide.
 //
 // /healthz has the status 200 if healthy returns nil within 5 seconds, and otherwise 503. If healthy
@@ -67,8 +67,8 @@ func limit(next http.Handler) http.Handler {
 			http.Error(w, "too many requests at once", http.StatusTooManyRequests)
 			return
 		}
-		// A client that does not read must not keep its turn. Only a wrapped writer may refuse deadlines.
-		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(2 * patience))
+		// A client that does not read must not keep its slot in running. Only a wrapped writer may refuse deadlines.
+		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(2 * callTimeout))
 		w.Header().Set("Cache-Control", "no-store")
 		next.ServeHTTP(w, r)
 	})

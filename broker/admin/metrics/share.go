@@ -7,20 +7,20 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// patience is half of the time for which Prometheus waits by default.
-const patience = 5 * time.Second
+// callTimeout limits the wait for the broker. It is half of the time for which Prometheus waits by default.
+const callTimeout = 5 * time.Second
 
-// share returns a function that waits for the call under way, or else starts one. So any number of
+// share returns a function that waits for the call in progress, and starts a call if none is running. So any number of
 // requests cause one call at a time, even if that call hangs.
 func share[Value any](call func() (Value, error)) func() (Value, error) {
-	type flight struct {
+	type sharedCall struct {
 		done  chan struct{} // closed when value and err are set
 		value Value
 		err   error
 	}
 	var mu sync.Mutex // guards current
-	var current *flight
-	run := func(f *flight) {
+	var current *sharedCall
+	run := func(f *sharedCall) {
 		f.value, f.err = call()
 		mu.Lock()
 		current = nil
@@ -30,7 +30,7 @@ func share[Value any](call func() (Value, error)) func() (Value, error) {
 	return func() (none Value, err error) {
 		mu.Lock()
 		if current == nil {
-			current = &flight{done: make(chan struct{})}
+			current = &sharedCall{done: make(chan struct{})}
 			go run(current)
 		}
 		f := current
@@ -38,7 +38,7 @@ func share[Value any](call func() (Value, error)) func() (Value, error) {
 		select {
 		case <-f.done:
 			return f.value, f.err
-		case <-time.After(patience):
+		case <-time.After(callTimeout):
 			return none, broker.ErrTimedOut
 		}
 	}

@@ -69,7 +69,7 @@ func checkArchivePath(path string) error {
 	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
 }
 
-// writeArchiveFile gives the file its name only when it is complete.
+// writeArchiveFile writes the archive, and gives the file its name only when it is complete.
 func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) (err error) {
 	given := path
 	defer func() { err = explainFullDisk(given, err) }()

@@ -18,7 +18,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/natstest"
 )
 
-var patient = natscluster.Options{Timeout: patience, Lease: patience}
+var longTimeouts = natscluster.Options{Timeout: testTimeout, Lease: testTimeout}
 
 // servers also makes the test parallel, because most of its time is waiting.
 func servers(t *testing.T, n int) *natstest.Cluster {
@@ -27,7 +27,7 @@ func servers(t *testing.T, n int) *natstest.Cluster {
 }
 
 func startReplica(t *testing.T, c *natstest.Cluster, name string) (Home, *natscluster.Replica) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	r := must(natscluster.StartReplica(ctx, c.URL(), name, natscluster.ReplicaOptions{Copies: len(c.Servers),
 		Logger: slog.New(slog.NewTextHandler(t.Output(), nil))}))
@@ -36,7 +36,7 @@ func startReplica(t *testing.T, c *natstest.Cluster, name string) (Home, *natscl
 }
 
 func connectMessages(t *testing.T, h Home) *message.Broker {
-	b := must(natscluster.ConnectMessage(t.Context(), h.URL, h.Name, 2, patient))
+	b := must(natscluster.ConnectMessage(t.Context(), h.URL, h.Name, 2, longTimeouts))
 	t.Cleanup(func() { _ = b.Close() })
 	return b
 }
@@ -83,7 +83,7 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 		one, first := startReplica(t, small, name)
 		three, second := startReplica(t, large, name)
 
-		wanted := must(Copy(t.Context(), source, one, Changes{}, Options{Timeout: patience})).Event
+		wanted := must(Copy(t.Context(), source, one, Changes{}, Options{Timeout: testTimeout})).Event
 		require.Positive(t, min(wanted.Records, wanted.Delayed, wanted.DeadLetters))
 		require.NoError(t, b.Close())
 		fillMessages(t, connectMessages(t, one))
@@ -94,8 +94,8 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 
 		back := newFile(t)
 		require.ErrorContains(t, copyError(t, three, back), "cannot hold the message broker")
-		require.Equal(t, wanted, must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: patience})).Event)
-		requireSame(t, future(t, source, seed), future(t, back, seed), "the last file")
+		require.Equal(t, wanted, must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: testTimeout})).Event)
+		requireSame(t, nextPhase(t, source, seed), nextPhase(t, back, seed), "the last file")
 		require.Equal(t, payload, must(open(t, back).Peek("large", "", 0, 0, 1))[0].Payload)
 		requireMessages(t, connectMessages(t, three))
 		require.NoError(t, third.Close())
@@ -110,7 +110,7 @@ func TestCluster_ABackupUnderLoadHasOneInstant(t *testing.T) {
 			c := servers(t, n)
 			source, _ := startReplica(t, c, "orders")
 			require.NoError(t, must(natscluster.Connect(t.Context(), source.URL, source.Name, 1_000_000,
-				natscluster.Options{KafkaLimits: true, Timeout: patience})).Close())
+				natscluster.Options{KafkaLimits: true, Timeout: testTimeout})).Close())
 			messages := connectMessages(t, source)
 			must(messages.CreateTopic("m"))
 			requireOneInstant(t, source, func() { must(messages.Publish("m", "x")) }, func(backup Home, first, second int64) {
@@ -134,17 +134,17 @@ func TestCluster_GetsEverythingOrNothing(t *testing.T) {
 	}
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	_, err := Copy(ctx, source, target, Changes{}, Options{Timeout: patience, Progress: func(p Progress) {
+	_, err := Copy(ctx, source, target, Changes{}, Options{Timeout: testTimeout, Progress: func(p Progress) {
 		if p.Step == Writing && p.Done > p.Total/2 {
 			interrupt()
 		}
 	}})
 	require.ErrorIs(t, err, context.Canceled)
-	_, err = natscluster.ConnectExisting(t.Context(), target.URL, target.Name, patient)
+	_, err = natscluster.ConnectExisting(t.Context(), target.URL, target.Name, longTimeouts)
 	require.ErrorIs(t, err, broker.ErrInvalidArgument, "it has no broker")
 
 	copyTo(t, source, target, Changes{})
-	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: patience, Progress: func(Progress) { assert.Fail(t, "the work has begun") }})
+	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: testTimeout, Progress: func(Progress) { assert.Fail(t, "the work has begun") }})
 	require.ErrorAs(t, err, new(*TargetError))
 	require.ErrorContains(t, err, "already has topics in its event broker")
 	assert.Len(t, must(open(t, target).Peek("t", "", 0, 0, event.MaxPage)), 4)

@@ -23,9 +23,9 @@ type job struct {
 	changes  Changes
 	isBackup bool
 
-	isArchive bool // the source is a cluster or its backup
-	progress  Progress
-	summary   Summary
+	isArchive bool     // the source is a cluster or its backup
+	progress  Progress // the progress of the current step
+	summary   Summary  // filled while the job runs
 }
 
 func (j *job) run() (Summary, error) {
@@ -77,7 +77,7 @@ func (j *job) withCluster(h Home, use func(context.Context, *cluster.Move) error
 	return natscluster.WithMove(j.ctx, h.URL, h.Name, natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}, use)
 }
 
-// ofTarget returns nil for nil. Damage is found in the source, also while the target is written.
+// ofTarget wraps the error in a [TargetError]. It returns nil and [broker.ErrDamaged] unchanged, because damage always belongs to the source, also while the target is written.
 func ofTarget(err error) error {
 	if err == nil || errors.Is(err, broker.ErrDamaged) {
 		return err
@@ -109,7 +109,7 @@ func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.
 	return wanted, ofTarget(j.checkTarget(wanted))
 }
 
-// checkTarget only saves work, because each target checks again at the instant at which it gets the data.
+// checkTarget returns an error if the target would refuse the brokers. It only saves work, because each target checks again at the instant at which it gets the data.
 func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 	switch {
 	case j.isBackup && j.isArchive:
@@ -128,7 +128,7 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 	})
 }
 
-// count adds a broker to the summary. It fails if a new limit of bytes is too low; the old one may be exceeded in the source, too.
+// count adds a broker to the summary. It fails if a new limit of bytes is too low. It accepts the old limit, because the source may exceed that limit, too.
 func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) error {
 	if most := wanted.Limits.MaxBytes; most != 0 && most != had.Limits.MaxBytes && c.Bytes > most {
 		return ofTarget(&broker.ArgumentError{Argument: "max_bytes", Reason: fmt.Sprintf("is %d, but the source stores %d bytes", most, c.Bytes)})
@@ -159,11 +159,11 @@ func (j *job) copyFile() error {
 		}
 		j.begin(Checking, source.Size)
 		wanted := all[archive.Event]
-		census, err := source.Machine.Fit(wanted)
+		counts, err := source.Machine.Fit(wanted)
 		if err != nil {
 			return ofTarget(err)
 		}
-		if err := j.count(archive.Event, census, source.Settings, wanted); err != nil {
+		if err := j.count(archive.Event, counts, source.Settings, wanted); err != nil {
 			return err
 		}
 		if j.to.URL == "" {
@@ -190,25 +190,25 @@ func (j *job) copyArchive() error {
 		return err
 	}
 	source := map[string]*remote.ExistingBroker{}
-	machines := map[string]remote.Machine{}
+	stateMachines := map[string]remote.Machine{}
 	for _, name := range a.Names() {
 		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
 		if err := m.Import(a.Snapshots[name]); err != nil {
 			return err
 		}
 		source[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}
-		machines[name] = m
+		stateMachines[name] = m
 	}
 	if a.Settings, err = j.plan(source); err != nil {
 		return err
 	}
 	j.summary.Time = a.Time
 	for _, name := range a.Names() {
-		census, err := machines[name].Fit(a.Settings[name])
+		counts, err := stateMachines[name].Fit(a.Settings[name])
 		if err != nil {
 			return ofTarget(err)
 		}
-		if err := j.count(name, census, source[name].Settings, a.Settings[name]); err != nil {
+		if err := j.count(name, counts, source[name].Settings, a.Settings[name]); err != nil {
 			return err
 		}
 	}
@@ -250,7 +250,7 @@ func (j *job) write(a *archive.Archive) error {
 	}
 }
 
-// size returns about the bytes that the broker takes when it is stored. c may be nil.
+// size estimates the bytes that the broker takes when it is stored. c may be nil.
 func (c *Contents) size() int64 {
 	if c == nil {
 		return 0

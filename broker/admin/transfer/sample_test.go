@@ -64,7 +64,7 @@ func TestRecordSample(t *testing.T) {
 	fillMessages(t, connectMessages(t, copyTo(t, source, h, Changes{})))
 	backup := newFile(t)
 	name := fmt.Sprint("level-", codec.Latest)
-	must(Backup(t.Context(), h, backup.Path, Options{Timeout: patience}))
+	must(Backup(t.Context(), h, backup.Path, Options{Timeout: testTimeout}))
 	require.NoError(t, b.Close())
 	codectest.WriteSample(t, name+".backup", must(os.ReadFile(backup.Path)))
 	codectest.WriteSample(t, name+".txt", []byte(drain(open(t, source))))

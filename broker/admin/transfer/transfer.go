@@ -81,8 +81,8 @@ type Contents struct {
 	// Records are retained, or in the window of a group ordered by key. A record that is only in windows counts once for each.
 	Records     int64 `json:"records"`
 	Delayed     int64 `json:"delayed"`
-	DeadLetters int64 `json:"dead_letters"` // including those that are offered again
-	Bytes       int64 `json:"bytes"`        // that count for the option MaxBytes
+	DeadLetters int64 `json:"dead_letters"` // including those that are being redelivered
+	Bytes       int64 `json:"bytes"`        // the bytes that count for the option MaxBytes
 }
 
 // A TargetError is an error of the target, or of its settings. All other errors are those of the source.

@@ -30,8 +30,8 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// worked returns a file that is in use.
-func worked(t *testing.T) Home {
+// usedFile returns a file that is in use.
+func usedFile(t *testing.T) Home {
 	h, b := create(t, file.Options{Capacity: capacity})
 	work(b, 1, 0)
 	return h
@@ -49,7 +49,7 @@ func filesOf(h Home) map[string]string {
 }
 
 func copyError(t *testing.T, from, to Home) error {
-	_, err := Copy(t.Context(), from, to, Changes{}, Options{Timeout: patience})
+	_, err := Copy(t.Context(), from, to, Changes{}, Options{Timeout: testTimeout})
 	return err
 }
 
@@ -65,14 +65,14 @@ func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 			require.Equal(t, 1, must(Backup(t.Context(), source, backup.Path, Options{})).Clients)
 			flat := asArchive(t, source)
 			require.NoError(t, b.Close())
-			wanted := future(t, source, seed)
-			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), Changes{}), seed), "the backup of a file")
-			requireSame(t, wanted, future(t, copyTo(t, flat, newFile(t), Changes{}), seed), "an archive")
+			wanted := nextPhase(t, source, seed)
+			requireSame(t, wanted, nextPhase(t, copyTo(t, backup, newFile(t), Changes{}), seed), "the backup of a file")
+			requireSame(t, wanted, nextPhase(t, copyTo(t, flat, newFile(t), Changes{}), seed), "an archive")
 
 			// Only a new limit makes a file count its bytes anew, and only a full broker tells the count.
 			limited.MaxBytes = new(must(Copy(t.Context(), flat, newFile(t), Changes{}, Options{})).Event.Bytes + 1)
-			wanted = future(t, copyTo(t, flat, newFile(t), limited), seed)
-			requireSame(t, wanted, future(t, copyTo(t, backup, newFile(t), limited), seed), "other settings")
+			wanted = nextPhase(t, copyTo(t, flat, newFile(t), limited), seed)
+			requireSame(t, wanted, nextPhase(t, copyTo(t, backup, newFile(t), limited), seed), "other settings")
 		})
 	}
 }
@@ -113,14 +113,14 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 	advance := func() int64 {
 		goal := sent.Load() + 5
 		allowed.Store(goal + 500)
-		assert.Eventually(t, func() bool { return sent.Load() >= goal }, patience, time.Millisecond)
+		assert.Eventually(t, func() bool { return sent.Load() >= goal }, testTimeout, time.Millisecond)
 		return goal
 	}
 	backup := newFile(t)
 	for range 3 + 10*rounds {
 		before := advance()
 		var step Step
-		must(Backup(t.Context(), source, backup.Path, Options{Timeout: patience, Progress: func(p Progress) {
+		must(Backup(t.Context(), source, backup.Path, Options{Timeout: testTimeout, Progress: func(p Progress) {
 			if p.Step != step { // so that the source changes during each step, however short
 				step = p.Step
 				advance()
@@ -197,7 +197,7 @@ func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
 
 // MV-03
 func TestCopy_NeverOverwritesABroker(t *testing.T) {
-	source := worked(t)
+	source := usedFile(t)
 	occupy := func(o file.Options, topics ...string) func(string) {
 		return func(path string) {
 			b := must(file.Open(path, o))
@@ -247,7 +247,7 @@ func TestCopy_NeverOverwritesABroker(t *testing.T) {
 }
 
 func TestCopy_RefusesItsSourceAsTheTarget(t *testing.T) {
-	source := worked(t)
+	source := usedFile(t)
 	link := newFile(t)
 	require.NoError(t, os.Symlink(source.Path, link.Path))
 	for _, to := range []Home{source, link} {
@@ -258,7 +258,7 @@ func TestCopy_RefusesItsSourceAsTheTarget(t *testing.T) {
 }
 
 func TestBackup_OfAClusterKeepsTheEarlierOneOnAFullDisk(t *testing.T) {
-	to := asArchive(t, worked(t))
+	to := asArchive(t, usedFile(t))
 	before := filesOf(to)
 	err := writeArchiveFile(to.Path, &archive.Archive{}, func(int64) error { return syscall.ENOSPC })
 	require.ErrorIs(t, err, broker.ErrDiskFull)
@@ -275,9 +275,9 @@ func TestCopy_GivesADeadLetterOfTheFirstReleaseNoTime(t *testing.T) {
 	must(b.SettleWith("t", "g", "m", r.Settle(event.Reject), "", time.Time{}))
 	old := asArchive(t, source)
 	a := must(archive.Read(bytes.NewReader(must(os.ReadFile(old.Path))), codec.Latest))
-	image := must(archive.NewMachine(archive.Event, a.Settings[archive.Event])).Snapshot()
-	require.NoError(t, codec.First.Decode(codec.First.Append(nil, a.Snapshots[archive.Event]), image))
-	a.Snapshots[archive.Event] = image
+	snapshot := must(archive.NewMachine(archive.Event, a.Settings[archive.Event])).Snapshot()
+	require.NoError(t, codec.First.Decode(codec.First.Append(nil, a.Snapshots[archive.Event]), snapshot))
+	a.Snapshots[archive.Event] = snapshot
 	require.NoError(t, writeArchiveFile(old.Path, a, func(int64) error { return nil }))
 
 	failures := must(open(t, copyTo(t, old, newFile(t), Changes{})).Failures("t", "g"))
@@ -287,7 +287,7 @@ func TestCopy_GivesADeadLetterOfTheFirstReleaseNoTime(t *testing.T) {
 
 // The target has no name before the end, so a kill at the same points leaves none either (MV-02).
 func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
-	source := worked(t)
+	source := usedFile(t)
 	flat := asArchive(t, source)
 	for _, run := range []func(ctx context.Context, to Home, o Options) (Summary, error){
 		func(ctx context.Context, to Home, o Options) (Summary, error) {
@@ -323,7 +323,7 @@ func TestCopy_LeavesNothingIfItIsInterrupted(t *testing.T) {
 
 // MV-04
 func TestCopy_RefusesADamagedBackup(t *testing.T) {
-	source := worked(t)
+	source := usedFile(t)
 	backup := newFile(t)
 	must(Backup(t.Context(), source, backup.Path, Options{}))
 	for _, from := range []Home{backup, asArchive(t, source)} {
@@ -350,7 +350,7 @@ func TestCopy_RefusesADamagedBackup(t *testing.T) {
 
 func TestCopy_OnlyReadsABackup(t *testing.T) {
 	backup := newFile(t)
-	must(Backup(t.Context(), worked(t), backup.Path, Options{}))
+	must(Backup(t.Context(), usedFile(t), backup.Path, Options{}))
 	require.NoError(t, os.Chmod(backup.Path, 0o440))
 	before := filesOf(backup)
 	restored := copyTo(t, backup, newFile(t), Changes{})

@@ -22,10 +22,10 @@ import (
 )
 
 const (
-	capacity   = 24 // so that partitions and dead letters get full
-	partitions = 2
-	steps      = 300 // of a phase
-	patience   = 2 * time.Minute
+	capacity    = 24 // so that partitions and dead letters get full
+	partitions  = 2
+	steps       = 300 // of a phase
+	testTimeout = 2 * time.Minute
 )
 
 // rounds multiplies the work of the random tests.
@@ -47,7 +47,7 @@ func open(t *testing.T, h Home) (b *event.Broker) {
 	if h.URL == "" {
 		b = must(file.Open(h.Path, file.Options{NoCreate: true}))
 	} else {
-		b = must(natscluster.ConnectExisting(t.Context(), h.URL, h.Name, patient))
+		b = must(natscluster.ConnectExisting(t.Context(), h.URL, h.Name, longTimeouts))
 	}
 	t.Cleanup(func() { _ = b.Close() })
 	return b
@@ -62,7 +62,7 @@ func create(t *testing.T, o file.Options) (Home, *event.Broker) {
 
 func copyTo(t *testing.T, from, to Home, changes Changes) Home {
 	t.Helper()
-	_, err := Copy(t.Context(), from, to, changes, Options{Timeout: patience})
+	_, err := Copy(t.Context(), from, to, changes, Options{Timeout: testTimeout})
 	require.NoError(t, err)
 	return to
 }
@@ -148,8 +148,8 @@ func (w *workload) step(group string) {
 	}
 }
 
-// future returns what the next phase gets from a broker, and what is left after it.
-func future(t *testing.T, h Home, seed int) []string {
+// nextPhase returns what the next phase gets from a broker, and what is left after it.
+func nextPhase(t *testing.T, h Home, seed int) []string {
 	b := open(t, h)
 	defer b.Close() //nolint:errcheck // always nil
 	w := &workload{Broker: b, results: work(b, seed, 1)}

@@ -55,11 +55,11 @@ type Options struct {
 // A Handler serves the page and its data, both at whatever path it is mounted. It starts no work
 // between requests, so it need not be closed. Create it with [NewHandler].
 type Handler struct {
-	broker  *event.Broker
-	options Options
-	calls   chan struct{} // has an element for each request that uses the broker
-	looks   looks
-	tickets tickets
+	broker        *event.Broker
+	options       Options
+	calls         chan struct{} // has an element for each request that uses the broker
+	overviewCache overviewCache
+	tickets       tickets
 }
 
 var validToken = regexp.MustCompile(`^[A-Za-z0-9._~-]{16,256}$`)
@@ -105,7 +105,7 @@ var endpoints = map[string]endpoint{
 	"overview":  {false, (*Handler).overview},
 	"pending":   {false, bounded((*Handler).pending)},
 	"waiting":   {false, bounded((*Handler).waiting)},
-	"letters":   {false, bounded((*Handler).letters)},
+	"letters":   {false, bounded((*Handler).deadLetters)},
 	"count":     {true, bounded((*Handler).count)},
 	"redeliver": {true, bounded((*Handler).redeliver)},
 	"discard":   {true, bounded((*Handler).discard)},
@@ -191,7 +191,7 @@ func (h *Handler) answer(r *http.Request) (any, error) {
 }
 
 // bounded makes an endpoint return when its context ends, although a call of the broker cannot be
-// interrupted. Such a call keeps its place in Handler.calls, so a broker that hangs collects at most maxCalls.
+// interrupted. Such a call keeps its slot in Handler.calls, so a broker that hangs collects at most maxCalls.
 func bounded(answer func(*Handler, context.Context, url.Values) (any, error)) func(*Handler, context.Context, url.Values) (any, error) {
 	return func(h *Handler, ctx context.Context, query url.Values) (any, error) {
 		select {

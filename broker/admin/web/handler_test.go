@@ -121,7 +121,7 @@ func (s site) reject(record event.ConsumerRecord, reason string) {
 	require.NoError(s.t, err)
 }
 
-func (s site) letters() []string {
+func (s site) deadLetters() []string {
 	payloads, _ := s.pages("letters" + billing)
 	return payloads
 }
@@ -172,7 +172,7 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 			assert.NotRegexp(t, "secret|orders|"+token, w.Body.String())
 		}
 	}
-	assert.Len(t, s.letters(), 1)
+	assert.Len(t, s.deadLetters(), 1)
 }
 
 func TestGuard(t *testing.T) {
@@ -221,7 +221,7 @@ func TestReadOnly(t *testing.T) {
 	for _, api := range []string{"count", "redeliver", "discard"} {
 		assert.Equal(t, http.StatusForbidden, s.do("POST", "/?delivery=1&api="+api+billing).Code)
 	}
-	assert.Len(t, s.letters(), 1)
+	assert.Len(t, s.deadLetters(), 1)
 }
 
 func TestBadRequests(t *testing.T) {
@@ -249,7 +249,7 @@ func TestBadRequests(t *testing.T) {
 	w := httptest.NewRecorder()
 	s.handler.ServeHTTP(w, httptest.NewRequest("POST", "http://localhost/?api=count", strings.NewReader("body")))
 	assert.Equal(t, http.StatusRequestEntityTooLarge, w.Code)
-	assert.Len(t, s.letters(), 1)
+	assert.Len(t, s.deadLetters(), 1)
 }
 
 func TestBodyOfUnknownLength(t *testing.T) {
@@ -317,7 +317,7 @@ func TestDiscard_AffectsOnlyWhatWasCounted(t *testing.T) {
 	s.reject(s.take(0, "later"), "timeout")
 
 	assert.Equal(t, 1, s.ask("POST", "discard&ticket="+counted.Ticket).Count)
-	assert.ElementsMatch(t, []string{"has a lower number", "other reason", "later"}, s.letters())
+	assert.ElementsMatch(t, []string{"has a lower number", "other reason", "later"}, s.deadLetters())
 	assert.Equal(t, http.StatusGone, s.do("POST", "/?api=discard&ticket="+counted.Ticket).Code)
 }
 

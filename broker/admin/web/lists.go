@@ -95,15 +95,15 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	return page, ctx.Err()
 }
 
-// letters lists the dead letters whose reason contains the parameter "reason".
+// deadLetters lists the dead letters whose reason contains the parameter "reason".
 // "from" is the delivery number after which the page begins.
-func (h *Handler) letters(ctx context.Context, query url.Values) (any, error) {
+func (h *Handler) deadLetters(ctx context.Context, query url.Values) (any, error) {
 	after, err := number("from", query.Get("from"), math.MaxInt64)
 	if err != nil {
 		return nil, err
 	}
 	page := newList()
-	for letter, err := range admin.Letters(ctx, h.broker, query.Get("topic"), query.Get("group"), query.Get("reason"), after) {
+	for deadLetter, err := range admin.Letters(ctx, h.broker, query.Get("topic"), query.Get("group"), query.Get("reason"), after) {
 		if err != nil {
 			return nil, err
 		}
@@ -111,8 +111,8 @@ func (h *Handler) letters(ctx context.Context, query url.Values) (any, error) {
 			page.Next = strconv.FormatInt(after, 10)
 			break
 		}
-		page.Records = append(page.Records, admin.NewLetter(letter, maxText))
-		after = letter.Record.Delivery
+		page.Records = append(page.Records, admin.NewLetter(deadLetter, maxText))
+		after = deadLetter.Record.Delivery
 	}
 	return page, nil
 }

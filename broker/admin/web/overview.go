@@ -9,17 +9,17 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin"
 )
 
-// lookAge is how long the answer of a look is used again.
-const lookAge = time.Second
+// overviewMaxAge is how long an overview is used again.
+const overviewMaxAge = time.Second
 
-// looks lets all tabs share one look at the broker.
-type looks struct {
+// An overviewCache lets all tabs share one query of the broker.
+type overviewCache struct {
 	mutex  sync.Mutex // guards latest
-	latest *call      // nil before the first look, and after a change
+	latest *call      // nil before the first query, and after a change
 }
 
-// forget makes the next request look again, so that it sees a change.
-func (l *looks) forget() {
+// invalidate makes the next request query the broker again, so that it sees a change.
+func (l *overviewCache) invalidate() {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	l.latest = nil
@@ -31,16 +31,16 @@ type overview struct {
 	ReadOnly bool   `json:"read_only"`
 }
 
-// overview returns the latest look if that is recent or still running, and otherwise starts a look.
+// overview returns the result of the latest query if that query is recent or still running. Otherwise it starts a new query.
 func (h *Handler) overview(ctx context.Context, _ url.Values) (any, error) {
-	h.looks.mutex.Lock()
-	if h.looks.latest == nil || h.looks.latest.endedBefore(time.Now().Add(-lookAge)) {
-		h.looks.latest = start(func() (any, error) {
-			look, err := admin.Look(h.broker)
-			return overview{look, h.options.Title, h.options.ReadOnly}, err
+	h.overviewCache.mutex.Lock()
+	if h.overviewCache.latest == nil || h.overviewCache.latest.endedBefore(time.Now().Add(-overviewMaxAge)) {
+		h.overviewCache.latest = start(func() (any, error) {
+			result, err := admin.Look(h.broker)
+			return overview{result, h.options.Title, h.options.ReadOnly}, err
 		})
 	}
-	latest := h.looks.latest
-	h.looks.mutex.Unlock()
+	latest := h.overviewCache.latest
+	h.overviewCache.mutex.Unlock()
 	return latest.wait(ctx)
 }

@@ -19,7 +19,7 @@ func (a *app) complete(cmd *cobra.Command, args []string, prefix string) ([]cobr
 	}
 	var names []string
 	if use := strings.Fields(cmd.Use)[1:]; len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
-		quiet := *a // a shell has no place for errors, and the user is waiting
+		quiet := *a // a shell cannot show errors here, and the user is waiting
 		quiet.err = io.Discard
 		quiet.timeout = min(a.timeout, 2*time.Second)
 		_ = quiet.withBroker(cmd.Context(), expandTilde(args[0]), func(b *event.Broker, _ home) error {

@@ -69,7 +69,7 @@ func TestStatus_InspectsOnlyItsTopicAndOnlyOnce(t *testing.T) {
 	assert.Equal(t, []int{1, inspected}, []int{calls, bytes})
 }
 
-func TestChooseNumbers_ReadsFewLetters(t *testing.T) {
+func TestChooseNumbers_ReadsFewDeadLetters(t *testing.T) {
 	f, m := newMetered(t)
 	f.deadLetters(slices.Repeat([]string{"declined", "timed out"}, 50)...)
 	found, err := findTarget(f.Broker, home{}, []string{"orders", "billing"})

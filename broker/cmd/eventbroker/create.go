@@ -47,7 +47,7 @@ group before you send. Programs that connect to a cluster must ask for the same
 settings as the new broker has.`,
 		Example: `  eventbroker create orders.db orders billing shipping --partitions 8 --new-broker
   eventbroker create orders.db orders mail --order key`,
-		GroupID:           groupMend,
+		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -24,7 +24,7 @@ for each dead letter, and the number is called delivery.`,
 		Example: `  eventbroker dead-letters orders.db orders billing
   eventbroker dead-letters orders.db orders billing --count   how many for each reason
   eventbroker dead-letters orders.db orders billing --limit 0 --json > letters.jsonl`,
-		GroupID:           groupLook,
+		GroupID:           groupInspect,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 	}
@@ -36,9 +36,9 @@ for each dead letter, and the number is called delivery.`,
 		if *after < 0 {
 			return usagef("--after must be at least 0")
 		}
-		show := a.listLetters
+		show := a.listDeadLetters
 		if *counts {
-			show = a.countLetters
+			show = a.countDeadLetters
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
 			err := show(cmd.Context(), t, list, *reason, *after)
@@ -51,8 +51,8 @@ for each dead letter, and the number is called delivery.`,
 	return cmd
 }
 
-func (a *app) listLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
-	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
+func (a *app) listDeadLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
+	for deadLetter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
 		if err != nil {
 			return err
 		}
@@ -65,21 +65,21 @@ func (a *app) listLetters(ctx context.Context, t *target, list *listing, reason 
 				a.commandLine("dead-letters", t.home, t.names(), flags...))
 			break
 		}
-		after = letter.Record.Delivery
-		if err := list.print(fmt.Sprintf("number %d: ", after), admin.NewLetter(letter, list.cut())); err != nil {
+		after = deadLetter.Record.Delivery
+		if err := list.print(fmt.Sprintf("number %d: ", after), admin.NewLetter(deadLetter, list.cut())); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (a *app) countLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
+func (a *app) countDeadLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
 	counts := map[string]int{} // reason -> dead letters
-	for letter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
+	for deadLetter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
 		if err != nil {
 			return err
 		}
-		counts[letter.Reason]++
+		counts[deadLetter.Reason]++
 	}
 	for _, reason := range slices.SortedFunc(maps.Keys(counts), func(x, y string) int { return cmp.Or(counts[y]-counts[x], cmp.Compare(x, y)) }) {
 		if list.limit > 0 && list.printed == list.limit {

@@ -15,13 +15,13 @@ import (
 type loss struct {
 	Topic       string `json:"topic"`
 	Group       string `json:"group,omitempty"`
-	Records     int    `json:"records"` // that the topic keeps; 0 for a group
+	Records     int    `json:"records"` // the records that the topic keeps; 0 for a group
 	Delayed     int    `json:"delayed"`
 	Groups      int    `json:"groups"`
 	Lag         int    `json:"lag"`
 	DeadLetters int    `json:"dead_letters"`
 	Members     int    `json:"members"`
-	sent        int64
+	sent        int64  // the topic's count of sent records, which reveals later records
 }
 
 func (a *app) deleteCommand() *cobra.Command {
@@ -33,7 +33,7 @@ deletes the topic with all records and groups. It says how much that is, and ask
 If more has arrived by the time you answer, it deletes nothing.`,
 		Example: `  eventbroker delete orders.db orders old-report   a group that only holds back records
   eventbroker delete orders.db trial --yes         a topic, without a question`,
-		GroupID:           groupMend,
+		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -22,7 +22,7 @@ import (
 type home struct {
 	path    string // empty for a cluster
 	servers string // may contain passwords, so never print it
-	name    string // of the cluster
+	name    string // the name of the cluster
 	shown   string // the argument without its passwords
 }
 
@@ -139,7 +139,7 @@ var addressPattern = regexp.MustCompile(`^[^/]+:[0-9]+(/|,|$)|^(nats|tls):`)
 func (h home) explainPath(err error) error {
 	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "path" {
 		if strings.HasSuffix(invalid.Reason, syscall.EACCES.Error()) {
-			return fmt.Errorf("%w\nRun the command as the user of the workers. Even a look needs to write, because it takes the file's lock", err)
+			return fmt.Errorf("%w\nRun the command as the user of the workers. Even a command that only reads needs to write, because it takes the file's lock", err)
 		}
 		if h.isMissing() && addressPattern.MatchString(h.path) {
 			return fmt.Errorf("%w\nFor a cluster, write nats://HOST:PORT/NAME", err)

@@ -1,4 +1,4 @@
-// Command eventbroker shows and mends an event broker in a file or a cluster. See --help.
+// Command eventbroker shows and repairs an event broker in a file or a cluster. See --help.
 package main
 
 import (

@@ -18,7 +18,7 @@ func (a *app) metricsCommand() *cobra.Command {
 They show the names of topics and groups, but no payloads, keys or reasons.`,
 		Example: `  eventbroker metrics orders.db
   eventbroker metrics orders.db --listen :9464   for other machines, too`,
-		GroupID:           groupLook,
+		GroupID:           groupInspect,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {

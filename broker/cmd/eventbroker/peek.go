@@ -24,7 +24,7 @@ With --json it prints one line for each record.`,
 		Example: `  eventbroker peek orders.db orders billing             what the group gets next
   eventbroker peek orders.db orders billing --pending   which member has which record
   eventbroker peek orders.db orders --partition 2 --offset 17 --limit 1 --full`,
-		GroupID:           groupLook,
+		GroupID:           groupInspect,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 	}

@@ -16,11 +16,11 @@ import (
 )
 
 func (a *app) redeliverCommand() *cobra.Command {
-	return a.withLetters(&cobra.Command{
+	return a.withDeadLetters(&cobra.Command{
 		Use:   "redeliver BROKER TOPIC GROUP [NUMBER...]",
 		Short: "deliver dead letters again",
 		Long: `redeliver gives dead letters back to the workers of their group, before other
-records and with fresh attempts. Mend the cause first. It takes all dead letters,
+records and with fresh attempts. Fix the cause first. It takes all dead letters,
 those with --reason, or those with the NUMBERs that dead-letters shows.`,
 		Example: `  eventbroker redeliver orders.db orders billing
   eventbroker redeliver orders.db orders billing --reason 'timed out'
@@ -30,12 +30,12 @@ those with --reason, or those with the NUMBERs that dead-letters shows.`,
 		if done > 0 && len(t.groupStatus.Members) == 0 {
 			defer fmt.Fprintln(a.err, "The group has no members, so the records wait until you start a worker.")
 		}
-		return a.reportLetters("redelivered", done, len(numbers), err)
+		return a.reportDeadLetters("redelivered", done, len(numbers), err)
 	})
 }
 
 func (a *app) discardCommand() *cobra.Command {
-	return a.withLetters(&cobra.Command{
+	return a.withDeadLetters(&cobra.Command{
 		Use:   "discard BROKER TOPIC GROUP [NUMBER...]",
 		Short: "delete dead letters",
 		Long: `discard deletes all dead letters of a group, those with --reason, or those with the
@@ -51,14 +51,14 @@ arrive after the count stay.`,
 			}
 		}
 		done, err := admin.Discard(ctx, t.Broker, t.topic, t.group, numbers)
-		return a.reportLetters("discarded", done, len(numbers), err)
+		return a.reportDeadLetters("discarded", done, len(numbers), err)
 	})
 }
 
-// withLetters completes a command that acts on the chosen dead letters. The argument which describes the choice.
-func (a *app) withLetters(cmd *cobra.Command, act func(ctx context.Context, t *target, numbers []int64, which string) error) *cobra.Command {
+// withDeadLetters completes a command that acts on the chosen dead letters. act gets their numbers and, as which, words that describe the choice.
+func (a *app) withDeadLetters(cmd *cobra.Command, act func(ctx context.Context, t *target, numbers []int64, which string) error) *cobra.Command {
 	reason := cmd.Flags().String("reason", "", "only dead letters whose reason contains this `TEXT`")
-	cmd.GroupID = groupMend
+	cmd.GroupID = groupRepair
 	cmd.Args = arguments
 	cmd.ValidArgsFunction = a.complete
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -83,7 +83,7 @@ func (a *app) withLetters(cmd *cobra.Command, act func(ctx context.Context, t *t
 }
 
 // chooseNumbers returns the numbers in args, sorted and each once. Each must belong to a dead letter whose reason contains the
-// text. Without args, it returns the numbers of all such letters.
+// text. Without args, it returns the numbers of all such dead letters.
 func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which string) (chosen []int64, err error) {
 	if len(args) == 0 {
 		return admin.Numbers(ctx, t.Broker, t.topic, t.group, reason)
@@ -100,7 +100,7 @@ func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which
 	}
 	slices.Sort(chosen)
 	chosen = slices.Compact(chosen)
-	var page []event.Failure // may also have the letters of the next numbers
+	var page []event.Failure // may also have the dead letters of the next numbers
 	for i, n := range chosen {
 		for len(page) > 0 && page[0].Record.Delivery < n {
 			page = page[1:]
@@ -118,7 +118,7 @@ func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which
 	return chosen, nil
 }
 
-func (a *app) reportLetters(verb string, done, counted int, err error) error {
+func (a *app) reportDeadLetters(verb string, done, counted int, err error) error {
 	if err != nil {
 		return fmt.Errorf("%w\nAt least %s of %s were %s; run the command again for the rest", err, figure.Number(done), figure.Count(counted, "dead letter"), verb)
 	}

@@ -14,9 +14,9 @@ import (
 
 // The headings of the help.
 const (
-	groupLook = "look"
-	groupMend = "mend"
-	groupMove = "move"
+	groupInspect = "inspect"
+	groupRepair  = "repair"
+	groupMove    = "move"
 )
 
 func init() { cobra.EnableCommandSorting = false }
@@ -24,8 +24,8 @@ func init() { cobra.EnableCommandSorting = false }
 func (a *app) rootCommand() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "eventbroker",
-		Short: "show and mend an event broker",
-		Long: `eventbroker shows and mends an event broker while it is in use. If records are
+		Short: "show and repair an event broker",
+		Long: `eventbroker shows and repairs an event broker while it is in use. If records are
 stuck, start with status: it names the cause and the next command.
 
 BROKER is the path of a file, or the address and name of a cluster:
@@ -56,7 +56,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	flags.StringVar(&a.security.Certificate, "certificate", "", "PEM `FILE` with your TLS certificate")
 	flags.StringVar(&a.security.Key, "certificate-key", "", "PEM `FILE` with the key of that certificate")
 
-	root.AddGroup(&cobra.Group{ID: groupLook, Title: "Look (changes nothing):"}, &cobra.Group{ID: groupMend, Title: "Mend:"},
+	root.AddGroup(&cobra.Group{ID: groupInspect, Title: "Inspect (changes nothing):"}, &cobra.Group{ID: groupRepair, Title: "Repair:"},
 		&cobra.Group{ID: groupMove, Title: "Keep and move:"})
 	root.AddCommand(a.statusCommand(), a.peekCommand(), a.deadLettersCommand(), a.metricsCommand())
 	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(), a.deleteCommand())

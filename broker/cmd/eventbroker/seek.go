@@ -35,7 +35,7 @@ You can go back only to records that the topic still keeps for another group.`,
 		Example: `  eventbroker seek orders.db orders billing --partition 2 --to 18   skip up to offset 17
   eventbroker seek orders.db orders billing --to end                skip all that wait now
   eventbroker seek orders.db orders billing --to earliest           repeat all that are kept`,
-		GroupID:           groupMend,
+		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {

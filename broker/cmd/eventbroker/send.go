@@ -28,10 +28,10 @@ type sendFlags struct {
 type sendResult struct {
 	Sent       int    `json:"sent"`
 	EmptyLines int    `json:"empty_lines"`
-	Partition  *int   `json:"partition"`  // of the last record
-	Offset     *int64 `json:"offset"`     // of the last record, unless that is delayed
+	Partition  *int   `json:"partition"`  // the partition of the last record
+	Offset     *int64 `json:"offset"`     // the offset of the last record; nil if it is delayed
 	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
-	Uncertain  bool   `json:"uncertain"`  // whether that one may have been sent
+	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
 }
 
 func (a *app) sendCommand() *cobra.Command {
@@ -47,7 +47,7 @@ that begins with - or is the name of a file.`,
   eventbroker send orders.db orders --header source=import < orders.jsonl
   eventbroker send orders.db reminders 'call back' --delay 2h
   eventbroker send orders.db orders --whole < order.json`,
-		GroupID:           groupMend,
+		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -173,7 +173,7 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 	return nil
 }
 
-// sendFailed returns the error for line or payload n. next is the first one that is still to be sent.
+// sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.
 func (a *app) sendFailed(result sendResult, unit string, n, next int, cause error) error {
 	result.StoppedAt = &next
 	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)

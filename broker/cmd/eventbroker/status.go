@@ -21,11 +21,11 @@ const (
 	shownTopics   = 30 // the topic of each printed problem is printed, too
 )
 
-// A problem is an [admin.Problem] with the commands that show more or mend it.
+// A problem is an [admin.Problem] with the commands that show more or repair it.
 type problem struct {
 	admin.Problem
 	Commands []suggestion `json:"commands"`
-	members  []string     // of the group
+	members  []string     // the members of the problem's group
 }
 
 // A suggestion is a command line that a user can paste.
@@ -40,7 +40,7 @@ func (a *app) statusCommand() *cobra.Command {
 		Use:   "status BROKER [TOPIC] [GROUP]",
 		Short: "show what is stuck and why, and all topics and groups",
 		Long: `status lists the problems, the worst first, each with the commands that show more
-or mend it. The topics and groups follow; with a TOPIC, so do the members' names.
+or fix it. The topics and groups follow; with a TOPIC, so do the members' names.
 
   KEPT       records in the topic; each stays until every group has settled it
   MEMBERS    workers that run the group; by default they are named HOST-PID-RANDOM
@@ -53,7 +53,7 @@ or mend it. The topics and groups follow; with a TOPIC, so do the members' names
 		Example: `  eventbroker status orders.db
   eventbroker status nats://127.0.0.1:4222/shop orders billing
   eventbroker status orders.db --check --json   for a script`,
-		GroupID:           groupLook,
+		GroupID:           groupInspect,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -75,7 +75,7 @@ or mend it. The topics and groups follow; with a TOPIC, so do the members' names
 	return cmd
 }
 
-// overview returns the overview of the target. That of a group includes the problems of its topic.
+// overview returns the overview of the target. The overview of a group includes the problems of its topic.
 func (t *target) overview() (admin.Overview, error) {
 	if t.topic == "" {
 		return admin.Look(t.Broker)
@@ -190,7 +190,7 @@ func (a *app) printProblem(p problem, now time.Time) {
 	if p.Record == nil || p.Record.Reason == "" {
 		a.printField("reason", p.Reason)
 	}
-	if p.Kind == admin.Failing && (p.Record == nil || p.Record.Member == "") { // a resting record has no member
+	if p.Kind == admin.Failing && (p.Record == nil || p.Record.Member == "") { // a record in a back-off has no member
 		a.printField("members", someOf(p.members, 3))
 	}
 	a.printWrapped(p.Advice)

@@ -20,7 +20,7 @@ import (
 )
 
 // BenchmarkStatus runs status and loads the page beside a worker of the same topic. A tenth as many records as wait
-// are dead letters. It reports the longest of each, and the worker's longest turn in as long a time without looks.
+// are dead letters. It reports the longest of each, and the worker's longest delivery in an equal time without queries.
 func BenchmarkStatus(b *testing.B) {
 	for _, home := range []string{"file", "cluster"} {
 		for _, waiting := range []int{1000, 1_000_000} {
@@ -31,7 +31,7 @@ func BenchmarkStatus(b *testing.B) {
 				fillBacklog(b, worker, waiting)
 				var status, page time.Duration
 				began := time.Now()
-				beside := longestTurn(b, worker, func() {
+				beside := longestDelivery(b, worker, func() {
 					for b.Loop() {
 						start := time.Now()
 						r := runWith(b.Context(), &app{}, "status", address)
@@ -40,7 +40,7 @@ func BenchmarkStatus(b *testing.B) {
 						page = max(page, loadPage(b, watcher))
 					}
 				})
-				alone := longestTurn(b, worker, func() { time.Sleep(time.Since(began)) })
+				alone := longestDelivery(b, worker, func() { time.Sleep(time.Since(began)) })
 				for unit, d := range map[string]time.Duration{"status": status, "page": page, "turn": beside, "turn-alone": alone} {
 					b.ReportMetric(d.Seconds()*1000, "ms/"+unit)
 				}
@@ -95,8 +95,8 @@ func fillBacklog(b *testing.B, to *event.Broker, waiting int) {
 	require.Equal(b, []int{waiting, waiting / 10}, []int{status.Groups[0].Lag, status.Groups[0].DeadLetters})
 }
 
-// longestTurn takes and releases a record once a millisecond while meanwhile runs.
-func longestTurn(b *testing.B, worker *event.Broker, meanwhile func()) (longest time.Duration) {
+// longestDelivery takes and releases a record once a millisecond while meanwhile runs.
+func longestDelivery(b *testing.B, worker *event.Broker, meanwhile func()) (longest time.Duration) {
 	ctx, stop := context.WithCancel(b.Context())
 	defer stop()
 	ended := make(chan error, 1)
@@ -118,7 +118,7 @@ func longestTurn(b *testing.B, worker *event.Broker, meanwhile func()) (longest 
 	return longest
 }
 
-// loadPage returns the time for the overview and the first dead letters. A new handler has no earlier look to use.
+// loadPage returns the time for the overview and the first dead letters. A new handler has no cached overview.
 func loadPage(b *testing.B, watcher *event.Broker) time.Duration {
 	const token = "0123456789abcdef"
 	page, err := web.NewHandler(watcher, web.Options{Token: token})

@@ -55,7 +55,7 @@ func findTarget(b *event.Broker, h home, names []string) (*target, error) {
 	return t, nil
 }
 
-// inspect sets the status of the topic. It looks at the other topics only to name them in a [nameError].
+// inspect sets the status of the topic. It queries the other topics only to name them in a [nameError].
 func (t *target) inspect() (err error) {
 	if t.status, err = t.Inspect(t.topic); !errors.Is(err, broker.ErrInvalidArgument) {
 		return t.home.explain(err)

@@ -15,7 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// tokenVariable is no flag, because other users of the machine can read the arguments of a process.
+// tokenVariable names the environment variable with the token. The token has no flag, because other users of the machine can read the arguments of a process.
 const tokenVariable = "EVENTBROKER_WEB_TOKEN"
 
 func (a *app) webCommand() *cobra.Command {
@@ -36,7 +36,7 @@ The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS
   eventbroker web orders.db --read-only
   eventbroker web orders.db --listen 127.0.0.1:8080 --host ops.example.com
   eventbroker web orders.db --metrics-listen :9464`,
-		GroupID:           groupLook,
+		GroupID:           groupInspect,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -102,8 +102,8 @@ func (a *Archive) Write(w io.Writer, level codec.Level) error {
 // [broker.ErrInvalidArgument] if the level is above latest. It does not validate the snapshots; see [Archive.Check].
 func Read(from io.Reader, latest codec.Level) (*Archive, error) {
 	sum := crc32.NewIEEE()
-	watched := &Source{Reader: from}
-	r := bufio.NewReaderSize(io.TeeReader(watched, sum), 64<<10)
+	source := &Source{Reader: from}
+	r := bufio.NewReaderSize(io.TeeReader(source, sum), 64<<10)
 	first := make([]byte, len(Magic)+1)
 	_, err := io.ReadFull(r, first)
 	a := &Archive{Snapshots: map[string]any{}}
@@ -114,8 +114,8 @@ func Read(from io.Reader, latest codec.Level) (*Archive, error) {
 	rest, _ := io.Copy(io.Discard, r)
 	isIntact := sum.Sum32() == residue
 	switch {
-	case watched.Err != nil:
-		return nil, watched.Err
+	case source.Err != nil:
+		return nil, source.Err
 	case !isIntact && (errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || rest < crc32.Size):
 		return nil, fmt.Errorf("%w: the backup is cut off", broker.ErrDamaged)
 	case !isIntact:

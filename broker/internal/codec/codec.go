@@ -104,7 +104,7 @@ func (e *encoder) encode(p *plan, at unsafe.Pointer) {
 	}
 }
 
-// encodeSlice gets a slice of any type as one of bytes, with the same address and length.
+// encodeSlice encodes a slice of any type. The caller passes it as a []byte with the same address and length.
 func (e *encoder) encodeSlice(p *plan, slice []byte) {
 	e.number(int64(len(slice)))
 	if p.isBytes {

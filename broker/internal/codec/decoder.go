@@ -39,7 +39,7 @@ type decoder struct {
 	level Level
 	r     Reader // nil to read data
 	data  []byte // what is left to read, or the buffer for r
-	err   error  // the first one; afterwards all numbers are 0
+	err   error  // the first error; afterwards all numbers are 0
 }
 
 func (d *decoder) value(pointer any) {

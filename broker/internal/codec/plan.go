@@ -13,9 +13,9 @@ type plan struct {
 	typ     reflect.Type
 	isTime  bool
 	isBytes bool
-	key     *plan   // of a map
-	element *plan   // of a pointer, a slice or a map
-	fields  []field // of a struct
+	key     *plan   // the plan of a map's keys; nil for other kinds
+	element *plan   // the plan of what a pointer, a slice or a map holds; nil for bytes
+	fields  []field // the fields of a struct, in order; nil for a time
 }
 
 type field struct {
@@ -26,7 +26,7 @@ type field struct {
 
 var plans sync.Map // reflect.Type => *plan
 
-// planOf panics if the type has a part that this package cannot convert. A type must not contain itself.
+// planOf returns the plan of a type. It panics if the type has a part that this package cannot convert. A type must not contain itself.
 func planOf(t reflect.Type) *plan {
 	if p, found := plans.Load(t); found {
 		return p.(*plan)

@@ -4,5 +4,5 @@ package futex
 
 import "sync/atomic"
 
-// A Flag is set by any thread, and awaited by one. The zero value is not set.
+// A Flag is set by any thread, and awaited by a single thread. The zero value is not set.
 type Flag struct{ state atomic.Uint32 }

@@ -24,7 +24,7 @@ func (f *Flag) Wait(limit time.Duration) {
 	f.state.Store(unset)
 }
 
-// block gives up its processor before the system call. After [syscall.Syscall6], Go's monitor thread would have to take the
+// block sleeps on the futex. It gives up its processor before the system call. After [syscall.Syscall6], Go's monitor thread would have to take the
 // processor away, and other threads would wait for that. The stack must not grow until exitsyscall.
 //
 //go:nosplit

@@ -1,4 +1,4 @@
-// Package membername writes and reads HOST-PID-RANDOM, the name of a member that has not chosen one.
+// Package membername writes and reads HOST-PID-RANDOM, the name of a member that has not chosen a name.
 package membername
 
 import (

@@ -37,7 +37,7 @@ func NoRoom(err error) error {
 	return find(err, syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG)
 }
 
-// WrongPath returns the system's error in err if another path could be opened or created. Otherwise it returns nil.
+// WrongPath returns the system's error in err if the path is the cause, so that another path might work. Otherwise it returns nil.
 func WrongPath(err error) error {
 	return find(err, syscall.ENOENT, syscall.EACCES, syscall.EPERM, syscall.EROFS, syscall.ENOTDIR, syscall.EISDIR,
 		syscall.ELOOP, syscall.ENAMETOOLONG, syscall.EINVAL, syscall.ETXTBSY)

@@ -167,7 +167,7 @@ func (w *writer) topic(number uint64, t engine.KeptTopic) {
 		key := cursorKey(number, c.ID)
 		w.put(cursorBucket, key, progressBody(c.Progress))
 		for _, l := range c.Letters {
-			w.put(letterBucket, letterKey(key, l.ID), letterBody(l))
+			w.put(deadLetterBucket, deadLetterKey(key, l.ID), deadLetterBody(l))
 		}
 	}
 }

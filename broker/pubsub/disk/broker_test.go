@@ -120,10 +120,10 @@ func (p progress) verify(t *testing.T, path string, failing bool) {
 	}
 	p.checkOffset(t, b, single, single)
 	if failing && p.last[single] > 0 {
-		letters, err := b.DeadLetters(kept, single)
+		deadLetters, err := b.DeadLetters(kept, single)
 		require.NoError(t, err)
-		require.Len(t, letters, int(must(b.Offset(kept, single))+4)/5, "one in five")
-		require.Equal(t, pubsub.DeadLetter{Topic: "kept", Offset: 0, Payload: kept, Attempts: attempts, Error: "no"}, letters[0])
+		require.Len(t, deadLetters, int(must(b.Offset(kept, single))+4)/5, "one in five")
+		require.Equal(t, pubsub.DeadLetter{Topic: "kept", Offset: 0, Payload: kept, Attempts: attempts, Error: "no"}, deadLetters[0])
 	}
 	if _, served := p.last[group]; served {
 		require.NoError(t, b.Subscribe(kept, "one", printingHandler(group, false), pubsub.InGroup(group)))

@@ -82,7 +82,7 @@ func TestOpen_InUseElsewhere(t *testing.T) {
 	require.NoError(t, open(t, path, disk.Options{}).Close())
 }
 
-// If somebody removes or replaces the open file, calls fail. They do not change the new
+// If another program removes or replaces the open file, calls fail. They do not change the new
 // file (PS-15).
 func TestOpen_TakenAway(t *testing.T) {
 	replacement := newPath(t)

@@ -62,11 +62,11 @@ func TestGrowth_Redelivered(t *testing.T) {
 	progress := engine.Progress{}
 	before := written(t, publish)
 	for first := int64(1); first < many; first += atOnce {
-		var letters []engine.DeadLetter
+		var deadLetters []engine.DeadLetter
 		for id := first; id < first+atOnce; id++ {
-			letters = append(letters, engine.DeadLetter{ID: id, Attempts: 1, Payload: strings.Repeat("-", 500)})
+			deadLetters = append(deadLetters, engine.DeadLetter{ID: id, Attempts: 1, Payload: strings.Repeat("-", 500)})
 		}
-		require.NoError(t, j.Save("t", cursor, progress, letters, nil))
+		require.NoError(t, j.Save("t", cursor, progress, deadLetters, nil))
 	}
 	progress.Again = many
 	require.LessOrEqual(t, written(t, func() { require.NoError(t, j.Save("t", cursor, progress, nil, nil)) }), 2*before)

@@ -26,7 +26,7 @@ type Journal struct {
 
 	mu          sync.Mutex        // guards everything below
 	db          *bbolt.DB         // nil after a panic, because its own locks may still be held
-	transaction uint64            // the last one
+	transaction uint64            // the ID of the last committed transaction
 	total       uint64            // the sum of the records' weights
 	topics      map[string]uint64 // topic => number
 	broken      error             // error of all later calls if it is unknown what the file has; otherwise nil
@@ -93,15 +93,15 @@ func (j *Journal) Save(topic string, cursor engine.CursorID, progress engine.Pro
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	key := cursorKey(j.number(topic), cursor)
-	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark letters
+	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark dead letters
 	return j.update(func(c *change) error {
-		for _, letter := range add {
-			if err := c.put(letterBucket, letterKey(key, letter.ID), letterBody(letter)); err != nil {
+		for _, deadLetter := range add {
+			if err := c.put(deadLetterBucket, deadLetterKey(key, deadLetter.ID), deadLetterBody(deadLetter)); err != nil {
 				return err
 			}
 		}
 		for _, id := range drop {
-			if err := c.remove(letterBucket, letterKey(key, id)); err != nil {
+			if err := c.remove(deadLetterBucket, deadLetterKey(key, id)); err != nil {
 				return err
 			}
 		}
@@ -115,7 +115,7 @@ func (j *Journal) Forget(topic string, cursor engine.CursorID) error {
 	defer j.mu.Unlock()
 	key := cursorKey(j.number(topic), cursor)
 	return j.update(func(c *change) error {
-		if err := c.removeRange(letterBucket, key, letterKey(key, -1)); err != nil {
+		if err := c.removeRange(deadLetterBucket, key, deadLetterKey(key, -1)); err != nil {
 			return err
 		}
 		return c.remove(cursorBucket, key)

@@ -12,10 +12,10 @@ import (
 // pageSize and has the sealed record "version" in the bucket "format". So each version of
 // this package can tell a newer file from a damaged one.
 const (
-	firstLayout   = 1 // see migrate.go
-	currentLayout = 2 // see record.go
+	firstLayout   = 1 // Open converts it; migrate.go describes it
+	currentLayout = 2 // all new files have it; record.go describes it
 
-	versionPrefix = "eventbroker pubsub " // of the record "version"; the layout follows
+	versionPrefix = "eventbroker pubsub " // begins the record "version"; the layout follows
 )
 
 func versionBody() []byte { return []byte(versionPrefix + strconv.Itoa(currentLayout)) }
@@ -81,7 +81,7 @@ func (c *checker) find(p page, key []byte) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("page %d: %w", p.id, err)
 	}
-	var last element // the last one that is not behind the key
+	var last element // the last element whose key is at most key
 	for _, e := range elements {
 		if bytes.Compare(e.key, key) <= 0 {
 			last = e

@@ -18,15 +18,15 @@ var (
 // A loader builds the topics from the records of a file.
 type loader struct {
 	topics  []engine.KeptTopic // topic number minus 1 => topic
-	names   map[string]bool    // of topics
+	names   map[string]bool    // the names of all topics so far
 	cursors map[string]int     // key of a cursor => index in Cursors of its topic
 
 	checkOnly bool // whether messages get empty payloads, to save memory
 }
 
-// maxLetter is the largest ID of a letter that a file may have, so that there are always
-// larger ones.
-const maxLetter = 1 << 62
+// maxDeadLetterID is the largest ID of a dead letter that a file may have, so that there are always
+// larger IDs.
+const maxDeadLetterID = 1 << 62
 
 func (l *loader) load(tx *bbolt.Tx) ([]engine.KeptTopic, error) {
 	l.names = map[string]bool{}
@@ -35,7 +35,7 @@ func (l *loader) load(tx *bbolt.Tx) ([]engine.KeptTopic, error) {
 		bucket []byte
 		take   func(key, body *reader) error
 	}{
-		{topicBucket, l.topic}, {messageBucket, l.message}, {cursorBucket, l.cursor}, {letterBucket, l.letter},
+		{topicBucket, l.topic}, {messageBucket, l.message}, {cursorBucket, l.cursor}, {deadLetterBucket, l.deadLetter},
 	} {
 		if err := each(tx, step.bucket, step.take); err != nil {
 			return nil, err
@@ -110,7 +110,7 @@ func (l *loader) cursor(key, body *reader) error {
 		return errTooShort
 	}
 	least := min(progress.Next, int64(progress.Attempts), progress.Lost, progress.Again, int64(progress.Retries))
-	if topic == nil || least < 0 || progress.Next > end(topic) || progress.Again > maxLetter {
+	if topic == nil || least < 0 || progress.Next > end(topic) || progress.Again > maxDeadLetterID {
 		return errMisplaced
 	}
 	l.cursors[name] = len(topic.Cursors)
@@ -118,21 +118,21 @@ func (l *loader) cursor(key, body *reader) error {
 	return nil
 }
 
-func (l *loader) letter(key, body *reader) error {
+func (l *loader) deadLetter(key, body *reader) error {
 	name := string(key.rest[:max(0, len(key.rest)-8)])
 	topic := l.readTopic(key)
 	key.cursor() // skips the cursor, which name holds
 	id := key.int()
-	letter := body.letter(id)
+	deadLetter := body.deadLetter(id)
 	if key.failed || body.failed {
 		return errTooShort
 	}
 	index, known := l.cursors[name]
-	if topic == nil || !known || id < 1 || id > maxLetter {
+	if topic == nil || !known || id < 1 || id > maxDeadLetterID {
 		return errMisplaced
 	}
 	cursor := &topic.Cursors[index]
-	cursor.Letters = append(cursor.Letters, letter)
+	cursor.Letters = append(cursor.Letters, deadLetter)
 	return nil
 }
 

@@ -22,9 +22,9 @@ var OnLock = func(_ uintptr, _ bool) {}
 // memory, and a forked child inherits the mapping, which would keep the file locked.
 type lock struct {
 	file     *os.File
-	info     fs.FileInfo // when isInPlace found the file
+	info     fs.FileInfo // the file's state when isInPlace last found it
 	path     string      // for error messages: without links, and relative if the user gave a relative one
-	absolute string      // without links
+	absolute string      // the absolute path, without links
 	created  bool        // whether there was no file before
 }
 
@@ -123,8 +123,7 @@ func absolutePath(path string) (string, error) {
 }
 
 // isInPlace reports whether the file is still at its path, and has not shrunk. It returns
-// true if the system does not tell, for example because the process has given up the
-// permission to look.
+// true if the system does not tell, for example because the process has given up the permission to search the folder.
 func (l *lock) isInPlace() bool {
 	named, err := os.Stat(l.absolute)
 	if err != nil {

@@ -24,8 +24,8 @@ type memoryTopic struct {
 }
 
 type memoryCursor struct {
-	progress engine.Progress
-	letters  map[int64]engine.DeadLetter // ID => letter
+	progress    engine.Progress
+	deadLetters map[int64]engine.DeadLetter // ID => letter
 }
 
 var _ engine.Journal = (*memory)(nil)
@@ -52,15 +52,15 @@ func (m *memory) Save(topic string, cursor engine.CursorID, progress engine.Prog
 	drop []int64) error {
 	c := m.topics[topic].cursors[cursor]
 	if c == nil {
-		c = &memoryCursor{letters: map[int64]engine.DeadLetter{}}
+		c = &memoryCursor{deadLetters: map[int64]engine.DeadLetter{}}
 		m.topics[topic].cursors[cursor] = c
 	}
 	c.progress = progress
-	for _, letter := range add {
-		c.letters[letter.ID] = letter
+	for _, deadLetter := range add {
+		c.deadLetters[deadLetter.ID] = deadLetter
 	}
 	for _, id := range drop {
-		delete(c.letters, id)
+		delete(c.deadLetters, id)
 	}
 	return nil
 }
@@ -82,8 +82,8 @@ func (m *memory) Load() ([]engine.KeptTopic, error) {
 		}
 		for _, id := range slices.SortedFunc(maps.Keys(t.cursors), byKey) {
 			cursor := engine.KeptCursor{ID: id, Progress: t.cursors[id].progress}
-			for _, letter := range slices.Sorted(maps.Keys(t.cursors[id].letters)) {
-				cursor.Letters = append(cursor.Letters, t.cursors[id].letters[letter])
+			for _, deadLetter := range slices.Sorted(maps.Keys(t.cursors[id].deadLetters)) {
+				cursor.Letters = append(cursor.Letters, t.cursors[id].deadLetters[deadLetter])
 			}
 			topic.Cursors = append(topic.Cursors, cursor)
 		}
@@ -116,7 +116,7 @@ func (m *memory) next(draw func(below int) int) call {
 	case 0:
 		return call{"forget", func(j engine.Journal) error { return j.Forget(topic, cursor) }}
 	case 1, 2, 3:
-		add := m.letters(draw)
+		add := m.deadLetters(draw)
 		drop := []int64{int64(draw(9))}
 		progress := engine.Progress{Next: int64(draw(int(t.end) + 1)), Attempts: draw(3), Lost: int64(draw(3)), Again: int64(draw(3))}
 		return call{"save", func(j engine.Journal) error { return j.Save(topic, cursor, progress, add, drop) }}
@@ -131,14 +131,14 @@ func (m *memory) next(draw func(below int) int) call {
 	}
 }
 
-func (m *memory) letters(draw func(below int) int) []engine.DeadLetter {
-	letters := make([]engine.DeadLetter, draw(3))
-	for i := range letters {
+func (m *memory) deadLetters(draw func(below int) int) []engine.DeadLetter {
+	deadLetters := make([]engine.DeadLetter, draw(3))
+	for i := range deadLetters {
 		id := int64(1 + 10*i + draw(9))
-		letters[i] = engine.DeadLetter{
+		deadLetters[i] = engine.DeadLetter{
 			ID: id, Offset: id, Attempts: 1 + draw(3),
 			Payload: strings.Repeat("ü", draw(30)), Error: strings.Repeat("no ", draw(3)),
 		}
 	}
-	return letters
+	return deadLetters
 }

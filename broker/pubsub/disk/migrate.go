@@ -15,14 +15,14 @@ import (
 //
 //   - The bucket "format" has no record "total".
 //   - A cursor has only next, attempts and lost.
-//   - A letter has one more byte after its attempts, which is 1 while it is being
+//   - A dead letter has one more byte after its attempts, which is 1 while it is being
 //     redelivered. Its attempts are then those of the redelivery.
 //   - The file has a list of its free pages.
 
 // migrate converts the open file from layout 1 to the current layout.
 //
 // It uses one transaction in the file itself, not a new file. So the file keeps its lock,
-// owner, permissions and links, the folder may be read-only, and only cursors and letters need
+// owner, permissions and links, the folder may be read-only, and only cursors and dead letters need
 // room and memory, because the messages stay where they are.
 //
 // bbolt writes the new pages to free space, syncs, and only then writes the meta page that
@@ -55,33 +55,34 @@ func (j *Journal) migrate() error {
 
 // convert rewrites the records of layout 1. It fails if they are not a state of a broker.
 //
-//nolint:staticcheck // layout 1 marks letters with the deprecated field Again
+//nolint:staticcheck // layout 1 marks dead letters with the deprecated field Again
 func (c *change) convert() error {
-	letters := map[string][]engine.DeadLetter{} // key of a cursor => its letters
-	err := c.rewrite(letterBucket, func(key []byte, body *reader) ([]byte, error) {
+	deadLetters := map[string][]engine.DeadLetter{} // key of a cursor => its dead letters
+	err := c.rewrite(deadLetterBucket, func(key []byte, body *reader) ([]byte, error) {
 		cursor := key[:max(0, len(key)-8)]
 		id := (&reader{rest: key[len(cursor):]}).int()
 		l := engine.DeadLetter{ID: id, Offset: body.int(), Attempts: int(body.int()), Again: body.byte() == 1}
-		earlier := letters[string(cursor)]
+		earlier := deadLetters[string(cursor)]
 		if l.Again && len(earlier) > 0 && !earlier[len(earlier)-1].Again {
 			return nil, errMisplaced
 		}
-		letters[string(cursor)] = append(earlier, l) // without the payload, to save memory
+		deadLetters[string(cursor)] = append(earlier, l) // without the payload, to save memory
 		l.Payload = string(body.bytes(body.int()))
 		l.Error = string(body.rest)
-		return letterBody(l), nil
+		return deadLetterBody(l), nil
 	})
 	if err != nil {
 		return err
 	}
 	err = c.rewrite(cursorBucket, func(key []byte, body *reader) ([]byte, error) {
 		progress := engine.Progress{Next: body.int(), Attempts: int(body.int()), Lost: body.int()}
-		return progressBody(progress.WithLetters(letters[string(key)])), nil
+		return progressBody(progress.WithLetters(deadLetters[string(key)])), nil
 	})
 	if err != nil {
 		return err
 	}
-	if _, err := (&loader{checkOnly: true}).load(c.tx); err != nil { // so that a file that Load refuses remains unchanged
+	// A file that Load would refuse must remain unchanged.
+	if _, err := (&loader{checkOnly: true}).load(c.tx); err != nil {
 		return err
 	}
 	return cmp.Or(c.put(formatBucket, versionKey, versionBody()), c.finish())

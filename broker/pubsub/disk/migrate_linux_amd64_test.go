@@ -33,7 +33,7 @@ func TestMigrate_KillOrLossOfPower(t *testing.T) {
 	rng := rand.New(rand.NewPCG(rand.Uint64(), 0))
 	crashed := newPath(t)
 	versions := map[string]int{}
-	for _, e := range trace(t, roleCommand(t, "maker", path), filepath.Dir(path), nil) {
+	for _, e := range trace(t, roleCommand(t, "creator", path), filepath.Dir(path), nil) {
 		d.take(e)
 		for _, file := range d.crashes(rng, rounds(t, 1)) {
 			versions[requireWhole(t, crashed, file, state)]++
@@ -49,7 +49,7 @@ func TestMigrate_FailedWrite(t *testing.T) {
 	for _, k := range []kind{write, flush} {
 		for n := 1; ; n++ {
 			path, state := newOldFile(t, 10)
-			output := traceOutput(t, roleCommand(t, "maker", path), filepath.Dir(path), nth(k, n))
+			output := traceOutput(t, roleCommand(t, "creator", path), filepath.Dir(path), nth(k, n))
 			requireWhole(t, path, must(os.ReadFile(path)), state)
 			if output == "<nil>" {
 				require.Greater(t, n, 2, "%s has failed several times", k)

@@ -63,16 +63,16 @@ func writeOld(path string, topics []engine.KeptTopic) {
 	})
 }
 
-// oldState returns a state whose three cursors each have this number of letters. None, half
+// oldState returns a state whose three cursors each have this number of dead letters. None, half
 // and all of them are being redelivered.
-func oldState(letters int) []engine.KeptTopic {
+func oldState(deadLetters int) []engine.KeptTopic {
 	topic := engine.KeptTopic{Name: "t", Options: engine.TopicOptions{Retain: 9}, Earliest: 4, Payloads: []string{"a", "", "c"}}
 	for i := range 3 {
 		c := engine.KeptCursor{
 			ID:       engine.CursorID{Name: fmt.Sprint("c", i), Group: i == 2},
-			Progress: engine.Progress{Next: 5, Attempts: 1, Lost: 3, Again: int64(i * letters / 2), Retries: 2 * i},
+			Progress: engine.Progress{Next: 5, Attempts: 1, Lost: 3, Again: int64(i * deadLetters / 2), Retries: 2 * i},
 		}
-		for id := int64(1); id <= int64(letters); id++ {
+		for id := int64(1); id <= int64(deadLetters); id++ {
 			l := engine.DeadLetter{ID: id, Offset: id % 4, Attempts: 7, Payload: strings.Repeat("ü", int(id%100)), Error: "no"}
 			if id <= c.Progress.Again {
 				l.Attempts = 0
@@ -87,9 +87,9 @@ func oldState(letters int) []engine.KeptTopic {
 	return []engine.KeptTopic{topic, {Name: "empty"}}
 }
 
-func newOldFile(t testing.TB, letters int) (path string, state []engine.KeptTopic) {
+func newOldFile(t testing.TB, deadLetters int) (path string, state []engine.KeptTopic) {
 	path = newPath(t)
-	state = oldState(letters)
+	state = oldState(deadLetters)
 	writeOld(path, state)
 	return path, state
 }
@@ -110,8 +110,8 @@ func versionOf(t testing.TB, path string) (version string) {
 
 // A file in layout 1 opens with all its content, and can then be changed (PS-15).
 func TestMigrate(t *testing.T) {
-	for _, letters := range []int{2, 600} {
-		path, state := newOldFile(t, letters)
+	for _, deadLetters := range []int{2, 600} {
+		path, state := newOldFile(t, deadLetters)
 		j := open(t, path, disk.Options{})
 		same(t, state, must(j.Load()))
 		_, err := disk.Open(path, disk.Options{})
@@ -259,12 +259,12 @@ func TestBackup_ReplacesOldLayout(t *testing.T) {
 	require.NoError(t, j.Close())
 }
 
-// A program that copies its own journal to a file may mark the letters instead of the progress.
+// A program that copies its own journal to a file may mark the dead letters instead of the progress.
 func TestSave_MarkedLetters(t *testing.T) {
 	j := open(t, newPath(t), disk.Options{})
 	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
-	letters := []engine.DeadLetter{{ID: 3, Attempts: 2, Again: true}, {ID: 4, Again: true}, {ID: 5, Attempts: 3}} //nolint:staticcheck // the deprecated field is the subject
-	require.NoError(t, j.Save("t", engine.CursorID{Name: "c"}, engine.Progress{}, letters, nil))
+	deadLetters := []engine.DeadLetter{{ID: 3, Attempts: 2, Again: true}, {ID: 4, Again: true}, {ID: 5, Attempts: 3}} //nolint:staticcheck // the deprecated field is the subject
+	require.NoError(t, j.Save("t", engine.CursorID{Name: "c"}, engine.Progress{}, deadLetters, nil))
 	require.Equal(t, engine.Progress{Again: 4, Retries: 2}, must(j.Load())[0].Cursors[0].Progress)
 	require.NoError(t, j.Close())
 }

@@ -15,9 +15,12 @@ import (
 
 // The layout of bbolt's pages, in the byte order of the machine.
 const (
-	pageSize    = 4096
-	headerSize  = 16 // of a page: id 8, flags 2, count 2, overflow 4; the header of an element has the same size
-	metaSize    = 64 // magic 4, version 4, page size 4, flags 4, root 8, sequence 8, freelist 8, end 8, transaction 8, checksum 8
+	pageSize = 4096
+	// The header of a page has id 8, flags 2, count 2 and overflow 4 bytes. An element's header has the same size.
+	headerSize = 16
+	// A meta has magic, version, page size and flags with 4 bytes each, and then root, sequence, freelist, end,
+	// transaction and checksum with 8 bytes each.
+	metaSize    = 64
 	metaMagic   = 0xED0CDAED
 	metaVersion = 2
 	noFreelist  = 1<<64 - 1
@@ -76,8 +79,8 @@ func findState(file io.ReaderAt, size, onDisk int64) (state meta, undone bool, e
 // are meta pages.
 type meta struct {
 	root, freelist, end, transaction uint64
-	total                            uint64 // of the records; set by check
-	layout                           int    // set by check
+	total                            uint64 // the sum of the records' weights; set by check
+	layout                           int    // the layout of this state; set by check
 }
 
 // page returns the number of the meta page.

@@ -184,7 +184,7 @@ func TestLossOfPower_FindsLoss(t *testing.T) {
 }
 
 func init() {
-	roles["maker"] = func(args []string) {
+	roles["creator"] = func(args []string) {
 		_, err := disk.Open(args[0], disk.Options{})
 		fmt.Print(err)
 	}
@@ -251,7 +251,7 @@ func TestFailedWrite(t *testing.T) {
 // If a file cannot be written while it is made, that is not the fault of the path.
 func TestFailedWrite_NewFile(t *testing.T) {
 	folder := t.TempDir()
-	output := traceOutput(t, roleCommand(t, "maker", filepath.Join(folder, "journal")), folder, nth(write, 1))
+	output := traceOutput(t, roleCommand(t, "creator", filepath.Join(folder, "journal")), folder, nth(write, 1))
 	require.Regexp(t, "^"+broker.ErrStorage.Error()+": .*journal: input/output error$", output)
 	require.Empty(t, must(os.ReadDir(folder)), "nothing is left")
 }

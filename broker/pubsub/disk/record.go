@@ -14,14 +14,18 @@ import (
 // The bucket "format" has two records: "version" => the layout (see layout.go), and
 // "total" => number of the transaction, sum of the weights of all other records.
 var (
-	formatBucket  = []byte("format")
-	topicBucket   = []byte("topics")   // topic number, from 1 in the order of creation => retain, name
-	messageBucket = []byte("messages") // topic number, offset => payload
-	cursorBucket  = []byte("cursors")  // topic number, cursor => next, attempts, lost, again, retries
-	letterBucket  = []byte("letters")  // topic number, cursor, letter ID => offset, attempts, length of payload, payload, error
+	formatBucket = []byte("format")
+	// topic number, from 1 in the order of creation => retain, name
+	topicBucket = []byte("topics")
+	// topic number, offset => payload
+	messageBucket = []byte("messages")
+	// topic number, cursor => next, attempts, lost, again, retries
+	cursorBucket = []byte("cursors")
+	// topic number, cursor, dead letter's ID => offset, attempts, length of payload, payload, error
+	deadLetterBucket = []byte("letters")
 )
 
-var buckets = [][]byte{formatBucket, topicBucket, messageBucket, cursorBucket, letterBucket}
+var buckets = [][]byte{formatBucket, topicBucket, messageBucket, cursorBucket, deadLetterBucket}
 
 var (
 	versionKey = []byte("version")
@@ -45,8 +49,7 @@ func unseal(key, record []byte) ([]byte, error) {
 	return record[crc32.Size:], nil
 }
 
-// weight returns what a sealed record adds to the total: the square of its checksum. The
-// checksum itself would not do, because it is linear: two records that are both one change
+// weight returns what a sealed record adds to the total: the square of its checksum. The checksum itself is not enough, because it is linear: two records that are both one change
 // too old could cancel each other out.
 func weight(record []byte) uint64 {
 	if record == nil {
@@ -80,7 +83,7 @@ func cursorKey(topic uint64, cursor engine.CursorID) []byte {
 	return append(append(key, byte(len(cursor.Name))), cursor.Name...)
 }
 
-func letterKey(cursor []byte, id int64) []byte {
+func deadLetterKey(cursor []byte, id int64) []byte {
 	return appendInt(append([]byte(nil), cursor...), id)
 }
 
@@ -93,7 +96,7 @@ func progressBody(p engine.Progress) []byte {
 	return appendInt(appendInt(body, p.Again), int64(p.Retries))
 }
 
-func letterBody(l engine.DeadLetter) []byte {
+func deadLetterBody(l engine.DeadLetter) []byte {
 	body := appendInt(appendInt(nil, l.Offset), int64(l.Attempts))
 	return append(append(appendInt(body, int64(len(l.Payload))), l.Payload...), l.Error...)
 }
@@ -147,9 +150,9 @@ func (r *reader) progress() engine.Progress {
 	return engine.Progress{Next: r.int(), Attempts: int(r.int()), Lost: r.int(), Again: r.int(), Retries: int(r.int())}
 }
 
-func (r *reader) letter(id int64) engine.DeadLetter {
-	letter := engine.DeadLetter{ID: id, Offset: r.int(), Attempts: int(r.int())}
-	letter.Payload = string(r.bytes(r.int()))
-	letter.Error = string(r.rest)
-	return letter
+func (r *reader) deadLetter(id int64) engine.DeadLetter {
+	deadLetter := engine.DeadLetter{ID: id, Offset: r.int(), Attempts: int(r.int())}
+	deadLetter.Payload = string(r.bytes(r.int()))
+	deadLetter.Error = string(r.rest)
+	return deadLetter
 }

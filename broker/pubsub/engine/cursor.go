@@ -13,16 +13,16 @@ import (
 // It decides which message comes next and what an outcome changes. The topic's
 // lock guards it.
 type cursor struct {
-	id       CursorID
-	topic    *topic
-	policy   Policy
-	progress Progress
-	letters  []DeadLetter // sorted by ID: first those being redelivered, then the dead letters
-	lastID   int64        // the ID of the newest letter that it has had
+	id          CursorID
+	topic       *topic
+	policy      Policy
+	progress    Progress
+	deadLetters []DeadLetter // sorted by ID: those that are being redelivered come first
+	lastID      int64        // the highest ID that a dead letter of this cursor has had
 
 	members []*Subscription // in the order in which they subscribed; at most one, except for a group
 	turn    int             // index of the member that gets the next message
-	seeks   int             // number of seeks; a call that began before the last one does not move the cursor (PS-09)
+	seeks   int             // number of seeks; a call that began before the last seek does not move the cursor (PS-09)
 	removed bool            // whether it was removed; outcomes then change nothing
 
 	calling bool          // whether a call is running that has not timed out
@@ -35,13 +35,13 @@ type cursor struct {
 	retryTimer *time.Timer   // ends the back-off; nil if there is none
 }
 
-// noLetter is the letter ID of a delivery that comes from the log.
-const noLetter = 0
+// noDeadLetter is the deadLetterID of a delivery that comes from the log.
+const noDeadLetter = 0
 
-// hasRedelivery reports whether a letter is being redelivered. If so, it is the
+// hasRedelivery reports whether a dead letter is being redelivered. If so, it is the
 // first one, and comes before the messages of the log (PS-17).
 func (c *cursor) hasRedelivery() bool {
-	return len(c.letters) > 0 && c.letters[0].ID <= c.progress.Again
+	return len(c.deadLetters) > 0 && c.deadLetters[0].ID <= c.progress.Again
 }
 
 // hasMessage reports whether the cursor has a message, and a member that can get
@@ -55,8 +55,8 @@ func (c *cursor) nextDelivery(log *offsetlog.Log[string]) *Delivery {
 	d := &Delivery{Topic: c.topic.name, cursor: c, to: c.members[c.turn], seeks: c.seeks}
 	d.Tag = d.to.tag
 	if c.hasRedelivery() {
-		l := c.letters[0]
-		d.letter = l.ID
+		l := c.deadLetters[0]
+		d.deadLetterID = l.ID
 		d.Offset = l.Offset
 		d.Payload = l.Payload
 		d.Attempt = c.progress.Retries + 1
@@ -89,7 +89,7 @@ func (c *cursor) changeAfter(d *Delivery, outcome Outcome, text string, limit in
 		return ch, false
 	}
 	if d.Attempt < limit {
-		if d.letter == noLetter {
+		if d.deadLetterID == noDeadLetter {
 			ch.progress.Attempts = d.Attempt
 		} else {
 			ch.progress.Retries = d.Attempt
@@ -101,12 +101,12 @@ func (c *cursor) changeAfter(d *Delivery, outcome Outcome, text string, limit in
 	return ch, true
 }
 
-// advance completes ch for a message that is done: it removes the letter, or moves
+// advance completes ch for a message that is done: it removes the dead letter, or moves
 // the progress to the next message unless a seek has moved it (PS-09).
 func (c *cursor) advance(ch *change, d *Delivery) {
 	switch {
-	case d.letter != noLetter:
-		ch.drop = []int64{d.letter}
+	case d.deadLetterID != noDeadLetter:
+		ch.drop = []int64{d.deadLetterID}
 		ch.progress.Retries = 0
 	case d.seeks == c.seeks:
 		ch.progress.Next = d.Offset + 1
@@ -116,20 +116,20 @@ func (c *cursor) advance(ch *change, d *Delivery) {
 
 func (c *cursor) apply(ch change) {
 	c.progress = ch.progress
-	for range ch.drop { // always the first letter
-		c.letters[0] = DeadLetter{} // releases the payload
-		c.letters = c.letters[1:]
+	for range ch.drop { // always the first dead letter
+		c.deadLetters[0] = DeadLetter{} // releases the payload
+		c.deadLetters = c.deadLetters[1:]
 	}
 	for _, l := range ch.add {
-		c.letters = append(c.letters, l)
+		c.deadLetters = append(c.deadLetters, l)
 		c.lastID = l.ID
 	}
 }
 
-// deadLetters returns the dead letters, oldest first. They are part of c.letters.
-func (c *cursor) deadLetters() []DeadLetter {
-	first := sort.Search(len(c.letters), func(i int) bool { return c.letters[i].ID > c.progress.Again })
-	return c.letters[first:]
+// notRedelivering returns the dead letters that are not being redelivered, oldest first. The result shares the memory of c.deadLetters.
+func (c *cursor) notRedelivering() []DeadLetter {
+	first := sort.Search(len(c.deadLetters), func(i int) bool { return c.deadLetters[i].ID > c.progress.Again })
+	return c.deadLetters[first:]
 }
 
 // changeToSkip returns the change that skips removed messages (PS-13).

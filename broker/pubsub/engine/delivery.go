@@ -14,18 +14,18 @@ type Delivery struct {
 	Tag     any  // tag of the subscription
 	Spare   bool // whether the host must start another thread of the pool before it calls the handler
 
-	cursor *cursor
-	to     *Subscription
-	letter int64 // ID of the letter, or noLetter
-	seeks  int   // value of cursor.seeks when the call began
+	cursor       *cursor
+	to           *Subscription
+	deadLetterID int64 // ID of the dead letter that is redelivered, or noDeadLetter
+	seeks        int   // value of cursor.seeks when the call began
 
 	// Guarded by the topic's lock.
-	queue      *queue // nil in a walk
-	walk       *Walk  // nil with workers
-	timeout    *time.Timer
-	timedOut   bool
-	settled    bool
-	turnGoesOn bool // whether the cursor may continue; set when settled or timed out
+	queue         *queue // nil in a walk
+	walk          *Walk  // nil with workers
+	timeout       *time.Timer
+	timedOut      bool
+	settled       bool
+	turnContinues bool // whether the cursor may continue; set when settled or timed out
 }
 
 // Settle reports the outcome of the delivery; text is the error if it is
@@ -49,7 +49,7 @@ func (d *Delivery) Settle(outcome Outcome, text string) (stays bool, err error) 
 	if d.timeout != nil {
 		d.timeout.Stop()
 	}
-	d.turnGoesOn, err = t.settle(d, outcome, text)
+	d.turnContinues, err = t.settle(d, outcome, text)
 	d.release()
 	if d.queue != nil {
 		d.queue.endCall()
@@ -76,11 +76,11 @@ func (d *Delivery) TimedOut() bool {
 func (d *Delivery) release() {
 	c := d.cursor
 	if d.walk != nil {
-		c.busy = d.turnGoesOn && !d.walk.ended
+		c.busy = d.turnContinues && !d.walk.ended
 		return
 	}
 	c.busy = false
-	if d.turnGoesOn {
+	if d.turnContinues {
 		c.topic.wake(c)
 	} else {
 		c.topic.backOff(c)
@@ -105,7 +105,7 @@ func (d *Delivery) expire(text string) {
 		return
 	}
 	d.timedOut = true
-	d.turnGoesOn, _ = t.settle(d, Failed, text) // if the journal fails, the message is offered again anyway
+	d.turnContinues, _ = t.settle(d, Failed, text) // if the journal fails, the message is offered again anyway
 	d.queue.loseThread()
 	t.engine.calls.end()
 }

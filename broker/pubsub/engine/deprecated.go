@@ -10,12 +10,12 @@ import (
 // Deprecated: Use [DeadLetter].
 type Letter = DeadLetter
 
-// WithLetters returns the progress with the redeliveries that the letters mark with their
-// field Again. The letters are in ascending order of ID, and the marked ones come first.
+// WithLetters returns the progress with the redeliveries that the dead letters mark with their
+// field Again. The dead letters are in ascending order of ID, and the marked ones come first.
 //
-// Deprecated: Store Again and Retries of [Progress] instead of marking letters.
-func (p Progress) WithLetters(letters []Letter) Progress {
-	for i, l := range letters {
+// Deprecated: Store Again and Retries of [Progress] instead of marking dead letters.
+func (p Progress) WithLetters(deadLetters []Letter) Progress {
+	for i, l := range deadLetters {
 		if l.ID <= p.Again { // the progress already has this redelivery
 			continue
 		}
@@ -30,17 +30,17 @@ func (p Progress) WithLetters(letters []Letter) Progress {
 	return p
 }
 
-// MarkLetters adapts a journal that stores the field Again of each letter, but not Again
+// MarkLetters adapts a journal that stores the field Again of each dead letter, but not Again
 // and Retries of [Progress]. When a redelivery begins or fails, Save of that journal gets
-// the letters once more, with Again set and with the failed attempts of the redelivery, and
+// the dead letters once more, with Again set and with the failed attempts of the redelivery, and
 // must replace them. Without MarkLetters, such a journal forgets that [Engine.Redeliver] was
-// called: after a restart, the letters that still waited are dead letters again.
+// called: after a restart, the dead letters that still waited are not redelivered.
 //
 // Deprecated: Store all fields of [Progress] instead.
 func MarkLetters(journal Journal) Journal { return &markingJournal{Journal: journal} }
 
 // adaptIfMarked returns the journal and the state that it has loaded. It adapts both if a
-// letter is marked, because only a journal that needs [MarkLetters] returns such a letter.
+// letter is marked, because only a journal that needs [MarkLetters] returns such a dead letter.
 func adaptIfMarked(journal Journal, kept []KeptTopic) (Journal, []KeptTopic) {
 	for _, t := range kept {
 		for _, c := range t.Cursors {
@@ -53,7 +53,7 @@ func adaptIfMarked(journal Journal, kept []KeptTopic) (Journal, []KeptTopic) {
 	return journal, kept
 }
 
-// A markingJournal translates between the progress of a cursor and the marks of its letters.
+// A markingJournal translates between the progress of a cursor and the marks of its dead letters.
 type markingJournal struct {
 	Journal
 	cursors sync.Map // topicCursor => *KeptCursor, as last saved; calls for one topic never overlap
@@ -94,7 +94,7 @@ func (j *markingJournal) Save(topic string, cursor CursorID, progress Progress, 
 	if err := j.Journal.Save(topic, cursor, progress, append(marks(c, progress), add...), drop); err != nil {
 		return err
 	}
-	for len(c.Letters) > 0 && slices.Contains(drop, c.Letters[0].ID) { // the engine drops only the first letter
+	for len(c.Letters) > 0 && slices.Contains(drop, c.Letters[0].ID) { // the engine drops only the first dead letter
 		c.Letters[0] = Letter{} // releases the payload
 		c.Letters = c.Letters[1:]
 	}
@@ -103,7 +103,7 @@ func (j *markingJournal) Save(topic string, cursor CursorID, progress Progress, 
 	return nil
 }
 
-// marks returns the letters that change if the cursor gets this progress.
+// marks returns the dead letters that change if the cursor gets this progress.
 func marks(c *KeptCursor, progress Progress) (changed []Letter) {
 	mark := func(l Letter, attempts int) {
 		l.Again = true

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A letterJournal stores only the fields that cb97c13 has, and replaces letters as that
+// A letterJournal stores only the fields that cb97c13 has, and replaces dead letters as that
 // release asks.
 type letterJournal struct{ *memoryJournal }
 
@@ -36,7 +36,7 @@ func (j letterJournal) Save(topic string, id CursorID, progress Progress, put []
 	return nil
 }
 
-// A progressJournal stores only the fields that 377815b has, and never replaces a letter.
+// A progressJournal stores only the fields that 377815b has, and never replaces a dead letter.
 type progressJournal struct{ *memoryJournal }
 
 func (j progressJournal) Save(topic string, id CursorID, progress Progress, add []DeadLetter, drop []int64) error {
@@ -139,7 +139,7 @@ func TestJournalsOfReleases(t *testing.T) {
 	}
 }
 
-// storedLetters returns a journal with the letters "a" and "b", of which the first may be marked.
+// storedLetters returns a journal with the dead letters "a" and "b", of which the first may be marked.
 func storedLetters(marked bool) letterJournal {
 	letters := []Letter{{ID: 1, Payload: "a", Attempts: 1, Again: marked}, {ID: 2, Payload: "b", Attempts: 3}}
 	return letterJournal{&memoryJournal{topics: []*KeptTopic{{Name: "t", Cursors: []KeptCursor{{ID: CursorID{Name: "s"}, Letters: letters}}}}}}
@@ -157,7 +157,7 @@ func TestMarkedLettersAreNoticed(t *testing.T) {
 	require.Equal(t, []string{"a attempt 2 <nil>", "1 <nil>", "a attempt 3 <nil>", "b attempt 1 <nil>"}, s.log)
 }
 
-// Without MarkLetters, such a journal forgets a new redelivery, but loses no letter.
+// Without MarkLetters, such a journal forgets a new redelivery, but loses no dead letter.
 func TestUnmarkedLettersAreDeadAgain(t *testing.T) {
 	journal := storedLetters(false)
 	s := newSession(t, func() Journal { return journal })

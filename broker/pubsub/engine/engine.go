@@ -37,8 +37,8 @@ type Engine struct {
 	pool    *queue // nil with other dispatchers
 	calls   calls
 	closing sync.Once
-	warned  atomic.Bool // about messages that were not handled
-	err     error       // of the journal's Close; set before Done
+	warned  atomic.Bool // whether ReportUnhandled has returned messages
+	err     error       // the error of the journal's Close; set before Done
 
 	mu     sync.RWMutex // guards everything below; locked before the mutex of a topic
 	topics map[string]*topic
@@ -262,7 +262,7 @@ func (e *Engine) DeadLetters(topic, name string) ([]DeadLetter, error) {
 	}
 	defer t.mu.Unlock()
 	if c := t.findCursor(name); c != nil {
-		return slices.Clone(c.deadLetters()), nil
+		return slices.Clone(c.notRedelivering()), nil
 	}
 	return nil, nil
 }
@@ -284,7 +284,7 @@ func (e *Engine) Redeliver(topic, name string) (int, error) {
 // A Status is the state of a subscription.
 type Status struct {
 	Subscribed bool   // whether the subscription has a handler
-	Offset     int64  // of the next message, or Absent
+	Offset     int64  // offset of the next message, or Absent
 	Attempts   int    // failed attempts of that message
 	Lost       int64  // messages that the topic removed before the subscription got them
 	Reason     string // why the policy Disconnect ended the subscription; "" otherwise

@@ -35,7 +35,7 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 }
 
 // ReportUnhandled returns the messages that are lost if the engine is closed now, although lanes or a
-// pool should have handled them. Once it has returned some, it returns none.
+// pool should have handled them. It reports lost messages only once.
 func (e *Engine) ReportUnhandled() notice.Unhandled {
 	unhandled := notice.Unhandled{}
 	if !e.hasWorkers() || e.options.Journal != nil {
@@ -56,7 +56,7 @@ func (e *Engine) ReportUnhandled() notice.Unhandled {
 	return unhandled
 }
 
-// waiting is unsettled without the message of a running call, which still counts after Close.
+// waiting returns the number of unsettled messages. It leaves out the message of a running call, because the outcome of that call still counts after Close.
 func (c *cursor) waiting() int {
 	if c.calling {
 		return c.unsettled() - 1
@@ -107,14 +107,14 @@ func count(n int, noun string) string {
 	return fmt.Sprint(n, " ", noun, "s")
 }
 
-// unsettled returns how many messages of the log and letters the members of the cursor will
+// unsettled returns how many messages of the log and redelivered dead letters the members of the cursor will
 // still get, or are handling.
 func (c *cursor) unsettled() int {
 	if len(c.members) == 0 {
 		return 0
 	}
 	log := &c.topic.log
-	n := int(log.Next()-max(c.progress.Next, log.Base())) + len(c.letters) - len(c.deadLetters())
+	n := int(log.Next()-max(c.progress.Next, log.Base())) + len(c.deadLetters) - len(c.notRedelivering())
 	if n == 0 && c.calling { // a seek has skipped the message
 		return 1
 	}

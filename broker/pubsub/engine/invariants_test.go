@@ -85,8 +85,8 @@ func (t *topic) checkPlace(c *cursor) error {
 }
 
 func (c *cursor) checkLetters(limit int) error {
-	last := int64(noLetter)
-	for _, l := range c.letters {
+	last := int64(noDeadLetter)
+	for _, l := range c.deadLetters {
 		if l.ID <= last || l.ID > c.lastID {
 			return fmt.Errorf("letter %+v after %d, the last one being %d", l, last, c.lastID)
 		}
@@ -184,7 +184,7 @@ func (e *Engine) checkIdle(underWay []*Delivery, walks []*Walk) error {
 		return fmt.Errorf("%d calls run, counted as %d", total, e.calls.running)
 	}
 	for _, w := range walks {
-		if w.last != nil && w.last.settled && w.last.turnGoesOn {
+		if w.last != nil && w.last.settled && w.last.turnContinues {
 			held[w.last.cursor] = true
 		}
 	}

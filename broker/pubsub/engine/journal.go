@@ -16,11 +16,11 @@ type Journal interface {
 	// before the offset earliest, which is at most that of the new message.
 	Append(topic string, offset int64, payload string, earliest int64) error
 
-	// Save stores the progress of a cursor, which may be new, adds letters, and
+	// Save stores the progress of a cursor, which may be new, adds dead letters, and
 	// removes those with the IDs in drop, all in one atomic step.
 	Save(topic string, cursor CursorID, progress Progress, add []DeadLetter, drop []int64) error
 
-	// Forget removes a cursor and its letters.
+	// Forget removes a cursor and its dead letters.
 	Forget(topic string, cursor CursorID) error
 
 	// Close closes the journal. It is called once, after all other methods.
@@ -40,22 +40,22 @@ type Progress struct {
 	Attempts int   // failed attempts of that message
 	Lost     int64 // messages that the topic removed before they were offered
 
-	// Letters up to the ID Again are being redelivered; the others are dead
-	// letters. Retries counts the failed attempts of the first one since then.
+	// The dead letters up to the ID Again are being redelivered. Retries counts the failed
+	// attempts of the first of them since its redelivery began.
 	Again   int64
 	Retries int
 }
 
-// A DeadLetter is a message that failed in every attempt. It may be redelivered now:
-// [Progress] tells.
+// A DeadLetter is a message that failed in every attempt. [Progress] says whether it is
+// being redelivered.
 type DeadLetter struct {
-	ID       int64 // unique within the cursor, and greater than those of older letters
+	ID       int64 // unique within the cursor, and greater than those of older dead letters
 	Offset   int64
 	Payload  string
 	Attempts int    // failed attempts before it became a dead letter
-	Error    string // of the last attempt
+	Error    string // the error of the last attempt
 
-	// Again marks a letter that is being redelivered. The engine sets it only for a journal
+	// Again marks a dead letter that is being redelivered. The engine sets it only for a journal
 	// that [MarkLetters] adapts.
 	//
 	// Deprecated: Use Again and Retries of [Progress].

@@ -39,7 +39,7 @@ func TestPoolAgreesWithTheModel(t *testing.T) {
 	})
 }
 
-// checkModel runs in a synctest bubble, where time passes only in machine.wait.
+// checkModel runs in a synctest bubble, where time passes only in stateMachine.wait.
 func checkModel(t *testing.T, draw func(*rapid.T) Options) {
 	bubble.Test(t, func(t *testing.T) {
 		for range 3 {
@@ -55,8 +55,8 @@ func checkModel(t *testing.T, draw func(*rapid.T) Options) {
 	})
 }
 
-// A machine makes the same calls on an engine and on its model.
-type machine struct {
+// A stateMachine makes the same calls on an engine and on its model.
+type stateMachine struct {
 	engine  *Engine
 	model   *naive
 	journal *memoryJournal
@@ -66,15 +66,15 @@ type machine struct {
 	start   time.Time
 }
 
-func newMachine(t *rapid.T, options Options) *machine {
-	m := &machine{journal: &memoryJournal{}, start: time.Now()}
+func newMachine(t *rapid.T, options Options) *stateMachine {
+	m := &stateMachine{journal: &memoryJournal{}, start: time.Now()}
 	options.Journal = m.journal
 	m.model = &naive{options: options}
 	m.open(t)
 	return m
 }
 
-func (m *machine) open(t *rapid.T) {
+func (m *stateMachine) open(t *rapid.T) {
 	e, err := New(m.model.options)
 	must(t, err)
 	m.engine = e
@@ -84,7 +84,7 @@ func (m *machine) open(t *rapid.T) {
 }
 
 // setUp creates a topic with subscriptions and a message.
-func (m *machine) setUp(t *rapid.T) {
+func (m *stateMachine) setUp(t *rapid.T) {
 	m.add(t, "t", rapid.IntRange(0, 3).Draw(t, "retain"))
 	for range 3 {
 		m.subscribe(t)
@@ -92,7 +92,7 @@ func (m *machine) setUp(t *rapid.T) {
 	m.publish(t)
 }
 
-func (m *machine) actions() map[string]func(*rapid.T) {
+func (m *stateMachine) actions() map[string]func(*rapid.T) {
 	actions := map[string]func(*rapid.T){
 		"create": m.create, "subscribe": m.subscribe, "unsubscribe": m.unsubscribe,
 		"restart": m.restart, "idle": m.idle, "": m.compare,
@@ -131,12 +131,12 @@ var (
 var ended, _ = context.WithTimeout(context.Background(), 0)
 
 // failSometimes makes the journal fail in some of the steps.
-func (m *machine) failSometimes(t *rapid.T) {
+func (m *stateMachine) failSometimes(t *rapid.T) {
 	m.journal.failOn(rapid.SampledFrom([]int{0, 0, 0, 0, 0, 0, 0, 1, 2}).Draw(t, "failing call of the journal"))
 }
 
 // refused reports whether a call of the journal failed for this cursor.
-func (m *machine) refused(c *naiveCursor) bool {
+func (m *stateMachine) refused(c *naiveCursor) bool {
 	return slices.ContainsFunc(m.journal.calls, func(a journalCall) bool {
 		return a.topic == c.topic.name && a.cursor == c.id && !a.kept
 	})
@@ -150,12 +150,12 @@ func failed(t *rapid.T, err error) bool {
 	return err != nil
 }
 
-func (m *machine) create(t *rapid.T) {
+func (m *stateMachine) create(t *rapid.T) {
 	m.failSometimes(t)
 	m.add(t, topics.Draw(t, "topic"), rapid.IntRange(0, 3).Draw(t, "retain"))
 }
 
-func (m *machine) add(t *rapid.T, name string, retain int) {
+func (m *stateMachine) add(t *rapid.T, name string, retain int) {
 	made, err := m.engine.CreateTopic(name, TopicOptions{Retain: retain})
 	if failed(t, err) {
 		return
@@ -168,14 +168,14 @@ func (m *machine) add(t *rapid.T, name string, retain int) {
 	}
 }
 
-// place draws an existing topic and a name.
-func (m *machine) place(t *rapid.T) (*naiveTopic, string) {
+// drawName draws an existing topic and a name.
+func (m *stateMachine) drawName(t *rapid.T) (*naiveTopic, string) {
 	return rapid.SampledFrom(m.model.topics).Draw(t, "topic"), names.Draw(t, "name")
 }
 
-func (m *machine) subscribe(t *rapid.T) {
+func (m *stateMachine) subscribe(t *rapid.T) {
 	m.failSometimes(t)
-	topic, name := m.place(t)
+	topic, name := m.drawName(t)
 	o := SubscribeOptions{Policy: policies.Draw(t, "policy")}
 	if rapid.IntRange(0, 2).Draw(t, "in a group") > 0 {
 		o.Group = &groupG
@@ -193,9 +193,9 @@ func (m *machine) subscribe(t *rapid.T) {
 	topic.subscribe(name, o.Group, o.Policy).lane = lane
 }
 
-func (m *machine) unsubscribe(t *rapid.T) {
+func (m *stateMachine) unsubscribe(t *rapid.T) {
 	m.failSometimes(t)
-	topic, name := m.place(t)
+	topic, name := m.drawName(t)
 	ended, err := m.engine.Unsubscribe(topic.name, name)
 	if failed(t, err) {
 		return
@@ -213,9 +213,9 @@ func (m *machine) unsubscribe(t *rapid.T) {
 	}
 }
 
-func (m *machine) publish(t *rapid.T) {
+func (m *stateMachine) publish(t *rapid.T) {
 	m.failSometimes(t)
-	topic, _ := m.place(t)
+	topic, _ := m.drawName(t)
 	payload := fmt.Sprint(topic.end())
 	offset, err := m.engine.TryPublish(topic.name, payload)
 	same(t, topic.blocked(), errors.Is(err, broker.ErrTimedOut))
@@ -226,9 +226,9 @@ func (m *machine) publish(t *rapid.T) {
 	topic.log = append(topic.log, payload)
 }
 
-func (m *machine) seek(t *rapid.T) {
+func (m *stateMachine) seek(t *rapid.T) {
 	m.failSometimes(t)
-	topic, name := m.place(t)
+	topic, name := m.drawName(t)
 	offset := topic.end() - int64(rapid.SampledFrom([]int{-1, 0, 1, 1, 2, 2, 3, 4}).Draw(t, "back"))
 	found, err := m.engine.Seek(topic.name, name, offset)
 	c := topic.cursor(name)
@@ -248,9 +248,9 @@ func (m *machine) seek(t *rapid.T) {
 	}
 }
 
-func (m *machine) redeliver(t *rapid.T) {
+func (m *stateMachine) redeliver(t *rapid.T) {
 	m.failSometimes(t)
-	topic, name := m.place(t)
+	topic, name := m.drawName(t)
 	count, err := m.engine.Redeliver(topic.name, name)
 	if failed(t, err) {
 		return
@@ -271,7 +271,7 @@ func (m *machine) redeliver(t *rapid.T) {
 
 // idle asks whether a message is left. Later steps must wake the calls that would wait now; see
 // the invariants.
-func (m *machine) idle(t *rapid.T) {
+func (m *stateMachine) idle(t *rapid.T) {
 	left := func(c *naiveCursor) bool {
 		return c.hasMessage() || len(c.members) > 0 && slices.ContainsFunc(m.calls, func(call *naiveCall) bool { return call.of == c && !call.late })
 	}
@@ -282,7 +282,7 @@ func (m *machine) idle(t *rapid.T) {
 }
 
 // settle settles one of the calls.
-func (m *machine) settle(t *rapid.T) {
+func (m *stateMachine) settle(t *rapid.T) {
 	if len(m.calls) == 0 {
 		t.Skip("no call is under way")
 	}
@@ -290,7 +290,7 @@ func (m *machine) settle(t *rapid.T) {
 	m.settleCall(t, m.calls[rapid.IntRange(0, len(m.calls)-1).Draw(t, "call")])
 }
 
-func (m *machine) settleCall(t *rapid.T, call *naiveCall) {
+func (m *stateMachine) settleCall(t *rapid.T, call *naiveCall) {
 	m.calls = slices.DeleteFunc(m.calls, func(other *naiveCall) bool { return other == call })
 	outcome := outcomes.Draw(t, "outcome")
 	stays, err := call.Settle(outcome, "failed in the test")
@@ -310,7 +310,7 @@ func (m *machine) settleCall(t *rapid.T, call *naiveCall) {
 	same(t, true, stays, "settling twice does nothing")
 }
 
-func (m *machine) drain(t *rapid.T) {
+func (m *stateMachine) drain(t *rapid.T) {
 	if len(m.walks) == 3 {
 		t.Skip("enough walks")
 	}
@@ -320,7 +320,7 @@ func (m *machine) drain(t *rapid.T) {
 }
 
 // next continues one of the walks.
-func (m *machine) next(t *rapid.T) {
+func (m *stateMachine) next(t *rapid.T) {
 	if len(m.walks) == 0 {
 		t.Skip("no walk")
 	}
@@ -328,7 +328,7 @@ func (m *machine) next(t *rapid.T) {
 	m.nextOf(t, rapid.SampledFrom(m.walks).Draw(t, "walk"))
 }
 
-func (m *machine) nextOf(t *rapid.T, w *naiveWalk) {
+func (m *stateMachine) nextOf(t *rapid.T, w *naiveWalk) {
 	room := rapid.SampledFrom([]int{1, 1000, 1000, 1000}).Draw(t, "room")
 	d, err := w.Next(room)
 	if w.last != nil && slices.Contains(m.calls, w.last) {
@@ -348,7 +348,7 @@ func (m *machine) nextOf(t *rapid.T, w *naiveWalk) {
 }
 
 // walk makes a walk from beginning to end.
-func (m *machine) walk(t *rapid.T) {
+func (m *stateMachine) walk(t *rapid.T) {
 	m.drain(t)
 	m.journal.failOn(0)
 	for w := m.walks[len(m.walks)-1]; slices.Contains(m.walks, w); {
@@ -360,7 +360,7 @@ func (m *machine) walk(t *rapid.T) {
 }
 
 // serve takes a delivery and settles it, as a thread of the host does.
-func (m *machine) serve(t *rapid.T) {
+func (m *stateMachine) serve(t *rapid.T) {
 	before := len(m.calls)
 	m.work(t)
 	if len(m.calls) > before {
@@ -369,7 +369,7 @@ func (m *machine) serve(t *rapid.T) {
 }
 
 // checkDelivery compares a delivery with that of the model.
-func (m *machine) checkDelivery(t *rapid.T, call *naiveCall, d *Delivery) {
+func (m *stateMachine) checkDelivery(t *rapid.T, call *naiveCall, d *Delivery) {
 	if call == nil {
 		same(t, true, d == nil, "nothing waits")
 		return
@@ -379,7 +379,7 @@ func (m *machine) checkDelivery(t *rapid.T, call *naiveCall, d *Delivery) {
 	m.calls = append(m.calls, call)
 }
 
-func (m *machine) end(t *rapid.T) {
+func (m *stateMachine) end(t *rapid.T) {
 	if len(m.walks) == 0 {
 		t.Skip("no walk")
 	}
@@ -398,13 +398,13 @@ func (m *machine) end(t *rapid.T) {
 
 // work takes a delivery, as a thread of the host does. It may be for any
 // subscription that waits; if at least one waits, there must be a delivery.
-func (m *machine) work(t *rapid.T) {
+func (m *stateMachine) work(t *rapid.T) {
 	m.failSometimes(t)
 	worker := m.engine.Pool()
 	mayServe := func(*naiveCursor) bool { return m.running() < m.model.options.Workers }
 	ended := func() bool { return false }
 	if worker == nil {
-		topic, name := m.place(t)
+		topic, name := m.drawName(t)
 		s := topic.sub(name)
 		if s == nil {
 			t.Skip("no such lane")
@@ -442,7 +442,7 @@ func (m *machine) work(t *rapid.T) {
 
 // applyJournalCalls applies the policy to the same cursors of the model as the engine
 // has done. The calls of the journal show which cursors these are.
-func (m *machine) applyJournalCalls(t *rapid.T) {
+func (m *stateMachine) applyJournalCalls(t *rapid.T) {
 	for _, a := range m.journal.calls {
 		c := m.model.find(a.topic).cursors[a.cursor]
 		same(t, true, m.model.free(c) && c.isBehind() && a.forget == (c.policy == Disconnect), a.topic, a.cursor)
@@ -454,7 +454,7 @@ func (m *machine) applyJournalCalls(t *rapid.T) {
 	}
 }
 
-func (m *machine) checkWork(t *rapid.T, d *Delivery, waiting []*naiveCursor) {
+func (m *stateMachine) checkWork(t *rapid.T, d *Delivery, waiting []*naiveCursor) {
 	i := slices.IndexFunc(waiting, func(c *naiveCursor) bool { return c.topic.name == d.Topic && c.turn.name == d.Tag })
 	if i < 0 {
 		t.Fatalf("%+v is offered, while %v wait", d, waiting)
@@ -472,7 +472,7 @@ func (m *machine) checkWork(t *rapid.T, d *Delivery, waiting []*naiveCursor) {
 }
 
 // checkThreads checks that at least one thread is waiting (PS-11).
-func (m *machine) checkThreads(t *rapid.T) {
+func (m *stateMachine) checkThreads(t *rapid.T) {
 	idle := m.threads - len(m.calls)
 	most := m.engine.Pool().Threads() - m.running()
 	if idle < 1 || idle > most {
@@ -481,7 +481,7 @@ func (m *machine) checkThreads(t *rapid.T) {
 }
 
 // running returns how many calls of the pool have not timed out.
-func (m *machine) running() (n int) {
+func (m *stateMachine) running() (n int) {
 	for _, call := range m.calls {
 		if !call.late {
 			n++
@@ -491,7 +491,7 @@ func (m *machine) running() (n int) {
 }
 
 // wait lets time pass, so that backoffs end and calls time out.
-func (m *machine) wait(t *rapid.T) {
+func (m *stateMachine) wait(t *rapid.T) {
 	m.failSometimes(t)
 	time.Sleep(rapid.SampledFrom([]time.Duration{50, 100, 250, 10_000}).Draw(t, "ms") * time.Millisecond)
 	synctest.Wait()
@@ -505,7 +505,7 @@ func (m *machine) wait(t *rapid.T) {
 }
 
 // resume calls Drain, which ends every backoff.
-func (m *machine) resume(t *rapid.T) {
+func (m *stateMachine) resume(t *rapid.T) {
 	w, err := m.engine.Drain()
 	must(t, err)
 	same(t, true, w == nil)
@@ -517,7 +517,7 @@ func (m *machine) resume(t *rapid.T) {
 }
 
 // restart closes the engine and opens another one with the same journal.
-func (m *machine) restart(t *rapid.T) {
+func (m *stateMachine) restart(t *rapid.T) {
 	if len(m.calls) > 0 {
 		t.Skip("calls are under way")
 	}
@@ -544,7 +544,7 @@ func (m *machine) restart(t *rapid.T) {
 }
 
 // compare compares the state of the engine, the journal and the model.
-func (m *machine) compare(t *rapid.T) {
+func (m *stateMachine) compare(t *rapid.T) {
 	var underWay []*Delivery
 	for _, call := range m.calls {
 		underWay = append(underWay, call.Delivery)
@@ -562,7 +562,7 @@ func (m *machine) compare(t *rapid.T) {
 	}
 }
 
-func (m *machine) compareName(t *rapid.T, topic *naiveTopic, name string) {
+func (m *stateMachine) compareName(t *rapid.T, topic *naiveTopic, name string) {
 	status, err := m.engine.Status(topic.name, name)
 	must(t, err)
 	offset, err := m.engine.Offset(topic.name, name)
@@ -584,7 +584,7 @@ func (m *machine) compareName(t *rapid.T, topic *naiveTopic, name string) {
 }
 
 // finish closes the engine and settles the remaining calls.
-func (m *machine) finish(t *rapid.T) {
+func (m *stateMachine) finish(t *rapid.T) {
 	m.journal.failOn(0)
 	m.engine.Close()
 	for _, call := range m.calls {

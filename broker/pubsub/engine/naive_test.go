@@ -47,14 +47,14 @@ type naiveCursor struct {
 // A naiveCall is a delivery that is not settled.
 type naiveCall struct {
 	*Delivery
-	of     *naiveCursor
-	sub    *naiveSub
-	letter *DeadLetter // nil if the message comes from the log
-	seeks  int
-	walk   *naiveWalk
-	limit  time.Duration // time of its timeout; 0 for none
-	late   bool          // whether it has timed out
-	goesOn bool
+	of        *naiveCursor
+	sub       *naiveSub
+	letter    *DeadLetter // nil if the message comes from the log
+	seeks     int
+	walk      *naiveWalk
+	limit     time.Duration // time of its timeout; 0 for none
+	late      bool          // whether it has timed out
+	continues bool
 }
 
 type naiveWalk struct {
@@ -215,24 +215,24 @@ func (n *naive) settle(call *naiveCall, outcome Outcome, text string, kept bool)
 	}
 	switch {
 	case !kept:
-		call.goesOn = false
+		call.continues = false
 	case outcome != Failed:
-		call.goesOn = true
+		call.continues = true
 		call.take()
 		if outcome == Confirmed {
 			c.backoff = 0
 		}
 	case call.seeks != c.seeks:
-		call.goesOn = false
+		call.continues = false
 	case call.Attempt < n.options.MaxAttempts:
-		call.goesOn = false
+		call.continues = false
 		if call.letter != nil {
 			call.letter.Attempts = call.Attempt
 		} else {
 			c.progress.Attempts = call.Attempt
 		}
 	default:
-		call.goesOn = true
+		call.continues = true
 		call.take()
 		c.dead = append(c.dead, DeadLetter{Offset: call.Offset, Payload: call.Payload, Attempts: call.Attempt, Error: text})
 	}
@@ -252,11 +252,11 @@ func (call *naiveCall) take() {
 func (n *naive) release(call *naiveCall) {
 	c := call.of
 	if call.walk != nil {
-		c.serving = call.goesOn && !call.walk.over
+		c.serving = call.continues && !call.walk.over
 		return
 	}
 	c.serving = false
-	if !call.goesOn {
+	if !call.continues {
 		n.backOff(c)
 	}
 }
@@ -311,7 +311,7 @@ func (w *naiveWalk) next(room int, refused func(*naiveCursor) bool) (call *naive
 }
 
 func (w *naiveWalk) turn(c *naiveCursor, room int, refused func(*naiveCursor) bool) (*naiveCall, int, bool) {
-	if mine := w.last != nil; mine != c.serving || mine && !w.last.goesOn {
+	if mine := w.last != nil; mine != c.serving || mine && !w.last.continues {
 		return nil, 0, false
 	}
 	was := c.serving
@@ -337,7 +337,7 @@ func (w *naiveWalk) turn(c *naiveCursor, room int, refused func(*naiveCursor) bo
 }
 
 func (w *naiveWalk) end() {
-	if w.last != nil && w.last.goesOn && !w.over && w.last.settled {
+	if w.last != nil && w.last.continues && !w.over && w.last.settled {
 		w.last.of.serving = false
 	}
 	w.over = true

@@ -13,10 +13,10 @@ import (
 const (
 	DefaultMaxAttempts  = 3              // attempts per message
 	NoLimit             = math.MaxInt32  // a message is offered until it is confirmed; also the maximum of MaxAttempts
-	DefaultWorkers      = 4              // of a pool
-	MaxWorkers          = 1024           // of a pool
+	DefaultWorkers      = 4              // threads of a pool
+	MaxWorkers          = 1024           // threads of a pool
 	DefaultBlockTimeout = time.Second    // how long a publish waits for subscriptions with the policy Block
-	MaxTimeout          = 24 * time.Hour // of a handler or a publisher
+	MaxTimeout          = 24 * time.Hour // timeout of a handler or a publisher
 	MaxRetain           = math.MaxInt32  // messages of a topic
 )
 

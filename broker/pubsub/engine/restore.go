@@ -39,8 +39,8 @@ func (e *Engine) checkLimits(k *KeptTopic) error {
 	payloads := slices.Clone(k.Payloads)
 	for _, c := range k.Cursors {
 		names = append(names, c.ID.Name)
-		for _, letter := range c.Letters {
-			payloads = append(payloads, letter.Payload)
+		for _, deadLetter := range c.Letters {
+			payloads = append(payloads, deadLetter.Payload)
 		}
 	}
 	for _, name := range names {
@@ -61,7 +61,7 @@ func optionError(option, topic, reason string) error {
 }
 
 func (t *topic) restore(k KeptCursor) {
-	c := &cursor{id: k.ID, topic: t, progress: k.Progress, letters: k.Letters, lastID: k.Progress.Again}
+	c := &cursor{id: k.ID, topic: t, progress: k.Progress, deadLetters: k.Letters, lastID: k.Progress.Again}
 	if last := len(k.Letters) - 1; last >= 0 {
 		c.lastID = max(c.lastID, k.Letters[last].ID)
 	}
@@ -87,7 +87,7 @@ func (t *topic) state() KeptTopic {
 		k.Payloads = append(k.Payloads, *t.log.At(o))
 	}
 	for id, c := range t.cursors {
-		k.Cursors = append(k.Cursors, KeptCursor{ID: id, Progress: c.progress, Letters: slices.Clone(c.letters)})
+		k.Cursors = append(k.Cursors, KeptCursor{ID: id, Progress: c.progress, Letters: slices.Clone(c.deadLetters)})
 	}
 	return k
 }

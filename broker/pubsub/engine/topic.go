@@ -259,19 +259,19 @@ func (t *topic) offer(c *cursor, room int) (*Delivery, error) {
 }
 
 // settle applies the outcome of a call and reports whether the turn continues.
-func (t *topic) settle(d *Delivery, outcome Outcome, text string) (goesOn bool, err error) {
+func (t *topic) settle(d *Delivery, outcome Outcome, text string) (continues bool, err error) {
 	c := d.cursor
 	c.calling = false
 	defer c.wakeWaiting()
 	c.rotate(d.to)
-	ch, goesOn := c.changeAfter(d, outcome, text, t.engine.options.MaxAttempts)
+	ch, continues := c.changeAfter(d, outcome, text, t.engine.options.MaxAttempts)
 	if err := t.save(c, ch); err != nil {
 		return false, err
 	}
 	if outcome == Confirmed {
 		c.backoff = 0
 	}
-	return goesOn, nil
+	return continues, nil
 }
 
 // save saves a change in the journal and then applies it.
@@ -300,10 +300,10 @@ func (t *topic) seek(c *cursor, offset int64) error {
 	return nil
 }
 
-// redeliver turns all dead letters into letters that are being redelivered (PS-17).
+// redeliver begins the redelivery of all dead letters (PS-17).
 // It changes only the progress, so it takes as long for a million of them as for one.
 func (t *topic) redeliver(c *cursor) (int, error) {
-	dead := len(c.deadLetters())
+	dead := len(c.notRedelivering())
 	if dead == 0 {
 		return 0, nil
 	}

@@ -65,7 +65,7 @@ func (w *Walk) offer(room int) (*Delivery, error) {
 // walk uses the cursor (PS-10).
 func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	mine := w.last != nil
-	if mine && !w.last.turnGoesOn || !mine && c.busy {
+	if mine && !w.last.turnContinues || !mine && c.busy {
 		return nil, nil
 	}
 	d, err := t.offer(c, room)
@@ -98,7 +98,7 @@ func (w *Walk) End() {
 	c := w.last.cursor
 	c.topic.mu.Lock()
 	defer c.topic.mu.Unlock()
-	if !w.ended && w.last.settled && w.last.turnGoesOn {
+	if !w.ended && w.last.settled && w.last.turnContinues {
 		c.busy = false
 	}
 	w.ended = true

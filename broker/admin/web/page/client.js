@@ -66,7 +66,7 @@
 /** @typedef {Record<string, string | undefined>} Query */
 
 // The program gives up after 5 and 30 seconds, and says why. These limits are for a program that is silent.
-const PATIENCE = { GET: 8000, POST: 35_000 };
+const TIMEOUT = { GET: 8000, POST: 35_000 };
 const TOKEN_KEY = `eventbroker token ${location.pathname}`;
 
 let token = "";
@@ -110,7 +110,7 @@ async function request(method, query) {
       headers: { "Eventbroker-Token": encodeURIComponent(token) },
       redirect: "error",
       referrerPolicy: "same-origin", // with no-referrer, some browsers send the Origin "null"
-      signal: AbortSignal.timeout(PATIENCE[method]),
+      signal: AbortSignal.timeout(TIMEOUT[method]),
     });
     text = await response.text();
   } catch {

@@ -27,7 +27,7 @@ const waitingRow = (record) => recordRow(record, record.time ? `${duration(age(r
 function letterRow({ topic, group }, record) {
   const reason = record.reason ? html("span", { class: "reason" }, visible(record.reason)) : "no reason";
   const when = record.failed_at && html("span", { class: "when" }, `${duration(age(record.failed_at))} ago`);
-  return recordRow(record, [reason, when], mendButtons({ topic, group }, record));
+  return recordRow(record, [reason, when], repairButtons({ topic, group }, record));
 }
 
 /** @type {(topic: Topic, route: Query) => Child} */
@@ -56,7 +56,7 @@ function letterList(group, route) {
   const empty = reason
     ? emptyState("No dead letter has this reason", "The filter looks for the exact text anywhere in the reason.")
     : emptyState("No dead letters", "A record arrives here when a worker rejects it, or when its last attempt fails.");
-  const tools = [searchField(route, "reason", "Filter by reason"), mendButtons({ topic, group: group.name, reason })];
+  const tools = [searchField(route, "reason", "Filter by reason"), repairButtons({ topic, group: group.name, reason })];
   return [
     (group.dead_letters > 0 || reason) && html("div", { class: "tools" }, tools),
     recordList(route, (record) => letterRow(route, record), empty),

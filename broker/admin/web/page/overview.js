@@ -3,7 +3,7 @@
 const FEW_PROBLEMS = 4; // until the reader asks for more
 const ROWS = 50; // groups on one page; a topic without groups counts as one
 
-/** @type {Record<string, {word: string, tone: string, tab?: string}>} maps a kind of problem to its look */
+/** @type {Record<string, {word: string, tone: string, tab?: string}>} maps a kind of problem to its appearance */
 const KINDS = {
   stuck: { word: "Stuck", tone: "bad", tab: "pending" },
   failing: { word: "Failing", tone: "bad", tab: "pending" },
@@ -26,7 +26,7 @@ function problemFacts({ kind, topic, group, reason, record }) {
   if (record) {
     const place = [placeOf(record), record.key && [", key ", code(record.key)]];
     const known = recordFacts(record, record.reason || reason);
-    const members = record.member ? [] : (status?.members ?? []); // nobody has a record that rests
+    const members = record.member ? [] : (status?.members ?? []); // a record in a back-off has no member
     const Workers = code(members.slice(0, 3).join(", ") + (members.length > 3 ? ", …" : ""));
     return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, Workers, ...known, Key: null, Headers: null, Sent: null });
   }
@@ -43,7 +43,7 @@ function problemCard(problem, linked) {
   const { word, tone, tab } = kindOf(problem);
   const name = group ? `${topic} / ${group}` : topic;
   const listed = kind === "dead_letters" && !linked && currentRoute().tab === "letters"; // the list below has the record
-  const buttons = kind === "dead_letters" && linked && group && mendButtons({ topic, group });
+  const buttons = kind === "dead_letters" && linked && group && repairButtons({ topic, group });
   return html(
     "article",
     { class: "card", "data-tone": tone, "data-key": `${kind} ${name}` },

@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
 
 ROOT = Path(__file__).parents[4]
 SCREENSHOTS = ROOT / "build/screenshots"
-PATIENCE = 60_000  # milliseconds, for a busy machine
+TIMEOUT = 60_000  # milliseconds, for a busy machine
 OFFLINE = [
     "--disable-background-networking",
     "--disable-component-update",
@@ -23,7 +23,7 @@ OFFLINE = [
 ]
 LEDGER = "&topic=payments&group=ledger"
 
-expect.set_options(timeout=PATIENCE)
+expect.set_options(timeout=TIMEOUT)
 
 
 class Shop:
@@ -75,7 +75,7 @@ def browser() -> Iterator[Browser]:
 def page(browser: Browser, shop: Shop) -> Iterator[Page]:
     """A tab. The test fails on an error, another address, or the token in an address."""
     with browser.new_context(viewport={"width": 1200, "height": 900}) as context:
-        context.set_default_timeout(PATIENCE)
+        context.set_default_timeout(TIMEOUT)
         page, problems, addresses = context.new_page(), [], []
         page.on("pageerror", lambda error: problems.append(error.stack))
         page.on("console", lambda m: m.type == "error" and problems.append(m.text))
@@ -153,12 +153,12 @@ def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> Non
     row = page.locator(".records li").nth(20)
     row.locator("summary").press("Enter")
     row.locator("pre").evaluate("pre => getSelection().selectAllChildren(pre)")
-    look = "[document.activeElement.textContent, String(getSelection()), scrollY]"
-    before = page.evaluate(look)
+    focus = "[document.activeElement.textContent, String(getSelection()), scrollY]"
+    before = page.evaluate(focus)
     assert all(before)
     shop.do("reject")
     expect(page.get_by_role("link", name="Dead letters 61")).to_be_attached()
-    assert page.evaluate(look) == before
+    assert page.evaluate(focus) == before
     expect(row.locator("pre")).to_be_visible()
 
 

@@ -6,7 +6,7 @@ const VERBS = {
 };
 const TOAST_TIME = 6000; // milliseconds
 
-let mending = false;
+let repairing = false;
 let toastTimer = 0;
 
 /**
@@ -64,9 +64,9 @@ async function choose(verb, scope, record) {
 }
 
 /** @type {(verb: keyof typeof VERBS, scope: Query, record?: BrokerRecord) => Promise<void>} */
-async function mend(verb, scope, record) {
-  if (mending) return;
-  mending = true;
+async function repair(verb, scope, record) {
+  if (repairing) return;
+  repairing = true;
   let chosen = null;
   try {
     chosen = await choose(verb, scope, record);
@@ -79,20 +79,20 @@ async function mend(verb, scope, record) {
     const unsure = chosen && (status === 0 || status >= 500);
     toast("bad", `Could not ${verb}: ${message}.${unsure ? " The change may still have happened, so check the list." : ""}`);
   } finally {
-    mending = false;
+    repairing = false;
   }
   await refresh();
   if (document.activeElement === document.body) byId("main").focus({ preventScroll: true }); // the button is gone
 }
 
 /**
- * mendButtons returns the buttons for one record, or else for all dead letters in the scope.
+ * repairButtons returns the buttons for one record, or, without a record, for all dead letters in the scope.
  * @type {(scope: Query, record?: BrokerRecord) => Child}
  */
-function mendButtons(scope, record) {
+function repairButtons(scope, record) {
   if (state.overview?.read_only) return null;
   const make = (/** @type {keyof typeof VERBS} */ verb) =>
-    button(VERBS[verb].word + (record ? "" : scope.reason ? " matching…" : " all…"), () => mend(verb, scope, record), {
+    button(VERBS[verb].word + (record ? "" : scope.reason ? " matching…" : " all…"), () => repair(verb, scope, record), {
       class: verb,
       "aria-label": record && `${VERBS[verb].word} ${placeOf(record)}`,
     });

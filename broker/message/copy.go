@@ -10,13 +10,13 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-func (m machine) HasTopics() bool { return len(m.broker.topics) > 0 }
+func (m stateMachine) HasTopics() bool { return len(m.broker.topics) > 0 }
 
-func (m machine) Export() any { return m.Snapshot() }
+func (m stateMachine) Export() any { return m.Snapshot() }
 
-// Import keeps the deliveries in flight, because no client holds them: the next poll returns the same attempt.
-func (m machine) Import(from any) error {
-	topics := *from.(*image)
+// Import validates a snapshot and restores it. It keeps the deliveries in flight, because no client holds them: the next poll returns the same attempt.
+func (m stateMachine) Import(from any) error {
+	topics := *from.(*snapshot)
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		t := topics[name]
 		for _, group := range slices.Sorted(maps.Keys(t.Groups)) {
@@ -29,7 +29,7 @@ func (m machine) Import(from any) error {
 	return nil
 }
 
-func (c *cursorImage) isValid(messages int64, maxAttempts int) bool {
+func (c *cursorSnapshot) isValid(messages int64, maxAttempts int) bool {
 	last := int64(-1)
 	for _, offset := range c.DeadLetters {
 		if offset <= last {
@@ -43,8 +43,8 @@ func (c *cursorImage) isValid(messages int64, maxAttempts int) bool {
 	return last < c.Position && c.Position <= messages && 0 <= c.Attempt && c.Attempt < maxAttempts
 }
 
-// Fit ignores max_attempts, which a move does not change.
-func (m machine) Fit(wanted remote.Settings) (c remote.Counts, err error) {
+// Fit counts the contents, and fails if a name or a payload does not fit the wanted settings. It ignores max_attempts, because a copy does not change that.
+func (m stateMachine) Fit(wanted remote.Settings) (c remote.Counts, err error) {
 	limits := &wanted.Limits
 	for _, name := range slices.Sorted(maps.Keys(m.broker.topics)) {
 		t := m.broker.topics[name]

@@ -17,8 +17,8 @@ import (
 // maxTickets is the number of counts that can wait for their confirmation.
 const maxTickets = 16
 
-// A ticket holds the dead letters that were counted, so that a confirmation affects no later ones.
-// A highest number would not do: a record that was long in flight becomes a dead letter with a low number.
+// A ticket holds the dead letters that were counted, so that a confirmation affects no later dead letters.
+// The highest number alone is not enough, because a record that was long in flight becomes a dead letter with a low number.
 type ticket struct {
 	id, topic, group string
 	numbers          []int64
@@ -68,20 +68,20 @@ func (h *Handler) count(ctx context.Context, query url.Values) (any, error) {
 }
 
 func (h *Handler) redeliver(ctx context.Context, query url.Values) (any, error) {
-	return h.mend(ctx, query, admin.Redeliver)
+	return h.repair(ctx, query, admin.Redeliver)
 }
 
 func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
-	return h.mend(ctx, query, admin.Discard)
+	return h.repair(ctx, query, admin.Discard)
 }
 
-// mend applies the change to the dead letters that the query selects, and returns how many it has found.
-func (h *Handler) mend(ctx context.Context, query url.Values, change func(context.Context, *event.Broker, string, string, []int64) (int, error)) (any, error) {
+// repair applies the change to the dead letters that the query selects, and returns how many it has found.
+func (h *Handler) repair(ctx context.Context, query url.Values, change func(context.Context, *event.Broker, string, string, []int64) (int, error)) (any, error) {
 	t, err := h.selected(query)
 	if err != nil {
 		return nil, err
 	}
-	defer h.looks.forget()
+	defer h.overviewCache.invalidate()
 	n, err := change(ctx, h.broker, t.topic, t.group, t.numbers)
 	if err != nil && n > 0 {
 		err = fmt.Errorf("after %d of %d dead letters: %w", n, len(t.numbers), err)
@@ -89,7 +89,7 @@ func (h *Handler) mend(ctx context.Context, query url.Values, change func(contex
 	return counted{Count: n}, err
 }
 
-// selected returns the dead letters to change. The query names either a ticket, or one letter by its delivery number.
+// selected returns the dead letters to change. The query names either a ticket, or one dead letter by its delivery number.
 func (h *Handler) selected(query url.Values) (ticket, error) {
 	if query.Has("ticket") {
 		return h.tickets.take(query.Get("ticket"))

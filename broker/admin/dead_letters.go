@@ -9,11 +9,11 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// chunk is how many dead letters one call reads or changes, so that it holds up workers only briefly.
+// chunk is the number of dead letters that one call reads or changes. It is small, so that workers wait only briefly.
 const chunk = event.MaxPage
 
 // Letters returns the group's dead letters whose reason contains the text, and whose delivery number is above after, in the
-// order of these numbers. It reads them in pages, and ends after an error, which may be that of ctx.
+// order of these numbers. It reads them in pages, and ends after an error of the broker or of ctx.
 func Letters(ctx context.Context, b *event.Broker, topic, group, reason string, after int64) iter.Seq2[event.Failure, error] {
 	return func(yield func(event.Failure, error) bool) {
 		for last := after; ctx.Err() == nil; {
@@ -24,8 +24,8 @@ func Letters(ctx context.Context, b *event.Broker, topic, group, reason string, 
 			if len(page) == 0 {
 				return
 			}
-			for _, letter := range page {
-				if strings.Contains(letter.Reason, reason) && !yield(letter, nil) {
+			for _, deadLetter := range page {
+				if strings.Contains(deadLetter.Reason, reason) && !yield(deadLetter, nil) {
 					return
 				}
 			}
@@ -35,20 +35,19 @@ func Letters(ctx context.Context, b *event.Broker, topic, group, reason string, 
 	}
 }
 
-// Numbers returns the delivery numbers of all [Letters] with this reason. A program can thus say how many letters it will
-// change, and then changes none that has come since.
+// Numbers returns the delivery numbers of all [Letters] with this reason. With them, a program can report how many dead letters it will change, and leave later dead letters unchanged.
 func Numbers(ctx context.Context, b *event.Broker, topic, group, reason string) (numbers []int64, err error) {
-	for letter, err := range Letters(ctx, b, topic, group, reason, 0) {
+	for deadLetter, err := range Letters(ctx, b, topic, group, reason, 0) {
 		if err != nil {
 			return nil, err
 		}
-		numbers = append(numbers, letter.Record.Delivery)
+		numbers = append(numbers, deadLetter.Record.Delivery)
 	}
 	return numbers, nil
 }
 
-// Redeliver is [event.Broker.Redeliver] for any number of dead letters, in several calls. If one fails or ctx ends, it
-// still returns how many letters the earlier calls have found.
+// Redeliver is [event.Broker.Redeliver] for any number of dead letters, in several calls. If a call fails or ctx ends, it
+// still returns how many dead letters the earlier calls have found.
 func Redeliver(ctx context.Context, b *event.Broker, topic, group string, numbers []int64) (int, error) {
 	return inChunks(ctx, numbers, func(some []int64) (int, error) { return b.Redeliver(topic, group, some) })
 }
