@@ -41,7 +41,8 @@ func TestCheckNameWithEveryByte(t *testing.T) {
 func TestCheckNameCountsBytes(t *testing.T) {
 	require.NoError(t, new(broker.Limits).CheckName("group", strings.Repeat("a", 64)))
 	require.EqualError(t, new(broker.Limits).CheckName("group", strings.Repeat("a", 65)),
-		"invalid argument: group: is 65 bytes long; a name has 1 to 64 bytes, or up to 249 with the option kafka_limits")
+		"invalid argument: group: is 65 bytes long; "+
+			"a name has 1 to 64 bytes, or up to 249 with the option kafka_limits")
 	require.EqualError(t, new(broker.Limits).CheckName("group", ""),
 		"invalid argument: group: is empty; a name has 1 to 64 bytes")
 }
@@ -60,7 +61,8 @@ func TestKafkaLimits(t *testing.T) {
 	assert.EqualError(t, kafka.CheckName("topic", ".."), `invalid argument: topic: ".." is not a name`)
 	assert.EqualError(t, kafka.CheckName("topic", "a b"),
 		`invalid argument: topic: "a b" has a wrong character at byte 1; a name is made of A-Z a-z 0-9 _ - .`)
-	assert.ErrorContains(t, kafka.CheckName("topic", strings.Repeat("a", 250)), "is 250 bytes long; a name has 1 to 249 bytes")
+	assert.ErrorContains(t, kafka.CheckName("topic", strings.Repeat("a", 250)),
+		"is 250 bytes long; a name has 1 to 249 bytes")
 	assert.ErrorContains(t, new(broker.Limits).CheckName("topic", "a.b"), "with the option kafka_limits also of dots")
 }
 
@@ -81,10 +83,14 @@ func TestCheckPayload(t *testing.T) {
 		{"the limit is in bytes", "é", 2, ""},
 		{"the limit is in bytes, not characters", "é", 1, "is 2 bytes long, but the option max_payload is 1"},
 		{"U+FFFD itself is valid, though decoders use it for errors", "\ufffd", 3, ""},
-		{"the error has the offset", "ab\ufffd\xff", 9, "is not valid UTF-8 at byte 5; the option binary allows any bytes"},
-		{"surrogates are not UTF-8", "\xed\xa0\x80", 9, "is not valid UTF-8 at byte 0; the option binary allows any bytes"},
-		{"an incomplete sequence is not UTF-8", "a\xe2\x82", 9, "is not valid UTF-8 at byte 1; the option binary allows any bytes"},
-		{"an overlong form is not UTF-8", "\xc0\x80", 9, "is not valid UTF-8 at byte 0; the option binary allows any bytes"},
+		{"the error has the offset", "ab\ufffd\xff", 9,
+			"is not valid UTF-8 at byte 5; the option binary allows any bytes"},
+		{"surrogates are not UTF-8", "\xed\xa0\x80", 9,
+			"is not valid UTF-8 at byte 0; the option binary allows any bytes"},
+		{"an incomplete sequence is not UTF-8", "a\xe2\x82", 9,
+			"is not valid UTF-8 at byte 1; the option binary allows any bytes"},
+		{"an overlong form is not UTF-8", "\xc0\x80", 9,
+			"is not valid UTF-8 at byte 0; the option binary allows any bytes"},
 	}
 	for _, test := range tests {
 		err := (&broker.Limits{MaxPayload: test.limit}).CheckPayload(test.value)

@@ -83,7 +83,8 @@ func (l *Limits) characterError(argument, value string, i int) error {
 	} else if value[i] == '.' {
 		allowed += ", and with the option kafka_limits also of dots"
 	}
-	return &ArgumentError{argument, strconv.QuoteToASCII(value) + " has a wrong character at byte " + strconv.Itoa(i) + "; a name is made of " + allowed}
+	return &ArgumentError{argument, strconv.QuoteToASCII(value) + " has a wrong character at byte " + strconv.Itoa(i) +
+		"; a name is made of " + allowed}
 }
 
 func isNameByte(c byte) bool {
@@ -101,8 +102,9 @@ func (l *Limits) CheckPayload(value string) error {
 
 func (l *Limits) payloadError(value string) error {
 	if len(value) > l.MaxPayload {
-		return &ArgumentError{"payload", "is " + strconv.Itoa(len(value)) + " bytes long, but the option max_payload is " +
-			strconv.Itoa(l.MaxPayload)}
+		return &ArgumentError{"payload",
+			"is " + strconv.Itoa(len(value)) + " bytes long, but the option max_payload is " +
+				strconv.Itoa(l.MaxPayload)}
 	}
 	return l.CheckText("payload", value)
 }
@@ -149,7 +151,8 @@ func CheckRange(argument string, value, low, high int) error {
 }
 
 func rangeError(argument string, value, low, high int) error {
-	return &ArgumentError{argument, strconv.Itoa(value) + " is outside " + strconv.Itoa(low) + " through " + strconv.Itoa(high)}
+	return &ArgumentError{argument,
+		strconv.Itoa(value) + " is outside " + strconv.Itoa(low) + " through " + strconv.Itoa(high)}
 }
 
 // CheckCount returns an [*ArgumentError] if the number of elements of a list is
@@ -158,7 +161,8 @@ func CheckCount(argument string, elements, most int) error {
 	if elements <= most {
 		return nil
 	}
-	return &ArgumentError{argument, "has " + strconv.Itoa(elements) + " elements; at most " + strconv.Itoa(most) + " are allowed"}
+	return &ArgumentError{argument,
+		"has " + strconv.Itoa(elements) + " elements; at most " + strconv.Itoa(most) + " are allowed"}
 }
 
 // CheckOffset returns an [*ArgumentError] if the offset is negative.

@@ -63,7 +63,12 @@ func openBroker(handle *C.uint64_t, open func() (any, error)) (result C.int64_t)
 
 // readOptions returns the options that the brokers share.
 func readOptions(maxPayload, binary, kafkaLimits, maxBytes C.int64_t) (broker.Options, error) {
-	options := broker.Options{MaxPayload: int(maxPayload), Binary: binary == 1, KafkaLimits: kafkaLimits == 1, MaxBytes: int64(maxBytes)}
+	options := broker.Options{
+		MaxPayload:  int(maxPayload),
+		Binary:      binary == 1,
+		KafkaLimits: kafkaLimits == 1,
+		MaxBytes:    int64(maxBytes),
+	}
 	if err := broker.CheckRange("binary", int(binary), 0, 1); err != nil {
 		return options, err
 	}

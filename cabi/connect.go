@@ -14,22 +14,30 @@ import (
 )
 
 //export shim_go_event_connect
-func shim_go_event_connect(url, name string, capacity C.int64_t, options C.eb_connect_options, handle *C.uint64_t) C.int64_t {
+func shim_go_event_connect(
+	url, name string, capacity C.int64_t, options C.eb_connect_options, handle *C.uint64_t,
+) C.int64_t {
 	return connect(withLimit(natscluster.Connect, capacity), url, name, &options, handle)
 }
 
 //export shim_go_message_connect
-func shim_go_message_connect(url, name string, maxAttempts C.int64_t, options C.eb_connect_options, handle *C.uint64_t) C.int64_t {
+func shim_go_message_connect(
+	url, name string, maxAttempts C.int64_t, options C.eb_connect_options, handle *C.uint64_t,
+) C.int64_t {
 	return connect(withLimit(natscluster.ConnectMessage, maxAttempts), url, name, &options, handle)
 }
 
 //export shim_go_event_connect_existing
-func shim_go_event_connect_existing(url, name string, options C.eb_connect_options, adopted *C.eb_event_options, handle *C.uint64_t) C.int64_t {
+func shim_go_event_connect_existing(
+	url, name string, options C.eb_connect_options, adopted *C.eb_event_options, handle *C.uint64_t,
+) C.int64_t {
 	return connect(adopting(natscluster.ConnectExisting, adopted), url, name, &options, handle)
 }
 
 //export shim_go_message_connect_existing
-func shim_go_message_connect_existing(url, name string, options C.eb_connect_options, adopted *C.eb_event_options, handle *C.uint64_t) C.int64_t {
+func shim_go_message_connect_existing(
+	url, name string, options C.eb_connect_options, adopted *C.eb_event_options, handle *C.uint64_t,
+) C.int64_t {
 	return connect(adopting(natscluster.ConnectExistingMessage, adopted), url, name, &options, handle)
 }
 
@@ -37,14 +45,18 @@ func shim_go_message_connect_existing(url, name string, options C.eb_connect_opt
 type connector[Broker any] func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error)
 
 // withLimit returns a connector that passes the capacity or max_attempts to open.
-func withLimit[Broker any](open func(context.Context, string, string, int, natscluster.Options) (Broker, error), limit C.int64_t) connector[Broker] {
+func withLimit[Broker any](
+	open func(context.Context, string, string, int, natscluster.Options) (Broker, error), limit C.int64_t,
+) connector[Broker] {
 	return func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error) {
 		return open(ctx, url, name, int(limit), o)
 	}
 }
 
 // adopting returns a connector that also writes the options of the broker to *adopted.
-func adopting[Broker interface{ Options() broker.Options }](open connector[Broker], adopted *C.eb_event_options) connector[Broker] {
+func adopting[Broker interface{ Options() broker.Options }](
+	open connector[Broker], adopted *C.eb_event_options,
+) connector[Broker] {
 	return func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error) {
 		b, err := open(ctx, url, name, o)
 		if err == nil {
@@ -55,7 +67,9 @@ func adopting[Broker interface{ Options() broker.Options }](open connector[Broke
 }
 
 // connect connects to a broker in a cluster and writes its handle to *handle.
-func connect[Broker any](open connector[Broker], url, name string, o *C.eb_connect_options, handle *C.uint64_t) (result C.int64_t) {
+func connect[Broker any](
+	open connector[Broker], url, name string, o *C.eb_connect_options, handle *C.uint64_t,
+) (result C.int64_t) {
 	defer recoverPanic(&result)
 	common, err := readOptions(o.max_payload, o.binary, o.kafka_limits, o.max_bytes)
 	keep := func(argument, text string) string { // the connection needs its strings again when it reconnects
@@ -78,8 +92,14 @@ func connect[Broker any](open connector[Broker], url, name string, o *C.eb_conne
 	warnings := newCallLog()
 	defer warnings.put(o.log)
 	b, err := open(context.Background(), url, name, natscluster.Options{
-		MaxPayload: common.MaxPayload, Binary: common.Binary, KafkaLimits: common.KafkaLimits, MaxBytes: common.MaxBytes,
-		Timeout: duration(o.timeout), Lease: duration(o.lease), Security: security, Logger: slog.New(warnings),
+		MaxPayload:  common.MaxPayload,
+		Binary:      common.Binary,
+		KafkaLimits: common.KafkaLimits,
+		MaxBytes:    common.MaxBytes,
+		Timeout:     duration(o.timeout),
+		Lease:       duration(o.lease),
+		Security:    security,
+		Logger:      slog.New(warnings),
 	})
 	if err != nil {
 		return report(err)

@@ -14,13 +14,16 @@ import (
 )
 
 //export shim_go_event_settle_with
-func shim_go_event_settle_with(handle C.uint64_t, topic, group, member string, settlement *C.eb_event_settlement, reason string, now C.int64_t) C.int64_t {
+func shim_go_event_settle_with(
+	handle C.uint64_t, topic, group, member string, settlement *C.eb_event_settlement, reason string, now C.int64_t,
+) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		var at time.Time
 		if now != -1 {
 			at = timeOf(int64(now))
 		}
-		result, err := b.SettleWith(topic, group, member, readSettlements(nil, unsafe.Slice(settlement, 1))[0], reason, at)
+		copied := readSettlements(nil, unsafe.Slice(settlement, 1))[0]
+		result, err := b.SettleWith(topic, group, member, copied, reason, at)
 		if err == nil {
 			settlement.result = C.int64_t(result)
 		}
@@ -65,13 +68,17 @@ func putFailures(buf unsafe.Pointer, room C.int64_t, failures []event.Failure) (
 func shim_go_event_deliveries(headers unsafe.Pointer, size, count C.int64_t, deliveries *C.int64_t) (result C.int64_t) {
 	defer recoverPanic(&result)
 	if size != C.sizeof_eb_event_failure && size != C.sizeof_eb_event_consumer_record {
-		return report(&broker.ArgumentError{Argument: "size", Reason: strconv.Itoa(int(size)) + " is not that of eb_event_failure or eb_event_consumer_record"})
+		return report(&broker.ArgumentError{
+			Argument: "size",
+			Reason:   strconv.Itoa(int(size)) + " is not that of eb_event_failure or eb_event_consumer_record",
+		})
 	}
 	if err := broker.CheckCount("count", int(count), event.MaxDeadLetters); err != nil {
 		return report(err)
 	}
 	for i := range count {
-		*(*C.int64_t)(unsafe.Add(unsafe.Pointer(deliveries), i*C.sizeof_int64_t)) = (*C.eb_event_consumer_record)(unsafe.Add(headers, i*size)).delivery
+		header := (*C.eb_event_consumer_record)(unsafe.Add(headers, i*size))
+		*(*C.int64_t)(unsafe.Add(unsafe.Pointer(deliveries), i*C.sizeof_int64_t)) = header.delivery
 	}
 	return C.EB_OK
 }
@@ -87,7 +94,10 @@ func shim_go_event_discard(handle C.uint64_t, topic, group string, deliveries *C
 }
 
 // withDeliveries refuses a wrong count before it makes a slice, because that could panic.
-func withDeliveries(handle C.uint64_t, topic, group string, deliveries *C.int64_t, count C.int64_t, f func(*event.Broker, string, string, []int64) (int, error)) C.int64_t {
+func withDeliveries(
+	handle C.uint64_t, topic, group string, deliveries *C.int64_t, count C.int64_t,
+	f func(*event.Broker, string, string, []int64) (int, error),
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		if err := e.checkOpen(); err != nil {
 			return 0, err

@@ -25,7 +25,9 @@ func init() {
 }
 
 //export shim_go_event_open
-func shim_go_event_open(path string, o C.eb_file_options, adopted *C.eb_event_options, handle *C.uint64_t) (result C.int64_t) {
+func shim_go_event_open(
+	path string, o C.eb_file_options, adopted *C.eb_event_options, handle *C.uint64_t,
+) (result C.int64_t) {
 	defer recoverPanic(&result)
 	path, wrongPath := copyPath(path)
 	binary, wrongBinary := readSwitch("binary", o.binary)
@@ -38,9 +40,15 @@ func shim_go_event_open(path string, o C.eb_file_options, adopted *C.eb_event_op
 	warnings := newCallLog()
 	defer warnings.put(o.log)
 	b, err := file.Open(path, file.Options{
-		Capacity: int(o.capacity_per_partition), MaxPayload: int(o.max_payload), Binary: binary, KafkaLimits: kafkaLimits,
-		MaxBytes: int64(o.max_bytes), NoCreate: o.no_create == 1, Sync: o.sync == 1, Timeout: duration(o.timeout),
-		Logger: slog.New(warnings),
+		Capacity:    int(o.capacity_per_partition),
+		MaxPayload:  int(o.max_payload),
+		Binary:      binary,
+		KafkaLimits: kafkaLimits,
+		MaxBytes:    int64(o.max_bytes),
+		NoCreate:    o.no_create == 1,
+		Sync:        o.sync == 1,
+		Timeout:     duration(o.timeout),
+		Logger:      slog.New(warnings),
 	})
 	if err != nil {
 		return report(err)

@@ -28,7 +28,10 @@ func copyRecord(e *entry, partition C.int64_t, payload, attributes string) (*rec
 		return nil, err
 	}
 	if len(attributes) > broker.MaxMaxPayload+C.EB_EVENT_MIN_ATTRIBUTES {
-		return nil, &broker.ArgumentError{Argument: "attributes", Reason: "key and headers are longer than the option max_payload allows"}
+		return nil, &broker.ArgumentError{
+			Argument: "attributes",
+			Reason:   "key and headers are longer than the option max_payload allows",
+		}
 	}
 	r := recordCopies.Get().(*recordCopy)
 	r.bytes = append(r.bytes[:0], attributes...)
@@ -54,7 +57,8 @@ func (r *recordCopy) setTimes(delay, notBefore, timeout C.int64_t) {
 }
 
 // release lets a later call use the copy, if the broker is in memory. Such a broker stores the payload and the
-// attributes in one new string. A file or a cluster may keep the strings themselves, for a call that is carried out later.
+// attributes in one new string. A file or a cluster may keep the strings themselves, for a call that is carried out
+// later.
 func (r *recordCopy) release(e *entry) {
 	if e.handle&connected == 0 {
 		r.payload = "" // may point to the caller's memory
@@ -74,7 +78,8 @@ func readAttributes(options *event.SendOptions, frame []byte) error {
 	}
 	options.Key = r.readView("key", "the key")
 	for range r.readCount(2 * wordSize) {
-		options.Headers = append(options.Headers, event.Header{Name: r.readView("headers", "a name"), Value: r.readView("headers", "a value")})
+		options.Headers = append(options.Headers,
+			event.Header{Name: r.readView("headers", "a name"), Value: r.readView("headers", "a value")})
 	}
 	return r.end()
 }

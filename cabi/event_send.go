@@ -10,12 +10,18 @@ import (
 )
 
 //export shim_go_event_send
-func shim_go_event_send(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) C.int64_t {
+func shim_go_event_send(
+	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, timeout C.int64_t,
+	offset *C.int64_t,
+) C.int64_t {
 	return shim_go_event_send_later(handle, topic, partition, payload, attributes, 0, 0, timeout, offset)
 }
 
 //export shim_go_event_send_later
-func shim_go_event_send_later(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t, offset *C.int64_t) C.int64_t {
+func shim_go_event_send_later(
+	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string,
+	delay, notBefore, timeout C.int64_t, offset *C.int64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		r, err := copyRecord(e, partition, payload, attributes)
 		if err != nil {
@@ -29,12 +35,17 @@ func shim_go_event_send_later(handle C.uint64_t, topic string, partition C.int64
 }
 
 //export shim_go_event_sender
-func shim_go_event_sender(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, out *C.uint64_t) C.int64_t {
+func shim_go_event_sender(
+	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, out *C.uint64_t,
+) C.int64_t {
 	return shim_go_event_sender_later(handle, topic, partition, payload, attributes, 0, 0, out)
 }
 
 //export shim_go_event_sender_later
-func shim_go_event_sender_later(handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore C.int64_t, out *C.uint64_t) C.int64_t {
+func shim_go_event_sender_later(
+	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore C.int64_t,
+	out *C.uint64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		t, err := b.Topic(topic)
 		if err != nil {
@@ -57,7 +68,9 @@ func shim_go_event_sender_later(handle C.uint64_t, topic string, partition C.int
 //export shim_go_event_sender_wait
 func shim_go_event_sender_wait(handle C.uint64_t, timeout C.int64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, s *event.Sender) (int64, error) {
-		return waitFor(context.Background(), e, timeout, func(ctx context.Context) (int64, error) { return boolResult(s.Wait(ctx) == nil, nil) })
+		return waitFor(context.Background(), e, timeout, func(ctx context.Context) (int64, error) {
+			return boolResult(s.Wait(ctx) == nil, nil)
+		})
 	})
 }
 
@@ -76,12 +89,17 @@ func shim_go_event_sender_check(handle C.uint64_t) C.int64_t {
 }
 
 //export shim_go_event_topic_send
-func shim_go_event_topic_send(handle C.uint64_t, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t) C.int64_t {
+func shim_go_event_topic_send(
+	handle C.uint64_t, partition C.int64_t, payload, attributes string, timeout C.int64_t, offset *C.int64_t,
+) C.int64_t {
 	return shim_go_event_topic_send_later(handle, partition, payload, attributes, 0, 0, timeout, offset)
 }
 
 //export shim_go_event_topic_send_later
-func shim_go_event_topic_send_later(handle C.uint64_t, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t, offset *C.int64_t) C.int64_t {
+func shim_go_event_topic_send_later(
+	handle C.uint64_t, partition C.int64_t, payload, attributes string, delay, notBefore, timeout C.int64_t,
+	offset *C.int64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, t *event.Topic) (int64, error) {
 		r, err := copyRecord(e, partition, payload, attributes)
 		if err != nil {

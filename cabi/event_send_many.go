@@ -14,10 +14,13 @@ import (
 )
 
 //export shim_go_event_send_many
-func shim_go_event_send_many(handle C.uint64_t, topic, records string, count, timeout C.int64_t, positions *C.eb_event_position) C.int64_t {
+func shim_go_event_send_many(
+	handle C.uint64_t, topic, records string, count, timeout C.int64_t, positions *C.eb_event_position,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		return C.EB_OK, withRecords(e, records, count, func(copies []event.ProducerRecord) error {
-			sent, err := b.SendMany(context.Background(), topic, copies, event.SendManyOptions{Timeout: readTimeout(timeout)})
+			sent, err := b.SendMany(context.Background(), topic, copies,
+				event.SendManyOptions{Timeout: readTimeout(timeout)})
 			putPositions(positions, count, sent)
 			return err
 		})
@@ -25,7 +28,9 @@ func shim_go_event_send_many(handle C.uint64_t, topic, records string, count, ti
 }
 
 //export shim_go_event_topic_send_many
-func shim_go_event_topic_send_many(handle C.uint64_t, records string, count, timeout C.int64_t, positions *C.eb_event_position) C.int64_t {
+func shim_go_event_topic_send_many(
+	handle C.uint64_t, records string, count, timeout C.int64_t, positions *C.eb_event_position,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, t *event.Topic) (int64, error) {
 		return C.EB_OK, withRecords(e, records, count, func(copies []event.ProducerRecord) error {
 			sent, err := t.SendMany(context.Background(), copies, event.SendManyOptions{Timeout: readTimeout(timeout)})
@@ -67,7 +72,8 @@ func putPositions(positions *C.eb_event_position, room C.int64_t, sent []event.P
 	copy(unsafe.Slice((*event.Position)(unsafe.Pointer(positions)), min(int(room), len(sent))), sent)
 }
 
-// A batchCopy holds the records of a send_many. They are copied before the broker validates them, because the caller's memory may change meanwhile.
+// A batchCopy holds the records of a send_many. They are copied before the broker validates them, because the caller's
+// memory may change meanwhile.
 type batchCopy struct {
 	records    []event.ProducerRecord // they point into the other fields
 	headers    []event.Header

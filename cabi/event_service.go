@@ -32,7 +32,9 @@ func (s *eventService) Wait(ctx context.Context) error {
 }
 
 //export shim_go_event_service
-func shim_go_event_service(handle C.uint64_t, topic, group string, given C.eb_event_service_options, out *C.uint64_t) C.int64_t {
+func shim_go_event_service(
+	handle C.uint64_t, topic, group string, given C.eb_event_service_options, out *C.uint64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		if err := broker.CheckRange("flags", int(given.flags), 0, 2*C.EB_EVENT_SUPERVISED-1); err != nil {
 			return 0, err
@@ -48,12 +50,21 @@ func shim_go_event_service(handle C.uint64_t, topic, group string, given C.eb_ev
 func readServiceOptions(given *C.eb_event_service_options) service.Options {
 	has := func(flag C.int64_t) bool { return given.flags&flag != 0 }
 	o := service.Options{
-		Workers: int(given.workers), MaxAttempts: int(given.max_attempts), Backoff: duration(given.backoff_ms),
-		MaxBackoff: duration(given.max_backoff_ms), Jitter: given.jitter != 0, HandlerTimeout: duration(given.handler_timeout_ms),
-		Replaces: has(C.EB_EVENT_SUPERVISED) && !has(C.EB_EVENT_LOOP),
-		Loop:     has(C.EB_EVENT_LOOP), Callbacks: has(C.EB_EVENT_CALLBACKS), OnError: has(C.EB_EVENT_ON_ERROR),
-		WaitForOthers: has(C.EB_EVENT_WAIT_FOR_OTHERS), ForgetLate: has(C.EB_EVENT_FORGET_LATE), Flush: true, BlockThread: true,
-		Order: string(readOrder(given.order)),
+		Workers:        int(given.workers),
+		MaxAttempts:    int(given.max_attempts),
+		Backoff:        duration(given.backoff_ms),
+		MaxBackoff:     duration(given.max_backoff_ms),
+		Jitter:         given.jitter != 0,
+		HandlerTimeout: duration(given.handler_timeout_ms),
+		Replaces:       has(C.EB_EVENT_SUPERVISED) && !has(C.EB_EVENT_LOOP),
+		Loop:           has(C.EB_EVENT_LOOP),
+		Callbacks:      has(C.EB_EVENT_CALLBACKS),
+		OnError:        has(C.EB_EVENT_ON_ERROR),
+		WaitForOthers:  has(C.EB_EVENT_WAIT_FOR_OTHERS),
+		ForgetLate:     has(C.EB_EVENT_FORGET_LATE),
+		Flush:          true,
+		BlockThread:    true,
+		Order:          string(readOrder(given.order)),
 	}
 	if given.member != nil {
 		o.Member = new(optionalString(given.member, given.member_len))
@@ -93,7 +104,10 @@ func shim_go_event_service_join(handle C.uint64_t, log *C.eb_log) C.int64_t {
 func shim_go_event_service_supervise(handle C.uint64_t, slice C.int64_t, delivery *C.int64_t, log *C.eb_log) C.int64_t {
 	return call(handle, func(s *eventService) (int64, error) {
 		if !s.supervised {
-			return 0, &broker.ArgumentError{Argument: "service", Reason: "was created without the flag EB_EVENT_SUPERVISED"}
+			return 0, &broker.ArgumentError{
+				Argument: "service",
+				Reason:   "was created without the flag EB_EVENT_SUPERVISED",
+			}
 		}
 		if err := checkLimit("slice", slice); err != nil {
 			return 0, err
@@ -112,7 +126,9 @@ func shim_go_event_service_supervise(handle C.uint64_t, slice C.int64_t, deliver
 }
 
 //export shim_go_event_service_next
-func shim_go_event_service_next(handle, thread C.uint64_t, last, timeout, slice C.int64_t, buf unsafe.Pointer, room C.int64_t, log *C.eb_log) C.int64_t {
+func shim_go_event_service_next(
+	handle, thread C.uint64_t, last, timeout, slice C.int64_t, buf unsafe.Pointer, room C.int64_t, log *C.eb_log,
+) C.int64_t {
 	return call(handle, func(s *eventService) (int64, error) {
 		if err := cmp.Or(checkLimit("timeout", timeout), checkLimit("slice", slice)); err != nil {
 			return 0, err
@@ -129,12 +145,17 @@ func shim_go_event_service_next(handle, thread C.uint64_t, last, timeout, slice 
 }
 
 //export shim_go_event_service_next_batch
-func shim_go_event_service_next_batch(handle, thread C.uint64_t, last, size, wait, timeout, slice C.int64_t, batch *C.int64_t, log *C.eb_log) C.int64_t {
+func shim_go_event_service_next_batch(
+	handle, thread C.uint64_t, last, size, wait, timeout, slice C.int64_t, batch *C.int64_t, log *C.eb_log,
+) C.int64_t {
 	return call(handle, func(s *eventService) (int64, error) {
-		if err := cmp.Or(s.CheckBatches(int(size), duration(wait)), checkLimit("timeout", timeout), checkLimit("slice", slice)); err != nil {
+		err := cmp.Or(s.CheckBatches(int(size), duration(wait)),
+			checkLimit("timeout", timeout), checkLimit("slice", slice))
+		if err != nil {
 			return 0, err
 		}
-		step := s.NextBatch(service.Thread(thread), int64(last), int(size), duration(wait), readTimeout(timeout), readTimeout(slice))
+		step := s.NextBatch(service.Thread(thread), int64(last), int(size), duration(wait), readTimeout(timeout),
+			readTimeout(slice))
 		if len(step.Batch) > 0 {
 			*batch = C.int64_t(step.Batch[0].Delivery)
 		}
@@ -182,15 +203,26 @@ func checkMilliseconds(argument string, ms C.int64_t) error {
 }
 
 func consumerRecord(d *service.Delivery) event.ConsumerRecord {
-	return event.ConsumerRecord{Partition: d.Partition, Offset: d.Offset, Payload: d.Payload, Attributes: event.Attributes(d.Attributes),
-		Attempt: d.Attempt, Delivery: d.Delivery}
+	return event.ConsumerRecord{
+		Partition:  d.Partition,
+		Offset:     d.Offset,
+		Payload:    d.Payload,
+		Attributes: event.Attributes(d.Attributes),
+		Attempt:    d.Attempt,
+		Delivery:   d.Delivery,
+	}
 }
 
 //export shim_go_event_service_finish
-func shim_go_event_service_finish(handle C.uint64_t, delivery, outcome C.int64_t, reason string, log *C.eb_log) C.int64_t {
+func shim_go_event_service_finish(
+	handle C.uint64_t, delivery, outcome C.int64_t, reason string, log *C.eb_log,
+) C.int64_t {
 	return call(handle, func(s *eventService) (int64, error) {
 		if outcome != C.EB_EVENT_ACK && outcome != C.EB_EVENT_FAIL && outcome != C.EB_EVENT_RELEASE {
-			return 0, &broker.ArgumentError{Argument: "outcome", Reason: strconv.Itoa(int(outcome)) + " is not ack, fail or release"}
+			return 0, &broker.ArgumentError{
+				Argument: "outcome",
+				Reason:   strconv.Itoa(int(outcome)) + " is not ack, fail or release",
+			}
 		}
 		putEntry(log, s.Finish(int64(delivery), service.Outcome(outcomes[outcome]), reason))
 		return C.EB_OK, nil
@@ -198,13 +230,19 @@ func shim_go_event_service_finish(handle C.uint64_t, delivery, outcome C.int64_t
 }
 
 //export shim_go_event_service_settle
-func shim_go_event_service_settle(handle C.uint64_t, delivery, outcome, rest C.int64_t, reason string, log *C.eb_log) C.int64_t {
+func shim_go_event_service_settle(
+	handle C.uint64_t, delivery, outcome, rest C.int64_t, reason string, log *C.eb_log,
+) C.int64_t {
 	return call(handle, func(s *eventService) (int64, error) {
-		if err := cmp.Or(broker.CheckRange("outcome", int(outcome), 0, len(outcomes)-1), checkMilliseconds("rest", rest)); err != nil {
+		err := cmp.Or(broker.CheckRange("outcome", int(outcome), 0, len(outcomes)-1), checkMilliseconds("rest", rest))
+		if err != nil {
 			return 0, err
 		}
 		if rest != 0 && (outcome == C.EB_EVENT_KEEP || outcome == C.EB_EVENT_FAIL) {
-			return 0, &broker.ArgumentError{Argument: "rest", Reason: "is not 0, but the outcome is " + string(outcomes[outcome])}
+			return 0, &broker.ArgumentError{
+				Argument: "rest",
+				Reason:   "is not 0, but the outcome is " + string(outcomes[outcome]),
+			}
 		}
 		counts, entry := s.Settle(int64(delivery), service.Outcome(outcomes[outcome]), duration(rest), reason)
 		putEntry(log, entry)

@@ -29,8 +29,15 @@ type serviceWait struct {
 	reported atomic.Bool // whether the caller has got the result
 }
 
-func newServiceWait(s *eventService, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t) (*serviceWait, error) {
-	w := &serviceWait{service: s.Service, until: until, caller: service.Caller{Thread: service.Thread(thread)}, done: make(chan struct{})}
+func newServiceWait(
+	s *eventService, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t,
+) (*serviceWait, error) {
+	w := &serviceWait{
+		service: s.Service,
+		until:   until,
+		caller:  service.Caller{Thread: service.Thread(thread)},
+		done:    make(chan struct{}),
+	}
 	if timeout != -1 {
 		w.limit = time.Now().Add(duration(timeout))
 	}
@@ -121,7 +128,9 @@ func (w *serviceWait) Close() error {
 }
 
 //export shim_go_event_service_wait
-func shim_go_event_service_wait(handle, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, log *C.eb_log) C.int64_t {
+func shim_go_event_service_wait(
+	handle, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, log *C.eb_log,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, s *eventService) (int64, error) {
 		w, err := newServiceWait(s, thread, until, timeout, caller, delivery)
 		if err != nil {
@@ -134,7 +143,9 @@ func shim_go_event_service_wait(handle, thread C.uint64_t, until, timeout C.int6
 }
 
 //export shim_go_event_service_waiter
-func shim_go_event_service_waiter(handle, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, out *C.uint64_t) C.int64_t {
+func shim_go_event_service_waiter(
+	handle, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, out *C.uint64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, s *eventService) (int64, error) {
 		w, err := newServiceWait(s, thread, until, timeout, caller, delivery)
 		if err != nil {
@@ -144,7 +155,13 @@ func shim_go_event_service_waiter(handle, thread C.uint64_t, until, timeout C.in
 			s.StopWithin(timeout != -1)
 		}
 		ctx, abandon := context.WithCancelCause(context.Background())
-		*out = C.uint64_t(handles.store(&entry{value: w, broker: e.broker, poison: e.poison, open: ctx, close: func() { abandon(service.ErrAbandoned) }}))
+		*out = C.uint64_t(handles.store(&entry{
+			value:  w,
+			broker: e.broker,
+			poison: e.poison,
+			open:   ctx,
+			close:  func() { abandon(service.ErrAbandoned) },
+		}))
 		run := func() {
 			defer close(w.done)
 			var status C.int64_t
@@ -155,8 +172,8 @@ func shim_go_event_service_waiter(handle, thread C.uint64_t, until, timeout C.in
 			defer context.AfterFunc(e.open, cancel)()
 			w.run(ctx)
 		}
-		if until == C.EB_EVENT_UNTIL_STOPPED && s.StopsAtOnce(w.caller) { // so that an interrupted thread need not wait for the result
-			run()
+		if until == C.EB_EVENT_UNTIL_STOPPED && s.StopsAtOnce(w.caller) {
+			run() // here, so that an interrupted thread need not wait for the result
 		} else {
 			go run()
 		}

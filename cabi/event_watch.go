@@ -38,25 +38,30 @@ func groupFrame(g *event.GroupStatus) string {
 }
 
 //export shim_go_event_pending
-func shim_go_event_pending(handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+func shim_go_event_pending(
+	handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
+) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		records, err := b.Pending(topic, group, int(maxRecords))
 		if err != nil {
 			return 0, err
 		}
-		return putFrame(buf, room, records, C.sizeof_eb_event_pending_record, func(header []byte, p *event.PendingRecord) {
-			putRecordHeader(header, &p.Record)
-			binary.LittleEndian.PutUint64(header[32:], uint64(milliseconds(p.Since)))
-			binary.LittleEndian.PutUint64(header[40:], uint64(milliseconds(p.RestsUntil)))
-			binary.LittleEndian.PutUint64(header[48:], uint64(len(p.Member)))
-		}, func(p *event.PendingRecord) [4]string {
-			return [4]string{p.Record.Payload, string(p.Record.Attributes), p.Member}
-		})
+		return putFrame(buf, room, records, C.sizeof_eb_event_pending_record,
+			func(header []byte, p *event.PendingRecord) {
+				putRecordHeader(header, &p.Record)
+				binary.LittleEndian.PutUint64(header[32:], uint64(milliseconds(p.Since)))
+				binary.LittleEndian.PutUint64(header[40:], uint64(milliseconds(p.RestsUntil)))
+				binary.LittleEndian.PutUint64(header[48:], uint64(len(p.Member)))
+			}, func(p *event.PendingRecord) [4]string {
+				return [4]string{p.Record.Payload, string(p.Record.Attributes), p.Member}
+			})
 	})
 }
 
 //export shim_go_event_peek
-func shim_go_event_peek(handle C.uint64_t, topic, group string, partition, offset, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+func shim_go_event_peek(
+	handle C.uint64_t, topic, group string, partition, offset, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
+) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		records, err := b.Peek(topic, group, int(partition), int64(offset), int(maxRecords))
 		if err != nil {
@@ -67,7 +72,9 @@ func shim_go_event_peek(handle C.uint64_t, topic, group string, partition, offse
 }
 
 //export shim_go_event_failures_after
-func shim_go_event_failures_after(handle C.uint64_t, topic, group string, after, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+func shim_go_event_failures_after(
+	handle C.uint64_t, topic, group string, after, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
+) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
 		failures, err := b.FailuresAfter(topic, group, int64(after), int(maxRecords))
 		if err != nil {

@@ -17,16 +17,25 @@ import (
 )
 
 //export shim_go_event_consumer_next
-func shim_go_event_consumer_next(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords, timeout C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+func shim_go_event_consumer_next(
+	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords, timeout C.int64_t, buf unsafe.Pointer,
+	room C.int64_t,
+) C.int64_t {
 	return next(handle, settlements, count, maxRecords, &event.NextOptions{Timeout: readTimeout(timeout)}, buf, room)
 }
 
 //export shim_go_event_consumer_next_at
-func shim_go_event_consumer_next_at(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords, now C.int64_t, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+func shim_go_event_consumer_next_at(
+	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords, now C.int64_t, buf unsafe.Pointer,
+	room C.int64_t,
+) C.int64_t {
 	return next(handle, settlements, count, maxRecords, &event.NextOptions{Now: timeOf(int64(now))}, buf, room)
 }
 
-func next(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords C.int64_t, options *event.NextOptions, buf unsafe.Pointer, room C.int64_t) C.int64_t {
+func next(
+	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords C.int64_t, options *event.NextOptions,
+	buf unsafe.Pointer, room C.int64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, c *event.Consumer) (int64, error) {
 		if err := e.checkOpen(); err != nil {
 			return 0, err
@@ -56,8 +65,12 @@ func next(handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecor
 }
 
 var outcomes = []event.Outcome{
-	C.EB_EVENT_ACK: event.Ack, C.EB_EVENT_RETRY: event.Retry, C.EB_EVENT_REJECT: event.Reject, C.EB_EVENT_RELEASE: event.Release, C.EB_EVENT_KEEP: event.Keep,
-	C.EB_EVENT_FAIL: event.Fail,
+	C.EB_EVENT_ACK:     event.Ack,
+	C.EB_EVENT_RETRY:   event.Retry,
+	C.EB_EVENT_REJECT:  event.Reject,
+	C.EB_EVENT_RELEASE: event.Release,
+	C.EB_EVENT_KEEP:    event.Keep,
+	C.EB_EVENT_FAIL:    event.Fail,
 }
 
 // readSettlements copies the settlements, like readPositions.
@@ -118,7 +131,9 @@ func putRecordHeader(header []byte, r *event.ConsumerRecord) {
 }
 
 //export shim_go_event_consumer_next_rebalance
-func shim_go_event_consumer_next_rebalance(handle C.uint64_t, timeout C.int64_t, revoked, assigned *C.uint64_t) C.int64_t {
+func shim_go_event_consumer_next_rebalance(
+	handle C.uint64_t, timeout C.int64_t, revoked, assigned *C.uint64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, c *event.Consumer) (int64, error) {
 		return waitFor(e.open, e, timeout, func(ctx context.Context) (int64, error) {
 			r, err := c.NextRebalance(ctx)
@@ -136,7 +151,9 @@ func shim_go_event_consumer_next_rebalance(handle C.uint64_t, timeout C.int64_t,
 }
 
 // waitFor is within for a call that needs an open broker.
-func waitFor(parent context.Context, e *entry, timeout C.int64_t, f func(context.Context) (int64, error)) (int64, error) {
+func waitFor(
+	parent context.Context, e *entry, timeout C.int64_t, f func(context.Context) (int64, error),
+) (int64, error) {
 	if err := e.checkOpen(); err != nil {
 		return 0, err
 	}
@@ -144,7 +161,9 @@ func waitFor(parent context.Context, e *entry, timeout C.int64_t, f func(context
 }
 
 // within calls f with a context that ends after the argument's milliseconds; -1 means no limit.
-func within(parent context.Context, argument string, ms C.int64_t, f func(context.Context) (int64, error)) (int64, error) {
+func within(
+	parent context.Context, argument string, ms C.int64_t, f func(context.Context) (int64, error),
+) (int64, error) {
 	if ms == -1 {
 		return f(parent)
 	}
@@ -187,10 +206,18 @@ func putAllRecords(buf unsafe.Pointer, room C.int64_t, records []event.ConsumerR
 }
 
 //export shim_go_event_join_with
-func shim_go_event_join_with(handle C.uint64_t, topic, group, member string, rules C.eb_event_rules, partitions *C.uint64_t) C.int64_t {
+func shim_go_event_join_with(
+	handle C.uint64_t, topic, group, member string, rules C.eb_event_rules, partitions *C.uint64_t,
+) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
-		owned, err := b.JoinWith(topic, group, member, event.Rules{MaxAttempts: int(rules.max_attempts), Backoff: duration(rules.backoff_ms),
-			MaxBackoff: duration(rules.max_backoff_ms), Jitter: rules.jitter != 0, HandOver: duration(rules.hand_over_ms), Order: readOrder(rules.order)})
+		owned, err := b.JoinWith(topic, group, member, event.Rules{
+			MaxAttempts: int(rules.max_attempts),
+			Backoff:     duration(rules.backoff_ms),
+			MaxBackoff:  duration(rules.max_backoff_ms),
+			Jitter:      rules.jitter != 0,
+			HandOver:    duration(rules.hand_over_ms),
+			Order:       readOrder(rules.order),
+		})
 		if err == nil {
 			*partitions = partitionSet(owned)
 		}
@@ -200,7 +227,9 @@ func shim_go_event_join_with(handle C.uint64_t, topic, group, member string, rul
 
 //export shim_go_event_create_group
 func shim_go_event_create_group(handle C.uint64_t, topic, group string, order C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) { return boolResult(b.CreateGroup(topic, group, readOrder(order))) })
+	return call(handle, func(b *event.Broker) (int64, error) {
+		return boolResult(b.CreateGroup(topic, group, readOrder(order)))
+	})
 }
 
 var orders = []event.Order{C.EB_EVENT_BY_PARTITION: event.ByPartition, C.EB_EVENT_BY_KEY: event.ByKey}

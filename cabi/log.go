@@ -25,7 +25,8 @@ func putEntry(log *C.eb_log, e *notice.Entry) {
 func putLine(log *C.eb_log, level slog.Level, text string) {
 	text = shorten(text, C.EB_LOG_SIZE-1)
 	if log == nil {
-		_, _ = syscall.Write(syscall.Stderr, []byte("eventbroker: "+text+"\n")) // os.Stderr would end the process on a broken pipe
+		// os.Stderr would end the process on a broken pipe.
+		_, _ = syscall.Write(syscall.Stderr, []byte("eventbroker: "+text+"\n"))
 		return
 	}
 	log.level = C.EB_LOG_WARNING

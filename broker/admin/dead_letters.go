@@ -12,9 +12,11 @@ import (
 // chunk is the number of dead letters that one call reads or changes. It is small, so that workers wait only briefly.
 const chunk = event.MaxPage
 
-// Letters returns the group's dead letters whose reason contains the text, and whose delivery number is above after, in the
-// order of these numbers. It reads them in pages, and ends after an error of the broker or of ctx.
-func Letters(ctx context.Context, b *event.Broker, topic, group, reason string, after int64) iter.Seq2[event.Failure, error] {
+// Letters returns the group's dead letters whose reason contains the text, and whose delivery number is above after, in
+// the order of these numbers. It reads them in pages, and ends after an error of the broker or of ctx.
+func Letters(
+	ctx context.Context, b *event.Broker, topic, group, reason string, after int64,
+) iter.Seq2[event.Failure, error] {
 	return func(yield func(event.Failure, error) bool) {
 		for last := after; ctx.Err() == nil; {
 			page, err := b.FailuresAfter(topic, group, last, chunk)
@@ -35,7 +37,8 @@ func Letters(ctx context.Context, b *event.Broker, topic, group, reason string, 
 	}
 }
 
-// Numbers returns the delivery numbers of all [Letters] with this reason. With them, a program can report how many dead letters it will change, and leave later dead letters unchanged.
+// Numbers returns the delivery numbers of all [Letters] with this reason. With them, a program can report how many dead
+// letters it will change, and leave later dead letters unchanged.
 func Numbers(ctx context.Context, b *event.Broker, topic, group, reason string) (numbers []int64, err error) {
 	for deadLetter, err := range Letters(ctx, b, topic, group, reason, 0) {
 		if err != nil {
@@ -46,8 +49,8 @@ func Numbers(ctx context.Context, b *event.Broker, topic, group, reason string) 
 	return numbers, nil
 }
 
-// Redeliver is [event.Broker.Redeliver] for any number of dead letters, in several calls. If a call fails or ctx ends, it
-// still returns how many dead letters the earlier calls have found.
+// Redeliver is [event.Broker.Redeliver] for any number of dead letters, in several calls. If a call fails or ctx ends,
+// it still returns how many dead letters the earlier calls have found.
 func Redeliver(ctx context.Context, b *event.Broker, topic, group string, numbers []int64) (int, error) {
 	return inChunks(ctx, numbers, func(some []int64) (int, error) { return b.Redeliver(topic, group, some) })
 }

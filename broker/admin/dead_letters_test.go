@@ -33,7 +33,8 @@ func TestLetters_MoreThanOneCallTakes(t *testing.T) {
 	require.ErrorIs(t, err, broker.ErrInvalidArgument)
 
 	assert.Equal(t, each, must(Redeliver(t.Context(), s.Broker, "t", "g", credit)))
-	assert.Equal(t, each, must(Discard(t.Context(), s.Broker, "t", "g", must(Numbers(t.Context(), s.Broker, "t", "g", "")))))
+	assert.Equal(t, each,
+		must(Discard(t.Context(), s.Broker, "t", "g", must(Numbers(t.Context(), s.Broker, "t", "g", "")))))
 	g := must(s.Inspect("t")).Groups[0]
 	assert.Equal(t, []int{each, 0}, []int{g.Lag, g.DeadLetters})
 	assert.Equal(t, "a", s.take("g").Payload)

@@ -71,8 +71,21 @@ func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (o Overview, e
 func NewTopic(name string, s event.TopicStatus) Topic {
 	t := Topic{name, s.Partitions, s.Capacity, s.Full, s.Retained, s.Sent, s.Delayed, optional(s.NextDue), []Group{}}
 	for _, g := range s.Groups {
-		t.Groups = append(t.Groups, Group{g.Name, g.Order, append([]string{}, g.Members...), g.Lag, g.InFlight, g.Retrying, g.DeadLetters,
-			optional(g.Oldest), optional(g.Since), g.Acknowledged, g.Failed, g.Reason, optional(g.FailedAt)})
+		t.Groups = append(t.Groups, Group{
+			Name:         g.Name,
+			Order:        g.Order,
+			Members:      append([]string{}, g.Members...),
+			Lag:          g.Lag,
+			InFlight:     g.InFlight,
+			Retrying:     g.Retrying,
+			DeadLetters:  g.DeadLetters,
+			Oldest:       optional(g.Oldest),
+			Since:        optional(g.Since),
+			Acknowledged: g.Acknowledged,
+			Failed:       g.Failed,
+			Reason:       g.Reason,
+			FailedAt:     optional(g.FailedAt),
+		})
 	}
 	return t
 }

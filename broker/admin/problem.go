@@ -71,7 +71,9 @@ func findProblems(b *event.Broker, topics []Topic, now time.Time) ([]Problem, er
 			f.checkGroup(&topics[i], &topics[i].Groups[k])
 		}
 	}
-	slices.SortStableFunc(f.problems, func(a, b Problem) int { return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)) })
+	slices.SortStableFunc(f.problems, func(a, b Problem) int {
+		return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind))
+	})
 	for i := range f.problems { // last, so that the worse problems get their records first
 		if p := &f.problems[i]; p.Kind == DeadLetters {
 			f.addDeadLetter(p)
@@ -85,11 +87,13 @@ func (f *finder) checkTopic(t *Topic) {
 	switch {
 	case t.Full > 0:
 		p.Kind = Full
-		p.Text = fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.", figure.Count(t.Full, "partition"), t.Partitions, figure.Count(t.Capacity, "record"))
+		p.Text = fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.",
+			figure.Count(t.Full, "partition"), t.Partitions, figure.Count(t.Capacity, "record"))
 		p.Advice = "No group reads the topic. Start a worker."
 		if len(t.Groups) > 0 {
 			slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
-			p.Advice = fmt.Sprintf("A record stays until every group has settled it, and %s has the highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name)
+			p.Advice = fmt.Sprintf("A record stays until every group has settled it, and %s has the highest lag. "+
+				"Speed that group up, or delete it if nobody needs it.", slowest.Name)
 		}
 	case len(t.Groups) == 0 && t.Retained > 0:
 		p.Kind = NoGroups
@@ -111,7 +115,9 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 	stuck := g.Since != nil && f.now.Sub(*g.Since) >= stuckAfter
 	var pending []event.PendingRecord
 	if stuck || g.Retrying > 0 {
-		pending = read(f, func() ([]event.PendingRecord, error) { return f.broker.Pending(t.Name, g.Name, pendingRecords) })
+		pending = read(f, func() ([]event.PendingRecord, error) {
+			return f.broker.Pending(t.Name, g.Name, pendingRecords)
+		})
 	}
 	if stuck {
 		add(f.stuck(g, pending))
@@ -121,23 +127,35 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 	}
 	switch {
 	case len(g.Members) == 0 && g.Lag > 0:
-		add(Problem{Kind: NoMembers, Text: fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record")),
-			Advice: "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records."})
+		add(Problem{
+			Kind:   NoMembers,
+			Text:   fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record")),
+			Advice: "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records.",
+		})
 	case len(f.problems) == before && g.Lag > g.InFlight && g.Oldest != nil && f.now.Sub(*g.Oldest) >= behindAfter:
-		add(Problem{Kind: Behind, Text: fmt.Sprintf("The lag is %s, and the oldest was sent %s ago.", figure.Count(g.Lag, "record"), Age(f.now.Sub(*g.Oldest))),
-			Advice: "If the lag does not fall, check that the members take records, or add workers."})
+		add(Problem{
+			Kind: Behind,
+			Text: fmt.Sprintf("The lag is %s, and the oldest was sent %s ago.", figure.Count(g.Lag, "record"),
+				Age(f.now.Sub(*g.Oldest))),
+			Advice: "If the lag does not fall, check that the members take records, or add workers.",
+		})
 	}
 	if g.DeadLetters > 0 {
-		add(Problem{Kind: DeadLetters, Text: fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
-			Advice: "Mend the cause, and then redeliver them. Or discard them."})
+		add(Problem{
+			Kind:   DeadLetters,
+			Text:   fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
+			Advice: "Mend the cause, and then redeliver them. Or discard them.",
+		})
 	}
 }
 
 func (f *finder) stuck(g *Group, pending []event.PendingRecord) Problem {
 	p := Problem{Kind: Stuck, Text: fmt.Sprintf("A record has been in flight for %s.", Age(f.now.Sub(*g.Since))),
-		Advice: "Its handler hangs or is slow. Restart that worker to deliver the record again; the option handler_timeout ends such attempts by itself."}
+		Advice: "Its handler hangs or is slow. Restart that worker to deliver the record again; " +
+			"the option handler_timeout ends such attempts by itself."}
 	if i := slices.IndexFunc(pending, func(r event.PendingRecord) bool { return r.Since.Equal(*g.Since) }); i >= 0 {
-		p.Text = fmt.Sprintf("%s has had a record for %s, and has not settled it.", pending[i].Member, Age(f.now.Sub(*g.Since)))
+		p.Text = fmt.Sprintf("%s has had a record for %s, and has not settled it.", pending[i].Member,
+			Age(f.now.Sub(*g.Since)))
 		p.Record = new(NewPending(pending[i], shownBytes))
 		if host, process, ok := membername.Parse(pending[i].Member); ok {
 			p.Text += fmt.Sprintf(" By its name, it is process %d on the host %s.", process, host)
@@ -147,9 +165,15 @@ func (f *finder) stuck(g *Group, pending []event.PendingRecord) Problem {
 }
 
 func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Problem, bool) {
-	p := Problem{Kind: Failing, Reason: g.Reason, Advice: "Mend the cause; the reason is that of the group's last failed attempt. With the option max_attempts, such a record becomes a dead letter."}
+	p := Problem{
+		Kind:   Failing,
+		Reason: g.Reason,
+		Advice: "Mend the cause; the reason is that of the group's last failed attempt. " +
+			"With the option max_attempts, such a record becomes a dead letter.",
+	}
 	if g.DeadLetters >= t.Capacity {
-		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. Redeliver or discard them."
+		p.Advice = "The dead letters of its partition may be full, so that it cannot become one. " +
+			"Redeliver or discard them."
 	}
 	if pending == nil { // the record is unknown, and may be harmless
 		p.Text = fmt.Sprintf("The group is retrying %s.", figure.Count(g.Retrying, "record"))
@@ -161,18 +185,24 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 	if len(pending) == 0 {
 		return p, false
 	}
-	worst := slices.MaxFunc(pending, func(a, b event.PendingRecord) int { return cmp.Compare(a.Record.Attempt, b.Record.Attempt) })
+	worst := slices.MaxFunc(pending, func(a, b event.PendingRecord) int {
+		return cmp.Compare(a.Record.Attempt, b.Record.Attempt)
+	})
 	behind := "later records of its partition"
 	if g.Order == event.ByKey {
 		behind = "later records of its key"
 	}
-	p.Text = fmt.Sprintf("A record has had %s, and %s wait for it.", figure.Count(worst.Record.Attempt-1, "failed attempt"), behind)
+	p.Text = fmt.Sprintf("A record has had %s, and %s wait for it.",
+		figure.Count(worst.Record.Attempt-1, "failed attempt"), behind)
 	p.Record = new(NewPending(worst, shownBytes))
 	return p, true
 }
 
 func (f *finder) addDeadLetter(p *Problem) {
-	if first := read(f, func() ([]event.Failure, error) { return f.broker.FailuresAfter(p.Topic, p.Group, 0, 1) }); len(first) > 0 {
+	first := read(f, func() ([]event.Failure, error) {
+		return f.broker.FailuresAfter(p.Topic, p.Group, 0, 1)
+	})
+	if len(first) > 0 {
 		p.Reason = first[0].Reason
 		p.Record = new(NewLetter(first[0], shownBytes))
 	}

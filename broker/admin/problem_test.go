@@ -93,7 +93,8 @@ func TestLook_FindsARecordThatKeepsFailing(t *testing.T) {
 		s.settle("g", event.Fail, "busy")
 		assert.Empty(t, s.problems(), "one failure is normal")
 		s.settle("g", event.Fail, "no credit")
-		assert.Equal(t, []string{"failing g: A record has had 2 failed attempts, and later records of its " + string(order) + " wait for it."}, s.problems())
+		assert.Equal(t, []string{"failing g: A record has had 2 failed attempts, and later records of its " +
+			string(order) + " wait for it."}, s.problems())
 		p := must(Look(s.Broker)).Problems[0]
 		assert.Equal(t, []string{"no credit", "yacht"}, []string{p.Reason, p.Record.Payload})
 
@@ -110,7 +111,8 @@ func TestLook_FindsALongBackoff(t *testing.T) {
 		must(s.JoinWith("t", "g", "m", event.Rules{Order: order, Backoff: time.Minute}))
 		s.send("yacht")
 		s.settle("g", event.Fail, "busy")
-		assert.Equal(t, []string{"failing g: A record has had 1 failed attempt, and later records of its " + string(order) + " wait for it."}, s.problems())
+		assert.Equal(t, []string{"failing g: A record has had 1 failed attempt, and later records of its " +
+			string(order) + " wait for it."}, s.problems())
 	})
 }
 
@@ -160,8 +162,10 @@ func TestLook_AsJSON(t *testing.T) {
 		must(s.Join("t", "g", "m"))
 		must(s.Publish("t", 0, "without a time"))
 		o := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))}))
-		assert.JSONEq(t, `{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
-			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null, "groups": [{"name": "g", "order": "partition",
+		assert.JSONEq(t,
+			`{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
+			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null,
+			"groups": [{"name": "g", "order": "partition",
 			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,
 			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null}]}]}`, string(must(json.Marshal(o))))
 	})

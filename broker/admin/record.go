@@ -35,10 +35,19 @@ type Header struct {
 	Value string `json:"value"`
 }
 
-// NewRecord converts a record. Unless limit is 0, the key, the payload and the headers keep at most this many bytes each.
+// NewRecord converts a record. Unless limit is 0, the key, the payload and the headers keep at most this many bytes
+// each.
 func NewRecord(r event.ConsumerRecord, limit int) Record {
-	made := Record{Partition: r.Partition, Offset: r.Offset, Time: optional(r.Time()), Headers: []Header{}, Size: len(r.Payload),
-		Encoding: "utf-8", Attempt: r.Attempt, Delivery: r.Delivery}
+	made := Record{
+		Partition: r.Partition,
+		Offset:    r.Offset,
+		Time:      optional(r.Time()),
+		Headers:   []Header{},
+		Size:      len(r.Payload),
+		Encoding:  "utf-8",
+		Attempt:   r.Attempt,
+		Delivery:  r.Delivery,
+	}
 	cut := func(text string, room int) string {
 		if limit == 0 || len(text) <= room {
 			return text

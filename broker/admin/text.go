@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// Printable returns the text as one line that a terminal shows and does not obey. Control characters, marks that change the
-// direction of writing, other invisible characters and bytes that are not UTF-8 become escapes such as \n and \x1b.
+// Printable returns the text as one line that a terminal shows and does not obey. Control characters, marks that change
+// the direction of writing, other invisible characters and bytes that are not UTF-8 become escapes such as \n and \x1b.
 func Printable(text string) string {
 	var printed strings.Builder
 	for text != "" {
@@ -25,7 +25,8 @@ func Printable(text string) string {
 	return printed.String()
 }
 
-// Age returns a duration in the largest unit of which it has at least two, such as "90 s" or "3 min". A negative duration is "0 s"; it can occur because clocks differ.
+// Age returns a duration in the largest unit of which it has at least two, such as "90 s" or "3 min". A negative
+// duration is "0 s"; it can occur because clocks differ.
 func Age(d time.Duration) string {
 	const day = 24 * time.Hour
 	switch {

@@ -12,7 +12,14 @@ import (
 func TestNewRecord(t *testing.T) {
 	headers := []event.Header{{Name: "a", Value: "123"}, {Name: "b", Value: "456"}}
 	r := event.ConsumerRecord{Payload: "aäää", Attributes: event.NewAttributes("key", headers, time.UnixMilli(5))}
-	whole := Record{Time: new(time.UnixMilli(5).UTC()), Key: "key", Headers: []Header{{"a", "123"}, {"b", "456"}}, Payload: "aäää", Size: 7, Encoding: "utf-8"}
+	whole := Record{
+		Time:     new(time.UnixMilli(5).UTC()),
+		Key:      "key",
+		Headers:  []Header{{"a", "123"}, {"b", "456"}},
+		Payload:  "aäää",
+		Size:     7,
+		Encoding: "utf-8",
+	}
 	assert.Equal(t, whole, NewRecord(r, 0))
 	assert.Equal(t, whole, NewRecord(r, 8))
 
@@ -33,11 +40,18 @@ func TestNewRecord(t *testing.T) {
 }
 
 func TestPrintable(t *testing.T) {
-	assert.Equal(t, `é "日本" \x1b[2J\r\n\u202e\u009b\xff`+"\ufffd", Printable("é \"日本\" \x1b[2J\r\n\u202e\u009b\xff\ufffd"))
+	assert.Equal(t, `é "日本" \x1b[2J\r\n\u202e\u009b\xff`+"\ufffd",
+		Printable("é \"日本\" \x1b[2J\r\n\u202e\u009b\xff\ufffd"))
 }
 
 func TestAge(t *testing.T) {
-	for d, want := range map[time.Duration]string{-time.Hour: "0 s", 119 * time.Second: "119 s", 2 * time.Minute: "2 min", 47 * time.Hour: "47 h", 48 * time.Hour: "2 days"} {
+	for d, want := range map[time.Duration]string{
+		-time.Hour:        "0 s",
+		119 * time.Second: "119 s",
+		2 * time.Minute:   "2 min",
+		47 * time.Hour:    "47 h",
+		48 * time.Hour:    "2 days",
+	} {
 		assert.Equal(t, want, Age(d))
 	}
 }

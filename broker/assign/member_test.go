@@ -45,7 +45,8 @@ func TestCompare(t *testing.T) {
 // compareUTF16 must give the same order as comparing the UTF-16 code units
 // (RA-04).
 func TestCompareUTF16(t *testing.T) {
-	edges := rapid.SampledFrom([]rune("a\u0080\u07FF\u0800\uD7FF\uE000\uEFFF\uF000\uFFFD\uFFFF\U00010000\U0001F600\U0010FFFF"))
+	edges := rapid.SampledFrom(
+		[]rune("a\u0080\u07FF\u0800\uD7FF\uE000\uEFFF\uF000\uFFFD\uFFFF\U00010000\U0001F600\U0010FFFF"))
 	text := rapid.StringOf(rapid.OneOf(edges, rapid.Rune()))
 	rapid.Check(t, func(t *rapid.T) {
 		common := text.Draw(t, "common")

@@ -14,16 +14,17 @@ import (
 func TestDecodingTakesLittleMemory(t *testing.T) {
 	const megabyte = 1 << 20
 	tests := map[string][]byte{
-		"topics without end":             message("0000", 0x7fffffff, 8),
-		"a topic too long":               message("0000000000017fff", 0x61616161, 8),
-		"user data without end":          message("000000000000", 0x7fffffff, 8),
-		"owned partitions without end":   message("000100000000ffffffff", 0x7fffffff, 8),
-		"partitions without end":         message("000100000000ffffffff00000001000161", 0x7fffffff, 8),
-		"all that fits, empty topics":    message("0000", megabyte/2, megabyte),
-		"all that fits, empty owned":     message("000100000000ffffffff", megabyte/6, megabyte),
-		"all that fits, partitions":      message("000100000000ffffffff00000001000161", megabyte/4, megabyte),
-		"all that fits, then an error":   append(message("0000", megabyte/2, 0), fill(0xff, megabyte)...),
-		"all that fits, a newer version": append(message("000400000000ffffffff", megabyte/6, 0), fill(0xff, megabyte)...),
+		"topics without end":           message("0000", 0x7fffffff, 8),
+		"a topic too long":             message("0000000000017fff", 0x61616161, 8),
+		"user data without end":        message("000000000000", 0x7fffffff, 8),
+		"owned partitions without end": message("000100000000ffffffff", 0x7fffffff, 8),
+		"partitions without end":       message("000100000000ffffffff00000001000161", 0x7fffffff, 8),
+		"all that fits, empty topics":  message("0000", megabyte/2, megabyte),
+		"all that fits, empty owned":   message("000100000000ffffffff", megabyte/6, megabyte),
+		"all that fits, partitions":    message("000100000000ffffffff00000001000161", megabyte/4, megabyte),
+		"all that fits, then an error": append(message("0000", megabyte/2, 0), fill(0xff, megabyte)...),
+		"all that fits, a newer version": append(message("000400000000ffffffff", megabyte/6, 0),
+			fill(0xff, megabyte)...),
 	}
 	for name, data := range tests {
 		budget := 10*uint64(len(data)) + 4096

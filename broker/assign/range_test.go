@@ -31,8 +31,15 @@ func TestRange(t *testing.T) {
 			map[string]owns{"m0": {"a": {0, 1}, "b": {0, 1}, "c": {0, 1}}, "m1": {"a": {2}, "b": {2}, "c": {2}}}},
 		{"ids are ordered as strings, not by number, arrival or folded case",
 			map[string]int{"t": 7},
-			[]Member{member("consumer-2", "t"), member("consumer-10", "t"), member("Consumer-1", "t"), member("consumer-1", "t"), member("consumer", "t")},
-			map[string]owns{"Consumer-1": {"t": {0, 1}}, "consumer": {"t": {2, 3}}, "consumer-1": {"t": {4}}, "consumer-10": {"t": {5}}, "consumer-2": {"t": {6}}}},
+			[]Member{member("consumer-2", "t"), member("consumer-10", "t"), member("Consumer-1", "t"),
+				member("consumer-1", "t"), member("consumer", "t")},
+			map[string]owns{
+				"Consumer-1":  {"t": {0, 1}},
+				"consumer":    {"t": {2, 3}},
+				"consumer-1":  {"t": {4}},
+				"consumer-10": {"t": {5}},
+				"consumer-2":  {"t": {6}},
+			}},
 		{"each topic is divided among its own subscribers",
 			map[string]int{"A": 2, "B": 3, "C": 3, "D": 1},
 			[]Member{member("c1", "A", "B", "C"), member("c2", "B", "C", "D")},
@@ -111,14 +118,18 @@ func TestRangeValidatesArguments(t *testing.T) {
 		{"partitions_by_topic", `count -1 of topic "b" is negative`, map[string]int{"a": 1, "b": -1, "c": -2}, nil},
 		{"partitions_by_topic", `topic "a\xff" is not valid UTF-8`, map[string]int{"a\xff": 1}, nil},
 		{"partitions_by_topic", "there are more than 10000000 partitions in all", map[string]int{"a": 10_000_001}, nil},
-		{"partitions_by_topic", "there are more than 10000000 partitions in all", map[string]int{"a": 9_999_999, "b": 0, "c": 2}, nil},
-		{"partitions_by_topic", "there are more than 10000000 partitions in all", map[string]int{"a": math.MaxInt, "b": math.MaxInt}, nil},
+		{"partitions_by_topic", "there are more than 10000000 partitions in all",
+			map[string]int{"a": 9_999_999, "b": 0, "c": 2}, nil},
+		{"partitions_by_topic", "there are more than 10000000 partitions in all",
+			map[string]int{"a": math.MaxInt, "b": math.MaxInt}, nil},
 		{"members", "id of member 1 is empty", nil, []Member{member("a"), member("")}},
 		{"members", "id of member 2 is that of member 0 too", nil, []Member{member("a"), member("b"), member("a")}},
-		{"members", "id of member 2 is that of member 0 too", nil, []Member{static("a", "i"), member("b"), static("a", "j")}},
+		{"members", "id of member 2 is that of member 0 too", nil,
+			[]Member{static("a", "i"), member("b"), static("a", "j")}},
 		{"members", "id of member 0 is not valid UTF-8", nil, []Member{member("\xed\xa0\x80")}},
 		{"members", "instance_id of member 0 is empty", nil, []Member{static("a", "")}},
-		{"members", "instance_id of member 1 is that of member 0 too", nil, []Member{static("a", "i"), static("b", "i")}},
+		{"members", "instance_id of member 1 is that of member 0 too", nil,
+			[]Member{static("a", "i"), static("b", "i")}},
 		{"members", "instance_id of member 0 is not valid UTF-8", nil, []Member{static("a", "\xff")}},
 		{"members", "topics[1] of member 0 is not valid UTF-8", nil, []Member{member("a", "t", "\xff")}},
 	}
@@ -130,7 +141,8 @@ func TestRangeValidatesArguments(t *testing.T) {
 }
 
 func TestRangeDividesMaxPartitions(t *testing.T) {
-	got, err := Range(map[string]int{"a": MaxPartitions - 1, "b": 1}, []Member{member("m1", "a"), member("m0", "a", "b")})
+	got, err := Range(map[string]int{"a": MaxPartitions - 1, "b": 1},
+		[]Member{member("m1", "a"), member("m0", "a", "b")})
 	require.NoError(t, err)
 	assert.Len(t, got["m0"]["a"], MaxPartitions/2)
 	assert.Len(t, got["m1"]["a"], MaxPartitions/2-1)
@@ -219,7 +231,8 @@ func TestRangeWithAnyInput(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		anyText := rapid.OneOf(rapid.SampledFrom([]string{"", "a", "b", "\xff"}), rapid.String())
 		anyMember := rapid.Custom(func(t *rapid.T) Member {
-			return Member{anyText.Draw(t, "id"), rapid.Ptr(anyText, true).Draw(t, "instance"), rapid.SliceOf(anyText).Draw(t, "topics")}
+			return Member{anyText.Draw(t, "id"), rapid.Ptr(anyText, true).Draw(t, "instance"),
+				rapid.SliceOf(anyText).Draw(t, "topics")}
 		})
 		partitions := rapid.MapOf(anyText, rapid.IntRange(-1, 100)).Draw(t, "partitions")
 		got, err := Range(partitions, rapid.SliceOf(anyMember).Draw(t, "members"))
@@ -240,7 +253,8 @@ func TestRangeWithAnyInput(t *testing.T) {
 // drawGroup draws valid members, some of them static, and topics, some of them
 // without metadata or partitions.
 func drawGroup(t *rapid.T) (map[string]int, []Member) {
-	partitions := rapid.MapOf(rapid.SampledFrom([]string{"a", "b", "c", "d"}), rapid.IntRange(0, 20)).Draw(t, "partitions")
+	partitions := rapid.MapOf(rapid.SampledFrom([]string{"a", "b", "c", "d"}), rapid.IntRange(0, 20)).Draw(t,
+		"partitions")
 	topics := rapid.SliceOfN(rapid.SampledFrom([]string{"a", "b", "c", "d", "unknown"}), 0, 6)
 	ids := rapid.SliceOfDistinct(rapid.StringN(1, 4, -1), rapid.ID[string]).Draw(t, "ids")
 	instances := rapid.Permutation(ids).Draw(t, "instances")

@@ -17,14 +17,19 @@ func TestEncodeValidatesArguments(t *testing.T) {
 	}{
 		{"subscription", "version -1 is outside 0 through 3", encodeSubscription(Subscription{Version: -1})},
 		{"subscription", "version 4 is outside 0 through 3", encodeSubscription(Subscription{Version: 4})},
-		{"subscription", "topics[1] is 32768 bytes long; at most 32767 are allowed", encodeSubscription(Subscription{Topics: topics("a", long)})},
+		{"subscription", "topics[1] is 32768 bytes long; at most 32767 are allowed",
+			encodeSubscription(Subscription{Topics: topics("a", long)})},
 		{"subscription", "topics[0] is not valid UTF-8", encodeSubscription(Subscription{Topics: topics("\xff")})},
-		{"subscription", "user_data is 2147483648 bytes long; at most 2147483647 are allowed", encodeSubscription(Subscription{UserData: bytesOf2GiB})},
-		{"subscription", "owned_partitions[0].topic is not valid UTF-8", encodeSubscription(Subscription{Version: 1, OwnedPartitions: owned("\xed\xa0\x80")})},
-		{"subscription", "rack_id is 32768 bytes long; at most 32767 are allowed", encodeSubscription(Subscription{Version: 3, RackID: &long})},
+		{"subscription", "user_data is 2147483648 bytes long; at most 2147483647 are allowed",
+			encodeSubscription(Subscription{UserData: bytesOf2GiB})},
+		{"subscription", "owned_partitions[0].topic is not valid UTF-8",
+			encodeSubscription(Subscription{Version: 1, OwnedPartitions: owned("\xed\xa0\x80")})},
+		{"subscription", "rack_id is 32768 bytes long; at most 32767 are allowed",
+			encodeSubscription(Subscription{Version: 3, RackID: &long})},
 		{"assignment", "version 4 is outside 0 through 3", encodeAssignment(Assignment{Version: 4})},
 		{"assignment", "version -32768 is outside 0 through 3", encodeAssignment(Assignment{Version: math.MinInt16})},
-		{"assignment", "partitions[0].topic is 32768 bytes long; at most 32767 are allowed", encodeAssignment(Assignment{Partitions: owned(long)})},
+		{"assignment", "partitions[0].topic is 32768 bytes long; at most 32767 are allowed",
+			encodeAssignment(Assignment{Partitions: owned(long)})},
 	}
 	for _, test := range tests {
 		got, err := test.encode()

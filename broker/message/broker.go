@@ -151,7 +151,8 @@ func (b *Broker) count(payload string) error {
 	for b.limits.MaxBytes != 0 {
 		stored := b.stored.Load()
 		if stored >= b.limits.MaxBytes {
-			return fmt.Errorf("%w: the broker stores %d bytes of messages, and the option max_bytes is %d", broker.ErrFull, stored, b.limits.MaxBytes)
+			return fmt.Errorf("%w: the broker stores %d bytes of messages, and the option max_bytes is %d",
+				broker.ErrFull, stored, b.limits.MaxBytes)
 		}
 		if b.stored.CompareAndSwap(stored, stored+size(payload)) {
 			break

@@ -14,14 +14,17 @@ func (m stateMachine) HasTopics() bool { return len(m.broker.topics) > 0 }
 
 func (m stateMachine) Export() any { return m.Snapshot() }
 
-// Import validates a snapshot and restores it. It keeps the deliveries in flight, because no client holds them: the next poll returns the same attempt.
+// Import validates a snapshot and restores it. It keeps the deliveries in flight, because no client holds them: the
+// next poll returns the same attempt.
 func (m stateMachine) Import(from any) error {
 	topics := *from.(*snapshot)
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		t := topics[name]
 		for _, group := range slices.Sorted(maps.Keys(t.Groups)) {
 			if c := t.Groups[group]; !c.isValid(int64(len(t.Payloads)), m.broker.maxAttempts) {
-				return fmt.Errorf("%w: the message broker is malformed: topic %.256q: group %.256q has a wrong offset or attempt", broker.ErrDamaged, name, group)
+				return fmt.Errorf(
+					"%w: the message broker is malformed: topic %.256q: group %.256q has a wrong offset or attempt",
+					broker.ErrDamaged, name, group)
 			}
 		}
 	}
@@ -43,7 +46,8 @@ func (c *cursorSnapshot) isValid(messages int64, maxAttempts int) bool {
 	return last < c.Position && c.Position <= messages && 0 <= c.Attempt && c.Attempt < maxAttempts
 }
 
-// Fit counts the contents, and fails if a name or a payload does not fit the wanted settings. It ignores max_attempts, because a copy does not change that.
+// Fit counts the contents, and fails if a name or a payload does not fit the wanted settings. It ignores max_attempts,
+// because a copy does not change that.
 func (m stateMachine) Fit(wanted remote.Settings) (c remote.Counts, err error) {
 	limits := &wanted.Limits
 	for _, name := range slices.Sorted(maps.Keys(m.broker.topics)) {

@@ -39,7 +39,8 @@ func callCluster[Value any](b *Broker, c call) (none Value, err error) {
 		err = broker.ErrClosed
 	}
 	b.mu.RUnlock()
-	err = cmp.Or(err, remote.CheckLength(&b.limits, "topic", c.Topic), remote.CheckLength(&b.limits, "group", c.Group), b.limits.CheckPayload(c.Payload))
+	err = cmp.Or(err, remote.CheckLength(&b.limits, "topic", c.Topic), remote.CheckLength(&b.limits, "group", c.Group),
+		b.limits.CheckPayload(c.Payload))
 	if err != nil {
 		return none, err
 	}

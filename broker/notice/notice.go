@@ -33,7 +33,8 @@ func (e *Entry) String() string {
 	line.WriteString(e.Message + ":")
 	for _, a := range e.Attributes {
 		value := a.Value.String()
-		if quoted := strconv.Quote(value); len(quoted) != len(value)+2 || value == "" || strings.ContainsAny(value, " =") {
+		quoted := strconv.Quote(value)
+		if len(quoted) != len(value)+2 || value == "" || strings.ContainsAny(value, " =") {
 			value = quoted
 		}
 		line.WriteString(" " + a.Key + "=" + value)

@@ -38,7 +38,8 @@ func startClose(b *Broker) <-chan struct{} {
 }
 
 func TestCloseWaitsForCalls_PS08(t *testing.T) {
-	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes}, "pool": {Dispatcher: Pool}} {
+	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes},
+		"pool": {Dispatcher: Pool}} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				b := open(t, o)
@@ -91,7 +92,8 @@ func TestCloseDoesNotWaitForTimedOutCalls_PS11(t *testing.T) {
 
 func TestCloseLeavesNoGoroutine(t *testing.T) {
 	ignore := goleak.IgnoreCurrent()
-	for _, o := range []Options{{}, {Dispatcher: Lanes}, {Dispatcher: Pool}, {Dispatcher: Pool, HandlerTimeout: time.Minute}} {
+	for _, o := range []Options{{}, {Dispatcher: Lanes}, {Dispatcher: Pool},
+		{Dispatcher: Pool, HandlerTimeout: time.Minute}} {
 		b, err := New(o)
 		require.NoError(t, err)
 		_, err = b.CreateTopic("t")
@@ -104,7 +106,8 @@ func TestCloseLeavesNoGoroutine(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, b.Close())
 		require.Empty(t, b.allWorkers(), "Close waits until they have ended")
-		require.Eventually(t, func() bool { return goleak.Find(ignore) == nil }, 10*time.Minute, time.Millisecond, "goleak itself waits half a second")
+		require.Eventually(t, func() bool { return goleak.Find(ignore) == nil }, 10*time.Minute, time.Millisecond,
+			"goleak itself waits half a second")
 	}
 }
 

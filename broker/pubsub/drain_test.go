@@ -184,7 +184,8 @@ func TestFallingBehind_PS13(t *testing.T) {
 	require.Equal(t, Status{Subscribed: true, Offset: 3, Lost: 1}, status)
 	status, err = b.Status("t", "ends")
 	require.NoError(t, err)
-	require.Equal(t, Status{Offset: Absent, Reason: "its next message, 0, is no longer kept; the earliest is 1"}, status)
+	require.Equal(t, Status{Offset: Absent, Reason: "its next message, 0, is no longer kept; the earliest is 1"},
+		status)
 	ended, err := b.Unsubscribe("t", "ends")
 	require.NoError(t, err)
 	require.False(t, ended)

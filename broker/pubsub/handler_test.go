@@ -195,7 +195,8 @@ func TestHandlerCallsTheBroker_PS03(t *testing.T) {
 }
 
 func TestHandlerUnsubscribesItself_PS08(t *testing.T) {
-	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes}, "pool": {Dispatcher: Pool}} {
+	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes},
+		"pool": {Dispatcher: Pool}} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				b := open(t, o)

@@ -166,7 +166,8 @@ func TestTimedOutBeforeItsHandler_PS11(t *testing.T) {
 			t.Error("the handler is called")
 			return nil
 		}
-		_, err = e.Subscribe("t", "a", &subscriber{handler: handler, ctx: t.Context(), cancel: func() {}}, engine.SubscribeOptions{})
+		_, err = e.Subscribe("t", "a", &subscriber{handler: handler, ctx: t.Context(), cancel: func() {}},
+			engine.SubscribeOptions{})
 		require.NoError(t, err)
 		_, err = e.TryPublish("t", "x")
 		require.NoError(t, err)

@@ -23,7 +23,9 @@ const maxRequests = 8
 // is nil, inspect must succeed instead. No answer contains the text of an error.
 //
 // Each path serves 8 requests at once, for at most 10 seconds each; further requests get the status 429.
-func Handler(inspect func() (map[string]event.TopicStatus, error), healthy func() error, others ...prometheus.Collector) http.Handler {
+func Handler(
+	inspect func() (map[string]event.TopicStatus, error), healthy func() error, others ...prometheus.Collector,
+) http.Handler {
 	inspect = share(inspect)
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(collector{inspect})
@@ -36,7 +38,8 @@ func Handler(inspect func() (map[string]event.TopicStatus, error), healthy func(
 	}
 	check := share(func() (struct{}, error) { return struct{}{}, healthy() })
 	mux := http.NewServeMux()
-	mux.Handle("GET /metrics", limit(promhttp.HandlerFor(registry, promhttp.HandlerOpts{ErrorHandling: promhttp.ContinueOnError})))
+	mux.Handle("GET /metrics",
+		limit(promhttp.HandlerFor(registry, promhttp.HandlerOpts{ErrorHandling: promhttp.ContinueOnError})))
 	mux.Handle("GET /healthz", limit(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		if _, err := check(); err != nil {
 			http.Error(w, describe(err), http.StatusServiceUnavailable)

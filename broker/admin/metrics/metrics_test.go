@@ -35,15 +35,32 @@ func withoutComments(text string) string {
 func withGroup(g event.GroupStatus) func() (map[string]event.TopicStatus, error) {
 	g.Name = "g"
 	return func() (map[string]event.TopicStatus, error) {
-		return map[string]event.TopicStatus{"t": {Partitions: 4, Capacity: 10, Full: 1, Retained: 17, Sent: 90, Delayed: 6, Groups: []event.GroupStatus{g}}}, nil
+		return map[string]event.TopicStatus{"t": {
+			Partitions: 4,
+			Capacity:   10,
+			Full:       1,
+			Retained:   17,
+			Sent:       90,
+			Delayed:    6,
+			Groups:     []event.GroupStatus{g},
+		}}, nil
 	}
 }
 
 func TestMetrics(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		text := get(Handler(withGroup(event.GroupStatus{
-			Members: []string{"secret-1", "secret-2"}, Lag: 12, InFlight: 3, Retrying: 5, DeadLetters: 7, Acknowledged: 71, Failed: 26,
-			Oldest: time.Now().Add(-time.Minute), Since: time.Now().Add(-1500 * time.Millisecond), Reason: "secret", FailedAt: time.Now(),
+			Members:      []string{"secret-1", "secret-2"},
+			Lag:          12,
+			InFlight:     3,
+			Retrying:     5,
+			DeadLetters:  7,
+			Acknowledged: 71,
+			Failed:       26,
+			Oldest:       time.Now().Add(-time.Minute),
+			Since:        time.Now().Add(-1500 * time.Millisecond),
+			Reason:       "secret",
+			FailedAt:     time.Now(),
 		}), nil), "/metrics").Body.String()
 		assert.Equal(t, `eventbroker_group_acknowledged_records_total{group="g",topic="t"} 71
 eventbroker_group_dead_letters{group="g",topic="t"} 7
@@ -111,7 +128,8 @@ func TestHealth_HidesTheError(t *testing.T) {
 		"200 ok\n":                     nil,
 	} {
 		failing := Handler(func() (map[string]event.TopicStatus, error) { return nil, err }, nil)
-		for _, h := range []http.Handler{failing, Handler(withGroup(event.GroupStatus{}), func() error { return err })} {
+		unhealthy := Handler(withGroup(event.GroupStatus{}), func() error { return err })
+		for _, h := range []http.Handler{failing, unhealthy} {
 			w := get(h, "/healthz")
 			assert.Equal(t, want, fmt.Sprint(w.Code, " ", w.Body))
 		}
@@ -142,7 +160,9 @@ func TestHandler_ABrokerThatHangsGetsOneCall(t *testing.T) {
 				got[fmt.Sprint(time.Since(began), " ", w.Code, " ", withoutComments(w.Body.String()))]++
 			}
 			assert.Equal(t, map[string]int{
-				"0s 429 too many requests at once\n": 2, "5s 200 eventbroker_up 0\n": maxRequests, "5s 503 unhealthy: timed out\n": maxRequests,
+				"0s 429 too many requests at once\n": 2,
+				"5s 200 eventbroker_up 0\n":          maxRequests,
+				"5s 503 unhealthy: timed out\n":      maxRequests,
 			}, got)
 		}
 		assert.EqualValues(t, 1, calls.Load())

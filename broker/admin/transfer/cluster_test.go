@@ -94,7 +94,8 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 
 		back := newFile(t)
 		require.ErrorContains(t, copyError(t, three, back), "cannot hold the message broker")
-		require.Equal(t, wanted, must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: testTimeout})).Event)
+		require.Equal(t, wanted,
+			must(Copy(t.Context(), three, back, Changes{WithoutMessages: true}, Options{Timeout: testTimeout})).Event)
 		requireSame(t, nextPhase(t, source, seed), nextPhase(t, back, seed), "the last file")
 		require.Equal(t, payload, must(open(t, back).Peek("large", "", 0, 0, 1))[0].Payload)
 		requireMessages(t, connectMessages(t, three))
@@ -113,13 +114,14 @@ func TestCluster_ABackupUnderLoadHasOneInstant(t *testing.T) {
 				natscluster.Options{KafkaLimits: true, Timeout: testTimeout})).Close())
 			messages := connectMessages(t, source)
 			must(messages.CreateTopic("m"))
-			requireOneInstant(t, source, func() { must(messages.Publish("m", "x")) }, func(backup Home, first, second int64) {
-				target, replica := startReplica(t, c, fmt.Sprint("restored", second))
-				b := connectMessages(t, copyTo(t, backup, target, Changes{}))
-				require.Contains(t, []int64{first, second}, must(b.Publish("m", "next")))
-				require.NoError(t, b.Close())
-				require.NoError(t, replica.Close())
-			})
+			requireOneInstant(t, source, func() { must(messages.Publish("m", "x")) },
+				func(backup Home, first, second int64) {
+					target, replica := startReplica(t, c, fmt.Sprint("restored", second))
+					b := connectMessages(t, copyTo(t, backup, target, Changes{}))
+					require.Contains(t, []int64{first, second}, must(b.Publish("m", "next")))
+					require.NoError(t, b.Close())
+					require.NoError(t, replica.Close())
+				})
 		})
 	}
 }
@@ -144,7 +146,9 @@ func TestCluster_GetsEverythingOrNothing(t *testing.T) {
 	require.ErrorIs(t, err, broker.ErrInvalidArgument, "it has no broker")
 
 	copyTo(t, source, target, Changes{})
-	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: testTimeout, Progress: func(Progress) { assert.Fail(t, "the work has begun") }})
+	_, err = Copy(t.Context(), source, target, Changes{}, Options{Timeout: testTimeout, Progress: func(Progress) {
+		assert.Fail(t, "the work has begun")
+	}})
 	require.ErrorAs(t, err, new(*TargetError))
 	require.ErrorContains(t, err, "already has topics in its event broker")
 	assert.Len(t, must(open(t, target).Peek("t", "", 0, 0, event.MaxPage)), 4)

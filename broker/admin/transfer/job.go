@@ -30,7 +30,10 @@ type job struct {
 
 func (j *job) run() (Summary, error) {
 	if j.from.URL == "" && j.to.URL == "" && isSameFile(j.from.Path, j.to.Path) {
-		return Summary{}, ofTarget(&broker.ArgumentError{Argument: "path", Reason: fmt.Sprintf("%q is the source; choose a new path", j.to.Path)})
+		return Summary{}, ofTarget(&broker.ArgumentError{
+			Argument: "path",
+			Reason:   fmt.Sprintf("%q is the source; choose a new path", j.to.Path),
+		})
 	}
 	var err error
 	j.isArchive = j.from.URL != "" || isArchive(j.from.Path)
@@ -74,10 +77,12 @@ func (j *job) meter(bytes int64) error {
 
 func (j *job) withCluster(h Home, use func(context.Context, *cluster.Move) error) error {
 	o := &j.options
-	return natscluster.WithMove(j.ctx, h.URL, h.Name, natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}, use)
+	return natscluster.WithMove(j.ctx, h.URL, h.Name,
+		natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}, use)
 }
 
-// ofTarget wraps the error in a [TargetError]. It returns nil and [broker.ErrDamaged] unchanged, because damage always belongs to the source, also while the target is written.
+// ofTarget wraps the error in a [TargetError]. It returns nil and [broker.ErrDamaged] unchanged, because damage always
+// belongs to the source, also while the target is written.
 func ofTarget(err error) error {
 	if err == nil || errors.Is(err, broker.ErrDamaged) {
 		return err
@@ -100,8 +105,11 @@ func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.
 	case j.isBackup || j.to.URL != "":
 		wanted[archive.Message] = found.Settings
 	case found.HasTopics:
-		return nil, ofTarget(&broker.ArgumentError{Argument: "target", Reason: "is a file, which cannot hold the message broker of the source; " +
-			"copy to a cluster, or choose without_messages"})
+		return nil, ofTarget(&broker.ArgumentError{
+			Argument: "target",
+			Reason: "is a file, which cannot hold the message broker of the source; " +
+				"copy to a cluster, or choose without_messages",
+		})
 	}
 	if len(wanted) == 0 {
 		return nil, &broker.ArgumentError{Argument: "source", Reason: "has no broker that could be copied"}
@@ -109,7 +117,8 @@ func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.
 	return wanted, ofTarget(j.checkTarget(wanted))
 }
 
-// checkTarget returns an error if the target would refuse the brokers. It only saves work, because each target checks again at the instant at which it gets the data.
+// checkTarget returns an error if the target would refuse the brokers. It only saves work, because each target checks
+// again at the instant at which it gets the data.
 func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 	switch {
 	case j.isBackup && j.isArchive:
@@ -128,10 +137,14 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 	})
 }
 
-// count adds a broker to the summary. It fails if a new limit of bytes is too low. It accepts the old limit, because the source may exceed that limit, too.
+// count adds a broker to the summary. It fails if a new limit of bytes is too low. It accepts the old limit, because
+// the source may exceed that limit, too.
 func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) error {
 	if most := wanted.Limits.MaxBytes; most != 0 && most != had.Limits.MaxBytes && c.Bytes > most {
-		return ofTarget(&broker.ArgumentError{Argument: "max_bytes", Reason: fmt.Sprintf("is %d, but the source stores %d bytes", most, c.Bytes)})
+		return ofTarget(&broker.ArgumentError{
+			Argument: "max_bytes",
+			Reason:   fmt.Sprintf("is %d, but the source stores %d bytes", most, c.Bytes),
+		})
 	}
 	if name == archive.Event {
 		j.summary.Event = new(Contents(c))
@@ -150,7 +163,8 @@ func (j *job) copyFile() error {
 		}
 		return j.meter(bytes)
 	}
-	err := file.ReadInstant(j.from.Path, file.Options{Timeout: j.options.Timeout, Logger: j.options.Logger}, read, func(source *file.Instant) error {
+	options := file.Options{Timeout: j.options.Timeout, Logger: j.options.Logger}
+	err := file.ReadInstant(j.from.Path, options, read, func(source *file.Instant) error {
 		j.summary.Time = source.Time
 		j.summary.Clients = source.Clients
 		all, err := j.plan(map[string]*remote.ExistingBroker{archive.Event: {Settings: source.Settings}})
@@ -170,7 +184,10 @@ func (j *job) copyFile() error {
 			return ofTarget(source.Write(j.to.Path, wanted, j.isBackup, j.begin(Writing, source.Size)))
 		}
 		j.begin(Reading, source.Size)
-		exported = &archive.Archive{Head: archive.Head{Time: source.Time, Settings: all}, Snapshots: map[string]any{archive.Event: source.Machine.Export()}}
+		exported = &archive.Archive{
+			Head:      archive.Head{Time: source.Time, Settings: all},
+			Snapshots: map[string]any{archive.Event: source.Machine.Export()},
+		}
 		return nil
 	})
 	if err != nil || exported == nil {
@@ -240,7 +257,9 @@ func (j *job) write(a *archive.Archive) error {
 	case j.isBackup:
 		return writeArchiveFile(j.to.Path, a, written)
 	case j.to.URL != "":
-		return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error { return m.Import(ctx, a, written) })
+		return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error {
+			return m.Import(ctx, a, written)
+		})
 	default:
 		state, err := file.NewInstant(a.Settings[archive.Event], a.Snapshots[archive.Event], size)
 		if err != nil {

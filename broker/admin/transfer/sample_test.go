@@ -28,11 +28,13 @@ var firstSample = Home{Path: "testdata/level-4.backup"}
 func drain(b *event.Broker) string {
 	var text strings.Builder
 	describe := func(r event.ConsumerRecord) string {
-		return fmt.Sprintf("%d/%d attempt %d key %q header %q payload %q of %d bytes", r.Partition, r.Offset, r.Attempt, r.Key(), r.Header("h"),
+		return fmt.Sprintf("%d/%d attempt %d key %q header %q payload %q of %d bytes", r.Partition, r.Offset, r.Attempt,
+			r.Key(), r.Header("h"),
 			strings.TrimRight(r.Payload, "."), len(r.Payload))
 	}
 	status := must(b.Inspect("t"))
-	fmt.Fprintln(&text, "capacity", status.Capacity, "sent", status.Sent, "delayed", status.Delayed, "next due", status.NextDue.UnixMilli())
+	fmt.Fprintln(&text, "capacity", status.Capacity, "sent", status.Sent, "delayed", status.Delayed, "next due",
+		status.NextDue.UnixMilli())
 	for _, g := range status.Groups {
 		fmt.Fprintln(&text, "group", g.Name, "acknowledged", g.Acknowledged, "failed", g.Failed)
 		for _, f := range must(b.Failures("t", g.Name)) {
@@ -78,7 +80,8 @@ func TestSamples_StayReadable(t *testing.T) {
 
 		var again bytes.Buffer
 		data := must(os.ReadFile(path))
-		require.NoError(t, must(archive.Read(bytes.NewReader(data), codec.Latest)).Write(&again, codec.Level(data[len(archive.Magic)])))
+		require.NoError(t, must(archive.Read(bytes.NewReader(data), codec.Latest)).Write(&again,
+			codec.Level(data[len(archive.Magic)])))
 		assert.True(t, bytes.Equal(data, again.Bytes()), "%s, read and written", path)
 	}
 }

@@ -44,7 +44,8 @@ type Changes struct {
 	Binary, KafkaLimits  *bool
 	MaxBytes             *int64 // 0 means no limit
 
-	// WithoutMessages leaves out the message broker of a cluster. Otherwise a copy to a file fails if that broker has topics.
+	// WithoutMessages leaves out the message broker of a cluster. Otherwise a copy to a file fails if that broker has
+	// topics.
 	WithoutMessages bool
 }
 
@@ -78,7 +79,8 @@ type Summary struct {
 type Contents struct {
 	Topics int `json:"topics"`
 	Groups int `json:"groups"`
-	// Records are retained, or in the window of a group ordered by key. A record that is only in windows counts once for each.
+	// Records are retained, or in the window of a group ordered by key. A record that is only in windows counts once
+	// for each.
 	Records     int64 `json:"records"`
 	Delayed     int64 `json:"delayed"`
 	DeadLetters int64 `json:"dead_letters"` // including those that are being redelivered
@@ -94,14 +96,15 @@ func (e *TargetError) Error() string { return e.Err.Error() }
 func (e *TargetError) Unwrap() error { return e.Err }
 
 // Backup writes the state of one instant to a file, and returns when that is on the disk. The backup of a file is a
-// broker's file, as from Broker.Backup of package event. The backup of a cluster has both its brokers, and only [Copy] reads it.
-// An earlier backup of the same kind at the path is replaced when the new one is complete. It fails like Copy.
+// broker's file, as from Broker.Backup of package event. The backup of a cluster has both its brokers, and only [Copy]
+// reads it. An earlier backup of the same kind at the path is replaced when the new one is complete. It fails like
+// Copy.
 func Backup(ctx context.Context, from Home, path string, o Options) (Summary, error) {
 	return (&job{ctx: ctx, options: o, from: from, to: Home{Path: path}, isBackup: true}).run()
 }
 
-// Copy gives the target the state of the source. To restore a backup, pass its path as the source; Copy does not change it.
-// Between two files, Copy holds only a few blocks in memory; otherwise it holds all records.
+// Copy gives the target the state of the source. To restore a backup, pass its path as the source; Copy does not change
+// it. Between two files, Copy holds only a few blocks in memory; otherwise it holds all records.
 //
 // Beside the errors of the connections and of ctx, it fails with
 //   - [broker.ErrInvalidArgument] if the target has topics, if it has an empty broker with other settings, if the data
@@ -119,6 +122,9 @@ func Copy(ctx context.Context, from, to Home, changes Changes, o Options) (Summa
 func (c *Changes) apply(s remote.Settings) remote.Settings {
 	l := &s.Limits
 	return remote.Settings{Limit: *cmp.Or(c.Capacity, &s.Limit), Limits: broker.Limits{
-		MaxPayload: cmp.Or(*cmp.Or(c.MaxPayload, &l.MaxPayload), broker.DefaultMaxPayload), Binary: *cmp.Or(c.Binary, &l.Binary),
-		KafkaLimits: *cmp.Or(c.KafkaLimits, &l.KafkaLimits), MaxBytes: *cmp.Or(c.MaxBytes, &l.MaxBytes)}}
+		MaxPayload:  cmp.Or(*cmp.Or(c.MaxPayload, &l.MaxPayload), broker.DefaultMaxPayload),
+		Binary:      *cmp.Or(c.Binary, &l.Binary),
+		KafkaLimits: *cmp.Or(c.KafkaLimits, &l.KafkaLimits),
+		MaxBytes:    *cmp.Or(c.MaxBytes, &l.MaxBytes),
+	}}
 }

@@ -106,7 +106,8 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 		for worker := must(must(b.Topic("first")).Consumer("g", "m")); ctx.Err() == nil; {
 			taken, _ := worker.AppendNext(ctx, event.Taken{}, nil, 1, &event.NextOptions{Timeout: time.Second})
 			for _, r := range taken.Records {
-				must(b.SettleWith("first", "g", "m", r.Settle([]event.Outcome{event.Ack, event.Reject}[r.Offset%2]), "", time.Time{}))
+				must(b.SettleWith("first", "g", "m", r.Settle([]event.Outcome{event.Ack, event.Reject}[r.Offset%2]), "",
+					time.Time{}))
 			}
 		}
 	})
@@ -134,7 +135,8 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 		require.GreaterOrEqual(t, second.Sent, before)
 		require.Contains(t, []int64{0, 1}, first.Sent-second.Sent)
 		settled := first.Sent - int64(g.Lag)
-		require.Equal(t, []int64{(settled + 1) / 2, settled / 2, settled / 2}, []int64{g.Acknowledged, g.Failed, int64(g.DeadLetters)})
+		require.Equal(t, []int64{(settled + 1) / 2, settled / 2, settled / 2},
+			[]int64{g.Acknowledged, g.Failed, int64(g.DeadLetters)})
 		require.Equal(t, []int{0, 0, 0}, []int{len(g.Members), g.InFlight, g.Retrying})
 		for offset := int64(0); offset < second.Sent; offset += event.MaxPage {
 			for i, r := range must(restored.Peek("second", "", 0, offset, event.MaxPage)) {
@@ -171,22 +173,35 @@ func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
 		fill    func(*event.Broker)
 		changes Changes
 	}{
-		`is 2, but partition 0 of topic "t" has 3 records`: {func(b *event.Broker) { send(b, 3, "x", event.SendOptions{}) }, two},
-		"3 delayed records":                  {func(b *event.Broker) { send(b, 3, "x", event.SendOptions{Delay: time.Hour}) }, two},
+		`is 2, but partition 0 of topic "t" has 3 records`: {func(b *event.Broker) {
+			send(b, 3, "x", event.SendOptions{})
+		}, two},
+		"3 delayed records": {func(b *event.Broker) {
+			send(b, 3, "x", event.SendOptions{Delay: time.Hour})
+		}, two},
 		"3 dead letters of group g":          {func(b *event.Broker) { take(b, event.ByPartition, event.Reject) }, two},
 		"3 records in the window of group g": {func(b *event.Broker) { take(b, event.ByKey, event.Keep) }, two},
-		"max_payload is 9":                   {func(b *event.Broker) { send(b, 1, "xx", event.SendOptions{Key: "k"}) }, Changes{MaxPayload: new(9)}},
-		"not valid UTF-8":                    {func(b *event.Broker) { send(b, 1, "\xff", event.SendOptions{}) }, Changes{Binary: new(false)}},
-		"wrong character":                    {func(b *event.Broker) { must(b.CreateGroup("t", "a.b")) }, Changes{KafkaLimits: new(false)}},
-		"is 56, but the source stores 57":    {func(b *event.Broker) { send(b, 1, "x", event.SendOptions{}) }, Changes{MaxBytes: new(int64(56))}},
-		"0 is outside 1":                     {func(*event.Broker) {}, Changes{Capacity: new(0)}},
+		"max_payload is 9": {func(b *event.Broker) {
+			send(b, 1, "xx", event.SendOptions{Key: "k"})
+		}, Changes{MaxPayload: new(9)}},
+		"not valid UTF-8": {func(b *event.Broker) {
+			send(b, 1, "\xff", event.SendOptions{})
+		}, Changes{Binary: new(false)}},
+		"wrong character": {func(b *event.Broker) { must(b.CreateGroup("t", "a.b")) },
+			Changes{KafkaLimits: new(false)}},
+		"is 56, but the source stores 57": {func(b *event.Broker) {
+			send(b, 1, "x", event.SendOptions{})
+		}, Changes{MaxBytes: new(int64(56))}},
+		"0 is outside 1": {func(*event.Broker) {}, Changes{Capacity: new(0)}},
 	} {
 		source, b := create(t, file.Options{Capacity: 10, Binary: new(true)})
 		must(b.Create("t", 1))
 		c.fill(b)
 		for _, from := range []Home{source, asArchive(t, source)} {
 			to := newFile(t)
-			_, err := Copy(t.Context(), from, to, c.changes, Options{Progress: func(p Progress) { assert.NotEqual(t, Writing, p.Step, text) }})
+			_, err := Copy(t.Context(), from, to, c.changes, Options{Progress: func(p Progress) {
+				assert.NotEqual(t, Writing, p.Step, text)
+			}})
 			require.ErrorIs(t, err, broker.ErrInvalidArgument, text)
 			require.ErrorAs(t, err, new(*TargetError), text)
 			require.ErrorContains(t, err, text)
@@ -209,8 +224,11 @@ func TestCopy_NeverOverwritesABroker(t *testing.T) {
 	}
 	for text, prepare := range map[string]func(path string){
 		"already has topics": occupy(file.Options{Capacity: capacity}, "new"),
-		"has an empty event broker with capacity_per_partition 7, but the copy has capacity_per_partition 24": occupy(file.Options{Capacity: 7}),
-		"is not the file of an event broker": func(path string) { require.NoError(t, os.WriteFile(path, []byte("notes"), 0o600)) },
+		"has an empty event broker with capacity_per_partition 7, but the copy has capacity_per_partition 24": occupy(
+			file.Options{Capacity: 7}),
+		"is not the file of an event broker": func(path string) {
+			require.NoError(t, os.WriteFile(path, []byte("notes"), 0o600))
+		},
 		"is open, so a copy": func(path string) {
 			b := must(file.Open(path, file.Options{Capacity: capacity}))
 			t.Cleanup(func() { _ = b.Close() })
@@ -341,7 +359,8 @@ func TestCopy_RefusesADamagedBackup(t *testing.T) {
 					require.Empty(t, filesOf(to))
 					continue
 				}
-				require.Equal(t, []any{1, backup}, []any{i, from}, "only the backup of a file has bytes that it does not need")
+				require.Equal(t, []any{1, backup}, []any{i, from},
+					"only the backup of a file has bytes that it does not need")
 				require.Equal(t, wanted, must(os.ReadFile(asArchive(t, to).Path)), at)
 			}
 		}

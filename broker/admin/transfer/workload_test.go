@@ -91,11 +91,13 @@ type workload struct {
 
 // work makes the calls of a phase, and returns their results. It leaves members with records in flight.
 func work(b *event.Broker, seed, phase int) []string {
-	w := &workload{b, rand.New(rand.NewPCG(uint64(seed), uint64(phase))), time.UnixMilli(int64(1e6 + phase*steps*5)), map[string][]event.ConsumerRecord{}, nil}
+	w := &workload{b, rand.New(rand.NewPCG(uint64(seed), uint64(phase))), time.UnixMilli(int64(1e6 + phase*steps*5)),
+		map[string][]event.ConsumerRecord{}, nil}
 	w.note(b.Create("t", partitions))
 	for _, group := range []string{"plain", "keyed", "slow"} {
 		w.describe(group)
-		w.note(b.JoinWith("t", group, "m", event.Rules{MaxAttempts: 3, Backoff: 200 * time.Millisecond, Order: orders[group]}))
+		w.note(b.JoinWith("t", group, "m",
+			event.Rules{MaxAttempts: 3, Backoff: 200 * time.Millisecond, Order: orders[group]}))
 	}
 	for range steps {
 		w.now = w.now.Add(5 * time.Millisecond)
@@ -122,7 +124,11 @@ func (w *workload) step(group string) {
 	case n < 3:
 		w.note(w.Publish("t", w.IntN(partitions), payload))
 	case n < 38:
-		o := event.SendOptions{Key: []string{"", "a", "a", "b", "c"}[w.IntN(5)], Time: w.now, Headers: []event.Header{{Name: "h", Value: group}}}
+		o := event.SendOptions{
+			Key:     []string{"", "a", "a", "b", "c"}[w.IntN(5)],
+			Time:    w.now,
+			Headers: []event.Header{{Name: "h", Value: group}},
+		}
 		if n < 12 {
 			o.NotBefore = w.now.Add(time.Duration(w.IntN(1000)) * time.Millisecond)
 		}
@@ -134,7 +140,8 @@ func (w *workload) step(group string) {
 		}
 	case n < 95:
 		if held := w.held[group]; len(held) > 0 {
-			outcome := []event.Outcome{event.Ack, event.Ack, event.Fail, event.Fail, event.Reject, event.Reject, event.Release}[w.IntN(7)]
+			outcome := []event.Outcome{event.Ack, event.Ack, event.Fail, event.Fail, event.Reject, event.Reject,
+				event.Release}[w.IntN(7)]
 			w.note(w.SettleWith("t", group, "m", held[0].Settle(outcome), fmt.Sprint("reason ", n), w.now))
 			w.held[group] = held[1:]
 		}

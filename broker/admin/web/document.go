@@ -14,14 +14,17 @@ var files embed.FS
 var (
 	style = read("page.css")
 	// The scripts share one scope. Only the last one starts anything.
-	script = read("elements.js", "format.js", "client.js", "chart.js", "records.js", "overview.js", "group.js", "repair.js", "page.js")
+	script = read("elements.js", "format.js", "client.js", "chart.js", "records.js", "overview.js", "group.js",
+		"repair.js", "page.js")
 
 	// document has the style and the script inside, so that it works at any path. It has no data.
 	document = []byte(strings.NewReplacer("/*style*/", style, "/*script*/", script).Replace(read("page.html")))
 
 	securityHeaders = map[string]string{
-		"Content-Security-Policy": fmt.Sprintf("default-src 'none'; script-src %s; style-src %s; connect-src 'self'; img-src data:; "+
-			"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'", hash(script), hash(style)),
+		"Content-Security-Policy": fmt.Sprintf(
+			"default-src 'none'; script-src %s; style-src %s; connect-src 'self'; img-src data:; "+
+				"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'",
+			hash(script), hash(style)),
 		"Cache-Control":                "no-store",
 		"Cross-Origin-Opener-Policy":   "same-origin",
 		"Cross-Origin-Resource-Policy": "same-origin",

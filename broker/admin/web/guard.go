@@ -22,9 +22,12 @@ func (h *Handler) Guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case !isLoopback(r.Host) && !h.lists(r.Host): // another site can point its name at this machine
-			http.Error(w, fmt.Sprintf("The host %.100q is not allowed. Add it with --host, or in Go to Options.Hosts.", r.Host), http.StatusForbidden)
+			text := fmt.Sprintf("The host %.100q is not allowed. Add it with --host, or in Go to Options.Hosts.",
+				r.Host)
+			http.Error(w, text, http.StatusForbidden)
 		case !h.allowsOrigin(r):
-			http.Error(w, "Requests from other origins are not allowed. Behind a proxy, add its name with --host, or in Go to Options.Hosts.", http.StatusForbidden)
+			http.Error(w, "Requests from other origins are not allowed. "+
+				"Behind a proxy, add its name with --host, or in Go to Options.Hosts.", http.StatusForbidden)
 		default:
 			next.ServeHTTP(w, r)
 		}
@@ -39,10 +42,12 @@ func isLoopback(host string) bool {
 	return err == nil && address.IsLoopback() || strings.EqualFold(hostName(host), "localhost")
 }
 
-// lists reports whether Options.Hosts has the host, with its port or without any. Browsers leave out the ports 80 and 443.
+// lists reports whether Options.Hosts has the host, with its port or without any. Browsers leave out the ports 80 and
+// 443.
 func (h *Handler) lists(host string) bool {
 	return slices.ContainsFunc(h.options.Hosts, func(allowed string) bool {
-		return isHost(allowed, host, "http") || isHost(allowed, host, "https") || strings.EqualFold(strings.Trim(allowed, "[]"), hostName(host))
+		return isHost(allowed, host, "http") || isHost(allowed, host, "https") ||
+			strings.EqualFold(strings.Trim(allowed, "[]"), hostName(host))
 	})
 }
 
@@ -59,7 +64,8 @@ func (h *Handler) allowsOrigin(r *http.Request) bool {
 	if (site == "cross-site" || site == "same-site") && r.Header.Get("Sec-Fetch-Mode") != "navigate" {
 		return false
 	}
-	if site == "same-origin" || r.Header.Get("Origin") == "" { // the browser knows best: a proxy may drop the port of the Host
+	// Trust the browser's "same-origin", because a proxy may drop the port of the Host.
+	if site == "same-origin" || r.Header.Get("Origin") == "" {
 		return true
 	}
 	origin, err := url.Parse(r.Header.Get("Origin"))
@@ -73,7 +79,8 @@ func (h *Handler) allowsOrigin(r *http.Request) bool {
 
 func (h *Handler) authorize(r *http.Request) error {
 	if subtle.ConstantTimeCompare([]byte(r.Header.Get(tokenHeader)), []byte(h.options.Token)) != 1 {
-		return refusal{http.StatusUnauthorized, "the token is missing or wrong; open the address that the program has printed"}
+		return refusal{http.StatusUnauthorized,
+			"the token is missing or wrong; open the address that the program has printed"}
 	}
 	return nil
 }

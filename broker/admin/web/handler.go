@@ -82,7 +82,8 @@ func NewHandler(b *event.Broker, o Options) (*Handler, error) {
 	o.Hosts = slices.Clone(o.Hosts)
 	for _, host := range o.Hosts {
 		if !validHost.MatchString(host) {
-			return nil, invalid("the host %q must be a name or an address, like ops.example.com or [fd00::7]:8080", host)
+			return nil, invalid("the host %q must be a name or an address, like ops.example.com or [fd00::7]:8080",
+				host)
 		}
 	}
 	return &Handler{broker: b, options: o, calls: make(chan struct{}, maxCalls)}, nil
@@ -174,7 +175,8 @@ func (h *Handler) answer(r *http.Request) (any, error) {
 	}
 	switch {
 	case !ok:
-		return nil, refusal{http.StatusNotFound, fmt.Sprintf("the request %q is unknown; reload the page", query.Get("api"))}
+		return nil, refusal{http.StatusNotFound,
+			fmt.Sprintf("the request %q is unknown; reload the page", query.Get("api"))}
 	case r.Method != method:
 		return nil, wrongMethod(method)
 	case endpoint.changes && h.options.ReadOnly:
@@ -192,7 +194,9 @@ func (h *Handler) answer(r *http.Request) (any, error) {
 
 // bounded makes an endpoint return when its context ends, although a call of the broker cannot be
 // interrupted. Such a call keeps its slot in Handler.calls, so a broker that hangs collects at most maxCalls.
-func bounded(answer func(*Handler, context.Context, url.Values) (any, error)) func(*Handler, context.Context, url.Values) (any, error) {
+func bounded(
+	answer func(*Handler, context.Context, url.Values) (any, error),
+) func(*Handler, context.Context, url.Values) (any, error) {
 	return func(h *Handler, ctx context.Context, query url.Values) (any, error) {
 		select {
 		case h.calls <- struct{}{}:

@@ -136,7 +136,8 @@ func TestNewHandler(t *testing.T) {
 	assert.Regexp(t, `^http://localhost/x#token=\w{26}$`, link())
 	assert.NotEqual(t, link(), link()) //nolint:testifylint // each call makes a handler
 
-	for _, o := range []web.Options{{Token: "short"}, {Token: token + "&"}, {Hosts: []string{""}}, {Hosts: []string{"https://ops.test"}}} {
+	for _, o := range []web.Options{{Token: "short"}, {Token: token + "&"}, {Hosts: []string{""}},
+		{Hosts: []string{"https://ops.test"}}} {
 		_, err := web.NewHandler(b, o)
 		assert.ErrorIs(t, err, broker.ErrInvalidArgument, o)
 	}
@@ -155,7 +156,8 @@ func TestDocument_IsAtAnyPathAndHasNoSecret(t *testing.T) {
 		assert.Regexp(t, "^default-src 'none';.*frame-ancestors 'none'", policy)
 		assert.NotContains(t, policy, "unsafe")
 		for _, tag := range []string{"script", "style"} {
-			sum := sha256.Sum256(regexp.MustCompile(`(?s)<` + tag + `[^>]*>(.*?)</` + tag).FindSubmatch(w.Body.Bytes())[1])
+			sum := sha256.Sum256(
+				regexp.MustCompile(`(?s)<` + tag + `[^>]*>(.*?)</` + tag).FindSubmatch(w.Body.Bytes())[1])
 			assert.Contains(t, policy, tag+"-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"';")
 		}
 		assert.Contains(t, s.do("GET", path+"?api=overview").Body.String(), "secret-title")
@@ -165,7 +167,15 @@ func TestDocument_IsAtAnyPathAndHasNoSecret(t *testing.T) {
 func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 	s := newSite(t, 1, web.Options{})
 	s.reject(s.take(0, "secret"), "")
-	for api, method := range map[string]string{"overview": "GET", "pending": "GET", "waiting": "GET", "letters": "GET", "count": "POST", "redeliver": "POST", "discard": "POST"} {
+	for api, method := range map[string]string{
+		"overview":  "GET",
+		"pending":   "GET",
+		"waiting":   "GET",
+		"letters":   "GET",
+		"count":     "POST",
+		"redeliver": "POST",
+		"discard":   "POST",
+	} {
 		for _, wrong := range []string{"", token[1:], token + "0", strings.ToUpper(token)} {
 			w := s.do(method, "/?delivery=1&token="+token+"&api="+api+billing, "Eventbroker-Token", wrong)
 			assert.Equal(t, http.StatusUnauthorized, w.Code, api)
@@ -176,7 +186,8 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 }
 
 func TestGuard(t *testing.T) {
-	s := newSite(t, 1, web.Options{Hosts: []string{"ops.test", "one.test:81", "plain.test:80", "tls.test:443", "[2001:db8::7]"}})
+	s := newSite(t, 1,
+		web.Options{Hosts: []string{"ops.test", "one.test:81", "plain.test:80", "tls.test:443", "[2001:db8::7]"}})
 	for headers, allowed := range map[string]bool{
 		"Host localhost:9":                         true,
 		"Host [::1]:9":                             true,
@@ -256,7 +267,8 @@ func TestBodyOfUnknownLength(t *testing.T) {
 	server := httptest.NewServer(newSite(t, 1, web.Options{}).handler)
 	defer server.Close()
 	for body, want := range map[string]int{"": http.StatusOK, "x": http.StatusRequestEntityTooLarge} {
-		r, err := http.NewRequestWithContext(t.Context(), "POST", server.URL+"/?api=count"+billing, io.MultiReader(strings.NewReader(body)))
+		r, err := http.NewRequestWithContext(t.Context(), "POST", server.URL+"/?api=count"+billing,
+			io.MultiReader(strings.NewReader(body)))
 		require.NoError(t, err)
 		r.TransferEncoding = []string{"chunked"}
 		r.Header.Set("Eventbroker-Token", token)
@@ -370,7 +382,9 @@ func TestSilentBroker_CollectsFewCalls(t *testing.T) {
 			for range 2 {
 				var tabs sync.WaitGroup
 				for range 20 {
-					tabs.Go(func() { assert.Contains(t, s.do("GET", "/?api="+query).Body.String(), "not answered within 5s") })
+					tabs.Go(func() {
+						assert.Contains(t, s.do("GET", "/?api="+query).Body.String(), "not answered within 5s")
+					})
 				}
 				tabs.Wait()
 			}

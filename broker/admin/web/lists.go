@@ -75,7 +75,8 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	}
 	page := newList()
 	for int(partition) < topic.Partitions && ctx.Err() == nil {
-		records, err := h.broker.Peek(query.Get("topic"), query.Get("group"), int(partition), offset, pageSize+1-len(page.Records))
+		records, err := h.broker.Peek(query.Get("topic"), query.Get("group"), int(partition), offset,
+			pageSize+1-len(page.Records))
 		if err != nil {
 			return nil, err
 		}
@@ -103,7 +104,8 @@ func (h *Handler) deadLetters(ctx context.Context, query url.Values) (any, error
 		return nil, err
 	}
 	page := newList()
-	for deadLetter, err := range admin.Letters(ctx, h.broker, query.Get("topic"), query.Get("group"), query.Get("reason"), after) {
+	found := admin.Letters(ctx, h.broker, query.Get("topic"), query.Get("group"), query.Get("reason"), after)
+	for deadLetter, err := range found {
 		if err != nil {
 			return nil, err
 		}

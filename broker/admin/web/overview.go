@@ -31,7 +31,8 @@ type overview struct {
 	ReadOnly bool   `json:"read_only"`
 }
 
-// overview returns the result of the latest query if that query is recent or still running. Otherwise it starts a new query.
+// overview returns the result of the latest query if that query is recent or still running. Otherwise it starts a new
+// query.
 func (h *Handler) overview(ctx context.Context, _ url.Values) (any, error) {
 	h.overviewCache.mutex.Lock()
 	if h.overviewCache.latest == nil || h.overviewCache.latest.endedBefore(time.Now().Add(-overviewMaxAge)) {

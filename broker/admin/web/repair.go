@@ -18,7 +18,8 @@ import (
 const maxTickets = 16
 
 // A ticket holds the dead letters that were counted, so that a confirmation affects no later dead letters.
-// The highest number alone is not enough, because a record that was long in flight becomes a dead letter with a low number.
+// The highest number alone is not enough, because a record that was long in flight becomes a dead letter with a low
+// number.
 type ticket struct {
 	id, topic, group string
 	numbers          []int64
@@ -44,7 +45,8 @@ func (t *tickets) take(id string) (ticket, error) {
 	defer t.mutex.Unlock()
 	i := slices.IndexFunc(t.open, func(open ticket) bool { return open.id == id })
 	if i < 0 {
-		return ticket{}, refusal{http.StatusGone, "this count was used or has expired, so nothing was changed; try again"}
+		return ticket{}, refusal{http.StatusGone,
+			"this count was used or has expired, so nothing was changed; try again"}
 	}
 	taken := t.open[i]
 	t.open = slices.Delete(t.open, i, i+1)
@@ -76,7 +78,10 @@ func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
 }
 
 // repair applies the change to the dead letters that the query selects, and returns how many it has found.
-func (h *Handler) repair(ctx context.Context, query url.Values, change func(context.Context, *event.Broker, string, string, []int64) (int, error)) (any, error) {
+func (h *Handler) repair(
+	ctx context.Context, query url.Values,
+	change func(context.Context, *event.Broker, string, string, []int64) (int, error),
+) (any, error) {
 	t, err := h.selected(query)
 	if err != nil {
 		return nil, err
@@ -89,7 +94,8 @@ func (h *Handler) repair(ctx context.Context, query url.Values, change func(cont
 	return counted{Count: n}, err
 }
 
-// selected returns the dead letters to change. The query names either a ticket, or one dead letter by its delivery number.
+// selected returns the dead letters to change. The query names either a ticket, or one dead letter by its delivery
+// number.
 func (h *Handler) selected(query url.Values) (ticket, error) {
 	if query.Has("ticket") {
 		return h.tickets.take(query.Get("ticket"))

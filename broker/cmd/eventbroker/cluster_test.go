@@ -19,8 +19,10 @@ func TestCluster_Commands(t *testing.T) {
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
 	address := server + "/shop"
 	assert.Contains(t, run(t, "create", address, "orders").err, "add --new-broker")
-	assert.Contains(t, run(t, "status", address).err, "the cluster runs, but has no event broker yet", "a query must not create the broker")
-	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--new-broker", "--partitions", "1", "--capacity", "10")
+	assert.Contains(t, run(t, "status", address).err, "the cluster runs, but has no event broker yet",
+		"a query must not create the broker")
+	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--new-broker", "--partitions", "1",
+		"--capacity", "10")
 
 	b, err := natscluster.ConnectExisting(t.Context(), server, "shop", natscluster.Options{})
 	require.NoError(t, err)

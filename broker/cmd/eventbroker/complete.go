@@ -13,12 +13,15 @@ import (
 )
 
 // complete completes the arguments BROKER, TOPIC and GROUP of the command's Use.
-func (a *app) complete(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+func (a *app) complete(
+	cmd *cobra.Command, args []string, prefix string,
+) ([]cobra.Completion, cobra.ShellCompDirective) {
 	if len(args) == 0 {
 		return nil, cobra.ShellCompDirectiveDefault
 	}
 	var names []string
-	if use := strings.Fields(cmd.Use)[1:]; len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
+	use := strings.Fields(cmd.Use)[1:]
+	if len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
 		quiet := *a // a shell cannot show errors here, and the user is waiting
 		quiet.err = io.Discard
 		quiet.timeout = min(a.timeout, 2*time.Second)
@@ -31,7 +34,8 @@ func (a *app) complete(cmd *cobra.Command, args []string, prefix string) ([]cobr
 			return err
 		})
 	}
-	return slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) }), cobra.ShellCompDirectiveNoFileComp
+	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) })
+	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
 // expandTilde does what some shells leave undone while they complete.

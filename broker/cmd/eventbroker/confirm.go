@@ -15,7 +15,9 @@ func (a *app) confirm(ctx context.Context, consequence string) error {
 		return ctx.Err()
 	}
 	if !a.interactive {
-		return fmt.Errorf("nothing was changed, because there is no terminal to ask\n%s\nTo agree, add --yes.", consequence) //nolint:revive,staticcheck // sentences for the user
+		//nolint:revive,staticcheck // sentences for the user
+		return fmt.Errorf("nothing was changed, because there is no terminal to ask\n%s\nTo agree, add --yes.",
+			consequence)
 	}
 	fmt.Fprintf(a.err, "%s\nContinue? [y/N] ", printableLines(consequence))
 	answers := make(chan string, 1)

@@ -46,7 +46,11 @@ func newMetered(t *testing.T) (*fixture, *meter) {
 	machine, err := event.NewMachine(event.MaxCapacity, event.Options{})
 	require.NoError(t, err)
 	m := &meter{machine: machine}
-	f := &fixture{Broker: event.NewRemote(m, broker.Limits{MaxPayload: broker.DefaultMaxPayload}), t: t, then: time.Now()}
+	f := &fixture{
+		Broker: event.NewRemote(m, broker.Limits{MaxPayload: broker.DefaultMaxPayload}),
+		t:      t,
+		then:   time.Now(),
+	}
 	_, err = f.Create("orders", 1)
 	require.NoError(t, err)
 	_, err = f.CreateGroup("orders", "billing")

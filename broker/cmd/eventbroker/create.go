@@ -54,7 +54,8 @@ settings as the new broker has.`,
 			h, err := parseHome(args[0])
 			settings.VisitAll(func(flag *pflag.Flag) {
 				if flag.Changed && !f.newBroker {
-					err = usagef("--%s needs --new-broker; to change the settings of a broker, see eventbroker copy", flag.Name)
+					err = usagef("--%s needs --new-broker; to change the settings of a broker, see eventbroker copy",
+						flag.Name)
 				}
 			})
 			if err != nil {
@@ -66,17 +67,20 @@ settings as the new broker has.`,
 	flags := cmd.Flags()
 	f.given = flags.Changed
 	flags.IntVar(&f.partitions, "partitions", 0, "create the topic with `N` partitions, from 1 through 64")
-	flags.StringVar(&f.order, "order", string(event.ByPartition), "the `ORDER` of the groups' records: partition or key")
+	flags.StringVar(&f.order, "order", string(event.ByPartition),
+		"the `ORDER` of the groups' records: partition or key")
 	flags.BoolVar(&f.newBroker, "new-broker", false, "create the broker if it is missing, with the next settings")
 	settings.IntVar(&f.capacity, "capacity", 0, "`N` records in a partition (file: 1,000,000; cluster: required)")
 	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0, "`BYTES` of a record (file: 1,048,576; cluster: 1,024)")
 	settings.Int64Var(&f.limits.MaxBytes, "max-bytes", 0, "`BYTES` of all records (default: no limit)")
 	settings.BoolVar(&f.limits.Binary, "binary", false, "allow payloads that are not UTF-8")
-	settings.BoolVar(&f.limits.KafkaLimits, "kafka-limits", false, "allow dots, longer names and a capacity above 1,000 (file: on)")
+	settings.BoolVar(&f.limits.KafkaLimits, "kafka-limits", false,
+		"allow dots, longer names and a capacity above 1,000 (file: on)")
 	flags.SortFlags = false
 	settings.SortFlags = false
 	flags.AddFlagSet(settings)
-	_ = cmd.RegisterFlagCompletionFunc("order", cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("order",
+		cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
 
@@ -98,7 +102,8 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	case err != nil:
 		return err
 	case f.given("partitions") && f.partitions != t.status.Partitions:
-		return usagef("%s exists with %s, and that cannot change", topic, figure.Count(t.status.Partitions, "partition"))
+		return usagef("%s exists with %s, and that cannot change", topic,
+			figure.Count(t.status.Partitions, "partition"))
 	}
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
 		return err
@@ -139,7 +144,9 @@ func checkNames(limits broker.Limits, topic string, groups []string) error {
 }
 
 // openForCreate opens the broker. With --new-broker it creates one, but only if the topic and the groups will fit in.
-func (a *app) openForCreate(ctx context.Context, h home, f *createFlags, topic string, groups []string) (*event.Broker, error) {
+func (a *app) openForCreate(
+	ctx context.Context, h home, f *createFlags, topic string, groups []string,
+) (*event.Broker, error) {
 	if !f.newBroker {
 		b, err := a.open(ctx, h)
 		if errors.Is(err, errNoBroker) || errors.Is(err, broker.ErrInvalidArgument) && h.isMissing() {
@@ -154,7 +161,10 @@ func (a *app) openForCreate(ctx context.Context, h home, f *createFlags, topic s
 		return nil, usagef("--new-broker needs --capacity for a cluster: the capacity that your programs ask for")
 	}
 	limits := broker.Limits{KafkaLimits: f.limits.KafkaLimits || !h.isCluster() && !f.given("kafka-limits")}
-	if err := cmp.Or(broker.CheckRange("partitions", f.partitions, 1, event.MaxPartitions), checkNames(limits, topic, groups)); err != nil {
+	if err := broker.CheckRange("partitions", f.partitions, 1, event.MaxPartitions); err != nil {
+		return nil, err
+	}
+	if err := checkNames(limits, topic, groups); err != nil {
 		return nil, err
 	}
 	if h.isCluster() {

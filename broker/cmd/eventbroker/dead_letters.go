@@ -43,7 +43,8 @@ for each dead letter, and the number is called delivery.`,
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
 			err := show(cmd.Context(), t, list, *reason, *after)
 			if err == nil && list.printed == 0 {
-				fmt.Fprintf(a.err, "Nothing to show. The group has %s.\n", figure.Count(t.groupStatus.DeadLetters, "dead letter"))
+				fmt.Fprintf(a.err, "Nothing to show. The group has %s.\n",
+					figure.Count(t.groupStatus.DeadLetters, "dead letter"))
 			}
 			return err
 		})
@@ -81,13 +82,15 @@ func (a *app) countDeadLetters(ctx context.Context, t *target, list *listing, re
 		}
 		counts[deadLetter.Reason]++
 	}
-	for _, reason := range slices.SortedFunc(maps.Keys(counts), func(x, y string) int { return cmp.Or(counts[y]-counts[x], cmp.Compare(x, y)) }) {
+	byFrequency := func(x, y string) int { return cmp.Or(counts[y]-counts[x], cmp.Compare(x, y)) }
+	for _, reason := range slices.SortedFunc(maps.Keys(counts), byFrequency) {
 		if list.limit > 0 && list.printed == list.limit {
 			fmt.Fprintf(a.err, "To see all %s, add --limit 0.\n", figure.Count(len(counts), "reason"))
 			break
 		}
 		list.printed++
-		a.report(map[string]any{"count": counts[reason], "reason": reason}, "%9s  %s", figure.Number(counts[reason]), cmp.Or(admin.Printable(reason), "(no reason)"))
+		a.report(map[string]any{"count": counts[reason], "reason": reason}, "%9s  %s", figure.Number(counts[reason]),
+			cmp.Or(admin.Printable(reason), "(no reason)"))
 	}
 	return nil
 }

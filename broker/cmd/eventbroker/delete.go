@@ -97,11 +97,13 @@ func (l loss) exceeds(counted loss) bool {
 }
 
 func (l loss) String() string {
-	work := fmt.Sprintf("%s, %s and %s", figure.Count(l.Lag, "waiting record"), figure.Count(l.DeadLetters, "dead letter"), figure.Count(l.Members, "member"))
+	work := fmt.Sprintf("%s, %s and %s", figure.Count(l.Lag, "waiting record"),
+		figure.Count(l.DeadLetters, "dead letter"), figure.Count(l.Members, "member"))
 	if l.Group != "" {
 		return fmt.Sprintf("the group %s of %s, with %s.", l.Group, l.Topic, work)
 	}
-	text := fmt.Sprintf("the topic %s, with %s, %s and %s", l.Topic, figure.Count(l.Records, "record"), figure.Count(l.Delayed, "delayed record"), figure.Count(l.Groups, "group"))
+	text := fmt.Sprintf("the topic %s, with %s, %s and %s", l.Topic, figure.Count(l.Records, "record"),
+		figure.Count(l.Delayed, "delayed record"), figure.Count(l.Groups, "group"))
 	if l.Groups > 0 {
 		text += "\n(in the groups: " + work + ")"
 	}

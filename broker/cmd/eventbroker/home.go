@@ -40,12 +40,14 @@ func parseHome(argument string) (home, error) {
 		return home{}, usagef("BROKER starts with %s; give a path, or an address with nats:// or tls://", scheme[0])
 	}
 	if strings.Contains(argument, "://***@") { // pasted from our own output
-		return home{}, usagef("BROKER has *** for the login; put the login back, or set NATS_URL and write nats:///NAME")
+		return home{},
+			usagef("BROKER has *** for the login; put the login back, or set NATS_URL and write nats:///NAME")
 	}
 	slash := strings.LastIndex(argument, "/")
 	h := home{servers: argument[:slash], name: argument[slash+1:]}
 	if h.name == "" || strings.HasSuffix(h.servers, ":/") || strings.Contains(h.name, "@") {
-		return home{}, usagef("BROKER lacks the name of the cluster, as in nats://HOST:PORT/NAME; NAME is the --name of its replicas")
+		return home{}, usagef(
+			"BROKER lacks the name of the cluster, as in nats://HOST:PORT/NAME; NAME is the --name of its replicas")
 	}
 	h.shown = scheme[0] + withoutLogins(h.servers[len(scheme[0]):]) + "/" + h.name
 	if h.servers == scheme[0] {
@@ -107,7 +109,8 @@ func (a *app) open(ctx context.Context, h home) (b *event.Broker, err error) {
 	} else {
 		b, err = file.Open(h.path, a.fileOptions())
 	}
-	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && h.isCluster() && invalid.Argument == "capacity_per_partition" {
+	invalid, ok := errors.AsType[*broker.ArgumentError](err)
+	if ok && h.isCluster() && invalid.Argument == "capacity_per_partition" {
 		err = errNoBroker
 	}
 	return b, h.explain(err)
@@ -139,7 +142,8 @@ var addressPattern = regexp.MustCompile(`^[^/]+:[0-9]+(/|,|$)|^(nats|tls):`)
 func (h home) explainPath(err error) error {
 	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "path" {
 		if strings.HasSuffix(invalid.Reason, syscall.EACCES.Error()) {
-			return fmt.Errorf("%w\nRun the command as the user of the workers. Even a command that only reads needs to write, because it takes the file's lock", err)
+			return fmt.Errorf("%w\nRun the command as the user of the workers. "+
+				"Even a command that only reads needs to write, because it takes the file's lock", err)
 		}
 		if h.isMissing() && addressPattern.MatchString(h.path) {
 			return fmt.Errorf("%w\nFor a cluster, write nats://HOST:PORT/NAME", err)

@@ -20,7 +20,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// makeTrouble gives billing a hung handler, mail a record that always fails, shipping a dead letter, and report no member.
+// makeTrouble gives billing a hung handler, mail a record that always fails, shipping a dead letter, and report no
+// member.
 func (f *fixture) makeTrouble() {
 	f.send("customer-3", "a yacht")
 	f.take("billing")
@@ -30,12 +31,14 @@ func (f *fixture) makeTrouble() {
 	f.settle("shipping", event.Reject, "too heavy")
 }
 
-// checkTrouble compares the status after makeTrouble with the text that the manual quotes, and runs the commands that show more.
+// checkTrouble compares the status after makeTrouble with the text that the manual quotes, and runs the commands that
+// show more.
 func (f *fixture) checkTrouble(expected []byte) {
 	t := f.t
 	before := f.status()
 	printed := ok(t, "status", f.home)
-	assert.Equal(t, string(expected), strings.NewReplacer(f.home, "orders.db", f.then.UTC().Format(time.RFC3339), "TIME").Replace(printed))
+	assert.Equal(t, string(expected),
+		strings.NewReplacer(f.home, "orders.db", f.then.UTC().Format(time.RFC3339), "TIME").Replace(printed))
 
 	r := run(t, "status", f.home, "--json", "--check")
 	assert.Equal(t, exitProblem, r.code)
@@ -129,7 +132,8 @@ func TestPeek(t *testing.T) {
 	assert.Equal(t, []string{"b"}, f.payloads("billing", "--pending"))
 	assert.Contains(t, run(t, "peek", f.home, "orders", "--limit", "2").err, " orders --partition 0 --offset 2\n")
 	assert.Empty(t, run(t, "peek", f.home, "orders", "--limit", "3").err)
-	assert.Equal(t, "partition 1, offset 0, age unknown\n    payload:   z\n\n", ok(t, "peek", f.home, "orders", "--partition", "1"))
+	assert.Equal(t, "partition 1, offset 0, age unknown\n    payload:   z\n\n",
+		ok(t, "peek", f.home, "orders", "--partition", "1"))
 }
 
 func TestPeek_LongListsAndPayloads(t *testing.T) {
@@ -149,15 +153,18 @@ func TestDeadLetters(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("timed out", "declined", "timed out again", "timed out")
 	assert.Equal(t, []string{"timed out", "timed out again"}, f.reasons("--reason", "time", "--limit", "2"))
-	assert.Contains(t, run(t, "dead-letters", f.home, "orders", "billing", "--reason", "time", "--limit", "2").err, " --after 3 --reason time\n")
+	assert.Contains(t, run(t, "dead-letters", f.home, "orders", "billing", "--reason", "time", "--limit", "2").err,
+		" --after 3 --reason time\n")
 	assert.Equal(t, []string{"timed out"}, f.reasons("--after", "3"))
-	assert.Equal(t, "        2  timed out\n        1  declined\n", ok(t, "dead-letters", f.home, "orders", "billing", "--count", "--limit", "2"))
+	assert.Equal(t, "        2  timed out\n        1  declined\n",
+		ok(t, "dead-letters", f.home, "orders", "billing", "--count", "--limit", "2"))
 }
 
 func TestUsersTextStaysText(t *testing.T) {
 	const text = "<\x1b[2J\r\n\u009b\u202e\x7f>"
 	f := newFixture(t, 1, "billing", "mail")
-	_, err := f.Send(t.Context(), "orders", text, event.SendOptions{Key: text, Headers: []event.Header{{Name: "h", Value: text}}})
+	_, err := f.Send(t.Context(), "orders", text,
+		event.SendOptions{Key: text, Headers: []event.Header{{Name: "h", Value: text}}})
 	require.NoError(t, err)
 	f.send("", "\xff\x1b")
 	f.settle("billing", event.Reject, text)
@@ -166,13 +173,16 @@ func TestUsersTextStaysText(t *testing.T) {
 	}
 	for _, args := range [][]string{
 		{"status"}, {"status", text}, {"peek", "orders"}, {"peek", "orders", "mail", "--pending"},
-		{"dead-letters", "orders", "billing"}, {"dead-letters", "orders", "billing", "--count"}, {"discard", "orders", "billing", "--reason", text},
+		{"dead-letters", "orders", "billing"}, {"dead-letters", "orders", "billing", "--count"},
+		{"discard", "orders", "billing", "--reason", text},
 	} {
 		for _, format := range []string{"--json=false", "--json"} {
 			r := run(t, append([]string{args[0], f.home, format}, args[1:]...)...)
 			printed := r.out + r.err
 			assert.Contains(t, printed, `[2J\r\n\u009b\u202e`, args)
-			assert.False(t, strings.ContainsFunc(printed, func(r rune) bool { return r != '\n' && !unicode.IsPrint(r) }), "%q", printed)
+			assert.False(t, strings.ContainsFunc(printed, func(r rune) bool {
+				return r != '\n' && !unicode.IsPrint(r)
+			}), "%q", printed)
 		}
 	}
 	assert.Equal(t, []string{text, "/xs="}, f.payloads())

@@ -11,7 +11,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
-var errUTF16 = errors.New("the input is UTF-16 or binary; convert it, for example with iconv -f UTF-16 -t UTF-8, or add --whole")
+var errUTF16 = errors.New(
+	"the input is UTF-16 or binary; convert it, for example with iconv -f UTF-16 -t UTF-8, or add --whole")
 
 // lines returns the lines of a text, which may end with LF, CRLF or CR. It drops a byte order mark.
 // A line of more than limit bytes gives a longLineError. After any other error the sequence ends.
@@ -24,7 +25,8 @@ func lines(in io.Reader, limit int) iter.Seq2[string, error] {
 			if errors.Is(err, io.EOF) {
 				return
 			}
-			if first && (strings.HasPrefix(line, "\xff\xfe") || strings.HasPrefix(line, "\xfe\xff") || strings.Contains(line, "\x00")) {
+			if first && (strings.HasPrefix(line, "\xff\xfe") || strings.HasPrefix(line, "\xfe\xff") ||
+				strings.Contains(line, "\x00")) {
 				err = errUTF16
 			} else if first {
 				line = strings.TrimPrefix(line, mark)

@@ -96,7 +96,9 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	case errors.Is(err, syscall.EPIPE) && errors.Is(err, out.err):
 		return exitClosedPipe
 	}
-	message := printableLines(strings.ReplaceAll(withoutPasswords(err.Error(), args), "\t", "  ")) // cobra indents with tabs
+	message := withoutPasswords(err.Error(), args)
+	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs
+	message = printableLines(message)
 	if ctx.Err() != nil {
 		message = strings.ReplaceAll(message, context.Canceled.Error(), "interrupted")
 	}

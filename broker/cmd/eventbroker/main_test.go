@@ -44,7 +44,8 @@ func ok(t *testing.T, args ...string) string {
 	return r.out
 }
 
-// typed runs the program on a terminal. When the program asks, typed calls meanwhile, unless that is nil, and then answers.
+// typed runs the program on a terminal. When the program asks, typed calls meanwhile, unless that is nil, and then
+// answers.
 func typed(t *testing.T, answer string, meanwhile func(), args ...string) result {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
@@ -140,7 +141,8 @@ func TestAFileThatIsNoBrokerStaysAsItIs(t *testing.T) {
 	assert.NotZero(t, r.code)
 	assert.Contains(t, r.err, `notes.txt" is not the file of an event broker`)
 	assert.NotContains(t, r.err, "damaged")
-	assert.Equal(t, fmt.Sprintf("eventbroker: %q is not the file of an event broker\n", path), run(t, "status", path).err)
+	assert.Equal(t, fmt.Sprintf("eventbroker: %q is not the file of an event broker\n", path),
+		run(t, "status", path).err)
 	source := newFixture(t, 1).home
 	assert.Contains(t, run(t, "backup", source, path).err, "is not the file of an event broker, so it is not replaced")
 	content, err := os.ReadFile(path)
@@ -154,7 +156,8 @@ func TestADamagedFileIsCalledDamaged(t *testing.T) {
 	ok(t, "backup", source, path)
 	require.NoError(t, os.Truncate(path, 100))
 	assert.Contains(t, run(t, "status", path).err, "eventbroker: damaged: ")
-	assert.Contains(t, run(t, "backup", source, path).err, "is a damaged file of an event broker, so it is not replaced")
+	assert.Contains(t, run(t, "backup", source, path).err,
+		"is a damaged file of an event broker, so it is not replaced")
 }
 
 func TestAFileOfAnotherUser(t *testing.T) {
@@ -168,7 +171,8 @@ func TestAFileOfAnotherUser(t *testing.T) {
 }
 
 func TestAFailedOutputIsAFailure(t *testing.T) {
-	assert.Equal(t, result{code: exitClosedPipe}, runWith(t.Context(), &app{out: failingWriter{syscall.EPIPE}}, "version"))
+	assert.Equal(t, result{code: exitClosedPipe},
+		runWith(t.Context(), &app{out: failingWriter{syscall.EPIPE}}, "version"))
 	r := runWith(t.Context(), &app{out: failingWriter{syscall.ENOSPC}}, "version")
 	assert.Equal(t, exitFailed, r.code)
 	assert.Contains(t, r.err, syscall.ENOSPC.Error())
@@ -211,7 +215,8 @@ func TestCommandLine(t *testing.T) {
 	a.security.CA = "my ca.pem"
 	h, err := parseHome("tls://me:se,cret@one,two/shop")
 	require.NoError(t, err)
-	assert.Equal(t, `eventbroker peek 'tls://***,***@one,two/shop' orders --ca 'my ca.pem'`, a.commandLine("peek", h, []string{"orders"}))
+	assert.Equal(t, `eventbroker peek 'tls://***,***@one,two/shop' orders --ca 'my ca.pem'`,
+		a.commandLine("peek", h, []string{"orders"}))
 	assert.Equal(t, `eventbroker peek --reason $'\033$(x)\047' -- 'it'\''s.db' -orders`,
 		(&app{}).commandLine("peek", home{shown: "it's.db"}, []string{"-orders"}, "--reason", "\x1b$(x)'"))
 }

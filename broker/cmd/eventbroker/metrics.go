@@ -31,7 +31,8 @@ They show the names of topics and groups, but no payloads, keys or reasons.`,
 					return err
 				}
 				url := "http://" + listener.Addr().String()
-				a.report(map[string]string{"metrics": url + "/metrics", "health": url + "/healthz"}, "Serving %s/metrics and %[1]s/healthz", url)
+				a.report(map[string]string{"metrics": url + "/metrics", "health": url + "/healthz"},
+					"Serving %s/metrics and %[1]s/healthz", url)
 				return a.serve(cmd.Context(), listener, metrics.Handler(b.InspectAll, nil))
 			})
 		},

@@ -103,7 +103,8 @@ func (a *app) peekPending(t *target, list *listing) error {
 		}
 	}
 	g := t.groupStatus
-	fmt.Fprintf(a.err, "The group has %s in flight, and is retrying %s.\n", figure.Count(g.InFlight, "record"), figure.Number(g.Retrying))
+	fmt.Fprintf(a.err, "The group has %s in flight, and is retrying %s.\n", figure.Count(g.InFlight, "record"),
+		figure.Number(g.Retrying))
 	if g.Retrying > 0 && g.Reason != "" {
 		fmt.Fprintf(a.err, "The reason of its last failed attempt: %s\n", admin.Printable(g.Reason))
 	}

@@ -25,7 +25,8 @@ type listing struct {
 func (a *app) newListing(cmd *cobra.Command, limit int, limitHelp string) *listing {
 	l := &listing{app: a}
 	cmd.Flags().IntVarP(&l.limit, "limit", "n", limit, limitHelp+"; 0 for all")
-	cmd.Flags().BoolVar(&l.full, "full", false, fmt.Sprintf("do not cut texts after %d bytes (--json never does)", shownBytes))
+	cmd.Flags().BoolVar(&l.full, "full", false,
+		fmt.Sprintf("do not cut texts after %d bytes (--json never does)", shownBytes))
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		if l.limit < 0 {
 			return usagef("--limit must be at least 0")
@@ -80,7 +81,8 @@ func (a *app) printDetails(r *admin.Record, now time.Time) {
 		a.printField("encoding", "the key, the values of headers and the payload are in base64")
 	}
 	if r.Cut {
-		a.printField("cut", "the whole payload has "+figure.Count(r.Size, "byte")+"; peek and dead-letters show all with --full")
+		a.printField("cut", "the whole payload has "+figure.Count(r.Size, "byte")+
+			"; peek and dead-letters show all with --full")
 	}
 }
 
@@ -90,7 +92,8 @@ func attempt(r *admin.Record, now time.Time) string {
 	case r.Attempt == 0:
 		return ""
 	case r.FailedAt != nil:
-		return fmt.Sprintf("%d, failed %s ago, at %s", r.Attempt, admin.Age(now.Sub(*r.FailedAt)), r.FailedAt.Format(time.RFC3339))
+		return fmt.Sprintf("%d, failed %s ago, at %s", r.Attempt, admin.Age(now.Sub(*r.FailedAt)),
+			r.FailedAt.Format(time.RFC3339))
 	case r.Since != nil:
 		return fmt.Sprintf("%d, in flight for %s", r.Attempt, admin.Age(now.Sub(*r.Since)))
 	case r.RestsUntil != nil && r.RestsUntil.Sub(now) >= time.Second:

@@ -45,7 +45,8 @@ arrive after the count stay.`,
   eventbroker discard orders.db orders billing 17 --yes`,
 	}, func(ctx context.Context, t *target, numbers []int64, which string) error {
 		if len(numbers) > 0 {
-			err := a.confirm(ctx, fmt.Sprintf("This deletes %s of the group %s of %s%s.", figure.Count(len(numbers), "dead letter"), t.group, t.topic, which))
+			err := a.confirm(ctx, fmt.Sprintf("This deletes %s of the group %s of %s%s.",
+				figure.Count(len(numbers), "dead letter"), t.group, t.topic, which))
 			if err != nil {
 				return err
 			}
@@ -55,8 +56,11 @@ arrive after the count stay.`,
 	})
 }
 
-// withDeadLetters completes a command that acts on the chosen dead letters. act gets their numbers and, as which, words that describe the choice.
-func (a *app) withDeadLetters(cmd *cobra.Command, act func(ctx context.Context, t *target, numbers []int64, which string) error) *cobra.Command {
+// withDeadLetters completes a command that acts on the chosen dead letters. act gets their numbers and, as which, words
+// that describe the choice.
+func (a *app) withDeadLetters(
+	cmd *cobra.Command, act func(ctx context.Context, t *target, numbers []int64, which string) error,
+) *cobra.Command {
 	reason := cmd.Flags().String("reason", "", "only dead letters whose reason contains this `TEXT`")
 	cmd.GroupID = groupRepair
 	cmd.Args = arguments
@@ -74,7 +78,8 @@ func (a *app) withDeadLetters(cmd *cobra.Command, act func(ctx context.Context, 
 				return err
 			}
 			if len(numbers) == 0 && t.groupStatus.DeadLetters > 0 && *reason != "" {
-				fmt.Fprintf(a.err, "The group has %s, but no reason contains %q.\n", figure.Count(t.groupStatus.DeadLetters, "dead letter"), *reason)
+				fmt.Fprintf(a.err, "The group has %s, but no reason contains %q.\n",
+					figure.Count(t.groupStatus.DeadLetters, "dead letter"), *reason)
 			}
 			return act(cmd.Context(), t, numbers, which)
 		})
@@ -82,8 +87,8 @@ func (a *app) withDeadLetters(cmd *cobra.Command, act func(ctx context.Context, 
 	return cmd
 }
 
-// chooseNumbers returns the numbers in args, sorted and each once. Each must belong to a dead letter whose reason contains the
-// text. Without args, it returns the numbers of all such dead letters.
+// chooseNumbers returns the numbers in args, sorted and each once. Each must belong to a dead letter whose reason
+// contains the text. Without args, it returns the numbers of all such dead letters.
 func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which string) (chosen []int64, err error) {
 	if len(args) == 0 {
 		return admin.Numbers(ctx, t.Broker, t.topic, t.group, reason)
@@ -120,7 +125,8 @@ func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which
 
 func (a *app) reportDeadLetters(verb string, done, counted int, err error) error {
 	if err != nil {
-		return fmt.Errorf("%w\nAt least %s of %s were %s; run the command again for the rest", err, figure.Number(done), figure.Count(counted, "dead letter"), verb)
+		return fmt.Errorf("%w\nAt least %s of %s were %s; run the command again for the rest", err, figure.Number(done),
+			figure.Count(counted, "dead letter"), verb)
 	}
 	text := fmt.Sprintf("%s %s.", figure.Count(done, "dead letter"), verb)
 	if done < counted {

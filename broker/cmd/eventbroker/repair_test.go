@@ -26,7 +26,8 @@ func TestDestroyingNeedsAYes(t *testing.T) {
 		"the topic orders, with 3 records":                    {"delete", f.home, "orders"},
 	} {
 		piped := runWith(t.Context(), &app{in: strings.NewReader("y\n")}, args...)
-		for _, r := range []result{piped, typed(t, "n\n", nil, args...), typed(t, "\n", nil, args...), typed(t, "", nil, args...)} {
+		for _, r := range []result{piped, typed(t, "n\n", nil, args...), typed(t, "\n", nil, args...),
+			typed(t, "", nil, args...)} {
 			assert.Equal(t, exitFailed, r.code, args)
 			assert.Contains(t, r.err, consequence)
 			assert.Contains(t, r.err, "nothing was changed")
@@ -52,7 +53,8 @@ func TestCtrlCEndsAWaitForInput(t *testing.T) {
 func TestRedeliver(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("timed out", "declined", "timed out", "lost", "late")
-	assert.Equal(t, "2 dead letters redelivered.\n", ok(t, "redeliver", f.home, "orders", "billing", "--reason", "timed"))
+	assert.Equal(t, "2 dead letters redelivered.\n",
+		ok(t, "redeliver", f.home, "orders", "billing", "--reason", "timed"))
 	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, "redeliver", f.home, "orders", "billing", "4", "4"))
 	assert.Equal(t, []string{"declined", "late"}, f.reasons())
 	assert.JSONEq(t, `{"redelivered": 2}`, ok(t, "redeliver", f.home, "orders", "billing", "--json"))
@@ -62,7 +64,8 @@ func TestRedeliver(t *testing.T) {
 func TestDiscard_KeepsWhatArrivesAfterTheCount(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("timed out", "declined")
-	r := typed(t, "y\n", func() { f.deadLetters("timed out later") }, "discard", f.home, "orders", "billing", "--reason", "timed")
+	r := typed(t, "y\n", func() { f.deadLetters("timed out later") }, "discard", f.home, "orders", "billing",
+		"--reason", "timed")
 	assert.Equal(t, "1 dead letter discarded.\n", r.out, r.err)
 	assert.Equal(t, []string{"declined", "timed out later"}, f.reasons())
 	assert.Zero(t, f.group("billing").Lag)
@@ -97,7 +100,8 @@ func TestSeek_CountsTheRecordsOfAGroupByKey(t *testing.T) {
 	f.take("mail")
 	f.settle("mail", event.Ack, "")
 	f.settle("mail", event.Ack, "")
-	assert.Contains(t, ok(t, "seek", f.home, "orders", "mail", "--to", "2", "--yes"), "skip 1 record for good, and get 1 settled record again")
+	assert.Contains(t, ok(t, "seek", f.home, "orders", "mail", "--to", "2", "--yes"),
+		"skip 1 record for good, and get 1 settled record again")
 	assert.Equal(t, []string{"c", "d"}, f.payloads("mail"))
 }
 
@@ -106,7 +110,8 @@ func TestCreate(t *testing.T) {
 	assert.Equal(t, "Created the topic orders.\nCreated the group billing.\n",
 		ok(t, "create", path, "orders", "billing", "--partitions", "3", "--new-broker", "--capacity", "7"))
 	assert.JSONEq(t, `{"topic": {"name": "orders", "created": false},
-		"groups": [{"name": "billing", "created": false}, {"name": "mail", "created": true}]}`, ok(t, "create", path, "orders", "billing", "mail", "--json"))
+		"groups": [{"name": "billing", "created": false}, {"name": "mail", "created": true}]}`,
+		ok(t, "create", path, "orders", "billing", "mail", "--json"))
 	assert.Contains(t, ok(t, "status", path, "--json"), `"partitions":3,"capacity":7`)
 }
 
@@ -116,7 +121,8 @@ func TestDelete(t *testing.T) {
 	assert.Equal(t, exitFailed, r.code)
 	assert.Contains(t, r.err, "more has arrived")
 	assert.Zero(t, typed(t, "Y\n", nil, "delete", f.home, "orders", "mail").code)
-	assert.Equal(t, exitUsage, run(t, "delete", f.home, "orders", "", "--yes").code, "an empty group must not mean the topic")
+	assert.Equal(t, exitUsage, run(t, "delete", f.home, "orders", "", "--yes").code,
+		"an empty group must not mean the topic")
 	assert.Equal(t, []string{"billing"}, groupNames(f.status()))
 	assert.Contains(t, ok(t, "delete", f.home, "orders", "--yes"), "Deleted the topic orders, with 1 record")
 	assert.Equal(t, "The broker has no topics.\n", ok(t, "status", f.home))
@@ -128,9 +134,12 @@ func (f *fixture) pipe(in io.Reader, flags ...string) result {
 
 func TestSend(t *testing.T) {
 	f := newFixture(t, 2)
-	assert.Equal(t, "Sent 1 record to orders: partition 1, offset 0.\n", ok(t, "send", f.home, "orders", "x", "--key", "k", "--header", "a=b=c", "--partition", "1"))
-	assert.Contains(t, ok(t, "peek", f.home, "orders", "--json"), `"key":"k","headers":[{"name":"a","value":"b=c"}],"payload":"x"`)
-	assert.Equal(t, "Sent 4 records to orders; skipped 2 empty lines.\n", f.pipe(strings.NewReader("\ufeffa\r\nb\r\n\n \t\nc\r d"), "--partition", "0").out)
+	assert.Equal(t, "Sent 1 record to orders: partition 1, offset 0.\n",
+		ok(t, "send", f.home, "orders", "x", "--key", "k", "--header", "a=b=c", "--partition", "1"))
+	assert.Contains(t, ok(t, "peek", f.home, "orders", "--json"),
+		`"key":"k","headers":[{"name":"a","value":"b=c"}],"payload":"x"`)
+	assert.Equal(t, "Sent 4 records to orders; skipped 2 empty lines.\n",
+		f.pipe(strings.NewReader("\ufeffa\r\nb\r\n\n \t\nc\r d"), "--partition", "0").out)
 	f.pipe(strings.NewReader("e\r\nf\n"), "--whole", "--partition", "0")
 	assert.Equal(t, []string{"a", "b", "c", " d", "e\r\nf\n"}, f.payloads("--partition", "0"))
 	ok(t, "send", f.home, "orders", "--partition", "1", "--", "-", f.home)
@@ -148,11 +157,13 @@ func TestSend_StopsAtTheFirstFailure(t *testing.T) {
 		assert.Contains(t, r.err, message)
 	}
 	check(f.pipe(strings.NewReader("\xff\xfea\x00\n\x00")), "UTF-16")
-	check(f.pipe(io.MultiReader(strings.NewReader("a\nhalf"), iotest.ErrReader(io.ErrUnexpectedEOF))), "Sent 1 record, and nothing from line 2 on.")
+	check(f.pipe(io.MultiReader(strings.NewReader("a\nhalf"), iotest.ErrReader(io.ErrUnexpectedEOF))),
+		"Sent 1 record, and nothing from line 2 on.")
 	input := "b\n" + strings.Repeat("x", 5000) + "\nc\nd\ne\n"
 	check(f.pipe(strings.NewReader(input)), "line 2: it is longer than the broker's max_payload")
 	r := f.pipe(strings.NewReader(input), "--from-line", "3", "--json")
 	check(r, "add --from-line 5\nTo wait for room")
-	assert.JSONEq(t, `{"sent": 2, "empty_lines": 0, "partition": 0, "offset": 3, "stopped_at": 5, "uncertain": false}`, r.out)
+	assert.JSONEq(t, `{"sent": 2, "empty_lines": 0, "partition": 0, "offset": 3, "stopped_at": 5, "uncertain": false}`,
+		r.out)
 	assert.Equal(t, []string{"a", "b", "c", "d"}, f.payloads())
 }

@@ -56,10 +56,14 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	flags.StringVar(&a.security.Certificate, "certificate", "", "PEM `FILE` with your TLS certificate")
 	flags.StringVar(&a.security.Key, "certificate-key", "", "PEM `FILE` with the key of that certificate")
 
-	root.AddGroup(&cobra.Group{ID: groupInspect, Title: "Inspect (changes nothing):"}, &cobra.Group{ID: groupRepair, Title: "Repair:"},
-		&cobra.Group{ID: groupMove, Title: "Keep and move:"})
+	root.AddGroup(
+		&cobra.Group{ID: groupInspect, Title: "Inspect (changes nothing):"},
+		&cobra.Group{ID: groupRepair, Title: "Repair:"},
+		&cobra.Group{ID: groupMove, Title: "Keep and move:"},
+	)
 	root.AddCommand(a.statusCommand(), a.peekCommand(), a.deadLettersCommand(), a.metricsCommand())
-	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(), a.deleteCommand())
+	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(),
+		a.deleteCommand())
 	root.AddCommand(a.versionCommand())
 
 	root.AddCommand(a.backupCommand(), a.restoreCommand(), a.copyCommand())

@@ -54,7 +54,8 @@ You can go back only to records that the topic still keeps for another group.`,
 	}
 	cmd.Flags().StringVar(&to, "to", "", "the `OFFSET` of the group's next record, or end, or earliest (required)")
 	cmd.Flags().IntVar(&partition, "partition", 0, "move only in the partition `P` (default: in all)")
-	_ = cmd.RegisterFlagCompletionFunc("to", cobra.FixedCompletions([]string{"end", "earliest"}, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("to",
+		cobra.FixedCompletions([]string{"end", "earliest"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
 
@@ -89,7 +90,8 @@ func planSeek(ctx context.Context, t *target, only *int, to string) ([]seekStep,
 			s.To = log.Earliest
 		}
 		if s.To < log.Earliest || s.To > log.Next {
-			return nil, usagef("--to %d: partition %d allows %d (earliest) through %d (end)", s.To, p, log.Earliest, log.Next)
+			return nil, usagef("--to %d: partition %d allows %d (earliest) through %d (end)", s.To, p, log.Earliest,
+				log.Next)
 		}
 		s.Skipped = max(s.To-s.From, 0)
 		s.Repeated = max(s.From-s.To, 0)
@@ -124,7 +126,8 @@ func (s *seekStep) countByKey(ctx context.Context, t *target, end int64) error {
 
 func (a *app) seek(ctx context.Context, t *target, steps []seekStep) error {
 	if len(steps) > 0 {
-		if err := a.confirm(ctx, fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, seekEffect(steps))); err != nil {
+		consequence := fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, seekEffect(steps))
+		if err := a.confirm(ctx, consequence); err != nil {
 			return err
 		}
 		_, positions, err := t.describe()
@@ -137,7 +140,9 @@ func (a *app) seek(ctx context.Context, t *target, steps []seekStep) error {
 			}
 		}
 		// If the workers have passed the offset meanwhile, a skip would deliver records again.
-		steps = slices.DeleteFunc(steps, func(s seekStep) bool { return s.From < s.To && positions[s.Partition].Committed >= s.To })
+		steps = slices.DeleteFunc(steps, func(s seekStep) bool {
+			return s.From < s.To && positions[s.Partition].Committed >= s.To
+		})
 	}
 	for i, s := range steps {
 		found, err := t.Seek(t.topic, t.group, s.Partition, s.To)
@@ -145,7 +150,8 @@ func (a *app) seek(ctx context.Context, t *target, steps []seekStep) error {
 			err = errors.New("the group was deleted")
 		}
 		if err != nil {
-			return fmt.Errorf("partition %d: %w\nThe group was moved in %s before that", s.Partition, err, figure.Count(i, "partition"))
+			return fmt.Errorf("partition %d: %w\nThe group was moved in %s before that", s.Partition, err,
+				figure.Count(i, "partition"))
 		}
 	}
 	text := "Nothing to do: the group is already there."

@@ -59,7 +59,9 @@ that begins with - or is the name of a file.`,
 					return err
 				}
 			}
-			return a.withTarget(cmd.Context(), args[:2], func(t *target) error { return a.send(cmd.Context(), t, &f, args[2:]) })
+			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
+				return a.send(cmd.Context(), t, &f, args[2:])
+			})
 		},
 	}
 	flags := cmd.Flags()
@@ -80,7 +82,8 @@ func refuseFileNames(payloads []string) error {
 			return usagef("to send standard input, leave out the -; to send a dash, put -- before it")
 		}
 		if info, err := os.Stat(payload); err == nil && !info.IsDir() && strings.ContainsAny(payload, "./") {
-			return usagef("%s is a file; to send its lines, write < %[1]s; to send its name, put -- before it", shellWord(payload))
+			return usagef("%s is a file; to send its lines, write < %[1]s; to send its name, put -- before it",
+				shellWord(payload))
 		}
 	}
 	return nil
@@ -158,7 +161,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		}
 	}
 	if n < f.fromLine-1 {
-		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine, figure.Count(n, "line"))
+		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine,
+			figure.Count(n, "line"))
 	}
 	text := fmt.Sprintf("Sent %s to %s", figure.Count(result.Sent, "record"), t.topic)
 	if result.Sent > 0 && f.options.Delay > 0 {
@@ -182,7 +186,8 @@ func (a *app) sendFailed(result sendResult, unit string, n, next int, cause erro
 	}
 	progress := fmt.Sprintf("Sent %s, and nothing from %s %d on.", figure.Count(result.Sent, "record"), unit, next)
 	if result.Uncertain {
-		progress = fmt.Sprintf("Sent %s. Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
+		progress = fmt.Sprintf(
+			"Sent %s. Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
 			figure.Count(result.Sent, "record"), unit, n)
 	}
 	if unit == "line" && next > 1 {

@@ -71,7 +71,8 @@ or fix it. The topics and groups follow; with a TOPIC, so do the members' names.
 		},
 	}
 	cmd.Flags().BoolVar(&check, "check", false, "exit with 3 if there is a problem")
-	cmd.Flags().BoolVar(&all, "all", false, fmt.Sprintf("print all problems and topics, not only about %d and %d", shownProblems, shownTopics))
+	cmd.Flags().BoolVar(&all, "all", false,
+		fmt.Sprintf("print all problems and topics, not only about %d and %d", shownProblems, shownTopics))
 	return cmd
 }
 
@@ -82,8 +83,12 @@ func (t *target) overview() (admin.Overview, error) {
 	}
 	o, err := admin.LookAt(t.Broker, map[string]event.TopicStatus{t.topic: t.status})
 	if err == nil && t.group != "" {
-		o.Problems = slices.DeleteFunc(o.Problems, func(p admin.Problem) bool { return p.Group != "" && p.Group != t.group })
-		o.Topics[0].Groups = slices.DeleteFunc(o.Topics[0].Groups, func(g admin.Group) bool { return g.Name != t.group })
+		o.Problems = slices.DeleteFunc(o.Problems, func(p admin.Problem) bool {
+			return p.Group != "" && p.Group != t.group
+		})
+		o.Topics[0].Groups = slices.DeleteFunc(o.Topics[0].Groups, func(g admin.Group) bool {
+			return g.Name != t.group
+		})
 	}
 	return o, err
 }
@@ -127,7 +132,8 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	}
 	a.printTables(topics, o.Time)
 	if len(topics) < len(o.Topics) {
-		fmt.Fprintf(a.out, "\nTo see all %s, add --all. To see one, add its name.\n", figure.Count(len(o.Topics), "topic"))
+		fmt.Fprintf(a.out, "\nTo see all %s, add --all. To see one, add its name.\n",
+			figure.Count(len(o.Topics), "topic"))
 	}
 	if t.topic != "" {
 		a.printMembers(o.Topics[0])
@@ -136,7 +142,9 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 
 // groupOf returns the group of a problem, or an empty group if the problem belongs to its topic.
 func groupOf(o admin.Overview, p admin.Problem) admin.Group {
-	i, _ := slices.BinarySearchFunc(o.Topics, p.Topic, func(t admin.Topic, name string) int { return strings.Compare(t.Name, name) })
+	i, _ := slices.BinarySearchFunc(o.Topics, p.Topic, func(t admin.Topic, name string) int {
+		return strings.Compare(t.Name, name)
+	})
 	for _, g := range o.Topics[i].Groups {
 		if g.Name == p.Group {
 			return g
@@ -155,7 +163,8 @@ func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestio
 	case admin.Stuck, admin.Failing:
 		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; p.Kind == admin.Failing && r != nil && t.seekSkipsOnly(p, order) {
-			commands = append(commands, line("skip it", "seek", "--partition", strconv.Itoa(r.Partition), "--to", strconv.FormatInt(r.Offset+1, 10)))
+			commands = append(commands, line("skip it", "seek", "--partition", strconv.Itoa(r.Partition), "--to",
+				strconv.FormatInt(r.Offset+1, 10)))
 		}
 		return commands
 	case admin.NoMembers:
@@ -166,8 +175,9 @@ func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestio
 	return []suggestion{line("see more", "peek")}
 }
 
-// seekSkipsOnly reports whether a seek past the problem's record affects that record and no other. In a group that is ordered
-// by key, it would skip or repeat the records of other keys. A redelivered dead letter lies behind the group's offset.
+// seekSkipsOnly reports whether a seek past the problem's record affects that record and no other. In a group that is
+// ordered by key, it would skip or repeat the records of other keys. A redelivered dead letter lies behind the group's
+// offset.
 func (t *target) seekSkipsOnly(p admin.Problem, order event.Order) bool {
 	if order != event.ByPartition {
 		return false
@@ -221,7 +231,9 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 		if t.NextDue != nil {
 			delayed += " (next in " + admin.Age(t.NextDue.Sub(now)) + ")"
 		}
-		topics = append(topics, strings.Join([]string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent)}, "\t"))
+		topics = append(topics, strings.Join([]string{
+			t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent),
+		}, "\t"))
 		for _, g := range t.Groups {
 			oldest := "-"
 			inFlight := figure.Number(g.InFlight)
@@ -233,8 +245,11 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 			if g.Since != nil {
 				inFlight += " (" + admin.Age(now.Sub(*g.Since)) + ")"
 			}
-			groups = append(groups, strings.Join([]string{t.Name, g.Name, figure.Number(len(g.Members)), figure.Number(g.Lag), oldest, inFlight,
-				figure.Number(g.Retrying), figure.Number(g.DeadLetters), figure.Number(g.Acknowledged), figure.Number(g.Failed)}, "\t"))
+			groups = append(groups, strings.Join([]string{
+				t.Name, g.Name, figure.Number(len(g.Members)), figure.Number(g.Lag), oldest, inFlight,
+				figure.Number(g.Retrying), figure.Number(g.DeadLetters),
+				figure.Number(g.Acknowledged), figure.Number(g.Failed),
+			}, "\t"))
 		}
 	}
 	for _, rows := range [][]string{topics, groups} {

@@ -41,7 +41,12 @@ func BenchmarkStatus(b *testing.B) {
 					}
 				})
 				alone := longestDelivery(b, worker, func() { time.Sleep(time.Since(began)) })
-				for unit, d := range map[string]time.Duration{"status": status, "page": page, "turn": beside, "turn-alone": alone} {
+				for unit, d := range map[string]time.Duration{
+					"status":     status,
+					"page":       page,
+					"turn":       beside,
+					"turn-alone": alone,
+				} {
 					b.ReportMetric(d.Seconds()*1000, "ms/"+unit)
 				}
 			})
@@ -66,7 +71,9 @@ func benchHome(b *testing.B, home string) (address string, open func() *event.Br
 	b.Cleanup(func() { require.NoError(b, replica.Close()) })
 	var o natscluster.Options
 	o.KafkaLimits = true
-	return server + "/shop", func() *event.Broker { return keep(natscluster.Connect(b.Context(), server, "shop", 1_000_000, o)) }
+	return server + "/shop", func() *event.Broker {
+		return keep(natscluster.Connect(b.Context(), server, "shop", 1_000_000, o))
+	}
 }
 
 func fillBacklog(b *testing.B, to *event.Broker, waiting int) {
@@ -106,7 +113,8 @@ func longestDelivery(b *testing.B, worker *event.Broker, meanwhile func()) (long
 		for ; ctx.Err() == nil && err == nil; time.Sleep(time.Millisecond) {
 			start := time.Now()
 			if taken, err = worker.NextAt("orders", "billing", "m", nil, 1, start); err == nil {
-				_, err = worker.NextAt("orders", "billing", "m", []event.Settlement{taken.Records[0].Settle(event.Release)}, 0, start)
+				_, err = worker.NextAt("orders", "billing", "m",
+					[]event.Settlement{taken.Records[0].Settle(event.Release)}, 0, start)
 			}
 			longest = max(longest, time.Since(start))
 		}

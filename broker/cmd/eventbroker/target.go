@@ -102,7 +102,9 @@ func (t *target) describe() ([]event.PartitionDescription, []event.GroupPartitio
 }
 
 // records returns all that [event.Broker.Peek] finds from the offset on. It reads pages of the given size.
-func (t *target) records(ctx context.Context, partition int, offset int64, size int) iter.Seq2[event.ConsumerRecord, error] {
+func (t *target) records(
+	ctx context.Context, partition int, offset int64, size int,
+) iter.Seq2[event.ConsumerRecord, error] {
 	return func(yield func(event.ConsumerRecord, error) bool) {
 		for {
 			page, err := t.Peek(t.topic, t.group, partition, offset, size)

@@ -105,9 +105,12 @@ are handled after it are handled again.
 		if err != nil {
 			return err
 		}
-		a.report(s, "Copied %s%s to %s.%s\nThe copy has only that instant: what is sent or handled in the source later is not in it.", from, asOf(s), to, listContents(s))
+		a.report(s, "Copied %s%s to %s.%s\n"+
+			"The copy has only that instant: what is sent or handled in the source later is not in it.", from, asOf(s),
+			to, listContents(s))
 		if s.Clients > 0 {
-			fmt.Fprintf(a.err, "eventbroker: warning: the source was in use by %s. To move it, stop its senders and workers, and copy again to a new target.\n",
+			fmt.Fprintf(a.err, "eventbroker: warning: the source was in use by %s. "+
+				"To move it, stop its senders and workers, and copy again to a new target.\n",
 				figure.Count(s.Clients, "connection"))
 		}
 		return nil
@@ -128,9 +131,14 @@ func changeFlags(cmd *cobra.Command) func() transfer.Changes {
 	}
 	withoutMessages := flags.Bool("without-messages", false, "leave out the message broker of a cluster")
 	return func() transfer.Changes {
-		return transfer.Changes{Capacity: ifGiven(cmd, "capacity", all.Capacity), MaxBytes: ifGiven(cmd, "max-bytes", all.MaxBytes),
-			MaxPayload: ifGiven(cmd, "max-payload", all.MaxPayload), Binary: ifGiven(cmd, "binary", all.Binary),
-			KafkaLimits: ifGiven(cmd, "kafka-limits", all.KafkaLimits), WithoutMessages: *withoutMessages}
+		return transfer.Changes{
+			Capacity:        ifGiven(cmd, "capacity", all.Capacity),
+			MaxBytes:        ifGiven(cmd, "max-bytes", all.MaxBytes),
+			MaxPayload:      ifGiven(cmd, "max-payload", all.MaxPayload),
+			Binary:          ifGiven(cmd, "binary", all.Binary),
+			KafkaLimits:     ifGiven(cmd, "kafka-limits", all.KafkaLimits),
+			WithoutMessages: *withoutMessages,
+		}
 	}
 }
 
@@ -142,9 +150,16 @@ func ifGiven[T any](cmd *cobra.Command, flag string, value *T) *T {
 }
 
 // flagNames replaces the names of options in the errors of a target.
-var flagNames = strings.NewReplacer("capacity_per_partition", "--capacity", "the option max_payload", "--max-payload", "max_payload", "--max-payload",
-	"the option kafka_limits", "--kafka-limits", "kafka_limits", "--kafka-limits", "the option binary", "--binary", "max_bytes", "--max-bytes",
-	"without_messages", "--without-messages")
+var flagNames = strings.NewReplacer(
+	"capacity_per_partition", "--capacity",
+	"the option max_payload", "--max-payload",
+	"max_payload", "--max-payload",
+	"the option kafka_limits", "--kafka-limits",
+	"kafka_limits", "--kafka-limits",
+	"the option binary", "--binary",
+	"max_bytes", "--max-bytes",
+	"without_messages", "--without-messages",
+)
 
 // A reworded error has another text.
 type reworded struct {
@@ -174,7 +189,9 @@ func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes)
 }
 
 // runTransfer shows the progress of the work, and tells which broker an error is about.
-func (a *app) runTransfer(from, to home, work func(transfer.Options) (transfer.Summary, error)) (transfer.Summary, error) {
+func (a *app) runTransfer(
+	from, to home, work func(transfer.Options) (transfer.Summary, error),
+) (transfer.Summary, error) {
 	line := startProgress(a.err, a.interactive)
 	s, err := work(transfer.Options{Timeout: a.timeout, Security: a.security, Logger: a.logger(), Progress: line.set})
 	line.stop()
@@ -200,11 +217,13 @@ func asOf(s transfer.Summary) string {
 // listContents returns a line for each broker, each after a line feed.
 func listContents(s transfer.Summary) (lines string) {
 	if c := s.Event; c != nil {
-		lines += fmt.Sprintf("\n  event broker:   %s, %s, %s, %s delayed, %s", figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
+		lines += fmt.Sprintf("\n  event broker:   %s, %s, %s, %s delayed, %s",
+			figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
 			figure.Count(c.Records, "record"), figure.Number(c.Delayed), figure.Count(c.DeadLetters, "dead letter"))
 	}
 	if c := s.Message; c != nil {
-		lines += fmt.Sprintf("\n  message broker: %s, %s, %s, %s", figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
+		lines += fmt.Sprintf("\n  message broker: %s, %s, %s, %s",
+			figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
 			figure.Count(c.Records, "message"), figure.Count(c.DeadLetters, "dead letter"))
 	}
 	return lines

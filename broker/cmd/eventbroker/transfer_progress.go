@@ -62,5 +62,6 @@ func describeProgress(p *transfer.Progress) string {
 	case p.Total == 0:
 		return fmt.Sprintf("%s: %s MB", p.Step, figure.Number(p.Done/megabyte))
 	}
-	return fmt.Sprintf("%s: %s of %s MB (%d%%)", p.Step, figure.Number(p.Done/megabyte), figure.Number(p.Total/megabyte), min(100*p.Done/p.Total, 99))
+	return fmt.Sprintf("%s: %s of %s MB (%d%%)", p.Step, figure.Number(p.Done/megabyte),
+		figure.Number(p.Total/megabyte), min(100*p.Done/p.Total, 99))
 }

@@ -33,10 +33,12 @@ func TestBackupRestoreAndCopy(t *testing.T) {
 	assert.EqualValues(t, 2, summary.Event.Records)
 	assert.Equal(t, ok(t, "peek", f.home, "orders", "--json"), ok(t, "peek", restored, "orders", "--json"))
 
-	r := run(t, "copy", f.home, larger, "--capacity", "5000000", "--max-payload", "99", "--max-bytes", "9999", "--binary=false")
+	r := run(t, "copy", f.home, larger, "--capacity", "5000000", "--max-payload", "99", "--max-bytes", "9999",
+		"--binary=false")
 	assert.Contains(t, r.out, contents)
 	assert.Contains(t, r.err, "the source was in use by 1 connection")
-	b, err := file.Open(larger, file.Options{NoCreate: true, Capacity: 5_000_000, MaxPayload: 99, MaxBytes: 9999, Binary: new(false)})
+	b, err := file.Open(larger,
+		file.Options{NoCreate: true, Capacity: 5_000_000, MaxPayload: 99, MaxBytes: 9999, Binary: new(false)})
 	require.NoError(t, err, "it has the new settings")
 	require.NoError(t, b.Close())
 
@@ -71,7 +73,8 @@ func TestProgressLine(t *testing.T) {
 			var text strings.Builder
 			line := startProgress(&text, isTerminal)
 			time.Sleep(time.Millisecond)
-			for _, p := range []transfer.Progress{{Step: transfer.Reading, Done: 3e6}, {Step: transfer.Checking}, {Step: transfer.Writing, Done: 1e6, Total: 4e6}} {
+			for _, p := range []transfer.Progress{{Step: transfer.Reading, Done: 3e6}, {Step: transfer.Checking},
+				{Step: transfer.Writing, Done: 1e6, Total: 4e6}} {
 				line.set(p)
 				time.Sleep(each)
 			}
@@ -80,6 +83,7 @@ func TestProgressLine(t *testing.T) {
 		}
 		assert.Empty(t, show(true, time.Millisecond))
 		assert.Equal(t, "reading: 3 MB\nchecking\nwriting: 1 of 4 MB (25%)\n", show(false, 2*time.Second))
-		assert.Equal(t, "\r\x1b[Kreading: 3 MB\r\x1b[Kchecking\r\x1b[Kwriting: 1 of 4 MB (25%)\r\x1b[K", show(true, 250*time.Millisecond))
+		assert.Equal(t, "\r\x1b[Kreading: 3 MB\r\x1b[Kchecking\r\x1b[Kwriting: 1 of 4 MB (25%)\r\x1b[K",
+			show(true, 250*time.Millisecond))
 	})
 }

@@ -15,7 +15,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// tokenVariable names the environment variable with the token. The token has no flag, because other users of the machine can read the arguments of a process.
+// tokenVariable names the environment variable with the token. The token has no flag, because other users of the
+// machine can read the arguments of a process.
 const tokenVariable = "EVENTBROKER_WEB_TOKEN"
 
 func (a *app) webCommand() *cobra.Command {
@@ -61,7 +62,9 @@ The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS
 }
 
 // serveWeb serves the page and the metrics until ctx ends or a listener fails.
-func (a *app) serveWeb(ctx context.Context, b *event.Broker, options web.Options, address, metricsAddress string) error {
+func (a *app) serveWeb(
+	ctx context.Context, b *event.Broker, options web.Options, address, metricsAddress string,
+) error {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
 		return err
@@ -96,7 +99,8 @@ func (a *app) serveWeb(ctx context.Context, b *event.Broker, options web.Options
 		}()
 	}
 	if !listener.Addr().(*net.TCPAddr).IP.IsLoopback() {
-		fmt.Fprintln(a.err, "Warning: other machines can reach this page, and it has no TLS. It refuses names that --host does not list.")
+		fmt.Fprintln(a.err, "Warning: other machines can reach this page, and it has no TLS. "+
+			"It refuses names that --host does not list.")
 	}
 	link := page.Link("http://" + host + "/")
 	monitorURL := "http://" + metricsHost

@@ -88,7 +88,8 @@ func TestWeb_BadFlags(t *testing.T) {
 		"--host=https://ops.test": "must be a name or an address",
 	} {
 		var log strings.Builder
-		assert.Equal(t, exitUsage, (&app{out: io.Discard, err: &log}).execute(t.Context(), []string{"web", webFile(t), flag}))
+		assert.Equal(t, exitUsage,
+			(&app{out: io.Discard, err: &log}).execute(t.Context(), []string{"web", webFile(t), flag}))
 		assert.Contains(t, log.String(), want)
 	}
 }

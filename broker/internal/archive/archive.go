@@ -121,7 +121,11 @@ func Read(from io.Reader, latest codec.Level) (*Archive, error) {
 	case !isIntact:
 		return nil, fmt.Errorf("%w: the backup has a wrong checksum", broker.ErrDamaged)
 	case level > latest:
-		return nil, &broker.ArgumentError{Argument: "backup", Reason: fmt.Sprintf("was written by a newer version: it has the level %d, and this version knows %d", level, latest)}
+		return nil, &broker.ArgumentError{
+			Argument: "backup",
+			Reason: fmt.Sprintf("was written by a newer version: it has the level %d, and this version knows %d",
+				level, latest),
+		}
 	case err != nil || rest != crc32.Size || level < FirstLevel || string(first[:len(Magic)]) != Magic:
 		return nil, fmt.Errorf("%w: the backup is malformed", broker.ErrDamaged)
 	}

@@ -27,7 +27,8 @@ func TestLevel_LeavesOutHigherFields(t *testing.T) {
 func TestLevel_WriteLosesNothing(t *testing.T) {
 	require.NoError(t, First.Write(io.Discard, []grown{{Name: "a", Latest: map[string]int{}}}))
 	require.NoError(t, Level(2).Write(io.Discard, []grown{{Added: 1}}))
-	require.EqualError(t, First.Write(io.Discard, []grown{{}, {Added: 1}}), "level 1 lacks the field codec.grown.Added, which is set")
+	require.EqualError(t, First.Write(io.Discard, []grown{{}, {Added: 1}}),
+		"level 1 lacks the field codec.grown.Added, which is set")
 }
 
 func TestLevel_HasOnlyOperationsUpToItself(t *testing.T) {

@@ -26,7 +26,8 @@ type field struct {
 
 var plans sync.Map // reflect.Type => *plan
 
-// planOf returns the plan of a type. It panics if the type has a part that this package cannot convert. A type must not contain itself.
+// planOf returns the plan of a type. It panics if the type has a part that this package cannot convert. A type must not
+// contain itself.
 func planOf(t reflect.Type) *plan {
 	if p, found := plans.Load(t); found {
 		return p.(*plan)

@@ -24,14 +24,16 @@ func (f *Flag) Wait(limit time.Duration) {
 	f.state.Store(unset)
 }
 
-// block sleeps on the futex. It gives up its processor before the system call. After [syscall.Syscall6], Go's monitor thread would have to take the
-// processor away, and other threads would wait for that. The stack must not grow until exitsyscall.
+// block sleeps on the futex. It gives up its processor before the system call. After [syscall.Syscall6], Go's monitor
+// thread would have to take the processor away, and other threads would wait for that. The stack must not grow until
+// exitsyscall.
 //
 //go:nosplit
 //go:norace
 func (f *Flag) block(timeout *syscall.Timespec) {
 	entersyscallblock()
-	_, _, _ = syscall.RawSyscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(&f.state)), waitPrivate, awaited, uintptr(unsafe.Pointer(timeout)), 0, 0)
+	_, _, _ = syscall.RawSyscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(&f.state)), waitPrivate, awaited,
+		uintptr(unsafe.Pointer(timeout)), 0, 0)
 	exitsyscall()
 }
 

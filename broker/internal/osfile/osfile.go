@@ -32,12 +32,14 @@ func SyncFolder(path string) error {
 	return errors.Join(folder.Sync(), folder.Close())
 }
 
-// NoRoom returns the system's error in err if the disk, a quota or the maximum size of a file is exhausted. Otherwise it returns nil.
+// NoRoom returns the system's error in err if the disk, a quota or the maximum size of a file is exhausted. Otherwise
+// it returns nil.
 func NoRoom(err error) error {
 	return find(err, syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG)
 }
 
-// WrongPath returns the system's error in err if the path is the cause, so that another path might work. Otherwise it returns nil.
+// WrongPath returns the system's error in err if the path is the cause, so that another path might work. Otherwise it
+// returns nil.
 func WrongPath(err error) error {
 	return find(err, syscall.ENOENT, syscall.EACCES, syscall.EPERM, syscall.EROFS, syscall.ENOTDIR, syscall.EISDIR,
 		syscall.ELOOP, syscall.ENAMETOOLONG, syscall.EINVAL, syscall.ETXTBSY)

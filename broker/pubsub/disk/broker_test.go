@@ -123,7 +123,8 @@ func (p progress) verify(t *testing.T, path string, failing bool) {
 		deadLetters, err := b.DeadLetters(kept, single)
 		require.NoError(t, err)
 		require.Len(t, deadLetters, int(must(b.Offset(kept, single))+4)/5, "one in five")
-		require.Equal(t, pubsub.DeadLetter{Topic: "kept", Offset: 0, Payload: kept, Attempts: attempts, Error: "no"}, deadLetters[0])
+		require.Equal(t, pubsub.DeadLetter{Topic: "kept", Offset: 0, Payload: kept, Attempts: attempts, Error: "no"},
+			deadLetters[0])
 	}
 	if _, served := p.last[group]; served {
 		require.NoError(t, b.Subscribe(kept, "one", printingHandler(group, false), pubsub.InGroup(group)))

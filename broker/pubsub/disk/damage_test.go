@@ -145,8 +145,10 @@ func TestDamage_Overwritten(t *testing.T) {
 		"a page of ones":    func(c []byte) { copy(page(c), slices.Repeat([]byte{0xFF}, 4096)) },
 		"a page twice":      func(c []byte) { copy(page(c), page(v.content)) },
 		"half a page twice": func(c []byte) { copy(page(c)[:2048], page(v.content)) },
-		"a word":            func(c []byte) { copy(page(c)[8*rng.IntN(8):][:8], fmt.Appendf(nil, "%08x", rng.Uint32())) },
-		"a small number":    func(c []byte) { page(c)[4*rng.IntN(20)] = byte(rng.IntN(pages)) },
+		"a word": func(c []byte) {
+			copy(page(c)[8*rng.IntN(8):][:8], fmt.Appendf(nil, "%08x", rng.Uint32()))
+		},
+		"a small number": func(c []byte) { page(c)[4*rng.IntN(20)] = byte(rng.IntN(pages)) },
 	} {
 		for range rounds(t, 20) {
 			damaged := slices.Clone(v.content)
@@ -178,11 +180,14 @@ func TestDamage_OldPages(t *testing.T) {
 
 			before := files[len(files)-2]
 			now := files[len(files)-1]
-			changed := slices.DeleteFunc(pagesOf(before), func(page int) bool { return slices.Equal(pageOf(before, page), pageOf(now, page)) })
+			changed := slices.DeleteFunc(pagesOf(before), func(page int) bool {
+				return slices.Equal(pageOf(before, page), pageOf(now, page))
+			})
 			missing := changed[rng.IntN(len(changed))]
 			torn := slices.Clone(now)
 			copy(pageOf(torn, missing), pageOf(before, missing))
-			require.NoError(t, checkState(path, torn, states[len(states)-2:]), "seed %d, call %d, page %d", seed, s.calls, missing)
+			require.NoError(t, checkState(path, torn, states[len(states)-2:]), "seed %d, call %d, page %d", seed,
+				s.calls, missing)
 
 			recent := files[rng.IntN(len(files)):]
 			for _, page := range pagesOf(now) {

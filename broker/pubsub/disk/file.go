@@ -71,7 +71,15 @@ func (l *lock) open(options Options) (*Journal, error) {
 	if err != nil {
 		return nil, err
 	}
-	j := &Journal{path: l.path, lock: l, options: options, db: db, transaction: state.transaction, total: state.total, topics: map[string]uint64{}}
+	j := &Journal{
+		path:        l.path,
+		lock:        l,
+		options:     options,
+		db:          db,
+		transaction: state.transaction,
+		total:       state.total,
+		topics:      map[string]uint64{},
+	}
 	err = j.run(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) error { return j.checkFormat(tx, state.layout) })
 	})

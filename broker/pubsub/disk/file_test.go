@@ -94,7 +94,9 @@ func TestOpen_TakenAway(t *testing.T) {
 		"removed":               os.Remove,
 		"renamed":               func(path string) error { return os.Rename(path, path+"-") },
 		"its folder is removed": func(path string) error { return os.RemoveAll(filepath.Dir(path)) },
-		"its folder is renamed": func(path string) error { return os.Rename(filepath.Dir(path), filepath.Dir(path)+"-") },
+		"its folder is renamed": func(path string) error {
+			return os.Rename(filepath.Dir(path), filepath.Dir(path)+"-")
+		},
 		"replaced": func(path string) error {
 			return errors.Join(os.WriteFile(path+"-", content, 0o600), os.Rename(path+"-", path))
 		},
@@ -222,7 +224,8 @@ func boltFile(t *testing.T, options bbolt.Options, buckets ...string) []byte {
 	require.NoError(t, err)
 	require.NoError(t, db.Update(func(tx *bbolt.Tx) error {
 		for _, name := range buckets {
-			require.NoError(t, must(tx.CreateBucket([]byte(name))).Put([]byte("version"), []byte("eventbroker pubsub 2")))
+			require.NoError(t,
+				must(tx.CreateBucket([]byte(name))).Put([]byte("version"), []byte("eventbroker pubsub 2")))
 		}
 		return nil
 	}))

@@ -95,8 +95,8 @@ func (j *Journal) Save(topic string, cursor engine.CursorID, progress engine.Pro
 	key := cursorKey(j.number(topic), cursor)
 	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark dead letters
 	return j.update(func(c *change) error {
-		for _, deadLetter := range add {
-			if err := c.put(deadLetterBucket, deadLetterKey(key, deadLetter.ID), deadLetterBody(deadLetter)); err != nil {
+		for _, added := range add {
+			if err := c.put(deadLetterBucket, deadLetterKey(key, added.ID), deadLetterBody(added)); err != nil {
 				return err
 			}
 		}
@@ -202,7 +202,8 @@ func transact(db *bbolt.DB, do func(*bbolt.Tx) error) error {
 
 // fail makes all later calls fail.
 func (j *Journal) fail(reason error) {
-	j.broken = fmt.Errorf("%w: %s cannot be used any more: %w; make a backup before you close the broker", broker.ErrStorage, j.path, reason)
+	j.broken = fmt.Errorf("%w: %s cannot be used any more: %w; make a backup before you close the broker",
+		broker.ErrStorage, j.path, reason)
 }
 
 // run calls the function do, unless the journal is broken. If do panics, the journal

@@ -81,7 +81,8 @@ func init() {
 // before, until last calls are made. It writes a byte before and after it opens the
 // journal, and after each call.
 func startCaller(t testing.TB, path string, seed uint64, done, last int, sync bool) *process {
-	p := start(t, roleCommand(t, "caller", path, fmt.Sprint(seed), fmt.Sprint(done), fmt.Sprint(last), fmt.Sprint(sync)))
+	p := start(t,
+		roleCommand(t, "caller", path, fmt.Sprint(seed), fmt.Sprint(done), fmt.Sprint(last), fmt.Sprint(sync)))
 	return &p
 }
 
@@ -128,6 +129,7 @@ func TestKill(t *testing.T) {
 		kept, err := j.Load()
 		require.NoError(t, err)
 		require.NoError(t, j.Close())
-		require.Empty(t, s.compare(before+max(0, written-2), kept), "seed %d, %d calls before, %d bytes written", seed, before, written)
+		require.Empty(t, s.compare(before+max(0, written-2), kept), "seed %d, %d calls before, %d bytes written", seed,
+			before, written)
 	}
 }

@@ -17,7 +17,8 @@ import (
 // putSealed stores a record with its checksum, and creates the bucket if it is missing.
 func putSealed(tx *bbolt.Tx, bucket string, key, body []byte) {
 	sum := crc32.Checksum(slices.Concat(key, body), crc32.MakeTable(crc32.Castagnoli))
-	check(must(tx.CreateBucketIfNotExists([]byte(bucket))).Put(key, append(binary.BigEndian.AppendUint32(nil, sum), body...)))
+	check(must(tx.CreateBucketIfNotExists([]byte(bucket))).Put(key,
+		append(binary.BigEndian.AppendUint32(nil, sum), body...)))
 }
 
 // editFile changes a file in one transaction of bbolt.
@@ -68,7 +69,9 @@ func TestOpen_UnknownVersion(t *testing.T) {
 	for _, version := range []string{"", "3", "eventbroker pubsub 0", "eventbroker pubsub two", "eventbroker queue 3"} {
 		path := newPath(t)
 		writeOld(path, nil)
-		editFile(path, bbolt.Options{}, func(tx *bbolt.Tx) { putSealed(tx, "format", []byte("version"), []byte(version)) })
+		editFile(path, bbolt.Options{}, func(tx *bbolt.Tx) {
+			putSealed(tx, "format", []byte("version"), []byte(version))
+		})
 		requireRefused(t, path, version)
 	}
 }

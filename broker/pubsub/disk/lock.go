@@ -45,7 +45,9 @@ func untilInPlace(path string, do func() error) error {
 // lockPath locks the file at path. If there is no file, it creates an empty one.
 func lockPath(path string) (*lock, error) {
 	if runtime.GOOS == "windows" {
-		return nil, fmt.Errorf("%w: on Windows a pub-sub broker cannot store its state in a file, because there is no flock", errors.ErrUnsupported)
+		return nil,
+			fmt.Errorf("%w: on Windows a pub-sub broker cannot store its state in a file, because there is no flock",
+				errors.ErrUnsupported)
 	}
 	if path == "" {
 		return nil, &broker.ArgumentError{Argument: "path", Reason: "is empty"}

@@ -94,7 +94,8 @@ func (m *memory) Load() ([]engine.KeptTopic, error) {
 
 // byKey compares cursors in the order of their keys.
 func byKey(a, b engine.CursorID) int {
-	return cmp.Or(cmp.Compare(fmt.Sprint(a.Group), fmt.Sprint(b.Group)), len(a.Name)-len(b.Name), strings.Compare(a.Name, b.Name))
+	return cmp.Or(cmp.Compare(fmt.Sprint(a.Group), fmt.Sprint(b.Group)), len(a.Name)-len(b.Name),
+		strings.Compare(a.Name, b.Name))
 }
 
 // A call calls one method of a journal.
@@ -118,7 +119,12 @@ func (m *memory) next(draw func(below int) int) call {
 	case 1, 2, 3:
 		add := m.deadLetters(draw)
 		drop := []int64{int64(draw(9))}
-		progress := engine.Progress{Next: int64(draw(int(t.end) + 1)), Attempts: draw(3), Lost: int64(draw(3)), Again: int64(draw(3))}
+		progress := engine.Progress{
+			Next:     int64(draw(int(t.end) + 1)),
+			Attempts: draw(3),
+			Lost:     int64(draw(3)),
+			Again:    int64(draw(3)),
+		}
 		return call{"save", func(j engine.Journal) error { return j.Save(topic, cursor, progress, add, drop) }}
 	default:
 		offset := t.end
@@ -127,7 +133,9 @@ func (m *memory) next(draw func(below int) int) call {
 			earliest = max(0, offset+1-int64(t.options.Retain))
 		}
 		payload := fmt.Sprint(offset) + strings.Repeat("-", draw(20)*draw(20)*draw(20))
-		return call{"append to " + topic, func(j engine.Journal) error { return j.Append(topic, offset, payload, earliest) }}
+		return call{"append to " + topic, func(j engine.Journal) error {
+			return j.Append(topic, offset, payload, earliest)
+		}}
 	}
 }
 

@@ -101,7 +101,8 @@ func TestMigrate_DiskFull(t *testing.T) {
 func TestMigrate_ReadOnlyFolder(t *testing.T) {
 	path, _ := newOldFile(t, 2)
 	folder := filepath.Dir(path)
-	require.NoError(t, errors.Join(os.Chmod(path, 0o666), os.Chmod(folder, 0o555), os.Chmod(filepath.Dir(folder), 0o755)))
+	require.NoError(t,
+		errors.Join(os.Chmod(path, 0o666), os.Chmod(folder, 0o555), os.Chmod(filepath.Dir(folder), 0o755)))
 	defer func() { require.NoError(t, os.Chmod(folder, 0o700)) }()
 	require.Equal(t, "<nil>", string(must(roleCommand(t, "opener", folder, "journal").Output())))
 	require.Equal(t, "eventbroker pubsub 2", versionOf(t, path))

@@ -66,14 +66,25 @@ func writeOld(path string, topics []engine.KeptTopic) {
 // oldState returns a state whose three cursors each have this number of dead letters. None, half
 // and all of them are being redelivered.
 func oldState(deadLetters int) []engine.KeptTopic {
-	topic := engine.KeptTopic{Name: "t", Options: engine.TopicOptions{Retain: 9}, Earliest: 4, Payloads: []string{"a", "", "c"}}
+	topic := engine.KeptTopic{
+		Name:     "t",
+		Options:  engine.TopicOptions{Retain: 9},
+		Earliest: 4,
+		Payloads: []string{"a", "", "c"},
+	}
 	for i := range 3 {
 		c := engine.KeptCursor{
 			ID:       engine.CursorID{Name: fmt.Sprint("c", i), Group: i == 2},
 			Progress: engine.Progress{Next: 5, Attempts: 1, Lost: 3, Again: int64(i * deadLetters / 2), Retries: 2 * i},
 		}
 		for id := int64(1); id <= int64(deadLetters); id++ {
-			l := engine.DeadLetter{ID: id, Offset: id % 4, Attempts: 7, Payload: strings.Repeat("ü", int(id%100)), Error: "no"}
+			l := engine.DeadLetter{
+				ID:       id,
+				Offset:   id % 4,
+				Attempts: 7,
+				Payload:  strings.Repeat("ü", int(id%100)),
+				Error:    "no",
+			}
 			if id <= c.Progress.Again {
 				l.Attempts = 0
 			}
@@ -170,7 +181,8 @@ func TestMigrate_LongFreelist(t *testing.T) {
 	order := binary.NativeEndian
 	end := order.Uint64(meta[40:])
 	overflow := uint64(free * 8 / 4096)
-	list := order.AppendUint64(order.AppendUint32(order.AppendUint16(order.AppendUint16(order.AppendUint64(nil, end), 0x10), 0xFFFF),
+	header := order.AppendUint16(order.AppendUint16(order.AppendUint64(nil, end), 0x10), 0xFFFF)
+	list := order.AppendUint64(order.AppendUint32(header,
 		uint32(overflow)), free)
 	for i := range uint64(free) {
 		list = order.AppendUint64(list, end+overflow+1+i)
@@ -208,14 +220,16 @@ func TestMigrate_Damaged(t *testing.T) {
 		if at/4096 == newestMeta(v.content) {
 			require.NoError(t, v.checkDamaged(path, damaged), "bit %d of byte %d", bit, at)
 		} else {
-			require.NoError(t, sample{now: state, earlier: state}.checkDamaged(path, damaged), "bit %d of byte %d", bit, at)
+			require.NoError(t, sample{now: state, earlier: state}.checkDamaged(path, damaged), "bit %d of byte %d", bit,
+				at)
 		}
 	}
 	for page := range pagesOf(v.content) {
 		for _, at := range []int{0, 8, 10, 12, 16, 24, 32} { // the header, and the first records or free pages
 			flip(4096*page + at)
 		}
-		require.NoError(t, sample{now: state, earlier: state}.checkDamaged(path, v.content[:4096*page+1]), "%d pages", page)
+		require.NoError(t, sample{now: state, earlier: state}.checkDamaged(path, v.content[:4096*page+1]), "%d pages",
+			page)
 	}
 	for range rounds(t, 20) {
 		flip(rand.IntN(len(v.content)))
@@ -228,10 +242,12 @@ func TestMigrate_WrongRecords(t *testing.T) {
 	for why, edit := range map[string]func(*bbolt.Tx){
 		"a gap between messages": func(tx *bbolt.Tx) { putSealed(tx, "messages", numbers(1, 99), nil) },
 		"a short cursor":         func(tx *bbolt.Tx) { putSealed(tx, "cursors", cursor, numbers(5, 0)) },
-		"a short letter":         func(tx *bbolt.Tx) { putSealed(tx, "letters", slices.Concat(cursor, numbers(1)), numbers(0, 1)) },
-		"a short key":            func(tx *bbolt.Tx) { putSealed(tx, "letters", []byte{1}, make([]byte, 25)) },
-		"a redelivery too late":  func(tx *bbolt.Tx) { putOldLetter(tx, cursor, engine.DeadLetter{ID: 9}, true) },
-		"a missing bucket":       func(tx *bbolt.Tx) { check(tx.DeleteBucket([]byte("letters"))) },
+		"a short letter": func(tx *bbolt.Tx) {
+			putSealed(tx, "letters", slices.Concat(cursor, numbers(1)), numbers(0, 1))
+		},
+		"a short key":           func(tx *bbolt.Tx) { putSealed(tx, "letters", []byte{1}, make([]byte, 25)) },
+		"a redelivery too late": func(tx *bbolt.Tx) { putOldLetter(tx, cursor, engine.DeadLetter{ID: 9}, true) },
+		"a missing bucket":      func(tx *bbolt.Tx) { check(tx.DeleteBucket([]byte("letters"))) },
 	} {
 		path, _ := newOldFile(t, 2)
 		editFile(path, bbolt.Options{}, edit)
@@ -263,7 +279,8 @@ func TestBackup_ReplacesOldLayout(t *testing.T) {
 func TestSave_MarkedLetters(t *testing.T) {
 	j := open(t, newPath(t), disk.Options{})
 	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
-	deadLetters := []engine.DeadLetter{{ID: 3, Attempts: 2, Again: true}, {ID: 4, Again: true}, {ID: 5, Attempts: 3}} //nolint:staticcheck // the deprecated field is the subject
+	//nolint:staticcheck // the deprecated field is the subject
+	deadLetters := []engine.DeadLetter{{ID: 3, Attempts: 2, Again: true}, {ID: 4, Again: true}, {ID: 5, Attempts: 3}}
 	require.NoError(t, j.Save("t", engine.CursorID{Name: "c"}, engine.Progress{}, deadLetters, nil))
 	require.Equal(t, engine.Progress{Again: 4, Retries: 2}, must(j.Load())[0].Cursors[0].Progress)
 	require.NoError(t, j.Close())

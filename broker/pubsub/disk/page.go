@@ -307,7 +307,8 @@ func (p page) elements(low, high []byte) ([]element, error) {
 		if !ok {
 			return nil, errPacked
 		}
-		above := len(elements) == 0 && bytes.Compare(e.key, low) >= 0 || len(elements) > 0 && bytes.Compare(e.key, low) > 0
+		above := len(elements) == 0 && bytes.Compare(e.key, low) >= 0 ||
+			len(elements) > 0 && bytes.Compare(e.key, low) > 0
 		if !above || high != nil && bytes.Compare(e.key, high) >= 0 {
 			return nil, errOrder
 		}

@@ -122,7 +122,8 @@ func checkLossOfPower(t *testing.T, events []event, seed uint64, many int) error
 // traceCaller traces a process that makes the calls of a script.
 func traceCaller(t *testing.T, seed uint64, calls int, sync bool) []event {
 	folder := t.TempDir()
-	cmd := roleCommand(t, "caller", filepath.Join(folder, "journal"), fmt.Sprint(seed), "0", fmt.Sprint(calls), fmt.Sprint(sync))
+	cmd := roleCommand(t, "caller", filepath.Join(folder, "journal"), fmt.Sprint(seed), "0", fmt.Sprint(calls),
+		fmt.Sprint(sync))
 	events := trace(t, cmd, folder, nil)
 	said := 0
 	for _, e := range events {
@@ -148,7 +149,8 @@ func traceRestart(t *testing.T, seed uint64, killed, calls int) []event {
 	folder := t.TempDir()
 	path := filepath.Join(folder, "journal")
 	require.NoError(t, os.WriteFile(path, d.flushed, 0o600))
-	second := trace(t, roleCommand(t, "caller", path, fmt.Sprint(seed), fmt.Sprint(killed), fmt.Sprint(calls), "true"), folder, nil)
+	second := trace(t, roleCommand(t, "caller", path, fmt.Sprint(seed), fmt.Sprint(killed), fmt.Sprint(calls), "true"),
+		folder, nil)
 	// Of the two bytes around Open, the second remains. It stands for the return of the killed
 	// call, because Load has shown its change.
 	return append(first, second[1:]...)

@@ -49,8 +49,8 @@ func unseal(key, record []byte) ([]byte, error) {
 	return record[crc32.Size:], nil
 }
 
-// weight returns what a sealed record adds to the total: the square of its checksum. The checksum itself is not enough, because it is linear: two records that are both one change
-// too old could cancel each other out.
+// weight returns what a sealed record adds to the total: the square of its checksum. The checksum itself is not enough,
+// because it is linear: two records that are both one change too old could cancel each other out.
 func weight(record []byte) uint64 {
 	if record == nil {
 		return 0

@@ -97,7 +97,13 @@ func (c *cursor) changeAfter(d *Delivery, outcome Outcome, text string, limit in
 		return ch, false
 	}
 	c.advance(&ch, d)
-	ch.add = []DeadLetter{{ID: c.lastID + 1, Offset: d.Offset, Payload: d.Payload, Attempts: d.Attempt, Error: validText(text)}}
+	ch.add = []DeadLetter{{
+		ID:       c.lastID + 1,
+		Offset:   d.Offset,
+		Payload:  d.Payload,
+		Attempts: d.Attempt,
+		Error:    validText(text),
+	}}
 	return ch, true
 }
 
@@ -126,7 +132,8 @@ func (c *cursor) apply(ch change) {
 	}
 }
 
-// notRedelivering returns the dead letters that are not being redelivered, oldest first. The result shares the memory of c.deadLetters.
+// notRedelivering returns the dead letters that are not being redelivered, oldest first. The result shares the memory
+// of c.deadLetters.
 func (c *cursor) notRedelivering() []DeadLetter {
 	first := sort.Search(len(c.deadLetters), func(i int) bool { return c.deadLetters[i].ID > c.progress.Again })
 	return c.deadLetters[first:]

@@ -82,7 +82,8 @@ func (j *markingJournal) unmark(kept []KeptTopic) []KeptTopic {
 				c.Letters[k].Again = false
 			}
 			kept[i].Cursors = append(kept[i].Cursors, c)
-			j.cursors.Store(topicCursor{t.Name, c.ID}, &KeptCursor{Progress: c.Progress, Letters: slices.Clone(c.Letters)})
+			j.cursors.Store(topicCursor{t.Name, c.ID},
+				&KeptCursor{Progress: c.Progress, Letters: slices.Clone(c.Letters)})
 		}
 	}
 	return kept

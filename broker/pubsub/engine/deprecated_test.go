@@ -25,7 +25,8 @@ func (j letterJournal) Save(topic string, id CursorID, progress Progress, put []
 			add = append(add, l)
 		}
 	}
-	err := j.memoryJournal.Save(topic, id, Progress{Next: progress.Next, Attempts: progress.Attempts, Lost: progress.Lost}, add, drop)
+	err := j.memoryJournal.Save(topic, id,
+		Progress{Next: progress.Next, Attempts: progress.Attempts, Lost: progress.Lost}, add, drop)
 	if err != nil {
 		return err
 	}
@@ -139,15 +140,18 @@ func TestJournalsOfReleases(t *testing.T) {
 	}
 }
 
-// storedLetters returns a journal with the dead letters "a" and "b", of which the first may be marked.
-func storedLetters(marked bool) letterJournal {
+// storedDeadLetters returns a journal with the dead letters "a" and "b", of which the first may be marked.
+func storedDeadLetters(marked bool) letterJournal {
 	letters := []Letter{{ID: 1, Payload: "a", Attempts: 1, Again: marked}, {ID: 2, Payload: "b", Attempts: 3}}
-	return letterJournal{&memoryJournal{topics: []*KeptTopic{{Name: "t", Cursors: []KeptCursor{{ID: CursorID{Name: "s"}, Letters: letters}}}}}}
+	return letterJournal{&memoryJournal{topics: []*KeptTopic{{
+		Name:    "t",
+		Cursors: []KeptCursor{{ID: CursorID{Name: "s"}, Letters: letters}},
+	}}}}
 }
 
 // The redeliveries that a journal of cb97c13 has stored continue without MarkLetters.
 func TestMarkedLettersAreNoticed(t *testing.T) {
-	journal := storedLetters(true)
+	journal := storedDeadLetters(true)
 	s := newSession(t, func() Journal { return journal })
 	s.deliver(Failed)
 	s.note(s.Redeliver("t", "s"))
@@ -159,7 +163,7 @@ func TestMarkedLettersAreNoticed(t *testing.T) {
 
 // Without MarkLetters, such a journal forgets a new redelivery, but loses no dead letter.
 func TestUnmarkedLettersAreDeadAgain(t *testing.T) {
-	journal := storedLetters(false)
+	journal := storedDeadLetters(false)
 	s := newSession(t, func() Journal { return journal })
 	s.note(s.Redeliver("t", "s"))
 	s.deliver(Confirmed)

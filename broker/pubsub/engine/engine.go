@@ -393,5 +393,8 @@ func disconnectReason(next, earliest int64) string {
 }
 
 func offsetError(offset, earliest, end int64) error {
-	return &broker.ArgumentError{Argument: "offset", Reason: fmt.Sprintf("%d is outside %d through %d", offset, earliest, end)}
+	return &broker.ArgumentError{
+		Argument: "offset",
+		Reason:   fmt.Sprintf("%d is outside %d through %d", offset, earliest, end),
+	}
 }

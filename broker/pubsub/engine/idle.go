@@ -56,7 +56,8 @@ func (e *Engine) ReportUnhandled() notice.Unhandled {
 	return unhandled
 }
 
-// waiting returns the number of unsettled messages. It leaves out the message of a running call, because the outcome of that call still counts after Close.
+// waiting returns the number of unsettled messages. It leaves out the message of a running call, because the outcome of
+// that call still counts after Close.
 func (c *cursor) waiting() int {
 	if c.calling {
 		return c.unsettled() - 1

@@ -42,7 +42,9 @@ func (t *topic) check() error {
 		return err
 	}
 	for id, c := range t.cursors {
-		if err := errors.Join(t.checkPlace(c), c.checkLetters(t.engine.options.MaxAttempts), t.checkMembers(id, c), t.checkTurn(c)); err != nil {
+		err := errors.Join(t.checkProgress(c), c.checkDeadLetters(t.engine.options.MaxAttempts),
+			t.checkMembers(id, c), t.checkTurn(c))
+		if err != nil {
 			return fmt.Errorf("cursor %+v: %w", id, err)
 		}
 	}
@@ -68,12 +70,13 @@ func (t *topic) checkSubscriptions() error {
 		}
 	}
 	if len(t.byName) != len(t.subs) || blocking != t.blocking {
-		return fmt.Errorf("%d subscriptions, %d by name; %d block, counted as %d", len(t.subs), len(t.byName), blocking, t.blocking)
+		return fmt.Errorf("%d subscriptions, %d by name; %d block, counted as %d", len(t.subs), len(t.byName), blocking,
+			t.blocking)
 	}
 	return nil
 }
 
-func (t *topic) checkPlace(c *cursor) error {
+func (t *topic) checkProgress(c *cursor) error {
 	p := c.progress
 	if p.Next < 0 || p.Next > t.log.Next() || p.Lost < 0 || p.Lost > t.log.Base() {
 		return fmt.Errorf("%+v in a log from %d to %d", p, t.log.Base(), t.log.Next())
@@ -84,7 +87,7 @@ func (t *topic) checkPlace(c *cursor) error {
 	return nil
 }
 
-func (c *cursor) checkLetters(limit int) error {
+func (c *cursor) checkDeadLetters(limit int) error {
 	last := int64(noDeadLetter)
 	for _, l := range c.deadLetters {
 		if l.ID <= last || l.ID > c.lastID {
@@ -136,7 +139,8 @@ func (t *topic) checkTurn(c *cursor) error {
 	case !workers && (c.queued != nil || c.retryTimer != nil || c.idleIndex > 0):
 		return errors.New("it waits for a worker, but there are none")
 	case workers && someone && states != 1, states > 1:
-		return fmt.Errorf("busy %v, queued %v, in backoff %v, idle index %d", c.busy, c.queued != nil, c.retryTimer != nil, c.idleIndex)
+		return fmt.Errorf("busy %v, queued %v, in backoff %v, idle index %d", c.busy, c.queued != nil,
+			c.retryTimer != nil, c.idleIndex)
 	case c.idleIndex > 0 && (!someone || c.hasMessage(&t.log)):
 		return errors.New("it is idle but has a message")
 	case c.queued != nil && someone && t.queueOf(c) != c.queued:

@@ -99,7 +99,8 @@ func (r *memoryJournal) Append(topic string, offset int64, payload string, earli
 	}
 	t := r.find(topic)
 	if offset != t.Earliest+int64(len(t.Payloads)) || earliest < t.Earliest {
-		panic(fmt.Sprintf("offset %d, earliest %d, after %d messages from %d", offset, earliest, len(t.Payloads), t.Earliest))
+		panic(fmt.Sprintf("offset %d, earliest %d, after %d messages from %d", offset, earliest, len(t.Payloads),
+			t.Earliest))
 	}
 	t.Payloads = slices.Clone(append(t.Payloads, payload)[earliest-t.Earliest:])
 	t.Earliest = earliest

@@ -273,9 +273,13 @@ func (m *stateMachine) redeliver(t *rapid.T) {
 // the invariants.
 func (m *stateMachine) idle(t *rapid.T) {
 	left := func(c *naiveCursor) bool {
-		return c.hasMessage() || len(c.members) > 0 && slices.ContainsFunc(m.calls, func(call *naiveCall) bool { return call.of == c && !call.late })
+		return c.hasMessage() || len(c.members) > 0 && slices.ContainsFunc(m.calls, func(call *naiveCall) bool {
+			return call.of == c && !call.late
+		})
 	}
-	idle := !slices.ContainsFunc(m.model.topics, func(topic *naiveTopic) bool { return slices.ContainsFunc(topic.activeCursors(), left) })
+	idle := !slices.ContainsFunc(m.model.topics, func(topic *naiveTopic) bool {
+		return slices.ContainsFunc(topic.activeCursors(), left)
+	})
 	err := m.engine.WaitIdle(ended)
 	same(t, idle, err == nil)
 	same(t, !idle, errors.Is(err, broker.ErrTimedOut))
@@ -374,7 +378,8 @@ func (m *stateMachine) checkDelivery(t *rapid.T, call *naiveCall, d *Delivery) {
 		same(t, true, d == nil, "nothing waits")
 		return
 	}
-	same(t, call.Delivery, d, call.of.String(), cmpopts.IgnoreFields(Delivery{}, "Spare"), cmpopts.IgnoreUnexported(Delivery{}))
+	same(t, call.Delivery, d, call.of.String(), cmpopts.IgnoreFields(Delivery{}, "Spare"),
+		cmpopts.IgnoreUnexported(Delivery{}))
 	call.Delivery = d
 	m.calls = append(m.calls, call)
 }

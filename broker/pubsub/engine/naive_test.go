@@ -163,9 +163,10 @@ func (t *naiveTopic) forget(c *naiveCursor) {
 
 // blocked reports whether a subscription blocks publishers.
 func (t *naiveTopic) blocked() bool {
-	return t.retain > 0 && t.end()-t.earliest() == int64(t.retain) && slices.ContainsFunc(t.subs, func(s *naiveSub) bool {
-		return s.cursor.policy == Block && s.cursor.progress.Next <= t.earliest()
-	})
+	return t.retain > 0 && t.end()-t.earliest() == int64(t.retain) &&
+		slices.ContainsFunc(t.subs, func(s *naiveSub) bool {
+			return s.cursor.policy == Block && s.cursor.progress.Next <= t.earliest()
+		})
 }
 
 func (c *naiveCursor) isBehind() bool {
@@ -234,7 +235,8 @@ func (n *naive) settle(call *naiveCall, outcome Outcome, text string, kept bool)
 	default:
 		call.continues = true
 		call.take()
-		c.dead = append(c.dead, DeadLetter{Offset: call.Offset, Payload: call.Payload, Attempts: call.Attempt, Error: text})
+		c.dead = append(c.dead,
+			DeadLetter{Offset: call.Offset, Payload: call.Payload, Attempts: call.Attempt, Error: text})
 	}
 }
 

@@ -157,5 +157,8 @@ func checkTimeout(argument string, value time.Duration) error {
 	if value == 0 || time.Millisecond <= value && value <= MaxTimeout {
 		return nil
 	}
-	return &broker.ArgumentError{Argument: argument, Reason: value.String() + " is neither 0 nor from 1ms through " + MaxTimeout.String()}
+	return &broker.ArgumentError{
+		Argument: argument,
+		Reason:   value.String() + " is neither 0 nor from 1ms through " + MaxTimeout.String(),
+	}
 }

@@ -57,7 +57,10 @@ func (e *Engine) checkLimits(k *KeptTopic) error {
 }
 
 func optionError(option, topic, reason string) error {
-	return &broker.ArgumentError{Argument: option, Reason: "must be set, because the topic " + strconv.Quote(topic) + " has " + reason}
+	return &broker.ArgumentError{
+		Argument: option,
+		Reason:   "must be set, because the topic " + strconv.Quote(topic) + " has " + reason,
+	}
 }
 
 func (t *topic) restore(k KeptCursor) {

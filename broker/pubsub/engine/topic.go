@@ -333,7 +333,8 @@ func (t *topic) waitForRoom(timeout time.Duration) error {
 			return nil
 		}
 		if p.limit <= 0 {
-			return fmt.Errorf("%w: topic %q is full and %q has not taken its earliest message", broker.ErrTimedOut, t.name, by.name)
+			return fmt.Errorf("%w: topic %q is full and %q has not taken its earliest message", broker.ErrTimedOut,
+				t.name, by.name)
 		}
 		if t.roomMade == nil {
 			t.roomMade = make(chan struct{})

@@ -39,11 +39,14 @@ member consumer-10 ` + toAB + `
 member consumer-3 ` + toNothing + `
 member z ` + toA + ` static
 `, "z: a=0\nconsumer-10: a=1 b=0\nconsumer-2: a=2\nconsumer-3: -\n"},
-		{"the order of lines does not matter", "member m " + strings.ToUpper(toAB) + "\ntopic b 0\ntopic a 2", "m: a=0,1\n"},
-		{"comments at the end of lines", "topic a 4 # four\nmember m2 " + toA + "\nmember m3 " + toA + " #laptop\nmember m4 " + toA + " pod#1\t# a b c",
+		{"the order of lines does not matter", "member m " + strings.ToUpper(toAB) + "\ntopic b 0\ntopic a 2",
+			"m: a=0,1\n"},
+		{"comments at the end of lines", "topic a 4 # four\nmember m2 " + toA + "\nmember m3 " + toA +
+			" #laptop\nmember m4 " + toA + " pod#1\t# a b c",
 			"m4: a=0,1\nm2: a=2\nm3: a=3\n"},
 		{"a topic named twice by its member", "topic a 1\nmember m 00000000000200016100016100000000", "m: a=0\n"},
-		{"names that would change the terminal", "topic \x1b[2J 1\nmember é\u009b1m 000000000001" + "00041b5b324affffffff", `"é\u009b1m": "\x1b[2J"=0` + "\n"},
+		{"names that would change the terminal", "topic \x1b[2J 1\nmember é\u009b1m 000000000001" +
+			"00041b5b324affffffff", `"é\u009b1m": "\x1b[2J"=0` + "\n"},
 		{"an identifier that looks like a comment", "topic a 1\nmember #m " + toA, "#m: a=0\n"},
 	}
 	for _, test := range tests {
@@ -83,12 +86,14 @@ func TestWarnings_NoMember(t *testing.T) {
 		code, stdout, stderr := rangeassign(input)
 		assert.Equal(t, 0, code, input)
 		assert.Empty(t, stdout, input)
-		assert.Equal(t, "rangeassign: warning: standard input: no line begins with member, so nothing is assigned\n", stderr, input)
+		assert.Equal(t, "rangeassign: warning: standard input: no line begins with member, so nothing is assigned\n",
+			stderr, input)
 	}
 }
 
 func TestJSON(t *testing.T) {
-	code, stdout, _ := rangeassign("topic a 3\nmember m2 "+toA+"\nmember m1 "+toNothing+"\nmember \"z "+toA+" s", "--json")
+	code, stdout, _ := rangeassign("topic a 3\nmember m2 "+toA+"\nmember m1 "+toNothing+"\nmember \"z "+toA+" s",
+		"--json")
 	assert.Equal(t, 0, code)
 	//nolint:testifylint // JSONEq would not see the order
 	assert.Equal(t, "{\n  \"\\\"z\": {\"a\":[0,1]},\n  \"m1\": {},\n  \"m2\": {\"a\":[2]}\n}\n", stdout)
@@ -109,13 +114,17 @@ func TestMalformedInput(t *testing.T) {
 		{"topic a 1 x", `standard input: line 1: "x" follows the last field, COUNT`},
 		{"topic a -1", `standard input: line 1: COUNT: "-1" is not an integer from 0 through 10000000`},
 		{"topic a 10000001", `standard input: line 1: COUNT: "10000001" is not an integer from 0 through 10000000`},
-		{"topic a 18446744073709551617", `standard input: line 1: COUNT: "18446744073709551617" is not an integer from 0 through 10000000`},
+		{"topic a 18446744073709551617",
+			`standard input: line 1: COUNT: "18446744073709551617" is not an integer from 0 through 10000000`},
 		{"topic a 1.0", `standard input: line 1: COUNT: "1.0" is not an integer from 0 through 10000000`},
 		{"topic \xff 1", "standard input: line 1: NAME: is not UTF-8: save it as UTF-8"},
-		{"topic a 1\nt\x00o\x00p\x00", "standard input: line 2: has zero bytes, so it is probably UTF-16, which >> appends in PowerShell 5: save it as UTF-8"},
-		{"#\x00topic a 1\n", "standard input: line 1: the text begins as UTF-16, but is damaged or goes on in another encoding: save it as UTF-8"},
+		{"topic a 1\nt\x00o\x00p\x00", "standard input: line 2: " +
+			"has zero bytes, so it is probably UTF-16, which >> appends in PowerShell 5: save it as UTF-8"},
+		{"#\x00topic a 1\n", "standard input: line 1: " +
+			"the text begins as UTF-16, but is damaged or goes on in another encoding: save it as UTF-8"},
 		{"topic a 1\ntopic a 1", `standard input: line 2: NAME: "a" was given in line 1`},
-		{"topic a 10000000\n\ntopic b 1", "standard input: line 3: COUNT: there are more than 10000000 partitions in all"},
+		{"topic a 10000000\n\ntopic b 1",
+			"standard input: line 3: COUNT: there are more than 10000000 partitions in all"},
 		{"member", "standard input: line 1: ID is missing"},
 		{"member m", "standard input: line 1: HEX is missing"},
 		{"member m zz", "standard input: line 1: HEX: encoding/hex: invalid byte: U+007A 'z'"},

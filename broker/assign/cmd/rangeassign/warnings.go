@@ -21,7 +21,8 @@ func (g *group) warn(w io.Writer) {
 	warn := func(member, format, name string) {
 		count++
 		if count <= maxWarnings {
-			fmt.Fprintf(w, "rangeassign: warning: %s: line %d: %s\n", g.source, g.memberLines[member], fmt.Sprintf(format, name))
+			fmt.Fprintf(w, "rangeassign: warning: %s: line %d: %s\n", g.source, g.memberLines[member],
+				fmt.Sprintf(format, name))
 		}
 	}
 	missing := map[string]bool{}
@@ -32,7 +33,8 @@ func (g *group) warn(w io.Writer) {
 		for _, topic := range m.Topics {
 			if _, known := g.partitions[topic]; !known && !missing[topic] {
 				missing[topic] = true
-				warn(m.ID, "the topic %s has no line of its own, so it is ignored", fmt.Sprintf("%.64s", printable(topic)))
+				warn(m.ID, "the topic %s has no line of its own, so it is ignored",
+					fmt.Sprintf("%.64s", printable(topic)))
 			}
 		}
 	}

@@ -89,7 +89,8 @@ func pin(t *testing.T, samples func(*testing.T, string) []string, name string, p
 		_, err := fmt.Sscanf(head, "level %d", &level)
 		require.NoError(t, err)
 		isNew := func(part string) bool { return !strings.Contains(recorded, "\n"+part+":\n") }
-		assert.Equal(t, recorded, describe(level, parts, isNew), "level %d has samples, so it must not change; see codec.Level", level)
+		assert.Equal(t, recorded, describe(level, parts, isNew),
+			"level %d has samples, so it must not change; see codec.Level", level)
 	}
 }
 

@@ -118,7 +118,11 @@ func trouble() {
 	}
 	for i := range 60 {
 		reason := []string{"card declined", "card declined", "bank: connection refused"}[i%3]
-		options := event.SendOptions{Key: fmt.Sprint("customer-", i), Headers: []event.Header{{Name: "source", Value: "checkout"}}, Time: ago(41)}
+		options := event.SendOptions{
+			Key:     fmt.Sprint("customer-", i),
+			Headers: []event.Header{{Name: "source", Value: "checkout"}},
+			Time:    ago(41),
+		}
 		reject("payments", "ledger", 1, reason, options, fmt.Sprintf(`{"payment": %d, "cents": %d}`, 500+i, 990+i*250))
 	}
 }
