@@ -10,7 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// The header of the file has two copies of the anchor, each at the beginning of a page.
+// The file begins with two copies of its header, each at the beginning of a page.
 const (
 	magic      = "eventbroker file"
 	format     = 1
@@ -19,8 +19,8 @@ const (
 	headerSize = 2 * pageSize
 )
 
-// A base says where a checkpoint is, and the journal that follows it. Positions count the bytes of all
-// journals, so they only rise.
+// A base locates a checkpoint and the journal that follows it. Positions count the bytes of all journals, so they
+// only rise.
 type base struct {
 	Checkpoint remote.Block
 	Start      int64 // position of the journal's first frame
@@ -37,11 +37,11 @@ func (b *base) offset(position int64) int64 {
 // An anchor says how far the disk certainly has the calls. The zero value belongs to a file whose creation
 // has not ended.
 type anchor struct {
-	ID   uint64 // of the file; a backup has another one
+	ID   uint64 // identifies the file; a backup gets a new ID
 	Base base
-	End  int64 // position in that journal
+	End  int64 // a position in the journal of Segment
 
-	IsBackup bool // and nothing has changed it since
+	IsBackup bool // the file is a backup, and nothing has changed it
 }
 
 // writeAnchor writes the copy 0 or 1.
@@ -51,7 +51,7 @@ func (s *store) writeAnchor(which int, a anchor) error {
 	return s.write(le.AppendUint32(sector, crc32.Checksum(sector, castagnoli)), int64(which)*pageSize)
 }
 
-// endsAt reports whether the mark is at the anchor's end, as in a copy of the closed file.
+// endsAt reports whether the end marker is at the header's end, as in a copy of the closed file.
 func (s *store) endsAt(a anchor) bool {
 	length, err := s.read(make([]byte, 4), a.Base.offset(a.End))
 	return err == nil && bytes.Equal(length, zeros[:4])
@@ -74,7 +74,8 @@ func (s *store) readAnchors() (intact []anchor, err error) {
 		if !bytes.HasPrefix(page, []byte(magic)) {
 			continue
 		}
-		if isOurs = true; len(page) < anchorSize || le.Uint32(page[anchorSize-4:]) != crc32.Checksum(page[:anchorSize-4], castagnoli) {
+		isOurs = true
+		if len(page) < anchorSize || le.Uint32(page[anchorSize-4:]) != crc32.Checksum(page[:anchorSize-4], castagnoli) {
 			continue
 		}
 		if has := int(le.Uint32(page[len(magic):])); has != format {
@@ -93,7 +94,7 @@ func (s *store) readAnchors() (intact []anchor, err error) {
 	return intact, nil
 }
 
-// setAnchor is [client.moveAnchor] for a file that nobody else has open.
+// setAnchor writes both copies of the header, with a sync before each. No other connection may have the file open.
 func (s *store) setAnchor(a anchor) error {
 	return runSteps(s.sync, func() error { return s.writeAnchor(0, a) }, s.sync, func() error { return s.writeAnchor(1, a) })
 }

@@ -21,7 +21,10 @@ import (
 // Each process has the state in its memory, and each checkpoint writes it.
 func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 	tuned := small(&fakeDisk{})
-	tuned.block, tuned.room, tuned.maxRoom, tuned.step = 64<<10, 16<<10, 16<<10, 64<<10
+	tuned.block = 64 << 10
+	tuned.room = 16 << 10
+	tuned.maxRoom = 16 << 10
+	tuned.step = 64 << 10
 	b, c := connect(t, tempPath(t), Options{}, tuned)
 	check := func(what string) {
 		c.mu.Lock()
@@ -44,19 +47,23 @@ func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 			if len(taken.Records) == 0 {
 				return offsets
 			}
-			done, offsets = []event.Settlement{taken.Records[0].Settle(outcome)}, append(offsets, taken.Records[0].Offset)
+			done = []event.Settlement{taken.Records[0].Settle(outcome)}
+			offsets = append(offsets, taken.Records[0].Offset)
 		}
 	}
 	rejected := settleAll(event.Reject)
 	check("dead letters")
 	must(b.Redeliver("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
-	check("dead letters that are offered again")
+	check("dead letters that are redelivered")
 	assert.Equal(t, rejected, settleAll(event.Ack))
 }
 
 func TestOthersDoNotReadWhatAWorkerTakes(t *testing.T) {
-	path, tuned := tempPath(t), small(&fakeDisk{})
-	tuned.room, tuned.maxRoom, tuned.delay = 2000, 2000, time.Hour
+	path := tempPath(t)
+	tuned := small(&fakeDisk{})
+	tuned.room = 2000
+	tuned.maxRoom = 2000
+	tuned.delay = time.Hour
 	worker := openTuned(t, path, Options{}, tuned)
 	must(worker.Create("t", 1))
 	for range 3 {
@@ -73,8 +80,10 @@ func TestOthersDoNotReadWhatAWorkerTakes(t *testing.T) {
 // The record that stays is at the end of the file, so its block must move.
 func TestFileShrinks(t *testing.T) {
 	for _, closes := range []bool{false, true} {
-		path, tuned := tempPath(t), small(&fakeDisk{})
-		if tuned.slack = 1 << 30; closes {
+		path := tempPath(t)
+		tuned := small(&fakeDisk{})
+		tuned.slack = 1 << 30
+		if closes {
 			tuned.delay = time.Hour
 		}
 		b := openTuned(t, path, Options{MaxPayload: 4000}, tuned)
@@ -101,7 +110,9 @@ func TestFileShrinks(t *testing.T) {
 
 // The backup is slow, and meanwhile another connection wants to reuse the space that it reads.
 func TestBackup_WhileTheFileIsInUse(t *testing.T) {
-	path, w, disk := tempPath(t), newWorkload(1), &fakeDisk{}
+	path := tempPath(t)
+	w := newWorkload(1)
+	disk := &fakeDisk{}
 	b, c := connect(t, path, Options{}, small(&fakeDisk{}))
 	for range 118 {
 		require.NoError(t, w.step(b))
@@ -149,9 +160,10 @@ func TestAChangeRingsForOtherConnections(t *testing.T) {
 	assert.Greater(t, c.board.bell.rings.Load(), bell)
 }
 
-// The workers sleep at the bell of their group, which wakes one of them, and not at a bell that wakes all.
+// The workers sleep in the queue of their group, which wakes one worker, and not in a queue that wakes all.
 func TestARecordByKeyRingsOnlyTheBellOfItsGroup(t *testing.T) {
-	path, handled := tempPath(t), make(chan string)
+	path := tempPath(t)
+	handled := make(chan string)
 	publisher, c := connect(t, path, Options{}, newTuning())
 	must(publisher.Create("t", 1))
 	for range 3 {
@@ -176,7 +188,8 @@ func TestARecordByKeyRingsOnlyTheBellOfItsGroup(t *testing.T) {
 		}
 		return place != nil
 	})
-	rings, rare := place.rings.Load(), c.board.bells[0].rings.Load()
+	rings := place.rings.Load()
+	rare := c.board.bells[0].rings.Load()
 	must(publisher.Publish("t", 0, "x"))
 	assert.Equal(t, "x", <-handled)
 	assert.Greater(t, place.rings.Load(), rings)
@@ -202,7 +215,8 @@ func TestSpace_AgreesWithASetOfBytes(t *testing.T) {
 		size := 1 + random.Int64N(10)
 		fits := a.largest() >= size
 		offset, found := a.take(size, 64)
-		if require.Equal(t, fits, found); found {
+		require.Equal(t, fits, found)
+		if found {
 			require.Equal(t, inA, bitsOf(a)+bitsOf([]extent{{offset, size}}))
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 // The methods in this file take their locks themselves.
 
-// Backup is [event.Broker.Backup]. It holds up no other call, but the file reuses no space meanwhile.
+// Backup implements [event.Broker.Backup]. It blocks no other call, but the file reuses no space meanwhile.
 func (c *client) Backup(path string) error {
 	c.backup.Lock()
 	defer c.backup.Unlock()
@@ -24,7 +24,10 @@ func (c *client) Backup(path string) error {
 	defer c.users.Done()
 	to := target{path: path, tuning: &c.tuning, like: c.info, isBackup: true}
 	return to.write(func(s *store) error {
-		return c.holdInstant(c.store, func(v *view, _ int) error { _, _, err := writeNew(s, v, &c.tuning, true); return err })
+		return c.holdInstant(c.store, func(v *view, _ int) error {
+			_, _, err := writeNew(s, v, &c.tuning, true)
+			return err
+		})
 	})
 }
 
@@ -43,8 +46,8 @@ func (c *client) beginBackup() error {
 	return nil
 }
 
-// holdInstant calls use with a view of its own, which reads from the store. The view has the state of one instant,
-// without members. sessions is the number of connections that had made a change.
+// holdInstant calls use with a separate local state, which reads from the store. That state is a snapshot of one
+// instant, without members. sessions is the number of connections that had made a change.
 func (c *client) holdInstant(from *store, use func(v *view, sessions int) error) error {
 	c.pinned.Store(true)
 	defer c.pinned.Store(false)
@@ -66,7 +69,7 @@ func (c *client) holdInstant(from *store, use func(v *view, sessions int) error)
 	})
 }
 
-// viewAt returns a new view at a position of the base's journal.
+// viewAt returns a new local state at a position of the segment's journal.
 func viewAt(from *store, b base, end int64) (*view, error) {
 	v, err := loadView(&cache{store: from}, b)
 	if err != nil {
@@ -75,7 +78,7 @@ func viewAt(from *store, b base, end int64) (*view, error) {
 	return v, v.follow(end)
 }
 
-// catching is [client.recovering] for a view that is not the client's.
+// catching calls do, and turns a panic into an error. Unlike [client.recovering], it keeps the client's local state.
 func (c *client) catching(do func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {

@@ -7,15 +7,15 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A bell is a place of the board at which connections sleep until a change; see [remote.WakeUp].
+// A bell is a place in the shared page at which connections sleep until a [remote.WakeUp].
 type bell struct {
-	rings   atomic.Uint32 // counts the times that sleepers were woken
-	sleeper atomic.Uint32 // who sleeps there: 0, one session or group, or several
+	rings   atomic.Uint32 // counts the wake-ups; the sleepers wait for a change of this word
+	sleeper atomic.Uint32 // 0 if none sleeps here, otherwise the one session or group that does, or several
 }
 
 const several = math.MaxUint32
 
-// find returns the place of a bell, and the name under which the session sleeps there. Groups may share a place.
+// find returns the queue for a wake-up, and the name under which the session sleeps there. Groups may share a queue.
 func (b *board) find(which remote.WakeUp, session uint32) (place *bell, name uint32) {
 	switch which {
 	case remote.AnyChange:
@@ -26,7 +26,7 @@ func (b *board) find(which remote.WakeUp, session uint32) (place *bell, name uin
 	return &b.bells[1+int(which)%(len(b.bells)-1)], uint32(which)
 }
 
-// listen makes the next ring end a wait for the value that it returns.
+// listen announces a sleeper, and returns the wake count on which it must wait. The next wake-up ends that wait.
 func (b *bell) listen(name uint32) uint32 {
 	rings := b.rings.Load()
 	if !b.sleeper.CompareAndSwap(0, name) && b.sleeper.Load() != name {
@@ -42,7 +42,7 @@ func (b *bell) wake(s system, count int) int {
 	return s.wake(&b.rings, count)
 }
 
-// ring wakes the other connections that listen.
+// ring wakes all sleepers, unless the only sleeper is this session.
 func (b *bell) ring(session uint32, s system) {
 	if sleeper := b.sleeper.Load(); sleeper != 0 && sleeper != session {
 		b.wake(s, math.MaxInt32)
@@ -62,26 +62,26 @@ func (b *board) ringOne(group remote.WakeUp, s system) {
 	}
 }
 
-// wakeAll wakes the sleepers of all bells.
+// wakeAll wakes the sleepers of all queues.
 func (b *board) wakeAll(s system) {
 	b.bell.wake(s, math.MaxInt32)
 	b.ringOthers(s)
 }
 
-// ringOthers wakes all sleepers but those of [remote.AnyChange].
+// ringOthers wakes all sleepers except those of [remote.AnyChange].
 func (b *board) ringOthers(s system) {
 	for i := range b.bells {
 		b.bells[i].ring(0, s)
 	}
 }
 
-// ring wakes the connections for which the changes since the last ring may matter.
+// ring wakes the connections for which the changes under this write lock may matter.
 func (c *client) ring() {
 	c.board.bell.ring(c.session, c.system)
 	for _, which := range c.rung {
 		if which == remote.RareChange {
 			c.board.ringOthers(c.system)
-		} else if !c.watchers.has(which) { // otherwise this connection takes the record, and then rings again
+		} else if !c.watchers.has(which) { // otherwise this connection takes the record, and then wakes the next
 			c.board.ringOne(which, c.system)
 		}
 	}

@@ -13,7 +13,8 @@ import (
 // change carries out an entry, and commits it if it has an effect. It may drop the view.
 func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, err error) {
 	for reclaimed := false; ; {
-		if result, effect, err = c.tryChange(e); !errors.Is(err, broker.ErrDiskFull) {
+		result, effect, err = c.tryChange(e)
+		if !errors.Is(err, broker.ErrDiskFull) {
 			return result, effect, err
 		}
 		if err := c.current(); err != nil {
@@ -35,13 +36,14 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 	}
 }
 
-// tryChange is change without a cure for a full disk. If it fails, the result is empty.
+// tryChange is change without the retries for a full disk. If it fails, the result is empty.
 func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect, err error) {
 	if err := c.current(); err != nil {
 		return result, effect, err
 	}
 	err = c.recovering(func() error {
-		if result, effect = c.view.apply(e); effect == remote.Nothing {
+		result, effect = c.view.apply(e)
+		if effect == remote.Nothing {
 			return nil
 		}
 		c.rung = append(c.rung, c.view.machine.WakeUps()...)
@@ -50,7 +52,8 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	if err == nil {
 		return result, effect, nil
 	}
-	if c.view = nil; errors.Is(err, broker.ErrDamaged) { // the view is ahead of the file
+	c.view = nil // because it is ahead of the file
+	if errors.Is(err, broker.ErrDamaged) {
 		err = cmp.Or(c.inspect(), err) // what looks like damage may be another file
 	}
 	return remote.Result{}, effect, err
@@ -91,7 +94,8 @@ func (c *client) advance(end int64, isWanted bool) {
 // checkpoint commits the state of the view as a new checkpoint. If it succeeds, it drops the view, whose records are in
 // blocks now. Otherwise it changes nothing.
 func (c *client) checkpoint(to *saver, isWanted bool) error {
-	v, kept := c.view, to.kept
+	v := c.view
+	kept := to.kept
 	next, err := to.save(v)
 	if err == nil {
 		err = v.link(next, v.level)

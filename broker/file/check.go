@@ -13,7 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// checkInterval is how often a connection that is in use looks for dead processes, and at its file.
+// checkInterval is how often a connection that is in use checks for dead processes, and verifies its file.
 const checkInterval = 100 * time.Millisecond
 
 func (c *client) lockFileError() error {
@@ -34,7 +34,7 @@ func (c *client) checkBoard() error {
 	return nil
 }
 
-// checkFile is inspect, unless that has just succeeded.
+// checkFile calls verifyFile, unless that has just succeeded.
 func (c *client) checkFile(now time.Time) error {
 	if now.Sub(c.checked) < checkInterval {
 		return nil
@@ -46,10 +46,12 @@ func (c *client) checkFile(now time.Time) error {
 	return err
 }
 
-// inspect fails if another program has taken the file away or has overwritten it. Only with the write lock is that
-// certain. It succeeds if the system does not tell, for example because the process has given up the permission to look.
+// inspect fails if another program has removed or overwritten the file. The result is certain only with the write
+// lock. It succeeds if the system does not tell, for example because the process has given up its permission.
 func (c *client) inspect() error {
-	size, anchored, end := c.board.size.Load(), c.board.anchored(), c.board.end.Load()
+	size := c.board.size.Load()
+	anchored := c.board.anchored()
+	end := c.board.end.Load()
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
@@ -69,8 +71,8 @@ func (c *client) inspect() error {
 	return nil
 }
 
-// refresh is what [client.locked] and [client.prepare] do, but it needs the write lock only if a process has died.
-// If it fails, they must decide.
+// refresh does the work of [client.locked] and [client.prepare], but needs the write lock only if a process has died.
+// If it fails, the caller must use those two methods.
 func (c *client) refresh(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
 		return err
@@ -80,7 +82,7 @@ func (c *client) refresh(now time.Time) error {
 	}
 	for session := range c.view.saved.Sessions {
 		if c.isDead(session) {
-			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // looking must also work while the file is busy
+			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // queries must work on a busy file
 			return c.catchUp()
 		}
 	}
@@ -94,7 +96,8 @@ func (c *client) isDead(session remote.Session) bool {
 
 // endSessions ends the chosen sessions like the end of a lease. It needs the write lock.
 func (c *client) endSessions(chosen func(remote.Session) bool) error {
-	level := c.view.level // not the latest, because a newer version that only looks must not shut out older ones
+	// Not the latest level, because a newer version that only reads must not shut out older versions.
+	level := c.view.level
 	for _, session := range slices.Sorted(maps.Keys(c.view.saved.Sessions)) {
 		if !chosen(session) {
 			continue

@@ -13,13 +13,13 @@ import (
 
 // A checkpoint is the whole state at one position. It is stored as one byte for its level, and its fields.
 type checkpoint struct {
-	Start    int64 // as in its base
+	Start    int64 // equals the Start of its segment
 	Settings settings
-	Sessions map[remote.Session]bool // that have made a change, and have not ended
-	Used     space                   // by the blocks of the state
+	Sessions map[remote.Session]bool // the sessions that have made a change, and have not ended
+	Used     space                   // the space that the blocks of the state occupy
 	Retired  []retired
-	Added    []remote.Block // that were written with this checkpoint
-	State    []byte         // of the machine
+	Added    []remote.Block // the blocks that were written with this checkpoint
+	State    []byte         // the saved state machine
 }
 
 // A retired space belongs to earlier checkpoints. It is free when the anchor has reached the position Since;
@@ -46,18 +46,18 @@ func (s *store) readCheckpoint(b base) (saved checkpoint, level codec.Level, err
 	return saved, level, nil
 }
 
-// A saver writes a checkpoint and its blocks into free space. It is a [remote.Saver].
+// A saver writes a checkpoint and its blocks into free space. It is a [remote.BlockWriter].
 type saver struct {
 	store  *store
 	tuning *tuning
 	free   space
 	kept   []retired        // the retired spaces of the old checkpoint that are not free
-	size   int64            // of the file
-	grown  func(size int64) // may be nil
+	size   int64            // the size of the file
+	grown  func(size int64) // gets each new size of the file; may be nil
 
 	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal  bool   // write nothing that can wait, because the disk is full
-	leave    int64  // free bytes for the checkpoint after this one
+	leave    int64  // bytes that must stay free for the next checkpoint
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 
@@ -69,7 +69,8 @@ type saver struct {
 func (s *saver) grow(size int64) error {
 	wanted := s.size + size - s.free.tail(s.size)
 	end, err := s.store.fill(s.size, (wanted+s.tuning.step-1)/s.tuning.step*s.tuning.step)
-	s.free, s.size = newSpace(append(s.free, extent{s.size, end - s.size})), end
+	s.free = newSpace(append(s.free, extent{s.size, end - s.size}))
+	s.size = end
 	if s.grown != nil {
 		s.grown(end)
 	}
@@ -97,7 +98,8 @@ func (s *saver) Put(data []byte) (remote.Block, error) {
 		return remote.Block{}, err
 	}
 	b, err := s.store.writeBlock(data, offset)
-	s.used, s.added = append(s.used, extent{b.Offset, b.Size}), append(s.added, b)
+	s.used = append(s.used, extent{b.Offset, b.Size})
+	s.added = append(s.added, b)
 	return b, err
 }
 
@@ -129,7 +131,8 @@ func (s *saver) move(b remote.Block) (remote.Block, error) {
 	} else if err != nil {
 		return b, err
 	}
-	b.Offset, s.moveLeft = offset, s.moveLeft-b.Size
+	b.Offset = offset
+	s.moveLeft -= b.Size
 	s.added = append(s.added, b)
 	return b, s.store.write(data, offset)
 }
@@ -150,7 +153,8 @@ func (s *saver) save(v *view) (next base, err error) {
 	saved.Used = newSpace(s.used)
 	if s.copyFrom == nil {
 		dropped := newSpace(append(v.saved.Used.without(saved.Used), v.base.extent()))
-		saved.Added, saved.Retired = s.added, append(slices.Clip(s.kept), retired{saved.Start, dropped})
+		saved.Added = s.added
+		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
 	}
 	data := bytes.NewBuffer([]byte{byte(v.level)})
 	if err := v.level.Write(data, &saved); err != nil {

@@ -27,7 +27,7 @@ const (
 // A client is a connection to a file, and a [remote.Client]. For a call, it takes the write lock, applies the calls
 // of the other connections to its own view, applies its own call, and appends it to the journal.
 //
-// The order of locks is mu, the write lock, syncing. Methods without a word about it need mu.
+// The order of locks is mu, the write lock, syncing. A method needs mu unless its comment says otherwise.
 type client struct {
 	// These fields never change after open.
 	path, absolute string // as the user gave it, and without links
@@ -35,24 +35,25 @@ type client struct {
 	tuning         tuning
 	settings       settings
 	file, lockFile *os.File
-	info           fs.FileInfo // of file
+	info           fs.FileInfo // describes file
 	store          *store
 	system         system
-	page           []byte // the mapping of the board
+	page           []byte // the memory of the shared page
 	board          *board
-	id             uint64 // of the file
-	token          int64  // of the board
+	id             uint64 // identifies the file
+	token          int64  // names the lock that all users of the shared page hold
 	session        uint32
 
 	closing    context.Context // ends when Close begins; canceled under mu
 	beginClose context.CancelFunc
-	once       sync.Once      // of Close
+	once       sync.Once      // makes Close run once
 	users      sync.WaitGroup // goroutines that use the board or the file without mu
 
-	written, urgent signal // for keepUp: there is something to sync; that should happen at once
-	disk            disk
-	backup          sync.Mutex  // one backup at a time
-	pinned          atomic.Bool // a backup of this connection reads the file
+	written signal // tells maintain that there is something to sync
+	urgent  signal // tells maintain to sync at once
+	disk    disk
+	backup  sync.Mutex  // one backup at a time
+	pinned  atomic.Bool // a backup of this connection reads the file
 
 	mu       sync.Mutex
 	failure  error // why the connection has ended, or nil
@@ -61,10 +62,10 @@ type client struct {
 	spare    spare
 	checked  time.Time // when the file was last found in its place
 	stuck    stuck
-	wrote    bool     // ever
+	wrote    bool     // the connection has committed a change
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
-	rung     []remote.WakeUp // by the changes since the write lock was taken
+	rung     []remote.WakeUp // caused by the changes since the write lock was taken
 }
 
 // A signal wakes a goroutine, now or when it waits the next time.
@@ -83,7 +84,7 @@ func newClient(path string, o Options, t tuning) *client {
 	return c
 }
 
-// Call needs no lock.
+// Call implements [remote.Client]. It takes its locks itself.
 func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
 	var result remote.Result
 	var effect remote.Effect
@@ -92,7 +93,8 @@ func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 		if c.closing.Err() != nil {
 			return broker.ErrClosed
 		}
-		if result, effect, err = c.call(call); err == nil && c.options.Sync {
+		result, effect, err = c.call(call)
+		if err == nil && c.options.Sync {
 			if position := min(c.board.wanted.Load(), c.board.end.Load()); position > c.board.synced.Load() {
 				wanted = position
 				c.users.Add(1)
@@ -102,7 +104,8 @@ func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 	})
 	if wanted != 0 {
 		defer c.users.Done()
-		if err = c.awaitDisk(wanted); err != nil && effect != remote.Nothing {
+		err = c.awaitDisk(wanted)
+		if err != nil && effect != remote.Nothing {
 			return nil, unknownOutcome("the disk may lack the call", err)
 		}
 	}
@@ -124,9 +127,9 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 	e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: time.Now(), Level: codec.Latest, Call: call}}
 	if event.IsQuery(&e.Entry) {
 		if len(c.pending) > 0 {
-			_ = c.locked(func() error { return c.prepare(e.Time) }) // looking must also work while the file is busy
+			_ = c.locked(func() error { return c.prepare(e.Time) }) // queries must work on a busy file
 		}
-		failures := c.blocks.failures // inspect goes on without a block that it cannot read
+		failures := c.blocks.failures // an inspection skips a block that it cannot read
 		err := c.recovering(func() error {
 			if err := c.refresh(e.Time); err != nil {
 				return err
@@ -134,7 +137,8 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 			result, _ = c.view.apply(&e)
 			return nil
 		})
-		if err == nil && c.blocks.failures == failures { // otherwise the space may have been reused meanwhile, which the lock prevents
+		// After a failure, the space may have been reused meanwhile. The write lock prevents that.
+		if err == nil && c.blocks.failures == failures {
 			return result, remote.Nothing, nil
 		}
 	}
@@ -149,7 +153,8 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 	return result, effect, err
 }
 
-// prepare does what comes before a call. It needs the write lock.
+// prepare verifies the file, ends the sessions of dead processes, and makes the postponed calls. It needs the write
+// lock.
 func (c *client) prepare(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
 		return err
@@ -166,7 +171,8 @@ func (c *client) prepare(now time.Time) error {
 		if err != nil && (endsConnection(err) || !errors.Is(err, broker.ErrDamaged)) {
 			return err
 		}
-		if c.pending[0] = result.Undo; result.Undo == nil { // nobody handles what the call has taken
+		c.pending[0] = result.Undo // gives back what the call has taken, because its caller is gone
+		if result.Undo == nil {
 			c.pending = c.pending[1:]
 		}
 	}
@@ -180,7 +186,8 @@ func (c *client) postpone(call []byte, cause error) error {
 	if c.closing.Err() != nil {
 		return broker.ErrClosed
 	}
-	if c.pending = append(c.pending, call); len(c.pending) == 1 {
+	c.pending = append(c.pending, call)
+	if len(c.pending) == 1 {
 		c.users.Go(func() {
 			for left := true; left && c.pause(retryInterval); {
 				_ = c.attempt(func() error {
@@ -225,7 +232,8 @@ func (c *client) repeat(ctx context.Context, do func() error) error {
 			deadline = time.Now().Add(c.options.Timeout)
 		}
 		if ended != nil && ctx.Err() != nil {
-			deadline, ended = time.Now().Add(min(time.Until(deadline), remote.Grace)), nil
+			deadline = time.Now().Add(min(time.Until(deadline), remote.Grace))
+			ended = nil
 		}
 		if time.Until(deadline) <= 0 || !Sleep(retryInterval) {
 			return fmt.Errorf("%w: %q: %s", broker.ErrTimedOut, c.path, err.Error())
@@ -259,13 +267,14 @@ func (c *client) recovering(do func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
-			c.view, err = nil, c.panicError(p)
+			c.view = nil
+			err = c.panicError(p)
 		}
 	}()
 	return do()
 }
 
-// panicError needs no lock.
+// panicError converts a recovered panic to an error, or panics again. It needs no lock.
 func (c *client) panicError(p any) error {
 	switch p := p.(type) {
 	case remote.BlockError:
@@ -278,24 +287,27 @@ func (c *client) panicError(p any) error {
 	panic(p)
 }
 
-// end ends the connection for good, and returns the first reason. The other connections then remove its members.
+// end ends the connection permanently, and returns the first reason. The other connections then remove its members.
 func (c *client) end(reason error) error {
 	if c.failure == nil {
-		c.failure, c.view, c.pending = reason, nil, nil
+		c.failure = reason
+		c.view = nil
+		c.pending = nil
 		c.releaseLocks()
 		c.watchers.wakeAll()
 	}
 	return c.failure
 }
 
-// Close needs no lock.
+// Close implements [remote.Client]. It takes its locks itself.
 func (c *client) Close(ctx context.Context) {
 	c.once.Do(func() {
 		c.mu.Lock()
 		c.beginClose()
 		c.watchers.wakeAll()
-		wrote, hadEnded := c.wrote || len(c.pending) > 0, c.failure != nil
-		c.checked = time.Time{} // so that leave looks at the file
+		wrote := c.wrote || len(c.pending) > 0
+		hadEnded := c.failure != nil
+		c.checked = time.Time{} // so that leave verifies the file
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
 		_ = guard(func() { c.board.wakeAll(c.system) }) // ends the wait of listen
@@ -311,7 +323,9 @@ func (c *client) Close(ctx context.Context) {
 		if left {
 			c.system.unlock(int64(c.session), true)
 		}
-		c.failure, c.view, c.blocks = broker.ErrClosed, nil, cache{}
+		c.failure = broker.ErrClosed
+		c.view = nil
+		c.blocks = cache{}
 		c.release()
 	})
 }
@@ -341,7 +355,7 @@ func (c *client) unlocked(do func() error) (err error) {
 	return c.end(err)
 }
 
-// guard calls a function that uses the board without mu, and reports whether the board was there.
+// guard calls a function that uses the shared page without mu. It returns false if access to the page faults.
 func guard(do func()) (ok bool) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {

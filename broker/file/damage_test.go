@@ -23,25 +23,36 @@ import (
 // sync before a crash may damage lead to an earlier state, and then open warns.
 func TestDamage(t *testing.T) {
 	for _, killed := range []bool{false, true} {
-		path, w, tuned := tempPath(t), newWorkload(1), small(&fakeDisk{})
-		tuned.delay, tuned.retired, tuned.room, tuned.maxRoom = time.Hour, 1<<30, 8192, 8192
+		path := tempPath(t)
+		w := newWorkload(1)
+		tuned := small(&fakeDisk{})
+		tuned.delay = time.Hour
+		tuned.retired = 1 << 30
+		tuned.room = 8192
+		tuned.maxRoom = 8192
 		var synced, end int // the last state that was synced, and where the calls end in the file
 		for _, steps := range []int{100, 25} {
 			b, c := connect(t, path, Options{}, tuned)
 			for i := range steps {
-				if require.NoError(t, w.step(b)); i == 15 { // in the middle of a journal
+				require.NoError(t, w.step(b))
+				if i == 15 { // in the middle of a journal
 					require.NoError(t, c.moveAnchor(c.lockedUntil(t.Context())))
 					synced = len(w.states) - 1
 				}
 			}
 			at, position := c.board.position()
-			if end = int(at.offset(position)); killed && steps == 25 {
+			end = int(at.offset(position))
+			if killed && steps == 25 {
 				kill(b, c)
-			} else if require.NoError(t, b.Close()); !killed {
+				continue
+			}
+			require.NoError(t, b.Close())
+			if !killed {
 				synced = len(w.states) - 1
 			}
 		}
-		whole, outcomes := must(os.ReadFile(path)), map[string]int{}
+		whole := must(os.ReadFile(path))
+		outcomes := map[string]int{}
 		for range 25 * rounds() {
 			at := w.random.IntN(len(bytes.TrimRight(whole, "\x00")))
 			switch w.random.IntN(10) {
@@ -113,7 +124,8 @@ func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			if handled = append(handled, r.Offset); r.Offset == 99 {
+			handled = append(handled, r.Offset)
+			if r.Offset == 99 {
 				break
 			}
 		}
@@ -122,7 +134,7 @@ func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
 	err := consume()
 	require.ErrorIs(t, err, broker.ErrDamaged)
 	assert.EqualValues(t, len(handled), must(b.Describe("t")).Groups[0].Partitions[0].Committed, "the last record before the block is acknowledged")
-	assert.Equal(t, 100-len(handled), must(b.Inspect("t")).Groups[0].Lag, "an operator can still look")
+	assert.Equal(t, 100-len(handled), must(b.Inspect("t")).Groups[0].Lag, "an operator can still inspect")
 	_, unread := b.Peek("t", "g", 0, 0, 100)
 	require.ErrorIs(t, unread, broker.ErrDamaged)
 	offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(err.Error())[1]
@@ -164,9 +176,11 @@ func (d spoiledDevice) ReadAt(data []byte, offset int64) (int, error) {
 	return d.device.ReadAt(data, offset)
 }
 
-// A look takes no lock, so another connection may reuse the space of a block that it is about to read.
+// A query takes no lock, so another connection may reuse the space of a block that it is about to read.
 func TestInspect_DoesNotTakeReusedSpaceForDamage(t *testing.T) {
-	path, tuned, sent := tempPath(t), small(&fakeDisk{}), time.UnixMilli(7)
+	path := tempPath(t)
+	tuned := small(&fakeDisk{})
+	sent := time.UnixMilli(7)
 	b := openTuned(t, path, Options{}, tuned)
 	must(b.Create("t", 1))
 	must(b.CreateGroup("t", "g"))

@@ -15,9 +15,12 @@ import (
 // the journal, and in runs of all sizes.
 func TestDelayed_ComeOnTimeAfterKills(t *testing.T) {
 	for seed := range rounds() {
-		random, order := rand.New(rand.NewPCG(uint64(seed), 0)), []event.Order{event.ByPartition, event.ByKey}[seed%2]
-		path, now := tempPath(t), time.Now().Add(time.Hour).Truncate(time.Second)
-		due, sent := map[string]time.Time{}, 0 // by payload, until the record has come
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		order := []event.Order{event.ByPartition, event.ByKey}[seed%2]
+		path := tempPath(t)
+		now := time.Now().Add(time.Hour).Truncate(time.Second)
+		due := map[string]time.Time{} // by payload, until the record has come
+		sent := 0
 		for turn := 0; turn < 10 || len(due) > 0; turn++ {
 			b, c := connect(t, path, Options{}, small(&fakeDisk{}))
 			must(b.Create("t", 2))
@@ -41,7 +44,8 @@ func TestDelayed_ComeOnTimeAfterKills(t *testing.T) {
 				require.True(t, expected, "%v comes twice", r)
 				require.WithinRange(t, at, last[r.Key()], now, "%v is early or out of order", r)
 				delete(due, r.Payload)
-				last[r.Key()], settlements = at, []event.Settlement{r.Settle(event.Ack)}
+				last[r.Key()] = at
+				settlements = []event.Settlement{r.Settle(event.Ack)}
 			}
 			for payload, at := range due {
 				require.True(t, at.After(now), "%s has not come", payload)

@@ -14,7 +14,7 @@ type disk struct {
 	syncing sync.Mutex // Linux reports a failed write to only one sync of an open file
 
 	mu   sync.Mutex
-	step chan struct{} // closed when the goroutine that waits for all has made a step; nil if there is none
+	step chan struct{} // closed when the goroutine that syncs for all has made a step; nil if none does
 }
 
 // The methods in this file need no lock.
@@ -29,8 +29,8 @@ func (c *client) awaitDisk(position int64) error {
 	})
 }
 
-// share calls do, or waits for the end of another goroutine's do. To queue for a lock would hold up those whose
-// calls the disk has already.
+// share calls do, or waits for the end of another goroutine's do. A queue for a lock would delay goroutines whose
+// calls are already on the disk.
 func (d *disk) share(do func() error) error {
 	d.mu.Lock()
 	if step := d.step; step != nil {
@@ -50,13 +50,14 @@ func (d *disk) share(do func() error) error {
 	return do()
 }
 
-// syncForAll is share for processes. The sync runs without the write lock, so the next one serves all calls
-// that are made meanwhile.
+// syncForAll syncs for all processes, or waits for the process that does. The sync runs without the write lock, so
+// the next sync serves all calls that are made meanwhile.
 func (c *client) syncForAll(position int64) error {
 	b := c.board
 	turn := b.syncs.Load()
 	for began := time.Now(); turn&1 == 1 && time.Since(began) < takeOverAfter; {
-		if c.system.wait(&b.syncs, turn, takeOverAfter); b.syncs.Load() != turn {
+		c.system.wait(&b.syncs, turn, takeOverAfter)
+		if b.syncs.Load() != turn {
 			return nil
 		}
 	}
@@ -86,15 +87,18 @@ func (c *client) sync() error {
 	return nil
 }
 
-// moveAnchor makes the anchor name the last call, which frees the retired spaces. A loss of power can tear only one of
-// its copies, and the other one is complete then. locked runs a step with the write lock.
+// moveAnchor makes the header name the last call, which frees the retired spaces. A loss of power can tear only one
+// copy of the header; the other copy is then complete. locked runs a step with the write lock.
 func (c *client) moveAnchor(locked func(step func() error) error) error {
-	b, a := c.board, anchor{ID: c.id}
-	if a.Base, a.End = b.position(); b.anchored() >= a.End {
+	b := c.board
+	a := anchor{ID: c.id}
+	a.Base, a.End = b.position()
+	if b.anchored() >= a.End {
 		return nil
 	}
 	for which := 0; which < 2; {
-		end, other := &b.anchors[which], &b.anchors[1-which]
+		end := &b.anchors[which]
+		other := &b.anchors[1-which]
 		synced := other.Load()
 		if err := c.sync(); err != nil {
 			return err
@@ -108,7 +112,8 @@ func (c *client) moveAnchor(locked func(step func() error) error) error {
 				return err
 			}
 			err := c.store.writeAnchor(which, a)
-			if which++; err == nil {
+			which++
+			if err == nil {
 				end.Store(a.End)
 			}
 			return err

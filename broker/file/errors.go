@@ -25,14 +25,17 @@ type movedError struct{ error }
 
 func (e movedError) Unwrap() error { return e.error }
 
-// A busyError means that the call has done nothing, and should be repeated after a pause. It is the cause.
+// A busyError means that the call has done nothing, and should be repeated after a pause. Its text is the cause.
 type busyError string
 
 func (e busyError) Error() string { return string(e) }
 
-func isBusy(err error) bool { _, found := errors.AsType[busyError](err); return found }
+func isBusy(err error) bool {
+	_, found := errors.AsType[busyError](err)
+	return found
+}
 
-// A foreignError is a [broker.ErrDamaged] for a file that belongs to another program. It is the path.
+// A foreignError is a [broker.ErrDamaged] for a file that belongs to another program. Its value is the path.
 type foreignError string
 
 func (e foreignError) Error() string {

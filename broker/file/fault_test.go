@@ -56,7 +56,7 @@ func TestStoppedHolder(t *testing.T) {
 	_, err = b.NextAt("t", "g", "m", []event.Settlement{first.Settle(event.Ack)}, 1, time.Now())
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.NotErrorIs(t, err, broker.ErrTimedOut)
-	assert.Equal(t, 2, must(b.Describe("t")).Partitions[0].Retained, "looking needs no lock")
+	assert.Equal(t, 2, must(b.Describe("t")).Partitions[0].Retained, "a query needs no lock")
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	closing.Close(ended)
@@ -80,7 +80,8 @@ func TestStoppedHolder(t *testing.T) {
 // A kill can end a write between two pages. That call has not returned, so nothing is lost.
 func TestKillDuringAWrite(t *testing.T) {
 	for _, hasSurvivor := range []bool{false, true} {
-		path, tuned := tempPath(t), small(&fakeDisk{})
+		path := tempPath(t)
+		tuned := small(&fakeDisk{})
 		tuned.delay = time.Hour
 		b, c := connect(t, path, Options{}, tuned)
 		survivor, s := connect(t, path, Options{}, tuned)
@@ -90,7 +91,8 @@ func TestKillDuringAWrite(t *testing.T) {
 		require.NoError(t, c.store.write([]byte("half a frame"), c.view.base.offset(c.view.at)))
 		c.wrote = true // otherwise Close removes the portable lock file, which a kill leaves
 		c.mu.Unlock()
-		if kill(b, c); hasSurvivor {
+		kill(b, c)
+		if hasSurvivor {
 			assert.False(t, must(survivor.Create("t", 1)))
 		}
 		kill(survivor, s)
@@ -103,19 +105,25 @@ func TestKillDuringAWrite(t *testing.T) {
 // Another program takes every byte that the file gives back, so the file must manage with its own space.
 func TestFullDisk(t *testing.T) {
 	const size = 400 << 10
-	path, disk := tempPath(t), &fakeDisk{limit: size}
+	path := tempPath(t)
+	disk := &fakeDisk{limit: size}
 	disk.observe = func(op diskOp) {
 		if op.kind == "truncate" {
 			disk.limit = op.offset
 		}
 	}
-	o, tuned := Options{MaxPayload: 1000}, small(disk)
-	tuned.room, tuned.maxRoom, tuned.block, tuned.letters = 4096, 4096, 4096, 4096
+	o := Options{MaxPayload: 1000}
+	tuned := small(disk)
+	tuned.room = 4096
+	tuned.maxRoom = 4096
+	tuned.block = 4096
+	tuned.letters = 4096
 	b, c := connect(t, path, o, tuned)
 	must(b.Create("t", 1))
 	must(b.CreateGroup("t", "fails"))
 	must(b.CreateGroup("t", "works"))
-	count, stored := int64(0), 0
+	count := int64(0)
+	stored := 0
 	for ; ; count++ {
 		if _, err := b.Publish("t", 0, payloadAt(0, count)); err != nil {
 			require.ErrorIs(t, err, broker.ErrDiskFull)
@@ -129,7 +137,7 @@ func TestFullDisk(t *testing.T) {
 
 	b = openTuned(t, path, o, tuned)
 	settle := func(group string, outcome event.Outcome) int {
-		later := time.Now().Add(time.Duration(count) * time.Minute) // than each rest
+		later := time.Now().Add(time.Duration(count) * time.Minute) // later than each back-off
 		count++
 		r := must(b.NextAt("t", group, "m", nil, 1, later)).Records[0]
 		require.Equal(t, payloadAt(0, r.Offset), r.Payload)
@@ -181,9 +189,14 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			const count = 300
-			path, disk := tempPath(t), &fakeDisk{}
-			o, tuned := Options{MaxPayload: 1000}, small(disk)
-			tuned.room, tuned.maxRoom, tuned.block, tuned.letters = 4096, 4096, 4096, 4096
+			path := tempPath(t)
+			disk := &fakeDisk{}
+			o := Options{MaxPayload: 1000}
+			tuned := small(disk)
+			tuned.room = 4096
+			tuned.maxRoom = 4096
+			tuned.block = 4096
+			tuned.letters = 4096
 			b, c := connect(t, path, o, tuned)
 			must(b.Create("t", 1))
 			for _, group := range groups {
@@ -215,7 +228,8 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 			kill(b, c)
 
 			b = openTuned(t, path, o, tuned)
-			got, last := map[string]int64{}, map[string]int64{} // group => records; group and key => the last offset + 1
+			got := map[string]int64{}  // group => records
+			last := map[string]int64{} // group and key => the last offset + 1
 			for _, group := range groups {
 				must(b.JoinWith("t", group, "m", event.Rules{Order: test.order}))
 			}
@@ -231,7 +245,9 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 						require.Equal(t, payloadAt(0, r.Offset), r.Payload)
 						require.GreaterOrEqual(t, r.Offset, last[group+r.Key()])
 						require.Equal(t, []int{event.Settled}, must(b.NextAt("t", group, "m", []event.Settlement{r.Settle(event.Ack)}, 0, due)).Settled)
-						got[group], last[group+r.Key()], settled = got[group]+1, r.Offset+1, settled+1
+						got[group]++
+						last[group+r.Key()] = r.Offset + 1
+						settled++
 					}
 				}
 				require.Positive(t, settled, "the groups stand still after %v of %d records", got, count)
@@ -265,14 +281,19 @@ func TestFullDisk_WithWaitingSenders(t *testing.T) {
 // After a failed write the call has changed nothing, and after a failed sync its outcome is unknown.
 func TestFailingDisk(t *testing.T) {
 	for seed := range 15 * rounds() {
-		path, w, disk, quiet := tempPath(t), newWorkload(seed), &fakeDisk{}, slog.New(slog.DiscardHandler)
+		path := tempPath(t)
+		w := newWorkload(seed)
+		disk := &fakeDisk{}
+		quiet := slog.New(slog.DiscardHandler)
 		b := openTuned(t, path, Options{Sync: true}, small(disk))
 		idle := openTuned(t, path, Options{}, small(&fakeDisk{}))
-		kind, left := []string{"write", "sync"}[seed%2], w.random.IntN(60)
+		kind := []string{"write", "sync"}[seed%2]
+		left := w.random.IntN(60)
 		disk.locked(func() {
 			disk.refuse = func(op diskOp) error {
 				if op.kind == kind {
-					if left--; left == -1 {
+					left--
+					if left == -1 {
 						return syscall.EIO
 					}
 				}
@@ -290,7 +311,7 @@ func TestFailingDisk(t *testing.T) {
 			allowed = allowed[:1]
 		}
 		_, err = b.Topics()
-		require.ErrorIs(t, err, broker.ErrStorage, "for good")
+		require.ErrorIs(t, err, broker.ErrStorage, "permanently")
 		_, err = idle.Topics()
 		assert.Equal(t, kind == "sync", errors.Is(err, broker.ErrStorage), "only a failed sync ends the other connections")
 		require.NoError(t, idle.Close())
@@ -315,8 +336,11 @@ func TestFileIsTakenAway(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			path, tuned := tempPath(t), small(&fakeDisk{})
-			tuned.delay, tuned.room, tuned.maxRoom = time.Hour, 4096, 4096
+			path := tempPath(t)
+			tuned := small(&fakeDisk{})
+			tuned.delay = time.Hour
+			tuned.room = 4096
+			tuned.maxRoom = 4096
 			b := openTuned(t, path, Options{}, tuned)
 			must(b.Create("t", 1))
 			require.NoError(t, b.Backup(path+".backup"))

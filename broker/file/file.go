@@ -56,11 +56,15 @@ type Options struct {
 
 // Hooks for the C interface. Set them before the first use of this package.
 var (
-	// OnLock is like OnLock of package disk: a forked child must close these descriptors.
+	// OnLock is called with true after a descriptor that may hold a lock is opened, and with false before it is
+	// closed. A forked child must close these descriptors.
 	OnLock = func(_ uintptr, _ bool) {}
 	// Sleep pauses the calling thread while a stopped process holds the lock. If it returns false, for
 	// example after Ctrl-C, the call fails as at its timeout.
-	Sleep = func(d time.Duration) bool { time.Sleep(d); return true }
+	Sleep = func(d time.Duration) bool {
+		time.Sleep(d)
+		return true
+	}
 )
 
 // Open opens the broker in the file at path. If the file is missing or empty, Open creates it. It also

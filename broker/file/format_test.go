@@ -83,11 +83,14 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 	}
 	for _, path := range codectest.FileSamples(t, "killed.db.gz") {
 		s, found := storeWith(t, unpack(path))
-		j, calls, kinds := newJournal(s, found.base), []string{}, map[byte]bool{}
+		j := newJournal(s, found.base)
+		calls := []string{}
+		kinds := map[byte]bool{}
 		for data := must(j.read(found.at)); len(data) > 0; data = j.pass(data) {
 			body, _, err := j.peek(data)
 			require.NoError(t, err)
-			calls, kinds[body[0]] = append(calls, string(readEntry(body).Call)), true
+			calls = append(calls, string(readEntry(body).Call))
+			kinds[body[0]] = true
 		}
 		assert.Equal(t, map[byte]bool{byte(callFrame): true, byte(callFrame) | noRoomBit: true, byte(closeFrame): true, byte(lossFrame): true}, kinds)
 		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
@@ -99,7 +102,8 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 
 // This test writes the samples. It keeps them only with the flag -record; see [codectest.Record].
 func TestFileFormat_NewSamples(t *testing.T) {
-	files, answers := map[string][]byte{}, map[string]string{}
+	files := map[string][]byte{}
+	answers := map[string]string{}
 	bubble.Test(t, func(t *testing.T) {
 		w := writeSample(t, newTuning())
 		files["killed"] = must(os.ReadFile(w.path))

@@ -28,7 +28,7 @@ func rounds() int {
 // A fakeDisk is between the connections and a real file. Its syncs take no time.
 type fakeDisk struct {
 	mu      sync.Mutex
-	limit   int64                 // of the file's size, or 0
+	limit   int64                 // the largest size of the file, or 0
 	observe func(op diskOp)       // may be nil
 	refuse  func(op diskOp) error // may be nil
 }
@@ -69,7 +69,10 @@ func (d *fakeDisk) do(op diskOp, carryOut func() error) error {
 }
 
 func (f fakeDevice) WriteAt(data []byte, offset int64) (n int, err error) {
-	return len(data), f.disk.do(diskOp{"write", offset, data}, func() error { _, err := f.device.WriteAt(data, offset); return err })
+	return len(data), f.disk.do(diskOp{"write", offset, data}, func() error {
+		_, err := f.device.WriteAt(data, offset)
+		return err
+	})
 }
 
 func (f fakeDevice) Truncate(size int64) error {

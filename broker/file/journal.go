@@ -10,10 +10,11 @@ import (
 )
 
 // A frame is the 32-bit length of its body, a CRC-32C of the length and the body, and the body. The CRC begins
-// with that of the frame before, so an old frame in reused space is never valid. An empty frame, the mark,
-// follows the last one; the next frame overwrites it.
+// with the CRC of the frame before, so an old frame in reused space is never valid. An empty frame, the end marker,
+// follows the last frame; the next frame overwrites it.
 //
-// A body is a kind, a level, and then the base for a link, or else the session, the time and the call.
+// A body has a kind and a level. Then a link has the next segment, and other frames have the session, the time and
+// the call.
 const (
 	frameHead = 8
 	entryHead = 1 + 1 + 4 + 8
@@ -31,7 +32,7 @@ const (
 	lossFrame       // the process of the session has died
 	linkFrame       // the last frame of a journal; it names the next checkpoint
 
-	noRoomBit = 0x80 // a bit in the byte of the kind; see remote.Entry
+	noRoomBit = 0x80 // set in the byte of the kind if the entry has NoRoom
 )
 
 // An entry is a frame that changes the machine.
@@ -60,12 +61,12 @@ func frameSum(before uint32, frame []byte) uint32 {
 	return crc32.Update(crc32.Update(before, castagnoli, frame[:4]), castagnoli, frame[frameHead:])
 }
 
-// A journal is a place in the frames after a checkpoint. It is not safe for concurrent use.
+// A journal is a cursor in the frames after a checkpoint. It is not safe for concurrent use.
 type journal struct {
 	store  *store
 	base   base
 	at     int64  // position of the next frame
-	sum    uint32 // of the frame before, or of the checkpoint
+	sum    uint32 // checksum of the frame before, or of the checkpoint
 	buffer []byte
 }
 
@@ -87,7 +88,8 @@ func (j *journal) peek(data []byte) (body []byte, intact bool, err error) {
 		return nil, false, nil
 	}
 	frame := data[:frameHead+int(le.Uint32(data))]
-	if body = frame[frameHead:]; le.Uint32(frame[4:]) != frameSum(j.sum, frame) {
+	body = frame[frameHead:]
+	if le.Uint32(frame[4:]) != frameSum(j.sum, frame) {
 		return nil, false, nil
 	}
 	if len(body) > 1 && codec.Level(body[1]) > codec.Latest {
@@ -99,7 +101,8 @@ func (j *journal) peek(data []byte) (body []byte, intact bool, err error) {
 // pass moves behind the intact frame at the beginning of data, and returns the rest.
 func (j *journal) pass(data []byte) []byte {
 	size := frameHead + int(le.Uint32(data))
-	j.at, j.sum = j.at+int64(size), le.Uint32(data[4:])
+	j.at += int64(size)
+	j.sum = le.Uint32(data[4:])
 	return data[size:]
 }
 
@@ -107,7 +110,7 @@ func (j *journal) damagedError() error {
 	return damagedError(j.store.path, "wrong checksum of the call at byte %d", j.base.offset(j.at))
 }
 
-// fits reports whether the frame leaves room for a link and its mark.
+// fits reports whether the frame leaves room for a link and an end marker.
 func (j *journal) fits(e *entry) bool {
 	return j.at+e.frameSize()+linkSize+frameHead <= j.base.Start+j.base.Room
 }
@@ -126,7 +129,7 @@ func readLink(body []byte) (next base, err error) {
 	return next, err
 }
 
-// write completes a frame, and writes it together with the mark.
+// write completes a frame, and writes it together with the end marker.
 func (j *journal) write(frame []byte) error {
 	le.PutUint32(frame, uint32(len(frame)-frameHead))
 	sum := frameSum(j.sum, frame)
@@ -140,7 +143,7 @@ func (j *journal) write(frame []byte) error {
 	return nil
 }
 
-// mark makes the journal end at its place.
+// mark makes the journal end at the cursor.
 func (j *journal) mark() error { return j.store.write(appendMark(nil, j.sum), j.base.offset(j.at)) }
 
 func appendMark(dst []byte, before uint32) []byte {

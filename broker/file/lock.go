@@ -12,7 +12,7 @@ import (
 // patience is how long an attempt waits for the write lock while its holder changes nothing.
 const patience = 20 * time.Millisecond
 
-// A stuck is a holder of the write lock for which an attempt has waited in vain.
+// A stuck describes a holder of the write lock for which an attempt has timed out.
 type stuck struct {
 	holder uint64
 	end    int64
@@ -40,7 +40,7 @@ func (c *client) locked(do func() error) error {
 	return do()
 }
 
-// current is catchUp with the write lock. A fault is then no coincidence, and ends the connection.
+// current calls catchUp while the caller holds the write lock. A failure is then no race, and ends the connection.
 func (c *client) current() error {
 	err := c.recovering(c.catchUp)
 	if errors.Is(err, broker.ErrDamaged) {
@@ -61,7 +61,8 @@ func (c *client) catchUp() error { return c.moveTo(c.board.position()) }
 // moveTo brings the view to a position. If it fails, there is no view.
 func (c *client) moveTo(b base, end int64) (err error) {
 	v := c.view
-	if c.view = nil; v == nil || v.base != b {
+	c.view = nil
+	if v == nil || v.base != b {
 		if v, err = loadView(&c.blocks, b); err != nil {
 			return err
 		}
@@ -75,13 +76,15 @@ func (c *client) moveTo(b base, end int64) (err error) {
 // lockWriter takes the write lock, without a system call if it is free. It takes the lock away from a dead
 // process, and reports that. The state needs no repair, because nothing counts before the board has the new end.
 func (c *client) lockWriter() (wasDead bool, err error) {
-	b, mine := c.board, processID<<32|uint64(c.session)
+	b := c.board
+	mine := processID<<32 | uint64(c.session)
 	for range 200 { // another core mostly needs only a few microseconds
 		if b.writer.Load() == 0 && b.writer.CompareAndSwap(0, mine) {
 			return false, nil
 		}
 	}
-	for began, slept := time.Now(), false; ; {
+	began := time.Now()
+	for slept := false; ; {
 		holder := b.writer.Load()
 		now := stuck{holder | contended, b.end.Load()}
 		isLong := now == c.stuck || slept && time.Since(began) > patience/4

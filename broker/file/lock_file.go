@@ -33,7 +33,8 @@ func (c *client) joinBoard() error {
 	if has := c.board.version.Load(); c.board.magic.Load() == boardMagic && has != boardVersion {
 		return invalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: its lock file has the version %d instead of %d", has, boardVersion))
 	}
-	if c.token = c.board.token.Load(); c.board.magic.Load() != boardMagic || c.token < firstToken || c.system.probe(c.token) != held {
+	c.token = c.board.token.Load()
+	if c.board.magic.Load() != boardMagic || c.token < firstToken || c.system.probe(c.token) != held {
 		return c.inUseError()
 	}
 	c.id = c.board.id.Load()
@@ -97,7 +98,8 @@ func (c *client) claimLockFile() error {
 func (c *client) fillBoard(a anchor, size int64) {
 	clear(c.page)
 	b := c.board
-	c.id, c.token = a.ID, firstToken+rand.Int64N(1<<62)
+	c.id = a.ID
+	c.token = firstToken + rand.Int64N(1<<62)
 	b.id.Store(c.id)
 	b.token.Store(c.token)
 	b.inode.Store(inodeOf(c.info))
@@ -118,5 +120,7 @@ func (c *client) releaseBoard() {
 	if c.lockFile != nil {
 		closeLocked(c.lockFile)
 	}
-	c.page, c.board, c.lockFile = nil, nil, nil
+	c.page = nil
+	c.board = nil
+	c.lockFile = nil
 }

@@ -12,16 +12,16 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// An Instant is for package transfer. It is the state of a file at one instant, without members.
+// An Instant is for package transfer. It is a snapshot of a file, without members.
 type Instant struct {
 	Machine  remote.Copyable // its methods read the file
 	Settings remote.Settings
 	Size     int64     // about the bytes of its records in the file
 	Time     time.Time // zero for a backup
-	Clients  int       // that were connected, and had made a change
+	Clients  int       // the connections that were open, and had made a change
 
 	view *view
-	info fs.FileInfo // of the file; nil if the state comes from an image
+	info fs.FileInfo // describes the file; nil if the state comes from NewInstant
 }
 
 func (v *view) settings() remote.Settings {
@@ -53,12 +53,14 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 	now := time.Now()
 	return c.holdInstant(&store{&meteredDevice{device: c.store.device, read: read}, path}, func(v *view, sessions int) error {
 		i := v.instant(c.info)
-		i.Time, i.Clients = now, sessions
+		i.Time = now
+		i.Clients = sessions
 		return use(i)
 	})
 }
 
-// readBackup takes no lock. If a connection changes the backup meanwhile, the checksums of the blocks show that.
+// readBackup calls use if the file is an unchanged backup. It takes no lock: if a connection changes the backup
+// meanwhile, the checksums of the blocks show that.
 func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBackup bool, err error) {
 	if exists, _ := checkPath(path); !exists {
 		return false, nil
@@ -74,7 +76,8 @@ func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBac
 		return true, err
 	}
 	info, err := file.Stat()
-	mark, _ := s.read(make([]byte, 4), anchors[0].Base.offset(anchors[0].End)) // short if the file is cut off, which scan reports
+	// The read is short if the file is cut off, which scan reports.
+	mark, _ := s.read(make([]byte, 4), anchors[0].Base.offset(anchors[0].End))
 	if err != nil || !anchors[0].IsBackup || !bytes.HasPrefix(zeros[:], mark) {
 		return false, nil
 	}
@@ -82,7 +85,7 @@ func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBac
 	return true, readClosed(s, anchors[0], info.Size(), func(v *view) error { return use(v.instant(info)) })
 }
 
-// NewInstant is for package transfer. It returns the state of an image, and fails like [remote.Copyable.Import]. size
+// NewInstant is for package transfer. It returns the state of a snapshot, and fails like [remote.Copyable.Import]. size
 // becomes its Size.
 func NewInstant(s remote.Settings, image any, size int64) (*Instant, error) {
 	v, err := newView(&cache{store: &store{}}, base{Start: 1}, checkpoint{Settings: settings{s.Limit, s.Limits}}, codec.Latest)
@@ -113,7 +116,10 @@ func (i *Instant) Write(path string, s remote.Settings, isBackup bool, written r
 	t.wrap = func(d device) device { return &meteredDevice{device: d, written: written} }
 	to := target{path: path, tuning: &t, like: i.info, isBackup: isBackup, wanted: s, size: i.Size}
 	i.view.saved.Settings = settings{s.Limit, s.Limits}
-	return to.write(func(to *store) error { _, _, err := writeNew(to, i.view, &t, isBackup); return err })
+	return to.write(func(to *store) error {
+		_, _, err := writeNew(to, i.view, &t, isBackup)
+		return err
+	})
 }
 
 // A meteredDevice tells a meter how much it reads, or how much it grows.

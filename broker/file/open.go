@@ -30,7 +30,8 @@ func open(path string, o Options, t tuning) (*client, error) {
 	if err := o.check(); err != nil {
 		return nil, err
 	}
-	o.Timeout, o.Logger = cmp.Or(o.Timeout, defaultTimeout), cmp.Or(o.Logger, slog.Default())
+	o.Timeout = cmp.Or(o.Timeout, defaultTimeout)
+	o.Logger = cmp.Or(o.Logger, slog.Default())
 	for range 100 {
 		c := newClient(path, o, t)
 		err := c.open()
@@ -38,7 +39,8 @@ func open(path string, o Options, t tuning) (*client, error) {
 			c.users.Go(c.keepUp)
 			return c, nil
 		}
-		if c.release(); !errors.Is(err, errReplaced) {
+		c.release()
+		if !errors.Is(err, errReplaced) {
 			return nil, err
 		}
 	}
@@ -53,7 +55,8 @@ func (c *client) open() error {
 	if _, err := c.store.readAnchors(); err != nil { // so that a foreign file gets no lock file
 		return err
 	}
-	if c.system = newNativeSystem(c.file); c.tuning.portable {
+	c.system = newNativeSystem(c.file)
+	if c.tuning.portable {
 		if c.system, err = newPortableSystem(c.absolute, c.info); err != nil {
 			return err
 		}
@@ -103,11 +106,14 @@ func (c *client) openFile() (created bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	flags, place := os.O_RDWR, c.path
+	flags := os.O_RDWR
+	place := c.path
 	if !exists && c.options.NoCreate {
 		return false, invalidPath(c.path, "does not exist")
-	} else if !exists {
-		flags, place = flags|os.O_CREATE, filepath.Dir(c.path)
+	}
+	if !exists {
+		flags |= os.O_CREATE
+		place = filepath.Dir(c.path)
 	}
 	if name := networkFileSystem(place); name != "" {
 		return false, networkError(c.path, name)
@@ -118,9 +124,11 @@ func (c *client) openFile() (created bool, err error) {
 	OnLock(c.file.Fd(), true)
 	c.store = newStore(c.file, c.path, &c.tuning)
 	c.blocks = cache{store: c.store}
-	if c.absolute, err = realPath(c.path); errors.Is(err, fs.ErrNotExist) {
+	c.absolute, err = realPath(c.path)
+	if errors.Is(err, fs.ErrNotExist) {
 		return false, errReplaced
-	} else if err == nil {
+	}
+	if err == nil {
 		c.info, err = c.file.Stat()
 	}
 	return !exists, openError(c.path, err)
@@ -128,7 +136,8 @@ func (c *client) openFile() (created bool, err error) {
 
 // takeLock waits for a lock of the system, up to the timeout.
 func (c *client) takeLock(number int64, shared bool, cause string) error {
-	for began, pause := time.Now(), retryInterval/32; ; pause = min(2*pause, retryInterval) {
+	began := time.Now()
+	for pause := retryInterval / 32; ; pause = min(2*pause, retryInterval) {
 		if got, err := c.system.lock(number, shared); got || err != nil {
 			return err
 		}
@@ -139,21 +148,26 @@ func (c *client) takeLock(number int64, shared bool, cause string) error {
 }
 
 // attach finds the board of the other connections, or makes one if there are none. Each connection shares the
-// lock of the whole file. The caller holds the gate.
+// lock of the whole file. The caller holds the open lock.
 func (c *client) attach(created bool) (first bool, err error) {
 	for began := time.Now(); ; time.Sleep(retryInterval / 8) { // a process may be closing the file just now
 		if first, err = lockFile(c.file, false); err != nil {
 			return false, systemError(c.path, err)
 		}
-		if named, err := os.Stat(c.absolute); err != nil || !os.SameFile(named, c.info) { // with the lock, nothing replaces it
+		// While the file is locked, nothing replaces it.
+		if named, err := os.Stat(c.absolute); err != nil || !os.SameFile(named, c.info) {
 			return false, errReplaced
 		}
 		if first {
-			if err = c.recover(created); err != nil && created {
+			err = c.recover(created)
+			if err != nil && created {
 				c.removeIfEmpty()
 			}
-		} else if err = c.joinBoard(); errors.Is(err, broker.ErrInUse) && time.Since(began) < time.Second {
-			continue
+		} else {
+			err = c.joinBoard()
+			if errors.Is(err, broker.ErrInUse) && time.Since(began) < time.Second {
+				continue
+			}
 		}
 		if err != nil {
 			return false, err
@@ -181,13 +195,14 @@ func (c *client) shareFile() error {
 	return nil
 }
 
-// recover is the open of the first connection. It creates the file or finds its last call, and fills the board.
+// recover prepares the file for its first connection. It creates the file or finds its last call, and fills the board.
 func (c *client) recover(created bool) error {
 	anchors, err := c.store.readAnchors()
 	if err != nil {
 		return err
 	}
-	a, isEmpty := anchors[0], anchors[0].ID == 0
+	a := anchors[0]
+	isEmpty := anchors[0].ID == 0
 	if isEmpty && c.options.NoCreate {
 		return invalidPath(c.path, "is empty")
 	}
@@ -197,7 +212,8 @@ func (c *client) recover(created bool) error {
 	size := c.info.Size()
 	var found *recovery
 	if !isEmpty {
-		if found, err = scan(c.store, a, size); err == nil { // a replay may meet a damaged block, so it comes before all writes
+		// A replay may meet a damaged block, so it comes before all writes.
+		if found, err = scan(c.store, a, size); err == nil {
 			err = c.recovering(func() error { return c.moveTo(found.base, found.at) })
 		}
 		if err != nil {
@@ -224,7 +240,8 @@ func (c *client) recover(created bool) error {
 
 // warn logs what the file or the old board tells about lost calls. found is nil if the file is empty.
 func (c *client) warn(found *recovery, created bool) {
-	old, log := c.board, c.options.Logger.With(slog.String("path", c.path))
+	old := c.board
+	log := c.options.Logger.With(slog.String("path", c.path))
 	isOurs := old.magic.Load() == boardMagic && old.version.Load() == boardVersion && old.inode.Load() == inodeOf(c.info)
 	isSame := isOurs && found != nil && old.id.Load() == found.anchor.ID
 	diedWriting := isSame && old.end.Load() == found.at && old.writer.Load() != 0 // so that call had not returned

@@ -109,7 +109,8 @@ func TestOpen_Refuses(t *testing.T) {
 }
 
 func TestOpen_ManyAtOnce(t *testing.T) {
-	path, tuned := tempPath(t), small(&fakeDisk{})
+	path := tempPath(t)
+	tuned := small(&fakeDisk{})
 	var all sync.WaitGroup
 	for range 8 {
 		all.Go(func() {
@@ -130,7 +131,8 @@ func TestOpen_ManyAtOnce(t *testing.T) {
 }
 
 func TestOpen_FollowsLinksAndPermissions(t *testing.T) {
-	path, tuned := tempPath(t), small(&fakeDisk{})
+	path := tempPath(t)
+	tuned := small(&fakeDisk{})
 	require.NoError(t, os.WriteFile(path, []byte{}, 0o600))
 	require.NoError(t, os.Chmod(path, 0o660))
 	must(openTuned(t, path, Options{}, tuned).Create("t", 1))
@@ -143,7 +145,7 @@ func TestOpen_FollowsLinksAndPermissions(t *testing.T) {
 	assert.False(t, must(b.Create("t", 1)))
 }
 
-// So a tool that looks in neither wears the disk nor shuts out an older version.
+// A tool that only reads must neither wear the disk nor shut out an older version.
 func TestCallsWithoutAnEffectWriteNothing(t *testing.T) {
 	path := tempPath(t)
 	b := openTuned(t, path, Options{Capacity: 1}, small(&fakeDisk{}))

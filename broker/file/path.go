@@ -16,7 +16,8 @@ func checkPath(path string) (exists bool, err error) {
 		return false, &broker.ArgumentError{Argument: "path", Reason: "is empty"}
 	}
 	info, err := os.Stat(path)
-	switch exists = err == nil; {
+	exists = err == nil
+	switch {
 	case os.IsPathSeparator(path[len(path)-1]):
 		return false, invalidPath(path, "is a folder")
 	case errors.Is(err, fs.ErrNotExist):

@@ -13,16 +13,21 @@ import (
 // A history has everything that a workload has given to the disk.
 type history struct {
 	ops      []diskOp
-	returned []int // by op: steps that had returned before it
-	closed   []int // by op: the same when the last Close returned
+	returned []int // by op: the steps that had returned before it
+	closed   []int // by op: the steps that had returned before the last Close
 }
 
 // record runs a workload. In between, it closes or kills its connection, so that open is part of the history, too.
 func record(t *testing.T, w *workload, o Options) (h history) {
-	path, disk, returned, closed := tempPath(t), &fakeDisk{}, 0, 0
+	path := tempPath(t)
+	disk := &fakeDisk{}
+	returned := 0
+	closed := 0
 	disk.observe = func(op diskOp) {
 		op.data = slices.Clone(op.data)
-		h.ops, h.returned, h.closed = append(h.ops, op), append(h.returned, returned), append(h.closed, closed)
+		h.ops = append(h.ops, op)
+		h.returned = append(h.returned, returned)
+		h.closed = append(h.closed, closed)
 	}
 	for range 4 {
 		b, c := connect(t, path, o, small(disk))
@@ -56,7 +61,10 @@ func (h *history) image(random *rand.Rand, crash int) (file []byte, synced int) 
 		}
 		return synced + random.IntN(crash-synced+1)
 	}
-	sizeAt, sectorAt, size, torn := instant(), map[int64]int{}, int64(0), int64(-1)
+	sizeAt := instant()
+	sectorAt := map[int64]int{}
+	size := int64(0)
+	torn := int64(-1)
 	for i, op := range h.ops[:crash] {
 		end := op.offset + int64(len(op.data))
 		file = append(file, make([]byte, max(end-int64(len(file)), 0))...)
@@ -86,9 +94,11 @@ func (h *history) image(random *rand.Rand, crash int) (file []byte, synced int) 
 
 // EVENTBROKER_ROUNDS=200 opens 20,000 files.
 func TestLossOfPower(t *testing.T) {
-	path, earlier := tempPath(t), 0
+	path := tempPath(t)
+	earlier := 0
 	for seed := range rounds() {
-		w, o := newWorkload(seed), Options{Sync: seed%2 == 0, Logger: slog.New(slog.DiscardHandler)}
+		w := newWorkload(seed)
+		o := Options{Sync: seed%2 == 0, Logger: slog.New(slog.DiscardHandler)}
 		h := record(t, w, o)
 		for i := range 100 {
 			crash := w.random.IntN(len(h.ops))

@@ -14,23 +14,31 @@ func writeNew(s *store, v *view, t *tuning, isBackup bool) (a anchor, size int64
 	err = runSteps(
 		func() error { return s.writeAnchor(0, anchor{}) },
 		s.sync,
-		func() (err error) { to.size, err = s.fill(anchorSize, headerSize); return err },
+		func() (err error) {
+			to.size, err = s.fill(anchorSize, headerSize)
+			return err
+		},
 		func() error { return s.writeAnchor(1, anchor{}) },
-		func() (err error) { a.Base, err = to.save(v); return err },
+		func() (err error) {
+			a.Base, err = to.save(v)
+			return err
+		},
 	)
 	if err != nil {
 		return a, 0, err
 	}
-	a.ID, a.End, a.IsBackup = rand.Uint64()|1, a.Base.Start, isBackup
+	a.ID = rand.Uint64() | 1
+	a.End = a.Base.Start
+	a.IsBackup = isBackup
 	return a, to.size, s.setAnchor(a)
 }
 
-// A recovery finds the last call of a file that nobody has open.
+// A recovery finds the last call of a file that no connection has open.
 type recovery struct {
 	journal
 	anchor  anchor
-	cut     bool     // something follows the last call, but it is no complete call
-	written []extent // after the anchor
+	cut     bool     // an incomplete call follows the last complete call
+	written []extent // what was written after the header's end
 }
 
 // scan follows the frames and links from the anchor on. It changes nothing. Up to the anchor's end, each fault
@@ -61,7 +69,8 @@ func (r *recovery) scanJournal() (linked bool, err error) {
 	for err == nil {
 		var body []byte
 		var intact bool
-		if body, intact, err = r.peek(data); err != nil || len(body) == 0 {
+		body, intact, err = r.peek(data)
+		if err != nil || len(body) == 0 {
 			r.cut = !intact
 			break
 		}
@@ -82,9 +91,11 @@ func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	for i := 0; err == nil && i < len(saved.Added); i++ {
 		_, err = r.store.readBlock(saved.Added[i])
 	}
-	if r.cut = errors.Is(err, broker.ErrDamaged); r.cut {
+	r.cut = errors.Is(err, broker.ErrDamaged)
+	if r.cut {
 		return false, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return false, err
 	}
 	r.written = append(r.written, extent{r.base.offset(r.base.Start), r.at - r.base.Start + linkSize})

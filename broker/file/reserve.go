@@ -9,7 +9,7 @@ type reserve struct{ extent, usable int64 }
 
 func (r reserve) covers(need reserve) bool { return r.extent >= need.extent && r.usable >= need.usable }
 
-// A spare is the reserve that the file had with this checkpoint and this size.
+// A spare remembers the reserve that the file had with this checkpoint and this size.
 type spare struct {
 	reserve
 	start, size int64
@@ -29,17 +29,20 @@ func (c *client) secondExtent() int64 {
 	return 0
 }
 
-// need returns what must be left after a change with this effect. It is enough for the next two checkpoints, and each
-// frees the one before; so workers can go on for ever. Dead letters leave room for members, and publishers for both.
+// need returns the space that must be left after a change with this effect. It is enough for the next two
+// checkpoints, and each frees the checkpoint before it, so workers never need more disk. Dead letters leave room for
+// members, and publishers leave room for both.
 func (c *client) need(effect remote.Effect) reserve {
-	t, state := &c.tuning, c.view.base.Checkpoint.Size
+	t := &c.tuning
+	state := c.view.base.Checkpoint.Size
 	room := t.roomFor(state)
 	next := c.view.machine.Unsaved() + c.leastExtent()
 	if effect == remote.Joined {
 		next += c.secondExtent()
 		return reserve{next, next}
 	}
-	if next += c.leastExtent() + room + t.block; effect == remote.DeadLettered {
+	next += c.leastExtent() + room + t.block
+	if effect == remote.DeadLettered {
 		return reserve{next, next}
 	}
 	next += state + room + t.letters // every other checkpoint may be in this extent
@@ -59,7 +62,8 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 	if !s.reserve().covers(need) {
 		err = s.grow(need.usable)
 	}
-	if c.spare = (spare{s.reserve(), c.view.base.Start, s.size}); c.spare.covers(need) && !endsConnection(err) {
+	c.spare = (spare{s.reserve(), c.view.base.Start, s.size})
+	if c.spare.covers(need) && !endsConnection(err) {
 		return nil
 	}
 	return err
@@ -67,7 +71,8 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 
 func (s *saver) reserve() (r reserve) {
 	for _, e := range s.free {
-		if r.extent = max(r.extent, e.Size); e.Size > s.tuning.block {
+		r.extent = max(r.extent, e.Size)
+		if e.Size > s.tuning.block {
 			r.usable += e.Size
 		}
 	}

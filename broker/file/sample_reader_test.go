@@ -28,7 +28,7 @@ type sampleReader struct {
 	answers strings.Builder
 }
 
-// A viewClient answers calls that only look.
+// A viewClient answers calls that only read.
 type viewClient struct {
 	remote.Client
 	*view
@@ -95,7 +95,8 @@ func (r *sampleReader) eachGroup(do func(topic, group string)) {
 func (r *sampleReader) describe(when string) {
 	r.note("\n#", when)
 	for _, topic := range must(r.Topics()) {
-		d, ranges := must(r.Describe(topic)), ""
+		d := must(r.Describe(topic))
+		ranges := ""
 		for _, p := range d.Partitions {
 			ranges += fmt.Sprintf(" %d+%d=%d", p.Earliest, p.Retained, p.Next)
 		}
@@ -144,7 +145,7 @@ func (r *sampleReader) measureBudget() {
 	must(r.DeleteTopic("budget"))
 }
 
-// failOnce shows when each partition has its next record, which depends on rests and suspects.
+// failOnce shows when each partition has its next record, which depends on back-offs and suspects.
 func (r *sampleReader) failOnce(topic, group string, from time.Time) {
 	r.note("\n# fail once:", topic, group, must(r.JoinWith(topic, group, "reader", event.Rules{MaxAttempts: 2, Order: r.order(topic, group)})))
 	var failures []event.Settlement
@@ -165,7 +166,8 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 	} else {
 		must(r.Join(topic, group, "reader"))
 	}
-	for sent, acks := false, []event.Settlement(nil); ; {
+	var acks []event.Settlement
+	for sent := false; ; {
 		at := now
 		if details := must(r.Details(topic)); details.Delayed > 0 {
 			at = details.NextDue

@@ -35,19 +35,26 @@ type sampleClient struct {
 func (c *sampleClient) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
 	if detour := c.detour; detour != nil {
 		c.detour = nil
-		return nil, c.step(func() error { detour(call); return errors.New("no answer") })
+		return nil, c.step(func() error {
+			detour(call)
+			return errors.New("no answer")
+		})
 	}
 	return c.client.Call(ctx, call, keepTrying)
 }
 
 // Watch makes no system call, because that would stop the clock.
-func (*sampleClient) Watch(ctx context.Context, _ []byte) error { <-ctx.Done(); return ctx.Err() }
+func (*sampleClient) Watch(ctx context.Context, _ []byte) error {
+	<-ctx.Done()
+	return ctx.Err()
+}
 
 func (c *sampleClient) step(do func() error) error { return c.lockedUntil(context.Background())(do) }
 
 // writeSample returns with open connections, so a copy of the file is that of killed processes.
 func writeSample(t *testing.T, tuned tuning) *sampleWriter {
-	tuned.delay, tuned.retired = time.Hour, math.MaxInt64 // no upkeep changes the file meanwhile
+	tuned.delay = time.Hour // so that no maintenance changes the file meanwhile
+	tuned.retired = math.MaxInt64
 	w := &sampleWriter{t: t, path: tempPath(t), tuning: tuned}
 	b, c := w.connect()
 	w.fill(b)
@@ -138,8 +145,8 @@ func (w *sampleWriter) removeLetters(b *event.Broker) {
 	must(b.Leave(orders, "work", "first"))
 }
 
-// crash makes four suspects, of which one was a dead letter before. The second crash buries a suspect, and the
-// recovery of the sample buries another one.
+// crash makes four suspects, of which one was a dead letter before. The second crash makes a suspect a dead letter,
+// and the recovery of the sample does the same with another suspect.
 func (w *sampleWriter) crash(b *event.Broker) {
 	w.create(b, "jobs", 4, 8)
 	for i, count := range []int{4, 1, 1} {
@@ -202,7 +209,8 @@ func (w *sampleWriter) sendKeys(b *event.Broker, topic, keys string) {
 	must(b.SendMany(w.t.Context(), topic, records, event.SendManyOptions{}))
 }
 
-// fillWindows leaves fronts that rest, are in flight and were dead letters, and records that they hold back.
+// fillWindows leaves heads of keys that are in a back-off, are in flight and were dead letters, and the records behind
+// them.
 func (w *sampleWriter) fillWindows(b *event.Broker) {
 	must(b.Create("carts", 2))
 	must(b.CreateGroup("carts", "work", event.ByKey))

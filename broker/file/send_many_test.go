@@ -22,7 +22,8 @@ func batchOf(records, bytes int) []event.ProducerRecord {
 // quiet returns the usual tuning on a fake disk, without syncs in the background.
 func quiet(disk *fakeDisk) tuning {
 	tuned := newTuning()
-	tuned.delay, tuned.wrap = time.Hour, small(disk).wrap
+	tuned.delay = time.Hour
+	tuned.wrap = small(disk).wrap
 	return tuned
 }
 
@@ -44,7 +45,8 @@ func TestSendMany_IsOneWriteAndOneSync(t *testing.T) {
 }
 
 func TestSendMany_ACutJournalHasAllRecordsOrNone(t *testing.T) {
-	path, disk := tempPath(t), &fakeDisk{}
+	path := tempPath(t)
+	disk := &fakeDisk{}
 	b, c := connect(t, path, Options{}, quiet(disk))
 	must(b.Create("t", 2))
 	var frame diskOp
@@ -53,7 +55,8 @@ func TestSendMany_ACutJournalHasAllRecordsOrNone(t *testing.T) {
 	})
 	must(b.SendMany(t.Context(), "t", batchOf(8, 50), event.SendManyOptions{}))
 	kill(b, c)
-	whole, counts := must(os.ReadFile(path)), map[int64]bool{}
+	whole := must(os.ReadFile(path))
+	counts := map[int64]bool{}
 	for cut := len(frame.data); cut >= 0; cut -= 29 {
 		file := slices.Clone(whole)
 		clear(file[frame.offset:][cut:len(frame.data)])
@@ -66,7 +69,8 @@ func TestSendMany_ACutJournalHasAllRecordsOrNone(t *testing.T) {
 }
 
 func TestSendMany_ADeadProcessReservesNothing(t *testing.T) {
-	path, o := tempPath(t), Options{Capacity: 2}
+	path := tempPath(t)
+	o := Options{Capacity: 2}
 	dead, c := connect(t, path, o, small(&fakeDisk{}))
 	b := openTuned(t, path, o, small(&fakeDisk{}))
 	must(b.Create("t", 1))

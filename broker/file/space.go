@@ -37,7 +37,8 @@ func (s space) without(other space) (rest space) {
 				rest = append(rest, extent{e.Offset, cut.Offset - e.Offset})
 			}
 			from := max(cut.end(), e.Offset)
-			if e = (extent{from, e.end() - from}); e.Size < 0 { // cut may reach into the next extent, too
+			e = extent{from, e.end() - from}
+			if e.Size < 0 { // cut may reach into the next extent, too
 				break
 			}
 		}

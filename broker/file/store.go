@@ -97,12 +97,12 @@ func (s *store) readBlock(b remote.Block) ([]byte, error) {
 	return data, nil
 }
 
-// A cache is a [remote.Shelf] that keeps the blocks that were used last, up to twice cacheBytes. It is not
+// A cache is a [remote.BlockReader] that keeps the blocks that were used last, up to twice cacheBytes. It is not
 // safe for concurrent use.
 type cache struct {
 	store      *store
 	young, old map[remote.Block]string
-	size       int64 // of young
+	size       int64 // the bytes in young
 	failures   int   // counts the blocks that could not be read
 }
 
@@ -113,7 +113,8 @@ func (c *cache) Get(b remote.Block) (string, error) {
 	if found {
 		return text, nil
 	}
-	if text, found = c.old[b]; !found {
+	text, found = c.old[b]
+	if !found {
 		data, err := c.store.readBlock(b)
 		if err != nil {
 			c.failures++
@@ -121,8 +122,11 @@ func (c *cache) Get(b remote.Block) (string, error) {
 		}
 		text = unsafe.String(unsafe.SliceData(data), len(data))
 	}
-	if c.size += b.Size; c.young == nil || c.size > cacheBytes {
-		c.young, c.old, c.size = map[remote.Block]string{}, c.young, b.Size
+	c.size += b.Size
+	if c.young == nil || c.size > cacheBytes {
+		c.old = c.young
+		c.young = map[remote.Block]string{}
+		c.size = b.Size
 	}
 	c.young[b] = text
 	return text, nil

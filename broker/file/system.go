@@ -20,7 +20,7 @@ type system interface {
 	unlock(number int64, last bool)
 	// probe tells whether another connection has the lock.
 	probe(number int64) lockState
-	// reset is called with the gate by the first connection of a file.
+	// reset removes what earlier connections have left. The first connection of a file calls it with the open lock.
 	reset()
 	// unlockAll releases all locks of the connection.
 	unlockAll()
@@ -53,7 +53,7 @@ type portableSystem struct {
 	like   fs.FileInfo // has the owner and the permissions
 
 	mu    sync.Mutex
-	files map[int64]*os.File // that this connection has locked
+	files map[int64]*os.File // the files that this connection has locked, by lock number
 }
 
 const pollInterval = time.Millisecond
@@ -113,7 +113,7 @@ func (s *portableSystem) unlock(number int64, last bool) {
 	}
 }
 
-// probe does not take a missing file for a free lock, because somebody may have deleted it under a living process.
+// probe returns unknown for a missing file, because another program may have deleted it while its process lives.
 func (s *portableSystem) probe(number int64) lockState {
 	file, err := os.Open(s.path(number))
 	if err != nil {
@@ -121,7 +121,8 @@ func (s *portableSystem) probe(number int64) lockState {
 	}
 	OnLock(file.Fd(), true)
 	defer closeLocked(file)
-	isSession := firstSession <= number && number < firstToken // then a shared lock tells it, and disturbs no other probe
+	// A shared lock is enough to probe a session, and disturbs no other probe.
+	isSession := firstSession <= number && number < firstToken
 	switch got, err := lockFile(file, isSession); {
 	case got:
 		return free

@@ -13,15 +13,15 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A target is where a backup or a moved broker goes. The new file gets its name only when it is complete.
+// A target is where a backup or a copy of a broker goes. The new file gets its name only when it is complete.
 type target struct {
 	path   string
 	tuning *tuning
 	like   fs.FileInfo // has the owner and the mode for the new file; may be nil
 
 	isBackup bool            // it may replace an earlier backup; otherwise it may replace a broker without topics
-	wanted   remote.Settings // that such a broker must have
-	size     int64           // that the disk must have free
+	wanted   remote.Settings // the settings that a replaced broker must have
+	size     int64           // the bytes that the disk must have free
 }
 
 // write calls fill with the store of a new file, and then puts the file at the path.
@@ -38,7 +38,8 @@ func (t *target) write(fill func(*store) error) error {
 		return openError(t.path, err)
 	}
 	if t.like != nil {
-		if copyAccess(file, t.like); !t.isBackup { // the source may be a read-only backup
+		copyAccess(file, t.like)
+		if !t.isBackup { // the source may be a read-only backup
 			_ = file.Chmod(t.like.Mode().Perm() | 0o600)
 		}
 	}

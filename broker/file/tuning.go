@@ -11,13 +11,13 @@ import (
 // A tuning has the sizes and times that only affect speed and space. Processes with different tunings can
 // share a file, except for portable.
 type tuning struct {
-	room, maxRoom int64         // for the journal after a checkpoint
+	room, maxRoom int64         // least and most bytes for the journal after a checkpoint
 	block         int64         // size at which a block is complete
-	step          int64         // by which the file grows
-	letters       int64         // room for dead letters that publishers must leave, beside that for the longest record
-	retired       int64         // bytes that wait for a sync, from which the sync comes at once
+	step          int64         // bytes by which the file grows
+	letters       int64         // bytes that publishers must leave for dead letters, in addition to the longest record
+	retired       int64         // retired bytes above which the sync comes at once
 	slack         int64         // free bytes that a busy file keeps
-	delay         time.Duration // from a change to its sync
+	delay         time.Duration // time from a change to its sync
 	portable      bool          // use lock files and a short poll
 
 	wrap func(device) device // nil except in tests

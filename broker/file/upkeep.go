@@ -66,7 +66,7 @@ func (c *client) lockedUntil(ctx context.Context) func(step func() error) error 
 	}
 }
 
-// finish is the last upkeep of a connection that has made changes. It ends with a checkpoint, so that the next open
+// finish is the last maintenance of a connection that has made changes. It ends with a checkpoint, so that the next open
 // reads no calls.
 func (c *client) finish(ctx context.Context) {
 	step := c.lockedUntil(ctx)
@@ -87,11 +87,14 @@ func (c *client) endJournal() error {
 // shrink truncates the file if more than half of it is free, beside the slack. Before that it moves the blocks
 // at the end of the file into the free space.
 func (c *client) shrink(ctx context.Context, slack int64) error {
-	step, target, more := c.lockedUntil(ctx), int64(0), false
+	step := c.lockedUntil(ctx)
+	target := int64(0)
+	more := false
 	err := step(func() error {
 		v := c.view
 		target = headerSize + v.machine.Stored() + v.machine.Unsaved() + v.base.extent().Size
-		if more = c.board.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned(); !more {
+		more = c.board.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned()
+		if !more {
 			return nil
 		}
 		return c.endJournal()
@@ -101,7 +104,8 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	}
 	move := func() error {
 		to := c.newSaver()
-		to.moveFrom, to.moveLeft = target+target/4, moveStep+8*c.view.base.Checkpoint.Size
+		to.moveFrom = target + target/4
+		to.moveLeft = moveStep + 8*c.view.base.Checkpoint.Size
 		err := c.checkpoint(to, false)
 		more = to.moveLeft <= 0
 		return err
@@ -111,7 +115,8 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 			err = c.moveAnchor(step)
 		}
 	}
-	for more = true; err == nil && more && ctx.Err() == nil; time.Sleep(time.Millisecond) { // lets the others have the lock
+	// The sleep lets other connections have the lock.
+	for more = true; err == nil && more && ctx.Err() == nil; time.Sleep(time.Millisecond) {
 		err = step(func() (err error) {
 			more, err = c.truncate()
 			return err
@@ -123,7 +128,8 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 // truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write lock.
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
-	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable + 2*c.view.base.extent().Size // for the next checkpoints
+	// The file keeps room for the next checkpoints.
+	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable + 2*c.view.base.extent().Size
 	if least >= s.size {
 		return false, nil
 	}

@@ -14,7 +14,7 @@ import (
 type view struct {
 	journal
 	saved   checkpoint  // without its State; Sessions is kept up to date
-	level   codec.Level // the highest so far
+	level   codec.Level // the highest level of the checkpoint and the frames
 	machine remote.FileMachine
 }
 
@@ -23,7 +23,8 @@ func newView(blocks *cache, b base, saved checkpoint, level codec.Level) (*view,
 	if err != nil {
 		return nil, damagedError(blocks.store.path, "the checkpoint at byte %d is malformed: %s", b.Checkpoint.Offset, err.Error())
 	}
-	saved.State, saved.Added = nil, nil
+	saved.State = nil
+	saved.Added = nil
 	blocks.keepOnly(saved.Used)
 	return &view{newJournal(blocks.store, b), saved, level, m}, nil
 }
@@ -77,8 +78,10 @@ func (v *view) apply(e *entry) (result remote.Result, effect remote.Effect) {
 	return result, effect
 }
 
+// note updates the level and the sessions after an entry that had an effect.
 func (v *view) note(e *entry) {
-	if v.level = max(v.level, e.Level); e.kind == callFrame {
+	v.level = max(v.level, e.Level)
+	if e.kind == callFrame {
 		v.saved.Sessions[e.Session] = true
 	} else {
 		delete(v.saved.Sessions, e.Session)

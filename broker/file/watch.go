@@ -12,22 +12,22 @@ import (
 // A watch is a call that waits for a condition, for example for a record. It takes nothing.
 type watch struct {
 	condition []byte
-	view      *view // to which due belongs
+	view      *view // the local state that due reads
 	due       func() int64
-	when      int64 // the last result of due, until that is 0
-	bell      remote.WakeUp
+	when      int64         // the last result of due, until that is 0
+	bell      remote.WakeUp // the wake-up that can change the result of due
 	changed   signal
 }
 
 // watchers are the watches of a connection.
 type watchers struct {
 	all       map[*watch]bool
-	listening map[remote.WakeUp]bool // for which a goroutine runs listen
-	news      bool                   // a watch has changed since listen has looked
-	vain      int                    // how often in a row listen was woken at once, and without news
+	listening map[remote.WakeUp]bool // the wake-ups for which a goroutine runs listen
+	news      bool                   // a watch has changed since the last call of keepListening
+	vain      int                    // how often in a row listen was woken at once, without a change of a watch
 }
 
-// has reports whether a watch waits for this bell.
+// has reports whether a watch waits for this wake-up.
 func (w *watchers) has(which remote.WakeUp) bool {
 	for watch := range w.all {
 		if watch.bell == which && watch.when != 0 {
@@ -50,20 +50,22 @@ func (c *client) checkWatches() {
 	}
 	for w := range c.watchers.all {
 		if w.view != c.view {
-			w.view, w.due = c.view, c.view.machine.Watch(codec.Latest, w.condition)
+			w.view = c.view
+			w.due = c.view.machine.Watch(codec.Latest, w.condition)
 			if which := c.view.machine.WakeUpFor(codec.Latest, w.condition); which != w.bell {
 				w.bell = which
 				w.changed.raise()
 			}
 		}
 		if when := w.due(); when != w.when && w.when != 0 {
-			w.when, c.watchers.news = when, true
+			w.when = when
+			c.watchers.news = true
 			w.changed.raise()
 		}
 	}
 }
 
-// Watch needs no lock.
+// Watch implements [remote.Client]. It takes its locks itself.
 func (c *client) Watch(ctx context.Context, condition []byte) error {
 	w := &watch{condition: condition, when: remote.Never, changed: make(signal, 1)}
 	defer func() {
@@ -73,7 +75,8 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 	}()
 	_ = c.attempt(func() error {
 		if c.watchers.all == nil {
-			c.watchers.all, c.watchers.listening = map[*watch]bool{}, map[remote.WakeUp]bool{}
+			c.watchers.all = map[*watch]bool{}
+			c.watchers.listening = map[remote.WakeUp]bool{}
 		}
 		c.watchers.all[w] = true
 		return c.look()
@@ -125,18 +128,21 @@ func (c *client) look() error {
 	return c.locked(func() error { return c.prepare(time.Now()) })
 }
 
-// listen follows the file while watches wait for the bell. If it is woken in vain again and again, it pauses, so that the
-// traffic of others costs this process little. It takes mu.
+// listen follows the file while watches wait for the wake-up. After many spurious wake-ups it pauses, so that the
+// traffic of other connections costs this process little. It takes mu.
 func (c *client) listen(which remote.WakeUp) {
 	place, name := c.board.find(which, c.session)
 	var rings uint32
-	for quick, slept := false, false; ; slept = true {
+	quick := false
+	for slept := false; ; slept = true {
 		_ = c.attempt(func() error {
 			waits := c.watchers.has(which)
-			if !waits && slept && which > remote.RareChange && place.rings.Load() != rings { // woken in place of a connection that waits
+			// Pass the wake-up on if it was meant for a connection that waits.
+			if !waits && slept && which > remote.RareChange && place.rings.Load() != rings {
 				c.board.ringOne(which, c.system)
 			}
-			if rings = place.listen(name); !waits {
+			rings = place.listen(name)
+			if !waits {
 				return nil
 			}
 			return c.look()
@@ -154,13 +160,15 @@ func (c *client) listen(which remote.WakeUp) {
 	}
 }
 
-// keepListening takes mu.
+// keepListening reports whether listen must go on, and counts spurious wake-ups. It takes mu.
 func (c *client) keepListening(which remote.WakeUp, quick bool) (goOn bool, vain int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	w := &c.watchers
-	if w.vain++; w.news || !quick {
-		w.vain, w.news = 0, false
+	w.vain++
+	if w.news || !quick {
+		w.vain = 0
+		w.news = false
 	}
 	goOn = w.has(which) && c.closing.Err() == nil && c.failure == nil
 	w.listening[which] = goOn

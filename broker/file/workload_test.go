@@ -14,7 +14,7 @@ import (
 type workload struct {
 	random *rand.Rand
 	mirror *event.Broker
-	states []string // of the mirror: before the first step, and after each
+	states []string // the mirror's state before the first step, and after each
 }
 
 const partitions = 2
@@ -42,11 +42,19 @@ func (w *workload) step(b *event.Broker) error {
 
 func (w *workload) choose() func(*event.Broker) error {
 	if steps := len(w.states) - 1; steps == 0 {
-		return func(b *event.Broker) error { _, err := b.Create("t", partitions); return err }
+		return func(b *event.Broker) error {
+			_, err := b.Create("t", partitions)
+			return err
+		}
 	} else if steps <= len(groups) {
-		return func(b *event.Broker) error { _, err := b.CreateGroup("t", groups[steps-1]); return err }
+		return func(b *event.Broker) error {
+			_, err := b.CreateGroup("t", groups[steps-1])
+			return err
+		}
 	}
-	group, partition, n := groups[w.random.IntN(5)/3], w.random.IntN(partitions), w.random.IntN(20)
+	group := groups[w.random.IntN(5)/3]
+	partition := w.random.IntN(partitions)
+	n := w.random.IntN(20)
 	topic := must(w.mirror.Describe("t"))
 	switch end := topic.Partitions[partition].Next; {
 	case n == 0:
@@ -66,7 +74,10 @@ func (w *workload) choose() func(*event.Broker) error {
 			return err
 		}
 	case n == 19:
-		return func(b *event.Broker) error { _, err := b.Seek("t", group, partition, end); return err }
+		return func(b *event.Broker) error {
+			_, err := b.Seek("t", group, partition, end)
+			return err
+		}
 	case n == 18:
 		return func(b *event.Broker) error { return removeLetters(b, group, partition == 0) }
 	}
@@ -88,9 +99,18 @@ func removeLetters(b *event.Broker, group string, again bool) error {
 func settleNext(b *event.Broker, group string, outcome event.Outcome) error {
 	var taken event.Taken
 	return runSteps(
-		func() error { _, err := b.Leave("t", group, "m"); return err },
-		func() error { _, err := b.Join("t", group, "m"); return err },
-		func() (err error) { taken, err = b.NextAt("t", group, "m", nil, 1, time.Now()); return err },
+		func() error {
+			_, err := b.Leave("t", group, "m")
+			return err
+		},
+		func() error {
+			_, err := b.Join("t", group, "m")
+			return err
+		},
+		func() (err error) {
+			taken, err = b.NextAt("t", group, "m", nil, 1, time.Now())
+			return err
+		},
 		func() (err error) {
 			for _, r := range taken.Records {
 				if r.Payload != payloadAt(r.Partition, r.Offset) {
