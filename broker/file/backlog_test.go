@@ -29,10 +29,10 @@ func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 	check := func(what string) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		at, _ := c.board.position()
+		at, _ := c.shared.position()
 		assert.Less(t, at.Checkpoint.Size, int64(4000), what)
 		require.NoError(t, c.locked(func() error { return nil }))
-		assert.LessOrEqual(t, c.view.machine.Unsaved(), 2*at.Room, what)
+		assert.LessOrEqual(t, c.local.machine.Unsaved(), 2*at.Room, what)
 	}
 	must(b.Create("t", 1))
 	must(b.Join("t", "g", "m"))
@@ -123,7 +123,7 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 		once.Do(func() {
 			for range 200 {
 				assert.NoError(t, w.step(b))
-				assert.NoError(t, c.moveAnchor(c.lockedUntil(t.Context())))
+				assert.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 			}
 		})
 	}
@@ -138,7 +138,7 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 	require.NoError(t, os.Remove(path+".backup"))
 	require.NoError(t, b.Backup(path+".backup"))
 	before := snapshot(filepath.Dir(path))
-	disk = &fakeDisk{limit: headerSize}
+	disk = &fakeDisk{limit: headerAreaSize}
 	require.ErrorIs(t, openTuned(t, path, Options{}, small(disk)).Backup(path+".backup"), broker.ErrDiskFull)
 	after := snapshot(filepath.Dir(path))
 	assert.Len(t, after, len(before), "nothing is left behind")
@@ -146,22 +146,22 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 }
 
 // Otherwise a waiting call would wake only with the next check for dead processes.
-func TestAChangeRingsForOtherConnections(t *testing.T) {
+func TestAChangeWakesOtherConnections(t *testing.T) {
 	path := tempPath(t)
 	publisher, c := connect(t, path, Options{}, small(&fakeDisk{}))
 	must(publisher.Create("t", 1))
 	worker := must(must(openTuned(t, path, Options{}, small(&fakeDisk{})).Topic("t")).Join("g", "m"))
 	taken := make(chan event.Taken)
 	go func() { taken <- must(worker.Next(t.Context(), nil, 1)) }()
-	bell := c.board.bell.rings.Load()
-	eventually(t, "the worker listens", func() bool { return c.board.bell.sleeper.Load() != 0 })
+	before := c.shared.anyChange.wakeCount.Load()
+	eventually(t, "the worker listens", func() bool { return c.shared.anyChange.sleeper.Load() != 0 })
 	must(publisher.Publish("t", 0, "x"))
 	assert.Len(t, (<-taken).Records, 1)
-	assert.Greater(t, c.board.bell.rings.Load(), bell)
+	assert.Greater(t, c.shared.anyChange.wakeCount.Load(), before)
 }
 
 // The workers sleep in the queue of their group, which wakes one worker, and not in a queue that wakes all.
-func TestARecordByKeyRingsOnlyTheBellOfItsGroup(t *testing.T) {
+func TestARecordByKeyWakesOnlyItsGroup(t *testing.T) {
 	path := tempPath(t)
 	handled := make(chan string)
 	publisher, c := connect(t, path, Options{}, newTuning())
@@ -179,21 +179,21 @@ func TestARecordByKeyRingsOnlyTheBellOfItsGroup(t *testing.T) {
 			return len(other.watchers.all) == 2 && !other.watchers.has(remote.AnyChange)
 		})
 	}
-	var place *bell
+	var queue *waitQueue
 	eventually(t, "a worker listens", func() bool {
-		for i := 1; i < len(c.board.bells); i++ {
-			if c.board.bells[i].sleeper.Load() != 0 {
-				place = &c.board.bells[i]
+		for i := 1; i < len(c.shared.queues); i++ {
+			if c.shared.queues[i].sleeper.Load() != 0 {
+				queue = &c.shared.queues[i]
 			}
 		}
-		return place != nil
+		return queue != nil
 	})
-	rings := place.rings.Load()
-	rare := c.board.bells[0].rings.Load()
+	before := queue.wakeCount.Load()
+	rare := c.shared.queues[0].wakeCount.Load()
 	must(publisher.Publish("t", 0, "x"))
 	assert.Equal(t, "x", <-handled)
-	assert.Greater(t, place.rings.Load(), rings)
-	assert.Equal(t, rare, c.board.bells[0].rings.Load())
+	assert.Greater(t, queue.wakeCount.Load(), before)
+	assert.Equal(t, rare, c.shared.queues[0].wakeCount.Load())
 }
 
 func TestSpace_AgreesWithASetOfBytes(t *testing.T) {

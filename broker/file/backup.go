@@ -24,8 +24,8 @@ func (c *client) Backup(path string) error {
 	defer c.users.Done()
 	to := target{path: path, tuning: &c.tuning, like: c.info, isBackup: true}
 	return to.write(func(s *store) error {
-		return c.holdInstant(c.store, func(v *view, _ int) error {
-			_, _, err := writeNew(s, v, &c.tuning, true)
+		return c.withSnapshot(c.store, func(local *localState, _ int) error {
+			_, _, err := writeNew(s, local, &c.tuning, true)
 			return err
 		})
 	})
@@ -33,7 +33,7 @@ func (c *client) Backup(path string) error {
 
 // beginBackup adds the caller to the users. That also works if the file has lost its name.
 func (c *client) beginBackup() error {
-	err := c.repeat(context.Background(), c.look)
+	err := c.retry(context.Background(), c.update)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closing.Err() != nil {
@@ -46,9 +46,9 @@ func (c *client) beginBackup() error {
 	return nil
 }
 
-// holdInstant calls use with a separate local state, which reads from the store. That state is a snapshot of one
+// withSnapshot calls use with a separate local state, which reads from the store. That state is a snapshot of one
 // instant, without members. sessions is the number of connections that had made a change.
-func (c *client) holdInstant(from *store, use func(v *view, sessions int) error) error {
+func (c *client) withSnapshot(from *store, use func(local *localState, sessions int) error) error {
 	c.pinned.Store(true)
 	defer c.pinned.Store(false)
 	if err := c.takeLock(backupLock, true, "another process is looking at its locks; is it stopped?"); err != nil {
@@ -56,26 +56,26 @@ func (c *client) holdInstant(from *store, use func(v *view, sessions int) error)
 	}
 	defer c.system.unlock(backupLock, false)
 	return c.catching(func() error {
-		b, end := c.board.position()
-		v, err := viewAt(from, b, end)
+		seg, end := c.shared.position()
+		local, err := localStateAt(from, seg, end)
 		if err != nil {
 			return err
 		}
-		sessions := slices.Sorted(maps.Keys(v.saved.Sessions))
+		sessions := slices.Sorted(maps.Keys(local.saved.Sessions))
 		for _, session := range sessions {
-			v.apply(&entry{closeFrame, remote.Entry{Session: session, Time: time.Now(), Level: v.level}})
+			local.apply(&entry{closeFrame, remote.Entry{Session: session, Time: time.Now(), Level: local.level}})
 		}
-		return use(v, len(sessions))
+		return use(local, len(sessions))
 	})
 }
 
-// viewAt returns a new local state at a position of the segment's journal.
-func viewAt(from *store, b base, end int64) (*view, error) {
-	v, err := loadView(&cache{store: from}, b)
+// localStateAt returns a new local state at a position of the segment's journal.
+func localStateAt(from *store, seg segment, end int64) (*localState, error) {
+	local, err := loadLocalState(&cache{store: from}, seg)
 	if err != nil {
 		return nil, err
 	}
-	return v, v.follow(end)
+	return local, local.follow(end)
 }
 
 // catching calls do, and turns a panic into an error. Unlike [client.recovering], it keeps the client's local state.

@@ -10,14 +10,14 @@ import (
 
 // The methods in this file need the write lock.
 
-// change carries out an entry, and commits it if it has an effect. It may drop the view.
+// change carries out an entry, and commits it if it has an effect. It may drop the local state.
 func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, err error) {
 	for reclaimed := false; ; {
 		result, effect, err = c.tryChange(e)
 		if !errors.Is(err, broker.ErrDiskFull) {
 			return result, effect, err
 		}
-		if err := c.current(); err != nil {
+		if err := c.catchUpLocked(); err != nil {
 			return result, effect, err
 		}
 		switch grows := effect >= remote.Joined; {
@@ -38,74 +38,74 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 
 // tryChange is change without the retries for a full disk. If it fails, the result is empty.
 func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect, err error) {
-	if err := c.current(); err != nil {
+	if err := c.catchUpLocked(); err != nil {
 		return result, effect, err
 	}
 	err = c.recovering(func() error {
-		result, effect = c.view.apply(e)
+		result, effect = c.local.apply(e)
 		if effect == remote.Nothing {
 			return nil
 		}
-		c.rung = append(c.rung, c.view.machine.WakeUps()...)
+		c.wakeUps = append(c.wakeUps, c.local.machine.WakeUps()...)
 		return c.commit(e, effect)
 	})
 	if err == nil {
 		return result, effect, nil
 	}
-	c.view = nil // because it is ahead of the file
+	c.local = nil // because it is ahead of the file
 	if errors.Is(err, broker.ErrDamaged) {
-		err = cmp.Or(c.inspect(), err) // what looks like damage may be another file
+		err = cmp.Or(c.verifyFile(), err) // what looks like damage may be another file
 	}
 	return remote.Result{}, effect, err
 }
 
-// commit writes an entry that the view has applied: as a frame, or as part of a checkpoint if the journal has
+// commit writes an entry that the local state has applied: as a frame, or as part of a checkpoint if the journal has
 // no room for it. So a long record is written only once.
 func (c *client) commit(e *entry, effect remote.Effect) error {
-	v := c.view
+	local := c.local
 	if err := c.keepReserve(effect); err != nil {
 		return err
 	}
 	c.written.raise()
-	isWanted := c.options.Sync && effect != remote.Took && e.kind == callFrame
-	if !v.fits(e) || v.machine.Unsaved() > 2*v.base.Room {
-		err := c.checkpoint(c.newSaver(), isWanted)
+	needsSync := c.options.Sync && effect != remote.Took && e.kind == callFrame
+	if !local.fits(e) || local.machine.Unsaved() > 2*local.segment.Room {
+		err := c.checkpoint(c.newSaver(), needsSync)
 		if errors.Is(err, broker.ErrDiskFull) {
-			err = c.checkpoint(c.newMinimalSaver(), isWanted)
+			err = c.checkpoint(c.newMinimalSaver(), needsSync)
 		}
 		return err
 	}
-	if err := v.append(e); err != nil {
+	if err := local.append(e); err != nil {
 		return err
 	}
-	c.advance(v.at, isWanted)
+	c.advance(local.at, needsSync)
 	return nil
 }
 
 // advance commits everything up to this position.
-func (c *client) advance(end int64, isWanted bool) {
-	if isWanted {
-		c.board.wanted.Store(end)
+func (c *client) advance(end int64, needsSync bool) {
+	if needsSync {
+		c.shared.syncWanted.Store(end)
 	}
-	c.board.end.Store(end)
+	c.shared.end.Store(end)
 	c.wrote = true
 }
 
-// checkpoint commits the state of the view as a new checkpoint. If it succeeds, it drops the view, whose records are in
-// blocks now. Otherwise it changes nothing.
-func (c *client) checkpoint(to *saver, isWanted bool) error {
-	v := c.view
+// checkpoint commits the state of the local state as a new checkpoint. If it succeeds, it drops the local state, whose
+// records are in blocks now. Otherwise it changes nothing.
+func (c *client) checkpoint(to *saver, needsSync bool) error {
+	local := c.local
 	kept := to.kept
-	next, err := to.save(v)
+	next, err := to.save(local)
 	if err == nil {
-		err = v.link(next, v.level)
+		err = local.link(next, local.level)
 	}
 	if err != nil {
 		return err
 	}
-	c.board.prepare(next)
-	c.advance(next.Start, isWanted)
-	c.view = nil
+	c.shared.prepare(next)
+	c.advance(next.Start, needsSync)
+	c.local = nil
 	waiting := int64(0)
 	for _, r := range kept {
 		waiting += r.Space.size()
@@ -120,13 +120,13 @@ func (c *client) isPinned() bool { return c.pinned.Load() || c.system.probe(back
 
 // newSaver returns a saver with the space that is free now.
 func (c *client) newSaver() *saver {
-	kept := c.view.saved.Retired
+	kept := c.local.saved.Retired
 	if !c.isPinned() {
-		kept = c.view.retiredAfter(c.board.anchored())
+		kept = c.local.retiredAfter(c.shared.headerEnd())
 	}
-	size := c.board.size.Load()
-	return &saver{leave: c.secondExtent(), store: c.store, tuning: &c.tuning, kept: kept, size: size, grown: c.board.size.Store,
-		free: space{{0, size}}.without(c.view.taken(kept))}
+	size := c.shared.size.Load()
+	return &saver{keepFree: c.secondExtent(), store: c.store, tuning: &c.tuning, kept: kept, size: size, onGrow: c.shared.size.Store,
+		free: space{{0, size}}.without(c.local.occupied(kept))}
 }
 
 func (c *client) newMinimalSaver() *saver {

@@ -24,11 +24,11 @@ func (c *client) syncError() error {
 	return storageError(c.path, "a sync has failed, so it is unknown what the disk has; close the file in all processes")
 }
 
-func (c *client) checkBoard() error {
+func (c *client) checkSharedPage() error {
 	switch {
-	case c.board.token.Load() != c.token:
+	case c.shared.token.Load() != c.token:
 		return c.lockFileError()
-	case c.board.failed.Load() != 0:
+	case c.shared.failed.Load() != 0:
 		return c.syncError()
 	}
 	return nil
@@ -39,19 +39,19 @@ func (c *client) checkFile(now time.Time) error {
 	if now.Sub(c.checked) < checkInterval {
 		return nil
 	}
-	err := c.inspect()
+	err := c.verifyFile()
 	if err == nil {
 		c.checked = now
 	}
 	return err
 }
 
-// inspect fails if another program has removed or overwritten the file. The result is certain only with the write
+// verifyFile fails if another program has removed or overwritten the file. The result is certain only with the write
 // lock. It succeeds if the system does not tell, for example because the process has given up its permission.
-func (c *client) inspect() error {
-	size := c.board.size.Load()
-	anchored := c.board.anchored()
-	end := c.board.end.Load()
+func (c *client) verifyFile() error {
+	size := c.shared.size.Load()
+	headerEnd := c.shared.headerEnd()
+	end := c.shared.end.Load()
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
@@ -61,11 +61,11 @@ func (c *client) inspect() error {
 	case err == nil && named.Size() < size:
 		return storageError(c.path, "the file was truncated or overwritten while it was open")
 	}
-	anchors, err := c.store.readAnchors()
+	headers, err := c.store.readHeaders()
 	if errors.Is(err, broker.ErrStorage) {
 		return err
 	}
-	if err != nil || anchors[0].ID != c.id || anchors[0].End < anchored || anchors[0].End < end && c.store.endsAt(anchors[0]) {
+	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd || headers[0].End < end && c.store.endsAt(headers[0]) {
 		return storageError(c.path, "the file was overwritten while it was open")
 	}
 	return nil
@@ -77,16 +77,16 @@ func (c *client) refresh(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
 		return err
 	}
-	if err := c.catchUp(); err != nil || !c.board.isTimeToReap(now) {
+	if err := c.catchUp(); err != nil || !c.shared.isTimeToReap(now) {
 		return err
 	}
-	for session := range c.view.saved.Sessions {
+	for session := range c.local.saved.Sessions {
 		if c.isDead(session) {
 			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // queries must work on a busy file
 			return c.catchUp()
 		}
 	}
-	c.board.reaped.Store(now.UnixNano())
+	c.shared.reaped.Store(now.UnixNano())
 	return nil
 }
 
@@ -97,8 +97,8 @@ func (c *client) isDead(session remote.Session) bool {
 // endSessions ends the chosen sessions like the end of a lease. It needs the write lock.
 func (c *client) endSessions(chosen func(remote.Session) bool) error {
 	// Not the latest level, because a newer version that only reads must not shut out older versions.
-	level := c.view.level
-	for _, session := range slices.Sorted(maps.Keys(c.view.saved.Sessions)) {
+	level := c.local.level
+	for _, session := range slices.Sorted(maps.Keys(c.local.saved.Sessions)) {
 		if !chosen(session) {
 			continue
 		}

@@ -22,15 +22,15 @@ type checkpoint struct {
 	State    []byte         // the saved state machine
 }
 
-// A retired space belongs to earlier checkpoints. It is free when the anchor has reached the position Since;
+// A retired space belongs to earlier checkpoints. It is free when the header has reached the position Since;
 // until then, a loss of power may lead back to them.
 type retired struct {
 	Since int64
 	Space space
 }
 
-func (s *store) readCheckpoint(b base) (saved checkpoint, level codec.Level, err error) {
-	data, err := s.readBlock(b.Checkpoint)
+func (s *store) readCheckpoint(seg segment) (saved checkpoint, level codec.Level, err error) {
+	data, err := s.readBlock(seg.Checkpoint)
 	if err != nil {
 		return saved, 0, err
 	}
@@ -40,8 +40,8 @@ func (s *store) readCheckpoint(b base) (saved checkpoint, level codec.Level, err
 	if level > codec.Latest {
 		return saved, 0, newerError(s.path, "level", int(level), int(codec.Latest))
 	}
-	if level < firstLevel || level.Decode(data[1:], &saved) != nil || saved.Start != b.Start {
-		return saved, 0, damagedError(s.path, "the checkpoint at byte %d is malformed", b.Checkpoint.Offset)
+	if level < firstLevel || level.Decode(data[1:], &saved) != nil || saved.Start != seg.Start {
+		return saved, 0, damagedError(s.path, "the checkpoint at byte %d is malformed", seg.Checkpoint.Offset)
 	}
 	return saved, level, nil
 }
@@ -53,11 +53,11 @@ type saver struct {
 	free   space
 	kept   []retired        // the retired spaces of the old checkpoint that are not free
 	size   int64            // the size of the file
-	grown  func(size int64) // gets each new size of the file; may be nil
+	onGrow func(size int64) // gets each new size of the file; may be nil
 
 	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal  bool   // write nothing that can wait, because the disk is full
-	leave    int64  // bytes that must stay free for the next checkpoint
+	keepFree int64  // bytes that must stay free for the next checkpoint
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 
@@ -71,8 +71,8 @@ func (s *saver) grow(size int64) error {
 	end, err := s.store.fill(s.size, (wanted+s.tuning.step-1)/s.tuning.step*s.tuning.step)
 	s.free = newSpace(append(s.free, extent{s.size, end - s.size}))
 	s.size = end
-	if s.grown != nil {
-		s.grown(end)
+	if s.onGrow != nil {
+		s.onGrow(end)
 	}
 	if end >= wanted && errors.Is(err, broker.ErrDiskFull) {
 		return nil
@@ -144,32 +144,32 @@ func (s *saver) Sizes() (complete, small int64) {
 	return s.tuning.block, max(s.tuning.block/16, 128)
 }
 
-// save writes the state of the view, and returns the new base. No link or anchor names it yet.
-func (s *saver) save(v *view) (next base, err error) {
-	saved := checkpoint{Start: v.base.Start + v.base.Room, Settings: v.saved.Settings, Sessions: v.saved.Sessions}
-	if saved.State, err = v.machine.Save(v.level, s); err != nil {
+// save writes the state of the local state, and returns the new segment. No link or header names it yet.
+func (s *saver) save(local *localState) (next segment, err error) {
+	saved := checkpoint{Start: local.segment.Start + local.segment.Room, Settings: local.saved.Settings, Sessions: local.saved.Sessions}
+	if saved.State, err = local.machine.Save(local.level, s); err != nil {
 		return next, err
 	}
 	saved.Used = newSpace(s.used)
 	if s.copyFrom == nil {
-		dropped := newSpace(append(v.saved.Used.without(saved.Used), v.base.extent()))
+		dropped := newSpace(append(local.saved.Used.without(saved.Used), local.segment.extent()))
 		saved.Added = s.added
 		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
 	}
-	data := bytes.NewBuffer([]byte{byte(v.level)})
-	if err := v.level.Write(data, &saved); err != nil {
+	data := bytes.NewBuffer([]byte{byte(local.level)})
+	if err := local.level.Write(data, &saved); err != nil {
 		return next, err
 	}
-	return s.place(data.Bytes(), saved.Start)
+	return s.writeCheckpoint(data.Bytes(), saved.Start)
 }
 
-// place writes a checkpoint with an empty journal. On a full disk, the journal gets less room.
-func (s *saver) place(data []byte, start int64) (next base, err error) {
+// writeCheckpoint writes a checkpoint with an empty journal. On a full disk, the journal gets less room.
+func (s *saver) writeCheckpoint(data []byte, start int64) (next segment, err error) {
 	size := int64(len(data))
-	next = base{Start: start, Room: s.tuning.roomFor(size)}
-	offset, err := s.allocate(size + next.Room + s.leave)
+	next = segment{Start: start, Room: s.tuning.roomFor(size)}
+	offset, err := s.allocate(size + next.Room + s.keepFree)
 	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.minimal && left >= linkSize+frameHead {
-		next.Room = min(max(left-s.leave, linkSize+frameHead), next.Room)
+		next.Room = min(max(left-s.keepFree, linkSize+frameHead), next.Room)
 		offset, err = s.allocate(size + next.Room)
 	}
 	if err != nil {
@@ -179,5 +179,5 @@ func (s *saver) place(data []byte, start int64) (next base, err error) {
 		return next, err
 	}
 	j := newJournal(s.store, next)
-	return next, j.mark()
+	return next, j.writeEndMarker()
 }

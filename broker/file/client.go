@@ -25,7 +25,7 @@ const (
 )
 
 // A client is a connection to a file, and a [remote.Client]. For a call, it takes the write lock, applies the calls
-// of the other connections to its own view, applies its own call, and appends it to the journal.
+// of the other connections to its own local state, applies its own call, and appends it to the journal.
 //
 // The order of locks is mu, the write lock, syncing. A method needs mu unless its comment says otherwise.
 type client struct {
@@ -38,8 +38,8 @@ type client struct {
 	info           fs.FileInfo // describes file
 	store          *store
 	system         system
-	page           []byte // the memory of the shared page
-	board          *board
+	mapping        []byte // the memory of the shared page
+	shared         *sharedPage
 	id             uint64 // identifies the file
 	token          int64  // names the lock that all users of the shared page hold
 	session        uint32
@@ -47,25 +47,25 @@ type client struct {
 	closing    context.Context // ends when Close begins; canceled under mu
 	beginClose context.CancelFunc
 	once       sync.Once      // makes Close run once
-	users      sync.WaitGroup // goroutines that use the board or the file without mu
+	users      sync.WaitGroup // goroutines that use the shared page or the file without mu
 
 	written signal // tells maintain that there is something to sync
 	urgent  signal // tells maintain to sync at once
-	disk    disk
+	syncs   syncGroup
 	backup  sync.Mutex  // one backup at a time
 	pinned  atomic.Bool // a backup of this connection reads the file
 
 	mu       sync.Mutex
-	failure  error // why the connection has ended, or nil
-	view     *view // nil if it must be loaded again
+	failure  error       // why the connection has ended, or nil
+	local    *localState // nil if it must be loaded again
 	blocks   cache
-	spare    spare
+	reserve  knownReserve
 	checked  time.Time // when the file was last found in its place
-	stuck    stuck
+	stuck    stuckHolder
 	wrote    bool     // the connection has committed a change
 	pending  [][]byte // calls that come before all others, although their callers are gone
 	watchers watchers
-	rung     []remote.WakeUp // caused by the changes since the write lock was taken
+	wakeUps  []remote.WakeUp // caused by the changes since the write lock was taken
 }
 
 // A signal wakes a goroutine, now or when it waits the next time.
@@ -89,13 +89,13 @@ func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 	var result remote.Result
 	var effect remote.Effect
 	var wanted int64 // position that the disk must have before the result may be seen
-	err := c.repeat(ctx, func() (err error) {
+	err := c.retry(ctx, func() (err error) {
 		if c.closing.Err() != nil {
 			return broker.ErrClosed
 		}
 		result, effect, err = c.call(call)
 		if err == nil && c.options.Sync {
-			if position := min(c.board.wanted.Load(), c.board.end.Load()); position > c.board.synced.Load() {
+			if position := min(c.shared.syncWanted.Load(), c.shared.end.Load()); position > c.shared.synced.Load() {
 				wanted = position
 				c.users.Add(1)
 			}
@@ -134,7 +134,7 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 			if err := c.refresh(e.Time); err != nil {
 				return err
 			}
-			result, _ = c.view.apply(&e)
+			result, _ = c.local.apply(&e)
 			return nil
 		})
 		// After a failure, the space may have been reused meanwhile. The write lock prevents that.
@@ -159,8 +159,8 @@ func (c *client) prepare(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
 		return err
 	}
-	if c.board.isTimeToReap(now) {
-		c.board.reaped.Store(now.UnixNano())
+	if c.shared.isTimeToReap(now) {
+		c.shared.reaped.Store(now.UnixNano())
 		if err := c.endSessions(c.isDead); err != nil && !errors.Is(err, broker.ErrDiskFull) {
 			return err
 		}
@@ -219,9 +219,9 @@ func (c *client) ended() error {
 	return c.failure
 }
 
-// repeat makes attempts until the file is not busy. It gives up after the timeout, or [remote.Grace] after
+// retry makes attempts until the file is not busy. It gives up after the timeout, or [remote.Grace] after
 // the end of ctx. It takes mu.
-func (c *client) repeat(ctx context.Context, do func() error) error {
+func (c *client) retry(ctx context.Context, do func() error) error {
 	var deadline time.Time
 	for ended := ctx.Done(); ; {
 		err := c.attempt(do)
@@ -249,7 +249,7 @@ func (c *client) attempt(do func() error) error {
 		return c.failure
 	}
 	err := c.recovering(func() error {
-		if err := c.checkBoard(); err != nil {
+		if err := c.checkSharedPage(); err != nil {
 			return err
 		}
 		defer c.checkWatches()
@@ -261,13 +261,13 @@ func (c *client) attempt(do func() error) error {
 	return err
 }
 
-// recovering calls do, and turns a panic into an error. A machine panics if it cannot read a block, and the board
-// faults if another program truncates the lock file.
+// recovering calls do, and turns a panic into an error. A state machine panics if it cannot read a block, and the
+// shared page faults if another program truncates the lock file.
 func (c *client) recovering(do func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
-			c.view = nil
+			c.local = nil
 			err = c.panicError(p)
 		}
 	}()
@@ -282,7 +282,7 @@ func (c *client) panicError(p any) error {
 	case interface{ Addr() uintptr }:
 		return c.lockFileError()
 	case runtime.Error: // the checksums are right, but the content is not
-		return finalError{damagedError(c.path, "its content is malformed: %s", p.Error())}
+		return fatalError{damagedError(c.path, "its content is malformed: %s", p.Error())}
 	}
 	panic(p)
 }
@@ -291,7 +291,7 @@ func (c *client) panicError(p any) error {
 func (c *client) end(reason error) error {
 	if c.failure == nil {
 		c.failure = reason
-		c.view = nil
+		c.local = nil
 		c.pending = nil
 		c.releaseLocks()
 		c.watchers.wakeAll()
@@ -310,7 +310,7 @@ func (c *client) Close(ctx context.Context) {
 		c.checked = time.Time{} // so that leave verifies the file
 		c.mu.Unlock()
 		left := !wrote || c.leave(ctx) == nil
-		_ = guard(func() { c.board.wakeAll(c.system) }) // ends the wait of listen
+		_ = catchFault(func() { c.shared.wakeAll(c.system) }) // ends the wait of listen
 		c.users.Wait()
 		if wrote {
 			c.finish(ctx)
@@ -324,7 +324,7 @@ func (c *client) Close(ctx context.Context) {
 			c.system.unlock(int64(c.session), true)
 		}
 		c.failure = broker.ErrClosed
-		c.view = nil
+		c.local = nil
 		c.blocks = cache{}
 		c.release()
 	})
@@ -334,17 +334,17 @@ func (c *client) Close(ctx context.Context) {
 func (c *client) leave(ctx context.Context) error {
 	return c.lockedUntil(ctx)(func() error {
 		now := time.Now()
-		err := runSteps(func() error { return c.prepare(now) }, c.current)
-		if err == nil && c.view.saved.Sessions[remote.Session(c.session)] {
-			_, _, err = c.change(&entry{closeFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: c.view.level}})
+		err := runSteps(func() error { return c.prepare(now) }, c.catchUpLocked)
+		if err == nil && c.local.saved.Sessions[remote.Session(c.session)] {
+			_, _, err = c.change(&entry{closeFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: c.local.level}})
 		}
 		return err
 	})
 }
 
-// unlocked calls a function that uses the board without mu, and ends the connection if its error requires that.
+// unlocked calls a function that uses the shared page without mu, and ends the connection if its error requires that.
 func (c *client) unlocked(do func() error) (err error) {
-	if !guard(func() { err = do() }) {
+	if !catchFault(func() { err = do() }) {
 		err = c.lockFileError()
 	}
 	if !endsConnection(err) {
@@ -355,8 +355,8 @@ func (c *client) unlocked(do func() error) (err error) {
 	return c.end(err)
 }
 
-// guard calls a function that uses the shared page without mu. It returns false if access to the page faults.
-func guard(do func()) (ok bool) {
+// catchFault calls a function that uses the shared page without mu. It returns false if access to the page faults.
+func catchFault(do func()) (ok bool) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		p := recover()

@@ -36,11 +36,11 @@ func TestDamage(t *testing.T) {
 			for i := range steps {
 				require.NoError(t, w.step(b))
 				if i == 15 { // in the middle of a journal
-					require.NoError(t, c.moveAnchor(c.lockedUntil(t.Context())))
+					require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 					synced = len(w.states) - 1
 				}
 			}
-			at, position := c.board.position()
+			at, position := c.shared.position()
 			end = int(at.offset(position))
 			if killed && steps == 25 {
 				kill(b, c)

@@ -9,8 +9,8 @@ import (
 // takeOverAfter is how long a connection waits for the sync of another one, which may be stopped or dead.
 const takeOverAfter = 50 * time.Millisecond
 
-// A disk lets the calls of a connection share their syncs.
-type disk struct {
+// A syncGroup lets the calls of a connection share their syncs.
+type syncGroup struct {
 	syncing sync.Mutex // Linux reports a failed write to only one sync of an open file
 
 	mu   sync.Mutex
@@ -22,8 +22,8 @@ type disk struct {
 // awaitDisk returns when the disk has the calls up to this position. If it fails, the connection has ended.
 func (c *client) awaitDisk(position int64) error {
 	return c.unlocked(func() (err error) {
-		for err == nil && c.board.synced.Load() < position {
-			err = c.disk.share(func() error { return c.syncForAll(position) })
+		for err == nil && c.shared.synced.Load() < position {
+			err = c.syncs.share(func() error { return c.syncForAll(position) })
 		}
 		return err
 	})
@@ -31,7 +31,7 @@ func (c *client) awaitDisk(position int64) error {
 
 // share calls do, or waits for the end of another goroutine's do. A queue for a lock would delay goroutines whose
 // calls are already on the disk.
-func (d *disk) share(do func() error) error {
+func (d *syncGroup) share(do func() error) error {
 	d.mu.Lock()
 	if step := d.step; step != nil {
 		d.mu.Unlock()
@@ -53,68 +53,68 @@ func (d *disk) share(do func() error) error {
 // syncForAll syncs for all processes, or waits for the process that does. The sync runs without the write lock, so
 // the next sync serves all calls that are made meanwhile.
 func (c *client) syncForAll(position int64) error {
-	b := c.board
-	turn := b.syncs.Load()
+	shared := c.shared
+	turn := shared.syncs.Load()
 	for began := time.Now(); turn&1 == 1 && time.Since(began) < takeOverAfter; {
-		c.system.wait(&b.syncs, turn, takeOverAfter)
-		if b.syncs.Load() != turn {
+		c.system.wait(&shared.syncs, turn, takeOverAfter)
+		if shared.syncs.Load() != turn {
 			return nil
 		}
 	}
 	mine := (turn + 1) | 1
-	if b.synced.Load() >= position || !b.syncs.CompareAndSwap(turn, mine) {
+	if shared.synced.Load() >= position || !shared.syncs.CompareAndSwap(turn, mine) {
 		return nil
 	}
-	defer c.system.wake(&b.syncs, math.MaxInt32)
-	defer b.syncs.CompareAndSwap(mine, mine+1)
+	defer c.system.wake(&shared.syncs, math.MaxInt32)
+	defer shared.syncs.CompareAndSwap(mine, mine+1)
 	return c.sync()
 }
 
 // sync gives the disk everything that was written before. A failure ends all connections, because the system
 // considers the bytes written, so a later sync would succeed without them.
 func (c *client) sync() error {
-	c.disk.syncing.Lock()
-	defer c.disk.syncing.Unlock()
-	end := c.board.end.Load()
+	c.syncs.syncing.Lock()
+	defer c.syncs.syncing.Unlock()
+	end := c.shared.end.Load()
 	if err := c.store.device.Sync(); err != nil {
-		c.board.failed.Store(1)
+		c.shared.failed.Store(1)
 		return storageError(c.path, "a sync has failed: "+err.Error())
 	}
-	if err := c.checkBoard(); err != nil {
+	if err := c.checkSharedPage(); err != nil {
 		return err
 	}
-	raise(&c.board.synced, end)
+	storeMax(&c.shared.synced, end)
 	return nil
 }
 
-// moveAnchor makes the header name the last call, which frees the retired spaces. A loss of power can tear only one
+// advanceHeader makes the header name the last call, which frees the retired spaces. A loss of power can tear only one
 // copy of the header; the other copy is then complete. locked runs a step with the write lock.
-func (c *client) moveAnchor(locked func(step func() error) error) error {
-	b := c.board
-	a := anchor{ID: c.id}
-	a.Base, a.End = b.position()
-	if b.anchored() >= a.End {
+func (c *client) advanceHeader(locked func(step func() error) error) error {
+	shared := c.shared
+	h := header{ID: c.id}
+	h.Segment, h.End = shared.position()
+	if shared.headerEnd() >= h.End {
 		return nil
 	}
 	for which := 0; which < 2; {
-		end := &b.anchors[which]
-		other := &b.anchors[1-which]
+		end := &shared.headerEnds[which]
+		other := &shared.headerEnds[1-which]
 		synced := other.Load()
 		if err := c.sync(); err != nil {
 			return err
 		}
 		err := locked(func() error {
-			if end.Load() < a.End && other.Load() != synced { // another connection has just written the other copy
+			if end.Load() < h.End && other.Load() != synced { // another connection has just written the other copy
 				return nil
 			}
-			if err := c.inspect(); err != nil || end.Load() >= a.End {
+			if err := c.verifyFile(); err != nil || end.Load() >= h.End {
 				which++
 				return err
 			}
-			err := c.store.writeAnchor(which, a)
+			err := c.store.writeHeader(which, h)
 			which++
 			if err == nil {
-				end.Store(a.End)
+				end.Store(h.End)
 			}
 			return err
 		})

@@ -10,13 +10,13 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
-// A finalError ends the connection, like every [broker.ErrStorage].
-type finalError struct{ error }
+// A fatalError ends the connection, like every [broker.ErrStorage].
+type fatalError struct{ error }
 
-func (e finalError) Unwrap() error { return e.error }
+func (e fatalError) Unwrap() error { return e.error }
 
 func endsConnection(err error) bool {
-	_, found := errors.AsType[finalError](err)
+	_, found := errors.AsType[fatalError](err)
 	return found || errors.Is(err, broker.ErrStorage)
 }
 
@@ -61,7 +61,7 @@ func networkError(path, system string) error {
 }
 
 func newerError(path, what string, has, known int) error {
-	return finalError{invalidPath(path, fmt.Sprintf("was written by a newer version of the library: it has the %s %d, and this version knows %d", what, has, known))}
+	return fatalError{invalidPath(path, fmt.Sprintf("was written by a newer version of the library: it has the %s %d, and this version knows %d", what, has, known))}
 }
 
 // systemError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. It keeps nil.

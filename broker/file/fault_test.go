@@ -28,7 +28,7 @@ func stop(c *client) (resume func()) {
 		}
 	}
 	return func() {
-		c.unlockWriter(c.board.end.Load())
+		c.unlockWriter(c.shared.end.Load())
 		c.mu.Unlock()
 	}
 }
@@ -60,7 +60,7 @@ func TestStoppedHolder(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	closing.Close(ended)
-	assert.Equal(t, c.board.end.Load(), c.board.synced.Load(), "Close syncs without the lock")
+	assert.Equal(t, c.shared.end.Load(), c.shared.synced.Load(), "Close syncs without the lock")
 
 	resume()
 	eventually(t, "the settlement is carried out, and what the call has taken is given back", func() bool {
@@ -88,7 +88,7 @@ func TestKillDuringAWrite(t *testing.T) {
 		must(survivor.Create("t", 1))
 		must(b.Topics())
 		stop(c)
-		require.NoError(t, c.store.write([]byte("half a frame"), c.view.base.offset(c.view.at)))
+		require.NoError(t, c.store.write([]byte("half a frame"), c.local.segment.offset(c.local.at)))
 		c.wrote = true // otherwise Close removes the portable lock file, which a kill leaves
 		c.mu.Unlock()
 		kill(b, c)
@@ -117,7 +117,7 @@ func TestFullDisk(t *testing.T) {
 	tuned.room = 4096
 	tuned.maxRoom = 4096
 	tuned.block = 4096
-	tuned.letters = 4096
+	tuned.deadLetters = 4096
 	b, c := connect(t, path, o, tuned)
 	must(b.Create("t", 1))
 	must(b.CreateGroup("t", "fails"))
@@ -151,9 +151,9 @@ func TestFullDisk(t *testing.T) {
 	for settle("fails", event.Reject) != event.NoRoom {
 		rejected++
 	}
-	letters := must(b.DeadLetters("t", "fails"))
+	deadLetters := must(b.DeadLetters("t", "fails"))
 	assert.Positive(t, rejected)
-	assert.Len(t, letters, rejected)
+	assert.Len(t, deadLetters, rejected)
 	must(b.Join("t", "works", "m"))
 	groups := 0
 	var err error
@@ -167,7 +167,7 @@ func TestFullDisk(t *testing.T) {
 	for i := range groups {
 		must(b.DeleteGroup("t", fmt.Sprint("x", i)))
 	}
-	assert.Equal(t, len(letters), must(b.Discard("t", "fails", event.Deliveries(letters))))
+	assert.Equal(t, len(deadLetters), must(b.Discard("t", "fails", event.Deliveries(deadLetters))))
 	for lag(0) > 0 {
 		require.Equal(t, event.Settled, settle("fails", event.Ack))
 	}
@@ -196,7 +196,7 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 			tuned.room = 4096
 			tuned.maxRoom = 4096
 			tuned.block = 4096
-			tuned.letters = 4096
+			tuned.deadLetters = 4096
 			b, c := connect(t, path, o, tuned)
 			must(b.Create("t", 1))
 			for _, group := range groups {
@@ -213,7 +213,7 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 			// Another topic fills the disk, so the records of t try to move at first.
 			must(b.Create("filler", 1))
 			disk.locked(func() {
-				disk.limit = c.board.size.Load()
+				disk.limit = c.shared.size.Load()
 				disk.observe = func(op diskOp) {
 					if op.kind == "truncate" {
 						disk.limit = op.offset
@@ -268,7 +268,7 @@ func TestFullDisk_WithWaitingSenders(t *testing.T) {
 	must(b.Join("t", "slow", "m"))
 	must(b.PublishMany("t", make([]event.Message, 300)))
 	must(must(b.Topic("t")).StartSend(strings.Repeat("x", 20_000), event.SendOptions{}))
-	disk.locked(func() { disk.limit = c.board.size.Load() })
+	disk.locked(func() { disk.limit = c.shared.size.Load() })
 	for _, group := range groups {
 		for offset := range int64(300) {
 			must(b.Poll("t", group, "m", 1))

@@ -22,11 +22,11 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
-// The list has everything that a file stores beside the calls and the state of its machine.
+// The list has everything that a file stores beside the calls and the state of its state machine.
 func TestFileFormat_Layout(t *testing.T) {
 	s, _ := storeWith(t, nil)
-	b := base{Checkpoint: remote.Block{Offset: 0x400, Size: 0x20, Sum: 0x1112131415161718}, Start: 0x21, Room: 0x31}
-	require.NoError(t, s.writeAnchor(0, anchor{ID: 0x4142434445464748, Base: b, End: 0x51, IsBackup: true}))
+	b := segment{Checkpoint: remote.Block{Offset: 0x400, Size: 0x20, Sum: 0x1112131415161718}, Start: 0x21, Room: 0x31}
+	require.NoError(t, s.writeHeader(0, header{ID: 0x4142434445464748, Segment: b, End: 0x51, IsBackup: true}))
 	j := newJournal(s, b)
 	written := func(err error) string {
 		require.NoError(t, err)
@@ -38,25 +38,26 @@ func TestFileFormat_Layout(t *testing.T) {
 	}
 	codectest.PinFile(t, "file", map[string]any{
 		"checkpoint":   checkpoint{},
-		"header":       fmt.Sprint(pageSize, headerSize),
-		"anchor":       fmt.Sprintf("%x", must(s.read(make([]byte, anchorSize), 0))),
+		"header":       fmt.Sprint(pageSize, headerAreaSize),
+		"anchor":       fmt.Sprintf("%x", must(s.read(make([]byte, headerSize), 0))),
 		"sum of block": fmt.Sprintf("%x", sumOf(0x01020304, []byte("block"))),
 		"frames, each with the mark": strings.Join([]string{frame(callFrame, false, "call"), frame(callFrame, true, "call"),
 			frame(closeFrame, false, ""), frame(lossFrame, false, ""), written(j.link(b, firstLevel))}, "\n"),
 	})
 }
 
-// Processes of two versions share the board and the locks. No sample has them, because they end with the processes.
-func TestFileFormat_Board(t *testing.T) {
-	const rule = "any change but a field at the end needs a new boardVersion"
-	var b board
+// Processes of two versions share the shared page and the locks. No sample has them, because they end with the
+// processes.
+func TestFileFormat_SharedPage(t *testing.T) {
+	const rule = "any change but a field at the end needs a new sharedPageVersion"
+	var b sharedPage
 	assert.Equal(t, []uintptr{0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 160, 168, 176, 184, 188, 192, 196, 200}, []uintptr{
 		unsafe.Offsetof(b.magic), unsafe.Offsetof(b.version), unsafe.Offsetof(b.token), unsafe.Offsetof(b.id), unsafe.Offsetof(b.inode),
-		unsafe.Offsetof(b.size), unsafe.Offsetof(b.end), unsafe.Offsetof(b.wanted), unsafe.Offsetof(b.anchors), unsafe.Offsetof(b.bases),
+		unsafe.Offsetof(b.size), unsafe.Offsetof(b.end), unsafe.Offsetof(b.syncWanted), unsafe.Offsetof(b.headerEnds), unsafe.Offsetof(b.segments),
 		unsafe.Offsetof(b.synced), unsafe.Offsetof(b.reaped), unsafe.Offsetof(b.writer), unsafe.Offsetof(b.syncs),
-		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.bell), unsafe.Offsetof(b.bell) + unsafe.Offsetof(b.bell.sleeper), unsafe.Offsetof(b.bells)}, rule)
+		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.anyChange), unsafe.Offsetof(b.anyChange) + unsafe.Offsetof(b.anyChange.sleeper), unsafe.Offsetof(b.queues)}, rule)
 	assert.Equal(t, []int64{1, 0x6b636f6c2d6265, 1 << 31, 1<<32 - 1, 0, 1, 8, 1 << 31},
-		[]int64{boardVersion, boardMagic, contended, several, gateLock, backupLock, firstSession, firstToken}, rule)
+		[]int64{sharedPageVersion, sharedPageMagic, contended, several, openLock, backupLock, firstSession, firstToken}, rule)
 }
 
 // sampleAnswers maps each sample to the text file with its answers. Two ways to store a state share one.
@@ -83,10 +84,10 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 	}
 	for _, path := range codectest.FileSamples(t, "killed.db.gz") {
 		s, found := storeWith(t, unpack(path))
-		j := newJournal(s, found.base)
+		j := newJournal(s, found.segment)
 		calls := []string{}
 		kinds := map[byte]bool{}
-		for data := must(j.read(found.at)); len(data) > 0; data = j.pass(data) {
+		for data := must(j.read(found.at)); len(data) > 0; data = j.skip(data) {
 			body, _, err := j.peek(data)
 			require.NoError(t, err)
 			calls = append(calls, string(readEntry(body).Call))
@@ -155,5 +156,5 @@ func storeWith(t *testing.T, content []byte) (*store, *recovery) {
 	if must(file.Write(content)) == 0 {
 		return s, nil
 	}
-	return s, must(scan(s, must(s.readAnchors())[0], int64(len(content))))
+	return s, must(scan(s, must(s.readHeaders())[0], int64(len(content))))
 }

@@ -35,7 +35,7 @@ const (
 	noRoomBit = 0x80 // set in the byte of the kind if the entry has NoRoom
 )
 
-// An entry is a frame that changes the machine.
+// An entry is a frame that changes the state machine.
 type entry struct {
 	kind kind
 	remote.Entry
@@ -63,15 +63,15 @@ func frameSum(before uint32, frame []byte) uint32 {
 
 // A journal is a cursor in the frames after a checkpoint. It is not safe for concurrent use.
 type journal struct {
-	store  *store
-	base   base
-	at     int64  // position of the next frame
-	sum    uint32 // checksum of the frame before, or of the checkpoint
-	buffer []byte
+	store   *store
+	segment segment
+	at      int64  // position of the next frame
+	sum     uint32 // checksum of the frame before, or of the checkpoint
+	buffer  []byte
 }
 
-func newJournal(s *store, b base) journal {
-	return journal{store: s, base: b, at: b.Start, sum: uint32(b.Checkpoint.Sum)}
+func newJournal(s *store, seg segment) journal {
+	return journal{store: s, segment: seg, at: seg.Start, sum: uint32(seg.Checkpoint.Sum)}
 }
 
 // read returns the bytes up to a position. They are valid until the next read or write.
@@ -79,7 +79,7 @@ func (j *journal) read(end int64) ([]byte, error) {
 	if int64(cap(j.buffer)) < end-j.at {
 		j.buffer = make([]byte, end-j.at)
 	}
-	return j.store.read(j.buffer[:end-j.at], j.base.offset(j.at))
+	return j.store.read(j.buffer[:end-j.at], j.segment.offset(j.at))
 }
 
 // peek returns the body of the frame at the beginning of data, and whether the frame is intact.
@@ -98,8 +98,8 @@ func (j *journal) peek(data []byte) (body []byte, intact bool, err error) {
 	return body, true, nil
 }
 
-// pass moves behind the intact frame at the beginning of data, and returns the rest.
-func (j *journal) pass(data []byte) []byte {
+// skip moves behind the intact frame at the beginning of data, and returns the rest.
+func (j *journal) skip(data []byte) []byte {
 	size := frameHead + int(le.Uint32(data))
 	j.at += int64(size)
 	j.sum = le.Uint32(data[4:])
@@ -107,24 +107,24 @@ func (j *journal) pass(data []byte) []byte {
 }
 
 func (j *journal) damagedError() error {
-	return damagedError(j.store.path, "wrong checksum of the call at byte %d", j.base.offset(j.at))
+	return damagedError(j.store.path, "wrong checksum of the call at byte %d", j.segment.offset(j.at))
 }
 
 // fits reports whether the frame leaves room for a link and an end marker.
 func (j *journal) fits(e *entry) bool {
-	return j.at+e.frameSize()+linkSize+frameHead <= j.base.Start+j.base.Room
+	return j.at+e.frameSize()+linkSize+frameHead <= j.segment.Start+j.segment.Room
 }
 
 func (j *journal) begin() []byte { return append(j.buffer[:0], zeros[:frameHead]...) }
 
 func (j *journal) append(e *entry) error { return j.write(e.appendBody(j.begin())) }
 
-func (j *journal) link(next base, level codec.Level) error {
+func (j *journal) link(next segment, level codec.Level) error {
 	frame, _ := binary.Append(append(j.begin(), byte(linkFrame), byte(level)), le, &next)
 	return j.write(frame)
 }
 
-func readLink(body []byte) (next base, err error) {
+func readLink(body []byte) (next segment, err error) {
 	_, err = binary.Decode(body[2:], le, &next)
 	return next, err
 }
@@ -134,18 +134,20 @@ func (j *journal) write(frame []byte) error {
 	le.PutUint32(frame, uint32(len(frame)-frameHead))
 	sum := frameSum(j.sum, frame)
 	le.PutUint32(frame[4:], sum)
-	j.buffer = appendMark(frame, sum)
-	if err := j.store.write(j.buffer, j.base.offset(j.at)); err != nil {
-		_ = j.mark() // otherwise a recovery might find the frame complete
+	j.buffer = appendEndMarker(frame, sum)
+	if err := j.store.write(j.buffer, j.segment.offset(j.at)); err != nil {
+		_ = j.writeEndMarker() // otherwise a recovery might find the frame complete
 		return err
 	}
-	j.pass(frame)
+	j.skip(frame)
 	return nil
 }
 
-// mark makes the journal end at the cursor.
-func (j *journal) mark() error { return j.store.write(appendMark(nil, j.sum), j.base.offset(j.at)) }
+// writeEndMarker makes the journal end at the cursor.
+func (j *journal) writeEndMarker() error {
+	return j.store.write(appendEndMarker(nil, j.sum), j.segment.offset(j.at))
+}
 
-func appendMark(dst []byte, before uint32) []byte {
+func appendEndMarker(dst []byte, before uint32) []byte {
 	return le.AppendUint32(le.AppendUint32(dst, 0), frameSum(before, zeros[:frameHead]))
 }

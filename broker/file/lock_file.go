@@ -17,9 +17,9 @@ func (c *client) inUseError() error {
 		"a second name, or is it mounted without its folder?", broker.ErrInUse, c.path, filepath.Base(c.absolute)+"-lock")
 }
 
-// joinBoard maps the board of the other connections.
-func (c *client) joinBoard() error {
-	c.releaseBoard()
+// joinSharedPage maps the shared page of the other connections.
+func (c *client) joinSharedPage() error {
+	c.releaseSharedPage()
 	size, err := c.openLockFile(0)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errOtherFile), err == nil && size != pageSize:
@@ -27,17 +27,17 @@ func (c *client) joinBoard() error {
 	case err != nil:
 		return openError(c.absolute+"-lock", err)
 	}
-	if err := c.mapBoard(); err != nil {
+	if err := c.mapSharedPage(); err != nil {
 		return err
 	}
-	if has := c.board.version.Load(); c.board.magic.Load() == boardMagic && has != boardVersion {
-		return invalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: its lock file has the version %d instead of %d", has, boardVersion))
+	if has := c.shared.version.Load(); c.shared.magic.Load() == sharedPageMagic && has != sharedPageVersion {
+		return invalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: its lock file has the version %d instead of %d", has, sharedPageVersion))
 	}
-	c.token = c.board.token.Load()
-	if c.board.magic.Load() != boardMagic || c.token < firstToken || c.system.probe(c.token) != held {
+	c.token = c.shared.token.Load()
+	if c.shared.magic.Load() != sharedPageMagic || c.token < firstToken || c.system.probe(c.token) != held {
 		return c.inUseError()
 	}
-	c.id = c.board.id.Load()
+	c.id = c.shared.id.Load()
 	return nil
 }
 
@@ -58,9 +58,9 @@ func (c *client) openLockFile(flags int) (size int64, err error) {
 	return info.Size(), nil
 }
 
-func (c *client) mapBoard() (err error) {
-	if c.page, err = mapPage(c.lockFile); err == nil {
-		c.board = (*board)(unsafe.Pointer(&c.page[0]))
+func (c *client) mapSharedPage() (err error) {
+	if c.mapping, err = mapPage(c.lockFile); err == nil {
+		c.shared = (*sharedPage)(unsafe.Pointer(&c.mapping[0]))
 	}
 	return systemError(c.absolute+"-lock", err)
 }
@@ -78,7 +78,7 @@ func (c *client) claimLockFile() error {
 		alone, _ = lockFile(c.lockFile, false)
 	}
 	if !alone && (err == nil || errors.Is(err, fs.ErrPermission)) && os.Remove(path) == nil {
-		c.releaseBoard()
+		c.releaseSharedPage()
 		size, err = c.openLockFile(os.O_CREATE | os.O_EXCL)
 	} else if !alone && err == nil {
 		return c.inUseError()
@@ -92,35 +92,35 @@ func (c *client) claimLockFile() error {
 	if _, err := c.lockFile.WriteAt(page, 0); err != nil { // so that the mapping has room on the disk
 		return systemError(path, err)
 	}
-	return c.mapBoard()
+	return c.mapSharedPage()
 }
 
-func (c *client) fillBoard(a anchor, size int64) {
-	clear(c.page)
-	b := c.board
-	c.id = a.ID
+func (c *client) fillSharedPage(h header, size int64) {
+	clear(c.mapping)
+	shared := c.shared
+	c.id = h.ID
 	c.token = firstToken + rand.Int64N(1<<62)
-	b.id.Store(c.id)
-	b.token.Store(c.token)
-	b.inode.Store(inodeOf(c.info))
-	b.size.Store(size)
-	b.prepare(a.Base)
-	b.end.Store(a.End)
-	b.anchors[0].Store(a.End)
-	b.anchors[1].Store(a.End)
-	b.synced.Store(a.End)
-	b.version.Store(boardVersion)
-	b.magic.Store(boardMagic)
+	shared.id.Store(c.id)
+	shared.token.Store(c.token)
+	shared.inode.Store(inodeOf(c.info))
+	shared.size.Store(size)
+	shared.prepare(h.Segment)
+	shared.end.Store(h.End)
+	shared.headerEnds[0].Store(h.End)
+	shared.headerEnds[1].Store(h.End)
+	shared.synced.Store(h.End)
+	shared.version.Store(sharedPageVersion)
+	shared.magic.Store(sharedPageMagic)
 }
 
-func (c *client) releaseBoard() {
-	if c.page != nil {
-		unmapPage(c.page)
+func (c *client) releaseSharedPage() {
+	if c.mapping != nil {
+		unmapPage(c.mapping)
 	}
 	if c.lockFile != nil {
 		closeLocked(c.lockFile)
 	}
-	c.page = nil
-	c.board = nil
+	c.mapping = nil
+	c.shared = nil
 	c.lockFile = nil
 }

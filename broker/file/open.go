@@ -36,7 +36,7 @@ func open(path string, o Options, t tuning) (*client, error) {
 		c := newClient(path, o, t)
 		err := c.open()
 		if err == nil {
-			c.users.Go(c.keepUp)
+			c.users.Go(c.maintain)
 			return c, nil
 		}
 		c.release()
@@ -52,7 +52,7 @@ func (c *client) open() error {
 	if err != nil {
 		return err
 	}
-	if _, err := c.store.readAnchors(); err != nil { // so that a foreign file gets no lock file
+	if _, err := c.store.readHeaders(); err != nil { // so that a foreign file gets no lock file
 		return err
 	}
 	c.system = newNativeSystem(c.file)
@@ -61,7 +61,7 @@ func (c *client) open() error {
 			return err
 		}
 	}
-	if err := c.takeLock(gateLock, false, "another process is opening the file; is it stopped?"); err != nil {
+	if err := c.takeLock(openLock, false, "another process is opening the file; is it stopped?"); err != nil {
 		return err
 	}
 	first, err := c.attach(created)
@@ -73,27 +73,28 @@ func (c *client) open() error {
 		return err
 	}
 	if !first {
-		c.system.unlock(gateLock, false)
+		c.system.unlock(openLock, false)
 	}
-	if err = c.repeat(context.Background(), func() error { return c.begin(first) }); err == nil {
-		c.system.unlock(gateLock, false) // otherwise release frees it last, so that the next connection is the first again
+	if err = c.retry(context.Background(), func() error { return c.begin(first) }); err == nil {
+		// Otherwise release frees it last, so that the next connection is the first again.
+		c.system.unlock(openLock, false)
 	}
 	return err
 }
 
 // begin loads the state, and ends the sessions of dead processes if that cannot wait.
 func (c *client) begin(first bool) error {
-	c.board.reaped.Store(0) // so that the first call frees the names of a dead predecessor
+	c.shared.reaped.Store(0) // so that the first call frees the names of a dead predecessor
 	if c.recovering(c.catchUp) != nil {
 		if err := c.locked(func() error { return nil }); err != nil {
 			return err
 		}
 	}
-	c.settings = c.view.saved.Settings
+	c.settings = c.local.saved.Settings
 	if err := c.options.match(c.settings, c.path); err != nil {
 		return err
 	}
-	if !first && !c.view.saved.Sessions[remote.Session(c.session)] {
+	if !first && !c.local.saved.Sessions[remote.Session(c.session)] {
 		return nil
 	}
 	return c.locked(func() error {
@@ -107,15 +108,15 @@ func (c *client) openFile() (created bool, err error) {
 		return false, err
 	}
 	flags := os.O_RDWR
-	place := c.path
+	existing := c.path
 	if !exists && c.options.NoCreate {
 		return false, invalidPath(c.path, "does not exist")
 	}
 	if !exists {
 		flags |= os.O_CREATE
-		place = filepath.Dir(c.path)
+		existing = filepath.Dir(c.path)
 	}
-	if name := networkFileSystem(place); name != "" {
+	if name := networkFileSystem(existing); name != "" {
 		return false, networkError(c.path, name)
 	}
 	if c.file, err = os.OpenFile(c.path, flags, 0o600); err != nil {
@@ -147,7 +148,7 @@ func (c *client) takeLock(number int64, shared bool, cause string) error {
 	}
 }
 
-// attach finds the board of the other connections, or makes one if there are none. Each connection shares the
+// attach finds the shared page of the other connections, or makes one if there are none. Each connection shares the
 // lock of the whole file. The caller holds the open lock.
 func (c *client) attach(created bool) (first bool, err error) {
 	for began := time.Now(); ; time.Sleep(retryInterval / 8) { // a process may be closing the file just now
@@ -164,7 +165,7 @@ func (c *client) attach(created bool) (first bool, err error) {
 				c.removeIfEmpty()
 			}
 		} else {
-			err = c.joinBoard()
+			err = c.joinSharedPage()
 			if errors.Is(err, broker.ErrInUse) && time.Since(began) < time.Second {
 				continue
 			}
@@ -177,12 +178,12 @@ func (c *client) attach(created bool) (first bool, err error) {
 }
 
 func (c *client) removeIfEmpty() {
-	if anchors, err := c.store.readAnchors(); err == nil && anchors[0].ID == 0 {
+	if headers, err := c.store.readHeaders(); err == nil && headers[0].ID == 0 {
 		_ = os.Remove(c.absolute)
 	}
 }
 
-// shareFile makes later connections join this board.
+// shareFile makes later connections join this shared page.
 func (c *client) shareFile() error {
 	if err := c.takeLock(c.token, true, "another process is looking at its locks; is it stopped?"); err != nil {
 		return err
@@ -195,14 +196,15 @@ func (c *client) shareFile() error {
 	return nil
 }
 
-// recover prepares the file for its first connection. It creates the file or finds its last call, and fills the board.
+// recover prepares the file for its first connection. It creates the file or finds its last call, and fills the shared
+// page.
 func (c *client) recover(created bool) error {
-	anchors, err := c.store.readAnchors()
+	headers, err := c.store.readHeaders()
 	if err != nil {
 		return err
 	}
-	a := anchors[0]
-	isEmpty := anchors[0].ID == 0
+	h := headers[0]
+	isEmpty := headers[0].ID == 0
 	if isEmpty && c.options.NoCreate {
 		return invalidPath(c.path, "is empty")
 	}
@@ -213,8 +215,8 @@ func (c *client) recover(created bool) error {
 	var found *recovery
 	if !isEmpty {
 		// A replay may meet a damaged block, so it comes before all writes.
-		if found, err = scan(c.store, a, size); err == nil {
-			err = c.recovering(func() error { return c.moveTo(found.base, found.at) })
+		if found, err = scan(c.store, h, size); err == nil {
+			err = c.recovering(func() error { return c.moveTo(found.segment, found.at) })
 		}
 		if err != nil {
 			return err
@@ -226,31 +228,31 @@ func (c *client) recover(created bool) error {
 	c.warn(found, created)
 	switch {
 	case isEmpty:
-		a, size, err = c.create()
-	case found.cut || found.at != a.End || len(anchors) < 2 || anchors[1] != a:
+		h, size, err = c.create()
+	case found.isTorn || found.at != h.End || len(headers) < 2 || headers[1] != h:
 		size, err = found.finish(size)
-		a = found.anchor
+		h = found.header
 	}
 	if err == nil {
 		c.system.reset()
-		c.fillBoard(a, size)
+		c.fillSharedPage(h, size)
 	}
 	return err
 }
 
-// warn logs what the file or the old board tells about lost calls. found is nil if the file is empty.
+// warn logs what the file or the old shared page tells about lost calls. found is nil if the file is empty.
 func (c *client) warn(found *recovery, created bool) {
-	old := c.board
+	old := c.shared
 	log := c.options.Logger.With(slog.String("path", c.path))
-	isOurs := old.magic.Load() == boardMagic && old.version.Load() == boardVersion && old.inode.Load() == inodeOf(c.info)
-	isSame := isOurs && found != nil && old.id.Load() == found.anchor.ID
+	isOurs := old.magic.Load() == sharedPageMagic && old.version.Load() == sharedPageVersion && old.inode.Load() == inodeOf(c.info)
+	isSame := isOurs && found != nil && old.id.Load() == found.header.ID
 	diedWriting := isSame && old.end.Load() == found.at && old.writer.Load() != 0 // so that call had not returned
 	switch {
 	case found == nil && isOurs && !created:
 		log.Warn("the file is empty although it has had a broker; a new one is created")
 	case found == nil:
-	case found.cut && !diedWriting:
-		log.Warn("the last calls before a crash are incomplete, and are undone", slog.Int64("byte", found.base.offset(found.at)))
+	case found.isTorn && !diedWriting:
+		log.Warn("the last calls before a crash are incomplete, and are undone", slog.Int64("byte", found.segment.offset(found.at)))
 	case isSame && old.end.Load() > found.at:
 		log.Warn("the file lacks its last calls; the power has failed, or it is an older copy")
 	case isOurs && old.failed.Load() != 0:
@@ -258,15 +260,15 @@ func (c *client) warn(found *recovery, created bool) {
 	}
 }
 
-func (c *client) create() (a anchor, size int64, err error) {
-	v, err := newView(&c.blocks, base{Start: 1}, checkpoint{Settings: c.options.newSettings()}, codec.Latest)
+func (c *client) create() (h header, size int64, err error) {
+	local, err := newLocalState(&c.blocks, segment{Start: 1}, checkpoint{Settings: c.options.newSettings()}, codec.Latest)
 	if err != nil {
-		return a, 0, err
+		return h, 0, err
 	}
-	if a, size, err = writeNew(c.store, v, &c.tuning, false); err != nil {
-		return a, 0, err
+	if h, size, err = writeNew(c.store, local, &c.tuning, false); err != nil {
+		return h, 0, err
 	}
-	return a, size, syncFolder(c.absolute)
+	return h, size, syncFolder(c.absolute)
 }
 
 // releaseLocks tells the other connections that this one has ended.
@@ -281,7 +283,7 @@ func (c *client) releaseLocks() {
 func (c *client) release() {
 	if c.file != nil {
 		c.releaseLocks()
-		c.releaseBoard()
+		c.releaseSharedPage()
 		closeLocked(c.file)
 	}
 }

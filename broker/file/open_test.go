@@ -68,12 +68,12 @@ func TestOpen_Refuses(t *testing.T) {
 		"newer format": {func(t *testing.T, path string) string {
 			file := must(os.ReadFile(closed(t, path)))
 			file[len(magic)]++
-			le.PutUint32(file[anchorSize-4:], crc32.Checksum(file[:anchorSize-4], castagnoli))
+			le.PutUint32(file[headerSize-4:], crc32.Checksum(file[:headerSize-4], castagnoli))
 			return write("", file)(t, path)
 		}, Options{}, broker.ErrInvalidArgument, "newer version of the library: it has the format 2"},
 		"newer level": {func(t *testing.T, path string) string {
 			b, c := connect(t, path, Options{}, quiet)
-			require.NoError(t, c.view.append(&entry{callFrame, remote.Entry{Level: codec.Latest + 1}}))
+			require.NoError(t, c.local.append(&entry{callFrame, remote.Entry{Level: codec.Latest + 1}}))
 			kill(b, c)
 			return path
 		}, Options{}, broker.ErrInvalidArgument, "newer version of the library: it has the level"},

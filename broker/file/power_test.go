@@ -48,9 +48,9 @@ func record(t *testing.T, w *workload, o Options) (h history) {
 
 const sectorSize = 512
 
-// image returns what the disk may have if the power fails before this op, and the last sync before that. Each sector,
-// and the size, are as they were at some time since that sync. An anchor that is being written may be torn.
-func (h *history) image(random *rand.Rand, crash int) (file []byte, synced int) {
+// content returns what the disk may have if the power fails before this op, and the last sync before that. Each sector,
+// and the size, are as they were at some time since that sync. A header that is being written may be torn.
+func (h *history) content(random *rand.Rand, crash int) (file []byte, synced int) {
 	for synced = crash; synced > 0 && h.ops[synced-1].kind != "sync"; {
 		synced--
 	}
@@ -82,7 +82,7 @@ func (h *history) image(random *rand.Rand, crash int) (file []byte, synced int) 
 				copy(file[at:min(end, (at/sectorSize+1)*sectorSize)], op.data[at-op.offset:])
 			}
 		}
-		if i >= synced && h.returned[i] > 0 && op.kind == "write" && op.offset < headerSize {
+		if i >= synced && h.returned[i] > 0 && op.kind == "write" && op.offset < headerAreaSize {
 			torn = op.offset
 		}
 	}
@@ -105,7 +105,7 @@ func TestLossOfPower(t *testing.T) {
 			if i < 4 { // while the file is created
 				crash = w.random.IntN(20)
 			}
-			file, synced := h.image(w.random, crash)
+			file, synced := h.content(w.random, crash)
 			least := h.closed[crash]
 			if o.Sync {
 				least = h.returned[crash]
@@ -115,7 +115,7 @@ func TestLossOfPower(t *testing.T) {
 			require.NoError(t, os.WriteFile(path, file, 0o600))
 			b, c := connect(t, path, o, small(&fakeDisk{}))
 			c.mu.Lock()
-			at, _ := c.board.position()
+			at, _ := c.shared.position()
 			size := must(os.Stat(path)).Size()
 			c.mu.Unlock()
 			require.GreaterOrEqual(t, size, at.extent().end(), "otherwise growing would write over the journal")

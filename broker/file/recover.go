@@ -7,56 +7,56 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// writeNew writes a file with the state of the view, over whatever the store has. It returns the anchor and the
+// writeNew writes a file with the state of the local state, over whatever the store has. It returns the header and the
 // size. Until the end, the file counts as empty.
-func writeNew(s *store, v *view, t *tuning, isBackup bool) (a anchor, size int64, err error) {
-	to := &saver{store: s, tuning: t, copyFrom: v.store}
+func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, size int64, err error) {
+	to := &saver{store: s, tuning: t, copyFrom: local.store}
 	err = runSteps(
-		func() error { return s.writeAnchor(0, anchor{}) },
+		func() error { return s.writeHeader(0, header{}) },
 		s.sync,
 		func() (err error) {
-			to.size, err = s.fill(anchorSize, headerSize)
+			to.size, err = s.fill(headerSize, headerAreaSize)
 			return err
 		},
-		func() error { return s.writeAnchor(1, anchor{}) },
+		func() error { return s.writeHeader(1, header{}) },
 		func() (err error) {
-			a.Base, err = to.save(v)
+			h.Segment, err = to.save(local)
 			return err
 		},
 	)
 	if err != nil {
-		return a, 0, err
+		return h, 0, err
 	}
-	a.ID = rand.Uint64() | 1
-	a.End = a.Base.Start
-	a.IsBackup = isBackup
-	return a, to.size, s.setAnchor(a)
+	h.ID = rand.Uint64() | 1
+	h.End = h.Segment.Start
+	h.IsBackup = isBackup
+	return h, to.size, s.setHeader(h)
 }
 
 // A recovery finds the last call of a file that no connection has open.
 type recovery struct {
 	journal
-	anchor  anchor
-	cut     bool     // an incomplete call follows the last complete call
+	header  header
+	isTorn  bool     // an incomplete call follows the last complete call
 	written []extent // what was written after the header's end
 }
 
-// scan follows the frames and links from the anchor on. It changes nothing. Up to the anchor's end, each fault
+// scan follows the frames and links from the header on. It changes nothing. Up to the header's end, each fault
 // is damage; after that, it may come from a loss of power.
-func scan(s *store, a anchor, size int64) (*recovery, error) {
-	saved, _, err := s.readCheckpoint(a.Base)
+func scan(s *store, h header, size int64) (*recovery, error) {
+	saved, _, err := s.readCheckpoint(h.Segment)
 	if err != nil {
 		return nil, err
 	}
-	if end := max(saved.Used.end(), a.Base.extent().end()); size < end {
+	if end := max(saved.Used.end(), h.Segment.extent().end()); size < end {
 		return nil, damagedError(s.path, "the file is cut off: it has %d bytes instead of at least %d", size, end)
 	}
-	r := &recovery{journal: newJournal(s, a.Base), anchor: a}
+	r := &recovery{journal: newJournal(s, h.Segment), header: h}
 	for linked := true; linked; {
 		if linked, err = r.scanJournal(); err != nil {
 			return nil, err
 		}
-		if r.at < a.End {
+		if r.at < h.End {
 			return nil, r.damagedError()
 		}
 	}
@@ -65,40 +65,40 @@ func scan(s *store, a anchor, size int64) (*recovery, error) {
 
 // scanJournal reports whether it has moved on to the next journal.
 func (r *recovery) scanJournal() (linked bool, err error) {
-	data, err := r.read(r.base.Start + r.base.Room)
+	data, err := r.read(r.segment.Start + r.segment.Room)
 	for err == nil {
 		var body []byte
 		var intact bool
 		body, intact, err = r.peek(data)
 		if err != nil || len(body) == 0 {
-			r.cut = !intact
+			r.isTorn = !intact
 			break
 		}
-		if kind(body[0]) == linkFrame && r.at >= r.anchor.End {
+		if kind(body[0]) == linkFrame && r.at >= r.header.End {
 			return r.followLink(body)
 		}
-		data = r.pass(data)
+		data = r.skip(data)
 	}
 	return false, err
 }
 
 func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	next, err := readLink(body)
-	if err != nil || next.Start != r.base.Start+r.base.Room {
+	if err != nil || next.Start != r.segment.Start+r.segment.Room {
 		return false, r.damagedError()
 	}
 	saved, _, err := r.store.readCheckpoint(next)
 	for i := 0; err == nil && i < len(saved.Added); i++ {
 		_, err = r.store.readBlock(saved.Added[i])
 	}
-	r.cut = errors.Is(err, broker.ErrDamaged)
-	if r.cut {
+	r.isTorn = errors.Is(err, broker.ErrDamaged)
+	if r.isTorn {
 		return false, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	r.written = append(r.written, extent{r.base.offset(r.base.Start), r.at - r.base.Start + linkSize})
+	r.written = append(r.written, extent{r.segment.offset(r.segment.Start), r.at - r.segment.Start + linkSize})
 	for _, b := range append(saved.Added, next.Checkpoint) {
 		r.written = append(r.written, extent{b.Offset, b.Size})
 	}
@@ -106,14 +106,14 @@ func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	return true, nil
 }
 
-// finish makes the file end with the last call, and moves the anchor there. It returns the size of the file.
+// finish makes the file end with the last call, and moves the header there. It returns the size of the file.
 func (r *recovery) finish(size int64) (int64, error) {
-	size, err := r.store.fill(size, r.base.extent().end()) // a loss of power may have undone its growth
+	size, err := r.store.fill(size, r.segment.extent().end()) // a loss of power may have undone its growth
 	if err == nil {
-		err = r.mark()
+		err = r.writeEndMarker()
 	}
 	// After a failed sync, the system still has the bytes, but would never try to write them again.
-	for _, e := range append(r.written, extent{r.base.offset(r.base.Start), r.at - r.base.Start}) {
+	for _, e := range append(r.written, extent{r.segment.offset(r.segment.Start), r.at - r.segment.Start}) {
 		var data []byte
 		if err == nil {
 			data, err = r.store.read(make([]byte, e.Size), e.Offset)
@@ -125,6 +125,6 @@ func (r *recovery) finish(size int64) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	r.anchor = anchor{r.anchor.ID, r.base, r.at, r.anchor.IsBackup && r.at == r.anchor.End}
-	return size, r.store.setAnchor(r.anchor)
+	r.header = header{r.header.ID, r.segment, r.at, r.header.IsBackup && r.at == r.header.End}
+	return size, r.store.setHeader(r.header)
 }

@@ -4,26 +4,27 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 
 // The methods in this file need the write lock.
 
-// A reserve measures free space: the size of the largest extent, and the total size of the extents that can hold a block.
+// A reserve measures free space: the size of the largest extent, and the total size of the extents that can hold a
+// block.
 type reserve struct{ extent, usable int64 }
 
 func (r reserve) covers(need reserve) bool { return r.extent >= need.extent && r.usable >= need.usable }
 
-// A spare remembers the reserve that the file had with this checkpoint and this size.
-type spare struct {
+// A knownReserve remembers the reserve that the file had with this checkpoint and this size.
+type knownReserve struct {
 	reserve
 	start, size int64
 }
 
 // leastExtent returns the size that is enough for every checkpoint with a short journal, until a change adds something.
 func (c *client) leastExtent() int64 {
-	return c.view.base.Checkpoint.Size + c.view.machine.Growth() + c.tuning.room/4
+	return c.local.segment.Checkpoint.Size + c.local.machine.Growth() + c.tuning.room/4
 }
 
 // secondExtent returns what the checkpoint after the next one needs of the free space: nothing if it fits where the
 // current one is.
 func (c *client) secondExtent() int64 {
-	if least := c.leastExtent(); c.view.base.extent().Size < least {
+	if least := c.leastExtent(); c.local.segment.extent().Size < least {
 		return least
 	}
 	return 0
@@ -34,9 +35,9 @@ func (c *client) secondExtent() int64 {
 // members, and publishers leave room for both.
 func (c *client) need(effect remote.Effect) reserve {
 	t := &c.tuning
-	state := c.view.base.Checkpoint.Size
+	state := c.local.segment.Checkpoint.Size
 	room := t.roomFor(state)
-	next := c.view.machine.Unsaved() + c.leastExtent()
+	next := c.local.machine.Unsaved() + c.leastExtent()
 	if effect == remote.Joined {
 		next += c.secondExtent()
 		return reserve{next, next}
@@ -45,8 +46,8 @@ func (c *client) need(effect remote.Effect) reserve {
 	if effect == remote.DeadLettered {
 		return reserve{next, next}
 	}
-	next += state + room + t.letters // every other checkpoint may be in this extent
-	return reserve{next, next + min(int64(c.settings.Limits.MaxPayload), 8*t.letters)}
+	next += state + room + t.deadLetters // every other checkpoint may be in this extent
+	return reserve{next, next + min(int64(c.settings.Limits.MaxPayload), 8*t.deadLetters)}
 }
 
 // keepReserve makes the file grow if a change that adds something would leave too little free space.
@@ -55,15 +56,15 @@ func (c *client) keepReserve(effect remote.Effect) (err error) {
 		return nil
 	}
 	need := c.need(effect)
-	if c.spare.covers(need) && c.spare.start == c.view.base.Start && c.spare.size == c.board.size.Load() {
+	if c.reserve.covers(need) && c.reserve.start == c.local.segment.Start && c.reserve.size == c.shared.size.Load() {
 		return nil
 	}
 	s := c.newSaver()
 	if !s.reserve().covers(need) {
 		err = s.grow(need.usable)
 	}
-	c.spare = (spare{s.reserve(), c.view.base.Start, s.size})
-	if c.spare.covers(need) && !endsConnection(err) {
+	c.reserve = (knownReserve{s.reserve(), c.local.segment.Start, s.size})
+	if c.reserve.covers(need) && !endsConnection(err) {
 		return nil
 	}
 	return err
@@ -82,14 +83,14 @@ func (s *saver) reserve() (r reserve) {
 // hasGarbage reports whether reclaim may free some space. Otherwise a publisher that tries again and again would
 // hold up the workers with its syncs.
 func (c *client) hasGarbage() bool {
-	v := c.view
-	return !c.isPinned() && (v.machine.Unsaved() > 0 || v.machine.Stored() < v.saved.Used.size() ||
-		len(v.retiredAfter(c.board.anchored())) > 0 || c.splitsFreeSpace())
+	local := c.local
+	return !c.isPinned() && (local.machine.Unsaved() > 0 || local.machine.Stored() < local.saved.Used.size() ||
+		len(local.retiredAfter(c.shared.headerEnd())) > 0 || c.splitsFreeSpace())
 }
 
 // splitsFreeSpace reports whether another checkpoint would be nearer to the beginning of the file than this one.
 func (c *client) splitsFreeSpace() bool {
-	at := &c.view.base
+	at := &c.local.segment
 	_, found := c.newSaver().free.take(at.extent().Size+at.Checkpoint.Size, at.Checkpoint.Offset)
 	return found
 }
@@ -97,8 +98,8 @@ func (c *client) splitsFreeSpace() bool {
 // reclaim frees all space that the state does not need. It syncs with the write lock, so it is only for a full disk.
 func (c *client) reclaim() error {
 	now := func(step func() error) error { return step() }
-	if err := c.moveAnchor(now); err != nil || c.view.at == c.view.base.Start && !c.splitsFreeSpace() {
+	if err := c.advanceHeader(now); err != nil || c.local.at == c.local.segment.Start && !c.splitsFreeSpace() {
 		return err
 	}
-	return runSteps(func() error { return c.checkpoint(c.newMinimalSaver(), false) }, func() error { return c.moveAnchor(now) })
+	return runSteps(func() error { return c.checkpoint(c.newMinimalSaver(), false) }, func() error { return c.advanceHeader(now) })
 }

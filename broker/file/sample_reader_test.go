@@ -28,13 +28,13 @@ type sampleReader struct {
 	answers strings.Builder
 }
 
-// A viewClient answers calls that only read.
-type viewClient struct {
+// A localClient answers calls that only read.
+type localClient struct {
 	remote.Client
-	*view
+	*localState
 }
 
-func (c viewClient) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
+func (c localClient) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
 	result, _ := c.apply(&entry{callFrame, remote.Entry{Level: codec.Latest, Call: call}})
 	return result.Value, nil
 }
@@ -46,11 +46,11 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		began := time.Now() // the same as for the writer
 		time.Sleep(time.Minute)
 		s, found := storeWith(t, file)
-		v := must(loadView(&cache{store: s}, found.base))
-		require.NoError(t, v.follow(found.at))
-		limits := v.saved.Settings.Limits
-		r.note("capacity", v.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary, limits.KafkaLimits, limits.MaxBytes)
-		r.Broker = event.NewRemote(viewClient{view: v}, limits)
+		local := must(loadLocalState(&cache{store: s}, found.segment))
+		require.NoError(t, local.follow(found.at))
+		limits := local.saved.Settings.Limits
+		r.note("capacity", local.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary, limits.KafkaLimits, limits.MaxBytes)
+		r.Broker = event.NewRemote(localClient{localState: local}, limits)
 		r.describe("as the writer has left it")
 
 		var warnings bytes.Buffer

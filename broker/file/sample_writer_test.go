@@ -61,8 +61,8 @@ func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 	w.fillWindows(b)
 	w.delay(b)
 	require.NoError(t, c.step(c.endJournal)) // the following calls find their records and dead letters in blocks
-	require.NoError(t, c.moveAnchor(c.step))
-	for _, calls := range []func(*event.Broker){w.poll, w.removeLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.sendBatches, w.waitForRoom} {
+	require.NoError(t, c.advanceHeader(c.step))
+	for _, calls := range []func(*event.Broker){w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.sendBatches, w.waitForRoom} {
 		time.Sleep(time.Second)
 		calls(b)
 	}
@@ -134,7 +134,7 @@ func (w *sampleWriter) poll(b *event.Broker) {
 	must(b.DeleteGroup(orders, "obsolete"))
 }
 
-func (w *sampleWriter) removeLetters(b *event.Broker) {
+func (w *sampleWriter) removeDeadLetters(b *event.Broker) {
 	listed := event.Deliveries(must(b.Failures(orders, "work")))
 	must(b.Discard(orders, "work", []int64{listed[1], listed[4], listed[8]}))
 	must(b.Redeliver(orders, "work", listed[2:4]))

@@ -95,7 +95,7 @@ func TestFullDisk_WithAWaitingBatch(t *testing.T) {
 	must(b.Join("t", "g", "m"))
 	must(b.PublishMany("t", make([]event.Message, records)))
 	batch := must(must(b.Topic("t")).StartSendMany(batchOf(records, 70)))
-	disk.locked(func() { disk.limit = c.board.size.Load() })
+	disk.locked(func() { disk.limit = c.shared.size.Load() })
 	for offset := range int64(2 * records) {
 		must(b.Poll("t", "g", "m", 1))
 		require.True(t, must(b.Ack("t", "g", "m", 0, offset)))

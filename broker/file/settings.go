@@ -17,8 +17,8 @@ type settings struct {
 	Limits   broker.Limits
 }
 
-// over returns the settings with the values that the options set.
-func (o *Options) over(s settings) settings {
+// applyTo returns the settings with the values that the options set.
+func (o *Options) applyTo(s settings) settings {
 	l := &s.Limits
 	return settings{cmp.Or(o.Capacity, s.Capacity), broker.Limits{MaxPayload: cmp.Or(o.MaxPayload, l.MaxPayload),
 		Binary: *cmp.Or(o.Binary, &l.Binary), KafkaLimits: *cmp.Or(o.KafkaLimits, &l.KafkaLimits), MaxBytes: cmp.Or(o.MaxBytes, l.MaxBytes)}}
@@ -30,7 +30,7 @@ func (o *Options) newSettings() settings {
 	if o.KafkaLimits != nil && !*o.KafkaLimits {
 		defaults.Capacity = event.MaxCapacity
 	}
-	return o.over(defaults)
+	return o.applyTo(defaults)
 }
 
 func (o *Options) check() error {
@@ -51,7 +51,7 @@ func limitOf(bytes int64) any {
 
 // match returns an error for the first option that differs from the settings of the file.
 func (o *Options) match(has settings, path string) error {
-	wanted := o.over(has)
+	wanted := o.applyTo(has)
 	for _, a := range []struct {
 		name        string
 		wanted, has any

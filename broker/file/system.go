@@ -12,7 +12,7 @@ import (
 )
 
 // A system has the numbered locks of one connection, which end with its process, and lets it wait for a word of
-// the board. Any number of goroutines may use it.
+// the shared page. Any number of goroutines may use it.
 type system interface {
 	// lock reports whether it has got the lock. It does not wait.
 	lock(number int64, shared bool) (bool, error)
@@ -33,7 +33,7 @@ type system interface {
 
 // The numbers of the locks. Those from firstSession up to firstToken are sessions.
 const (
-	gateLock     = 0 // while a connection opens the file
+	openLock     = 0 // while a connection opens the file
 	backupLock   = 1 // shared while a backup reads the file
 	firstSession = 8
 	firstToken   = 1 << 31
@@ -135,7 +135,7 @@ func (s *portableSystem) probe(number int64) lockState {
 func (s *portableSystem) reset() {
 	entries, _ := os.ReadDir(s.folder)
 	for _, e := range entries {
-		if number, err := strconv.ParseInt(e.Name(), 10, 64); err == nil && number != gateLock {
+		if number, err := strconv.ParseInt(e.Name(), 10, 64); err == nil && number != openLock {
 			_ = os.Remove(s.path(number))
 		}
 	}

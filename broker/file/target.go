@@ -45,7 +45,8 @@ func (t *target) write(fill func(*store) error) error {
 	}
 	to := newStore(file, t.path, t.tuning)
 	err = cmp.Or(runSteps(func() error { return fill(to) }, to.sync), systemError(t.path, file.Close()))
-	if err == nil && os.Link(file.Name(), resolved) != nil { // unlike a rename, a link replaces no file that has appeared meanwhile
+	// Unlike a rename, a link replaces no file that has appeared meanwhile.
+	if err == nil && os.Link(file.Name(), resolved) != nil {
 		err = t.replace(file.Name())
 	}
 	_ = os.Remove(file.Name())
@@ -101,35 +102,35 @@ func (t *target) withOld(flags int, do func(resolved string) error) (resolved st
 }
 
 func (t *target) checkOld(old *store, size int64) error {
-	anchors, err := old.readAnchors()
+	headers, err := old.readHeaders()
 	switch {
 	case errors.As(err, new(foreignError)):
 		return invalidPath(t.path, "is not the file of an event broker, so it is not replaced")
 	case errors.Is(err, broker.ErrDamaged):
 		return invalidPath(t.path, "is a damaged file of an event broker, so it is not replaced")
-	case err != nil || anchors[0].ID == 0:
+	case err != nil || headers[0].ID == 0:
 		return err
 	case !t.isBackup:
-		return readClosed(old, anchors[0], size, func(v *view) error {
-			return (&remote.ExistingBroker{Settings: v.settings(), HasTopics: v.machine.HasTopics()}).CheckReplace("event", t.wanted)
+		return readClosed(old, headers[0], size, func(local *localState) error {
+			return (&remote.ExistingBroker{Settings: local.settings(), HasTopics: local.machine.HasTopics()}).CheckReplace("event", t.wanted)
 		})
-	case !anchors[0].IsBackup || !old.endsAt(anchors[0]):
+	case !headers[0].IsBackup || !old.endsAt(headers[0]):
 		return invalidPath(t.path, "has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
 	}
 	return nil
 }
 
 // readClosed calls use with the state of a file that no connection writes to. It changes nothing.
-func readClosed(s *store, a anchor, size int64, use func(*view) error) error {
+func readClosed(s *store, h header, size int64, use func(*localState) error) error {
 	return (&client{path: s.path}).catching(func() error {
-		found, err := scan(s, a, size)
+		found, err := scan(s, h, size)
 		if err != nil {
 			return err
 		}
-		v, err := viewAt(s, found.base, found.at)
+		local, err := localStateAt(s, found.segment, found.at)
 		if err != nil {
 			return err
 		}
-		return use(v)
+		return use(local)
 	})
 }

@@ -12,10 +12,10 @@ import (
 // A watch is a call that waits for a condition, for example for a record. It takes nothing.
 type watch struct {
 	condition []byte
-	view      *view // the local state that due reads
+	local     *localState // the local state that due reads
 	due       func() int64
 	when      int64         // the last result of due, until that is 0
-	bell      remote.WakeUp // the wake-up that can change the result of due
+	wakeUp    remote.WakeUp // the wake-up that can change the result of due
 	changed   signal
 }
 
@@ -23,14 +23,14 @@ type watch struct {
 type watchers struct {
 	all       map[*watch]bool
 	listening map[remote.WakeUp]bool // the wake-ups for which a goroutine runs listen
-	news      bool                   // a watch has changed since the last call of keepListening
-	vain      int                    // how often in a row listen was woken at once, without a change of a watch
+	changed   bool                   // a watch has changed since the last call of keepListening
+	spurious  int                    // how often in a row listen was woken at once, without a change of a watch
 }
 
 // has reports whether a watch waits for this wake-up.
 func (w *watchers) has(which remote.WakeUp) bool {
 	for watch := range w.all {
-		if watch.bell == which && watch.when != 0 {
+		if watch.wakeUp == which && watch.when != 0 {
 			return true
 		}
 	}
@@ -45,21 +45,21 @@ func (w *watchers) wakeAll() {
 
 // checkWatches wakes the watches whose time has changed.
 func (c *client) checkWatches() {
-	if len(c.watchers.all) == 0 || c.view == nil && c.recovering(c.catchUp) != nil {
+	if len(c.watchers.all) == 0 || c.local == nil && c.recovering(c.catchUp) != nil {
 		return
 	}
 	for w := range c.watchers.all {
-		if w.view != c.view {
-			w.view = c.view
-			w.due = c.view.machine.Watch(codec.Latest, w.condition)
-			if which := c.view.machine.WakeUpFor(codec.Latest, w.condition); which != w.bell {
-				w.bell = which
+		if w.local != c.local {
+			w.local = c.local
+			w.due = c.local.machine.Watch(codec.Latest, w.condition)
+			if which := c.local.machine.WakeUpFor(codec.Latest, w.condition); which != w.wakeUp {
+				w.wakeUp = which
 				w.changed.raise()
 			}
 		}
 		if when := w.due(); when != w.when && w.when != 0 {
 			w.when = when
-			c.watchers.news = true
+			c.watchers.changed = true
 			w.changed.raise()
 		}
 	}
@@ -79,7 +79,7 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 			c.watchers.listening = map[remote.WakeUp]bool{}
 		}
 		c.watchers.all[w] = true
-		return c.look()
+		return c.update()
 	})
 	for {
 		left, err := c.timeLeft(w)
@@ -110,7 +110,7 @@ func (c *client) timeLeft(w *watch) (time.Duration, error) {
 		return 0, c.failure
 	}
 	left := w.when - time.Now().UnixMilli()
-	if which := w.bell; left > 0 && !c.watchers.listening[which] {
+	if which := w.wakeUp; left > 0 && !c.watchers.listening[which] {
 		c.watchers.listening[which] = true
 		c.users.Go(func() { c.listen(which) })
 	}
@@ -120,8 +120,8 @@ func (c *client) timeLeft(w *watch) (time.Duration, error) {
 	return time.Duration(min(left, 1000)) * time.Millisecond, nil // the clock may be set meanwhile
 }
 
-// look brings the view up to date for the watches.
-func (c *client) look() error {
+// update brings the local state up to date for the watches.
+func (c *client) update() error {
 	if c.recovering(func() error { return c.refresh(time.Now()) }) == nil {
 		return nil
 	}
@@ -131,46 +131,46 @@ func (c *client) look() error {
 // listen follows the file while watches wait for the wake-up. After many spurious wake-ups it pauses, so that the
 // traffic of other connections costs this process little. It takes mu.
 func (c *client) listen(which remote.WakeUp) {
-	place, name := c.board.find(which, c.session)
-	var rings uint32
+	queue, name := c.shared.queueFor(which, c.session)
+	var wakeCount uint32
 	quick := false
 	for slept := false; ; slept = true {
 		_ = c.attempt(func() error {
 			waits := c.watchers.has(which)
 			// Pass the wake-up on if it was meant for a connection that waits.
-			if !waits && slept && which > remote.RareChange && place.rings.Load() != rings {
-				c.board.ringOne(which, c.system)
+			if !waits && slept && which > remote.RareChange && queue.wakeCount.Load() != wakeCount {
+				c.shared.wakeOne(which, c.system)
 			}
-			rings = place.listen(name)
+			wakeCount = queue.register(name)
 			if !waits {
 				return nil
 			}
-			return c.look()
+			return c.update()
 		})
-		goOn, vain := c.keepListening(which, quick)
-		if !goOn {
+		again, spurious := c.keepListening(which, quick)
+		if !again {
 			return
 		}
-		if vain > 8 {
+		if spurious > 8 {
 			time.Sleep(time.Millisecond)
 		}
 		began := time.Now()
-		guard(func() { c.system.wait(&place.rings, rings, checkInterval) })
+		catchFault(func() { c.system.wait(&queue.wakeCount, wakeCount, checkInterval) })
 		quick = time.Since(began) < time.Millisecond/2
 	}
 }
 
 // keepListening reports whether listen must go on, and counts spurious wake-ups. It takes mu.
-func (c *client) keepListening(which remote.WakeUp, quick bool) (goOn bool, vain int) {
+func (c *client) keepListening(which remote.WakeUp, quick bool) (again bool, spurious int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	w := &c.watchers
-	w.vain++
-	if w.news || !quick {
-		w.vain = 0
-		w.news = false
+	w.spurious++
+	if w.changed || !quick {
+		w.spurious = 0
+		w.changed = false
 	}
-	goOn = w.has(which) && c.closing.Err() == nil && c.failure == nil
-	w.listening[which] = goOn
-	return goOn, w.vain
+	again = w.has(which) && c.closing.Err() == nil && c.failure == nil
+	w.listening[which] = again
+	return again, w.spurious
 }

@@ -79,18 +79,18 @@ func (w *workload) choose() func(*event.Broker) error {
 			return err
 		}
 	case n == 18:
-		return func(b *event.Broker) error { return removeLetters(b, group, partition == 0) }
+		return func(b *event.Broker) error { return removeDeadLetters(b, group, partition == 0) }
 	}
 	outcome := []event.Outcome{event.Ack, event.Ack, event.Reject}[n%3]
 	return func(b *event.Broker) error { return settleNext(b, group, outcome) }
 }
 
-func removeLetters(b *event.Broker, group string, again bool) error {
-	letters, err := b.DeadLetters("t", group)
+func removeDeadLetters(b *event.Broker, group string, again bool) error {
+	deadLetters, err := b.DeadLetters("t", group)
 	if err == nil && again {
-		_, err = b.Redeliver("t", group, event.Deliveries(letters))
+		_, err = b.Redeliver("t", group, event.Deliveries(deadLetters))
 	} else if err == nil {
-		_, err = b.Discard("t", group, event.Deliveries(letters[len(letters)/2:]))
+		_, err = b.Discard("t", group, event.Deliveries(deadLetters[len(deadLetters)/2:]))
 	}
 	return err
 }
@@ -133,11 +133,11 @@ func stateOf(b *event.Broker) (string, error) {
 		for _, p := range g.Partitions {
 			state += fmt.Sprint(" ", g.Name, " ", p.Committed, "+", p.Lag)
 		}
-		letters, err := b.DeadLetters("t", g.Name)
+		deadLetters, err := b.DeadLetters("t", g.Name)
 		if err != nil {
 			return "", err
 		}
-		for _, r := range letters {
+		for _, r := range deadLetters {
 			state += fmt.Sprint(" ", r.Partition, "/", r.Offset, r.Payload == payloadAt(r.Partition, r.Offset))
 		}
 	}

@@ -20,20 +20,20 @@ type Instant struct {
 	Time     time.Time // zero for a backup
 	Clients  int       // the connections that were open, and had made a change
 
-	view *view
-	info fs.FileInfo // describes the file; nil if the state comes from NewInstant
+	local *localState
+	info  fs.FileInfo // describes the file; nil if the state comes from NewInstant
 }
 
-func (v *view) settings() remote.Settings {
-	return remote.Settings{Limit: v.saved.Settings.Capacity, Limits: v.saved.Settings.Limits}
+func (local *localState) settings() remote.Settings {
+	return remote.Settings{Limit: local.saved.Settings.Capacity, Limits: local.saved.Settings.Limits}
 }
 
-func (v *view) instant(info fs.FileInfo) *Instant {
-	return &Instant{Machine: v.machine, Settings: v.settings(), Size: v.saved.Used.size() + v.machine.Unsaved(), view: v, info: info}
+func (local *localState) instant(info fs.FileInfo) *Instant {
+	return &Instant{Machine: local.machine, Settings: local.settings(), Size: local.saved.Used.size() + local.machine.Unsaved(), local: local, info: info}
 }
 
 // ReadInstant is for package transfer. It calls use with the current state of a file, which may be in use. The state is
-// valid until use returns. If the machine cannot read a block, use ends there, and ReadInstant returns the error.
+// valid until use returns. If the state machine cannot read a block, use ends there, and ReadInstant returns the error.
 //
 // It only reads an unchanged backup, and so that may be read-only. Otherwise it fails like [Open].
 func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) error) error {
@@ -51,8 +51,8 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 	}
 	defer c.users.Done()
 	now := time.Now()
-	return c.holdInstant(&store{&meteredDevice{device: c.store.device, read: read}, path}, func(v *view, sessions int) error {
-		i := v.instant(c.info)
+	return c.withSnapshot(&store{&meteredDevice{device: c.store.device, read: read}, path}, func(local *localState, sessions int) error {
+		i := local.instant(c.info)
 		i.Time = now
 		i.Clients = sessions
 		return use(i)
@@ -71,28 +71,28 @@ func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBac
 	}
 	defer file.Close() //nolint:errcheck // it was only read
 	s := &store{dataFile{file}, path}
-	anchors, err := s.readAnchors()
+	headers, err := s.readHeaders()
 	if err != nil {
 		return true, err
 	}
 	info, err := file.Stat()
 	// The read is short if the file is cut off, which scan reports.
-	mark, _ := s.read(make([]byte, 4), anchors[0].Base.offset(anchors[0].End))
-	if err != nil || !anchors[0].IsBackup || !bytes.HasPrefix(zeros[:], mark) {
+	marker, _ := s.read(make([]byte, 4), headers[0].Segment.offset(headers[0].End))
+	if err != nil || !headers[0].IsBackup || !bytes.HasPrefix(zeros[:], marker) {
 		return false, nil
 	}
 	s.device = &meteredDevice{device: s.device, read: read}
-	return true, readClosed(s, anchors[0], info.Size(), func(v *view) error { return use(v.instant(info)) })
+	return true, readClosed(s, headers[0], info.Size(), func(local *localState) error { return use(local.instant(info)) })
 }
 
 // NewInstant is for package transfer. It returns the state of a snapshot, and fails like [remote.Copyable.Import]. size
 // becomes its Size.
-func NewInstant(s remote.Settings, image any, size int64) (*Instant, error) {
-	v, err := newView(&cache{store: &store{}}, base{Start: 1}, checkpoint{Settings: settings{s.Limit, s.Limits}}, codec.Latest)
+func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
+	local, err := newLocalState(&cache{store: &store{}}, segment{Start: 1}, checkpoint{Settings: settings{s.Limit, s.Limits}}, codec.Latest)
 	if err != nil {
 		return nil, err
 	}
-	return &Instant{Machine: v.machine, Settings: s, Size: size, view: v}, v.machine.Import(image)
+	return &Instant{Machine: local.machine, Settings: s, Size: size, local: local}, local.machine.Import(snapshot)
 }
 
 // CheckTarget is for package transfer. It returns the error that [Instant.Write] would return because of the file
@@ -110,14 +110,15 @@ func CheckTarget(path string, s remote.Settings, isBackup bool) error {
 
 // Write writes a new file with these settings, for which Machine.Fit must have succeeded. A backup may replace an
 // earlier backup. Any other file may replace a broker that has no topics and the same settings. Write fails with
-// [broker.ErrInUse] if the file at the path is open, and with [broker.ErrDiskFull] before it writes if the disk is too small.
+// [broker.ErrInUse] if the file at the path is open, and with [broker.ErrDiskFull] before it writes if the disk is too
+// small.
 func (i *Instant) Write(path string, s remote.Settings, isBackup bool, written remote.Meter) error {
 	t := newTuning()
 	t.wrap = func(d device) device { return &meteredDevice{device: d, written: written} }
 	to := target{path: path, tuning: &t, like: i.info, isBackup: isBackup, wanted: s, size: i.Size}
-	i.view.saved.Settings = settings{s.Limit, s.Limits}
+	i.local.saved.Settings = settings{s.Limit, s.Limits}
 	return to.write(func(to *store) error {
-		_, _, err := writeNew(to, i.view, &t, isBackup)
+		_, _, err := writeNew(to, i.local, &t, isBackup)
 		return err
 	})
 }

@@ -15,9 +15,9 @@ const (
 
 // The methods in this file take their locks themselves.
 
-// keepUp runs until the connection is closed. After changes it moves the anchor, and gives free space back to
+// maintain runs until the connection is closed. After changes it moves the header, and gives free space back to
 // the system. It tries again after the next change if it fails.
-func (c *client) keepUp() {
+func (c *client) maintain() {
 	for {
 		select {
 		case <-c.written:
@@ -32,23 +32,23 @@ func (c *client) keepUp() {
 			case <-c.closing.Done():
 				return
 			}
-			c.upkeep(func() error { return c.moveAnchor(c.lockedUntil(c.closing)) })
+			c.runMaintenance(func() error { return c.advanceHeader(c.lockedUntil(c.closing)) })
 		}
-		c.upkeep(func() error { return c.shrink(c.closing, c.tuning.slack) })
+		c.runMaintenance(func() error { return c.shrink(c.closing, c.tuning.slack) })
 		if len(c.written) == 0 && c.pause(c.tuning.delay/4) && c.isIdle() {
-			c.upkeep(func() error { return c.shrink(c.closing, 0) })
+			c.runMaintenance(func() error { return c.shrink(c.closing, 0) })
 		}
 	}
 }
 
-// isIdle reports whether no connection has made a change since the anchor has moved.
+// isIdle reports whether no connection has made a change since the header has moved.
 func (c *client) isIdle() (idle bool) {
-	guard(func() { idle = c.board.end.Load() == c.board.anchored() })
+	catchFault(func() { idle = c.shared.end.Load() == c.shared.headerEnd() })
 	return idle
 }
 
-// upkeep runs a task unless the connection has ended. It ignores the errors that do not end the connection.
-func (c *client) upkeep(do func() error) {
+// runMaintenance runs a task unless the connection has ended. It ignores the errors that do not end the connection.
+func (c *client) runMaintenance(do func() error) {
 	if c.ended() == nil {
 		_ = c.unlocked(do)
 	}
@@ -66,19 +66,19 @@ func (c *client) lockedUntil(ctx context.Context) func(step func() error) error 
 	}
 }
 
-// finish is the last maintenance of a connection that has made changes. It ends with a checkpoint, so that the next open
-// reads no calls.
+// finish is the last maintenance of a connection that has made changes. It ends with a checkpoint, so that the next
+// open reads no calls.
 func (c *client) finish(ctx context.Context) {
 	step := c.lockedUntil(ctx)
-	c.upkeep(func() error {
-		_ = step(c.endJournal) // the file may be busy, or the disk full; moveAnchor syncs before it needs the lock
-		return runSteps(func() error { return c.moveAnchor(step) }, func() error { return c.shrink(ctx, 0) })
+	c.runMaintenance(func() error {
+		_ = step(c.endJournal) // the file may be busy, or the disk full; advanceHeader syncs before it needs the lock
+		return runSteps(func() error { return c.advanceHeader(step) }, func() error { return c.shrink(ctx, 0) })
 	})
 }
 
 // endJournal writes a checkpoint unless the journal is empty. It needs mu and the write lock.
 func (c *client) endJournal() error {
-	if c.view.at == c.view.base.Start {
+	if c.local.at == c.local.segment.Start {
 		return nil
 	}
 	return c.checkpoint(c.newSaver(), false)
@@ -91,9 +91,9 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	target := int64(0)
 	more := false
 	err := step(func() error {
-		v := c.view
-		target = headerSize + v.machine.Stored() + v.machine.Unsaved() + v.base.extent().Size
-		more = c.board.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned()
+		local := c.local
+		target = headerAreaSize + local.machine.Stored() + local.machine.Unsaved() + local.segment.extent().Size
+		more = c.shared.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned()
 		if !more {
 			return nil
 		}
@@ -105,14 +105,14 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	move := func() error {
 		to := c.newSaver()
 		to.moveFrom = target + target/4
-		to.moveLeft = moveStep + 8*c.view.base.Checkpoint.Size
+		to.moveLeft = moveStep + 8*c.local.segment.Checkpoint.Size
 		err := c.checkpoint(to, false)
 		more = to.moveLeft <= 0
 		return err
 	}
-	for err = c.moveAnchor(step); err == nil && more && ctx.Err() == nil; {
+	for err = c.advanceHeader(step); err == nil && more && ctx.Err() == nil; {
 		if err = step(move); err == nil {
-			err = c.moveAnchor(step)
+			err = c.advanceHeader(step)
 		}
 	}
 	// The sleep lets other connections have the lock.
@@ -125,15 +125,16 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	return err
 }
 
-// truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write lock.
+// truncate cuts off a part of the free end of the file, and reports whether more is left. It needs mu and the write
+// lock.
 func (c *client) truncate() (more bool, err error) {
 	s := c.newSaver()
 	// The file keeps room for the next checkpoints.
-	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable + 2*c.view.base.extent().Size
+	least := s.size - s.free.tail(s.size) + c.need(remote.Added).usable + 2*c.local.segment.extent().Size
 	if least >= s.size {
 		return false, nil
 	}
 	size := max(least, s.size-truncateStep)
-	c.board.size.Store(size) // first, because the process may die
+	c.shared.size.Store(size) // first, because the process may die
 	return size > least, systemError(c.path, c.store.device.Truncate(size))
 }

@@ -1,0 +1,102 @@
+package file
+
+import (
+	"bytes"
+	"encoding/binary"
+	"hash/crc32"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// The file begins with two copies of its header, each at the beginning of a page.
+const (
+	magic          = "eventbroker file"
+	format         = 1
+	headerSize     = 512
+	pageSize       = 4096
+	headerAreaSize = 2 * pageSize
+)
+
+// A segment locates a checkpoint and the journal that follows it. Positions count the bytes of all journals, so they
+// only rise.
+type segment struct {
+	Checkpoint remote.Block
+	Start      int64 // position of the journal's first frame
+	Room       int64 // size of the journal
+}
+
+func (seg *segment) extent() extent {
+	return extent{seg.Checkpoint.Offset, seg.Checkpoint.Size + seg.Room}
+}
+
+// offset returns where in the file a position of the journal is.
+func (seg *segment) offset(position int64) int64 {
+	return seg.Checkpoint.Offset + seg.Checkpoint.Size + position - seg.Start
+}
+
+// A header says how far the disk certainly has the calls. The zero value belongs to a file whose creation
+// has not ended.
+type header struct {
+	ID      uint64 // identifies the file; a backup gets a new ID
+	Segment segment
+	End     int64 // a position in the journal of Segment
+
+	IsBackup bool // the file is a backup, and nothing has changed it
+}
+
+// writeHeader writes the copy 0 or 1.
+func (s *store) writeHeader(which int, h header) error {
+	sector, _ := binary.Append(le.AppendUint32([]byte(magic), format), le, &h)
+	sector = append(sector, zeros[:headerSize-4-len(sector)]...)
+	return s.write(le.AppendUint32(sector, crc32.Checksum(sector, castagnoli)), int64(which)*pageSize)
+}
+
+// endsAt reports whether the end marker is at the header's end, as in a copy of the closed file.
+func (s *store) endsAt(h header) bool {
+	length, err := s.read(make([]byte, 4), h.Segment.offset(h.End))
+	return err == nil && bytes.Equal(length, zeros[:4])
+}
+
+// readHeaders returns the intact copies, the first copy first. An empty file has one zero header.
+func (s *store) readHeaders() (intact []header, err error) {
+	area, err := s.read(make([]byte, headerAreaSize), 0)
+	if err != nil {
+		return nil, err
+	}
+	if len(area) <= headerSize && bytes.Equal(area, zeros[:len(area)]) { // also after a loss of power
+		return []header{{}}, nil
+	}
+	if bytes.HasPrefix(area, []byte(archive.Magic)) {
+		return nil, invalidPath(s.path, "is the backup of a cluster, which only `eventbroker restore` reads")
+	}
+	isOurs := false
+	for page := range slices.Chunk(area, pageSize) {
+		if !bytes.HasPrefix(page, []byte(magic)) {
+			continue
+		}
+		isOurs = true
+		if len(page) < headerSize || le.Uint32(page[headerSize-4:]) != crc32.Checksum(page[:headerSize-4], castagnoli) {
+			continue
+		}
+		if has := int(le.Uint32(page[len(magic):])); has != format {
+			return nil, newerError(s.path, "format", has, format)
+		}
+		var h header
+		_, _ = binary.Decode(page[len(magic)+4:], le, &h)
+		intact = append(intact, h)
+	}
+	switch {
+	case !isOurs:
+		return nil, foreignError(s.path)
+	case len(intact) == 0:
+		return nil, damagedError(s.path, "its header is cut off or has a wrong checksum")
+	}
+	return intact, nil
+}
+
+// setHeader writes both copies of the header, with a sync before each. No other connection may have the file open.
+func (s *store) setHeader(h header) error {
+	return runSteps(s.sync, func() error { return s.writeHeader(0, h) }, s.sync, func() error { return s.writeHeader(1, h) })
+}

@@ -1,0 +1,107 @@
+package file
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A localState is the state of the file at one position: a checkpoint, and the frames after it. It is not safe for
+// concurrent use, and it is unusable after an error or a panic.
+type localState struct {
+	journal
+	saved   checkpoint  // without its State; Sessions is kept up to date
+	level   codec.Level // the highest level of the checkpoint and the frames
+	machine remote.FileMachine
+}
+
+func newLocalState(blocks *cache, seg segment, saved checkpoint, level codec.Level) (*localState, error) {
+	m, err := event.NewFileMachine(saved.Settings.Capacity, broker.Options(saved.Settings.Limits), blocks, level, saved.State)
+	if err != nil {
+		return nil, damagedError(blocks.store.path, "the checkpoint at byte %d is malformed: %s", seg.Checkpoint.Offset, err.Error())
+	}
+	saved.State = nil
+	saved.Added = nil
+	blocks.keepOnly(saved.Used)
+	return &localState{newJournal(blocks.store, seg), saved, level, m}, nil
+}
+
+func loadLocalState(blocks *cache, seg segment) (*localState, error) {
+	saved, level, err := blocks.store.readCheckpoint(seg)
+	if err != nil {
+		return nil, err
+	}
+	return newLocalState(blocks, seg, saved, level)
+}
+
+// follow applies the frames up to a position of the local state's journal.
+func (l *localState) follow(end int64) error {
+	if l.at == end {
+		return nil
+	}
+	if end < l.at || end > l.segment.Start+l.segment.Room {
+		return l.damagedError()
+	}
+	data, err := l.read(end)
+	for err == nil && l.at < end {
+		var body []byte
+		if body, _, err = l.peek(data); err != nil {
+			return err
+		}
+		if len(body) < entryHead || kind(body[0]&^noRoomBit) >= linkFrame {
+			return l.damagedError()
+		}
+		if e := readEntry(body); e.kind == callFrame {
+			l.machine.Replay(e.Entry)
+			l.track(&e)
+		} else {
+			l.apply(&e)
+		}
+		data = l.skip(data)
+	}
+	return err
+}
+
+// apply changes only the state machine. If the entry has an effect, the caller must write it, or drop the local state.
+func (l *localState) apply(e *entry) (result remote.Result, effect remote.Effect) {
+	if e.kind == callFrame {
+		result, effect = l.machine.Try(e.Entry)
+	} else {
+		effect = l.machine.End(e.Entry, e.kind == lossFrame)
+	}
+	if effect != remote.Nothing {
+		l.track(e)
+	}
+	return result, effect
+}
+
+// track updates the level and the sessions after an entry that had an effect.
+func (l *localState) track(e *entry) {
+	l.level = max(l.level, e.Level)
+	if e.kind == callFrame {
+		l.saved.Sessions[e.Session] = true
+	} else {
+		delete(l.saved.Sessions, e.Session)
+	}
+}
+
+// retiredAfter returns the spaces that are not free while the header is at this position.
+func (l *localState) retiredAfter(headerEnd int64) []retired {
+	list := l.saved.Retired
+	for len(list) > 0 && list[0].Since <= headerEnd {
+		list = list[1:]
+	}
+	return list
+}
+
+// occupied returns the header, the space of the local state, and the retired spaces.
+func (l *localState) occupied(kept []retired) space {
+	extents := append(slices.Clone(l.saved.Used), extent{0, headerAreaSize}, l.segment.extent())
+	for _, r := range kept {
+		extents = append(extents, r.Space...)
+	}
+	return newSpace(extents)
+}

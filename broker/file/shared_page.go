@@ -1,0 +1,104 @@
+package file
+
+import (
+	"math"
+	"sync/atomic"
+	"time"
+	"unsafe"
+)
+
+const (
+	sharedPageMagic = 0x006b636f6c2d6265 // "eb-lock"
+	// sharedPageVersion stands for the layout of the shared page and the rules of its locks. Versions with different
+	// numbers cannot share a file. The rest of the page is zero, so a field that older versions may ignore needs no new
+	// number.
+	sharedPageVersion = 1
+)
+
+// A sharedPage is the page of PATH-lock that all processes map. It holds nothing durable: the first process that opens
+// the file fills it anew. Only the holder of the write lock changes the fields down to segments.
+type sharedPage struct {
+	magic, version atomic.Uint64
+	token          atomic.Int64  // names the lock that all connections with this shared page share
+	id, inode      atomic.Uint64 // identify the file to which this page belongs
+
+	size       atomic.Int64    // the size of the file
+	end        atomic.Int64    // position after the last frame; to store it commits a call
+	syncWanted atomic.Int64    // position after the last change by a connection with Options.Sync
+	headerEnds [2]atomic.Int64 // the End of each copy of the header
+	segments   [2]struct{ offset, size, sum, room, start atomic.Int64 }
+
+	synced atomic.Int64  // position up to which the disk has the calls
+	reaped atomic.Int64  // when a process last checked for dead processes, in nanoseconds since 1970
+	writer atomic.Uint64 // the write lock: 0, or a process id in the upper half, a session, and perhaps contended
+	syncs  atomic.Uint32 // odd while a process syncs for all
+	failed atomic.Uint32 // 1 after a failed sync
+
+	anyChange waitQueue     // the sleepers that wait for any change
+	queues    [64]waitQueue // the first has the sleepers that wait for rare changes; the others are for groups
+}
+
+const contended = 1 << 31 // other processes may wait for the write lock
+
+// position returns the end of the calls, and the segment to which it belongs. It needs no lock.
+func (p *sharedPage) position() (found segment, end int64) {
+	for {
+		end = p.end.Load()
+		s := &p.segments[p.segmentIndex(end)]
+		found.Checkpoint.Offset = s.offset.Load()
+		found.Checkpoint.Size = s.size.Load()
+		found.Checkpoint.Sum = uint64(s.sum.Load())
+		found.Start = s.start.Load()
+		found.Room = s.room.Load()
+		if p.end.Load() == end {
+			return found, end
+		}
+	}
+}
+
+// headerEnd returns the position that both copies of the header have reached.
+func (p *sharedPage) headerEnd() int64 { return p.headerEnds[1].Load() }
+
+// segmentIndex returns the index of the latest segment that begins at or before the position.
+func (p *sharedPage) segmentIndex(position int64) int {
+	first := p.segments[0].start.Load()
+	second := p.segments[1].start.Load()
+	if first > position || first < second && second <= position {
+		return 1
+	}
+	return 0
+}
+
+// prepare adds a segment, which counts as soon as the end reaches its start.
+func (p *sharedPage) prepare(next segment) {
+	s := &p.segments[1-p.segmentIndex(p.end.Load())]
+	s.start.Store(math.MaxInt64)
+	s.offset.Store(next.Checkpoint.Offset)
+	s.size.Store(next.Checkpoint.Size)
+	s.sum.Store(int64(next.Checkpoint.Sum))
+	s.room.Store(next.Room)
+	s.start.Store(next.Start)
+}
+
+// writerWord returns the half of the write lock that has the session.
+func (p *sharedPage) writerWord() *atomic.Uint32 {
+	halves := (*[2]atomic.Uint32)(unsafe.Pointer(&p.writer))
+	probe := uint64(1)
+	if *(*byte)(unsafe.Pointer(&probe)) == 1 { // little-endian
+		return &halves[0]
+	}
+	return &halves[1]
+}
+
+// isTimeToReap reports whether a check for dead processes is due. It copes with a clock that was set back.
+func (p *sharedPage) isTimeToReap(now time.Time) bool {
+	return time.Duration(now.UnixNano()-p.reaped.Load()).Abs() >= checkInterval/2
+}
+
+func storeMax(value *atomic.Int64, to int64) {
+	for {
+		if old := value.Load(); old >= to || value.CompareAndSwap(old, to) {
+			return
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package file
+
+import (
+	"math"
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A waitQueue is a place in the shared page at which connections sleep until a [remote.WakeUp].
+type waitQueue struct {
+	wakeCount atomic.Uint32 // counts the wake-ups; the sleepers wait for a change of this word
+	sleeper   atomic.Uint32 // 0 if none sleeps here, otherwise the one session or group that does, or several
+}
+
+const several = math.MaxUint32
+
+// queueFor returns the queue for a wake-up, and the name under which the session sleeps there. Groups may share a
+// queue.
+func (p *sharedPage) queueFor(which remote.WakeUp, session uint32) (queue *waitQueue, name uint32) {
+	switch which {
+	case remote.AnyChange:
+		return &p.anyChange, session
+	case remote.RareChange:
+		return &p.queues[0], session
+	}
+	return &p.queues[1+int(which)%(len(p.queues)-1)], uint32(which)
+}
+
+// register announces a sleeper, and returns the wake count on which it must wait. The next wake-up ends that wait.
+func (q *waitQueue) register(name uint32) uint32 {
+	wakeCount := q.wakeCount.Load()
+	if !q.sleeper.CompareAndSwap(0, name) && q.sleeper.Load() != name {
+		q.sleeper.Store(several)
+	}
+	return wakeCount
+}
+
+// wake wakes at most count sleepers, and returns their number if the system tells it.
+func (q *waitQueue) wake(s system, count int) int {
+	q.sleeper.Store(0)
+	q.wakeCount.Add(1)
+	return s.wake(&q.wakeCount, count)
+}
+
+// wakeOthers wakes all sleepers, unless the only sleeper is this session.
+func (q *waitQueue) wakeOthers(session uint32, s system) {
+	if sleeper := q.sleeper.Load(); sleeper != 0 && sleeper != session {
+		q.wake(s, math.MaxInt32)
+	}
+}
+
+// wakeOne wakes the connection that has waited longest for a record of the group. If that connection is stopped,
+// the others find the record after checkInterval.
+func (p *sharedPage) wakeOne(group remote.WakeUp, s system) {
+	switch queue, name := p.queueFor(group, 0); queue.sleeper.Load() {
+	case several:
+		queue.wake(s, math.MaxInt32)
+	case name:
+		if queue.wake(s, 1) > 0 { // others may still sleep
+			queue.register(name)
+		}
+	}
+}
+
+// wakeAll wakes the sleepers of all queues.
+func (p *sharedPage) wakeAll(s system) {
+	p.anyChange.wake(s, math.MaxInt32)
+	p.wakeRareAndGroups(s)
+}
+
+// wakeRareAndGroups wakes all sleepers except those of [remote.AnyChange].
+func (p *sharedPage) wakeRareAndGroups(s system) {
+	for i := range p.queues {
+		p.queues[i].wakeOthers(0, s)
+	}
+}
+
+// sendWakeUps wakes the connections for which the changes under this write lock may matter.
+func (c *client) sendWakeUps() {
+	c.shared.anyChange.wakeOthers(c.session, c.system)
+	for _, which := range c.wakeUps {
+		if which == remote.RareChange {
+			c.shared.wakeRareAndGroups(c.system)
+		} else if !c.watchers.has(which) { // otherwise this connection takes the record, and then wakes the next
+			c.shared.wakeOne(which, c.system)
+		}
+	}
+	c.wakeUps = c.wakeUps[:0]
+}
