@@ -134,7 +134,8 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrInUse)
 	require.ErrorIs(t, b.Backup(path), broker.ErrInUse)
 	require.NoError(t, copied.Close())
-	require.ErrorContains(t, b.Backup(path+".backup"), "a backup replaces only an earlier backup", "readAll has changed it")
+	require.ErrorContains(t, b.Backup(path+".backup"), "a backup replaces only an earlier backup",
+		"readAll has changed it")
 	require.NoError(t, os.Remove(path+".backup"))
 	require.NoError(t, b.Backup(path+".backup"))
 	before := snapshot(filepath.Dir(path))

@@ -125,8 +125,15 @@ func (c *client) newSaver() *saver {
 		kept = c.local.retiredAfter(c.shared.headerEnd())
 	}
 	size := c.shared.size.Load()
-	return &saver{keepFree: c.secondExtent(), store: c.store, tuning: &c.tuning, kept: kept, size: size, onGrow: c.shared.size.Store,
-		free: space{{0, size}}.without(c.local.occupied(kept))}
+	return &saver{
+		keepFree: c.secondExtent(),
+		store:    c.store,
+		tuning:   &c.tuning,
+		kept:     kept,
+		size:     size,
+		onGrow:   c.shared.size.Store,
+		free:     space{{0, size}}.without(c.local.occupied(kept)),
+	}
 }
 
 func (c *client) newMinimalSaver() *saver {

@@ -21,7 +21,8 @@ func (c *client) lockFileError() error {
 }
 
 func (c *client) syncError() error {
-	return storageError(c.path, "a sync has failed, so it is unknown what the disk has; close the file in all processes")
+	return storageError(c.path,
+		"a sync has failed, so it is unknown what the disk has; close the file in all processes")
 }
 
 func (c *client) checkSharedPage() error {
@@ -55,9 +56,11 @@ func (c *client) verifyFile() error {
 	named, err := os.Stat(c.absolute)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
-		return movedError{storageError(c.path, "the file was deleted or renamed while it was open; until you close the broker, backup can save it")}
+		return movedError{storageError(c.path,
+			"the file was deleted or renamed while it was open; until you close the broker, backup can save it")}
 	case err == nil && !os.SameFile(named, c.info):
-		return movedError{storageError(c.path, "the file was replaced while it was open; until you close the broker, backup can save it")}
+		return movedError{storageError(c.path,
+			"the file was replaced while it was open; until you close the broker, backup can save it")}
 	case err == nil && named.Size() < size:
 		return storageError(c.path, "the file was truncated or overwritten while it was open")
 	}
@@ -65,7 +68,8 @@ func (c *client) verifyFile() error {
 	if errors.Is(err, broker.ErrStorage) {
 		return err
 	}
-	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd || headers[0].End < end && c.store.endsAt(headers[0]) {
+	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd ||
+		headers[0].End < end && c.store.endsAt(headers[0]) {
 		return storageError(c.path, "the file was overwritten while it was open")
 	}
 	return nil
@@ -102,7 +106,8 @@ func (c *client) endSessions(chosen func(remote.Session) bool) error {
 		if !chosen(session) {
 			continue
 		}
-		if _, _, err := c.change(&entry{lossFrame, remote.Entry{Session: session, Time: time.Now(), Level: level}}); err != nil {
+		loss := entry{lossFrame, remote.Entry{Session: session, Time: time.Now(), Level: level}}
+		if _, _, err := c.change(&loss); err != nil {
 			return err
 		}
 		if session != remote.Session(c.session) {

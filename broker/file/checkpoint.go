@@ -146,7 +146,11 @@ func (s *saver) Sizes() (complete, small int64) {
 
 // save writes the state of the local state, and returns the new segment. No link or header names it yet.
 func (s *saver) save(local *localState) (next segment, err error) {
-	saved := checkpoint{Start: local.segment.Start + local.segment.Room, Settings: local.saved.Settings, Sessions: local.saved.Sessions}
+	saved := checkpoint{
+		Start:    local.segment.Start + local.segment.Room,
+		Settings: local.saved.Settings,
+		Sessions: local.saved.Sessions,
+	}
 	if saved.State, err = local.machine.Save(local.level, s); err != nil {
 		return next, err
 	}

@@ -124,7 +124,12 @@ func unknownOutcome(what string, cause error) error {
 }
 
 func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, err error) {
-	e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: time.Now(), Level: codec.Latest, Call: call}}
+	e := entry{callFrame, remote.Entry{
+		Session: remote.Session(c.session),
+		Time:    time.Now(),
+		Level:   codec.Latest,
+		Call:    call,
+	}}
 	if event.IsQuery(&e.Entry) {
 		if len(c.pending) > 0 {
 			_ = c.locked(func() error { return c.prepare(e.Time) }) // queries must work on a busy file
@@ -166,7 +171,13 @@ func (c *client) prepare(now time.Time) error {
 		}
 	}
 	for len(c.pending) > 0 {
-		e := entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: codec.Latest, Call: c.pending[0], Undoable: true}}
+		e := entry{callFrame, remote.Entry{
+			Session:  remote.Session(c.session),
+			Time:     now,
+			Level:    codec.Latest,
+			Call:     c.pending[0],
+			Undoable: true,
+		}}
 		result, _, err := c.change(&e)
 		if err != nil && (endsConnection(err) || !errors.Is(err, broker.ErrDamaged)) {
 			return err
@@ -336,7 +347,11 @@ func (c *client) leave(ctx context.Context) error {
 		now := time.Now()
 		err := runSteps(func() error { return c.prepare(now) }, c.catchUpLocked)
 		if err == nil && c.local.saved.Sessions[remote.Session(c.session)] {
-			_, _, err = c.change(&entry{closeFrame, remote.Entry{Session: remote.Session(c.session), Time: now, Level: c.local.level}})
+			_, _, err = c.change(&entry{closeFrame, remote.Entry{
+				Session: remote.Session(c.session),
+				Time:    now,
+				Level:   c.local.level,
+			}})
 		}
 		return err
 	})

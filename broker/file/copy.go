@@ -29,7 +29,13 @@ func (local *localState) settings() remote.Settings {
 }
 
 func (local *localState) instant(info fs.FileInfo) *Instant {
-	return &Instant{Machine: local.machine, Settings: local.settings(), Size: local.saved.Used.size() + local.machine.Unsaved(), local: local, info: info}
+	return &Instant{
+		Machine:  local.machine,
+		Settings: local.settings(),
+		Size:     local.saved.Used.size() + local.machine.Unsaved(),
+		local:    local,
+		info:     info,
+	}
 }
 
 // ReadInstant is for package transfer. It calls use with the current state of a file, which may be in use. The state is
@@ -51,7 +57,8 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 	}
 	defer c.users.Done()
 	now := time.Now()
-	return c.withSnapshot(&store{&meteredDevice{device: c.store.device, read: read}, path}, func(local *localState, sessions int) error {
+	metered := &store{&meteredDevice{device: c.store.device, read: read}, path}
+	return c.withSnapshot(metered, func(local *localState, sessions int) error {
 		i := local.instant(c.info)
 		i.Time = now
 		i.Clients = sessions
@@ -82,13 +89,16 @@ func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBac
 		return false, nil
 	}
 	s.device = &meteredDevice{device: s.device, read: read}
-	return true, readClosed(s, headers[0], info.Size(), func(local *localState) error { return use(local.instant(info)) })
+	return true, readClosed(s, headers[0], info.Size(), func(local *localState) error {
+		return use(local.instant(info))
+	})
 }
 
 // NewInstant is for package transfer. It returns the state of a snapshot, and fails like [remote.Copyable.Import]. size
 // becomes its Size.
 func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
-	local, err := newLocalState(&cache{store: &store{}}, segment{Start: 1}, checkpoint{Settings: settings{s.Limit, s.Limits}}, codec.Latest)
+	empty := checkpoint{Settings: settings{s.Limit, s.Limits}}
+	local, err := newLocalState(&cache{store: &store{}}, segment{Start: 1}, empty, codec.Latest)
 	if err != nil {
 		return nil, err
 	}

@@ -113,7 +113,8 @@ func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
 		must(b.Publish("t", 0, fmt.Sprintf("record %03d %90s", i, "")))
 	}
 	require.NoError(t, b.Close())
-	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), []byte("record 050"), []byte("record 05o")), 0o600))
+	require.NoError(t, os.WriteFile(path,
+		bytes.ReplaceAll(must(os.ReadFile(path)), []byte("record 050"), []byte("record 05o")), 0o600))
 
 	b = openTuned(t, path, Options{}, small(&fakeDisk{}))
 	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrDamaged)
@@ -133,11 +134,13 @@ func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
 	}
 	err := consume()
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	assert.EqualValues(t, len(handled), must(b.Describe("t")).Groups[0].Partitions[0].Committed, "the last record before the block is acknowledged")
+	assert.EqualValues(t, len(handled), must(b.Describe("t")).Groups[0].Partitions[0].Committed,
+		"the last record before the block is acknowledged")
 	assert.Equal(t, 100-len(handled), must(b.Inspect("t")).Groups[0].Lag, "an operator can still inspect")
 	_, unread := b.Peek("t", "g", 0, 0, 100)
 	require.ErrorIs(t, unread, broker.ErrDamaged)
-	offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(err.Error())[1]
+	offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(
+		err.Error())[1]
 	must(b.Seek("t", "g", 0, must(strconv.ParseInt(offset, 10, 64))))
 	require.NoError(t, consume())
 	assert.NotContains(t, handled, int64(50))

@@ -29,7 +29,8 @@ func TestDelayed_ComeOnTimeAfterKills(t *testing.T) {
 			for ; turn < 10 && sent < 30*(turn+1); sent++ {
 				payload := strconv.Itoa(sent)
 				due[payload] = now.Add(time.Duration(1+random.IntN(50)) * time.Millisecond)
-				must(b.Send(t.Context(), "t", payload, event.SendOptions{Key: strconv.Itoa(sent % 5), NotBefore: due[payload]}))
+				must(b.Send(t.Context(), "t", payload,
+					event.SendOptions{Key: strconv.Itoa(sent % 5), NotBefore: due[payload]}))
 			}
 
 			now = now.Add(10 * time.Millisecond)

@@ -61,7 +61,8 @@ func networkError(path, system string) error {
 }
 
 func newerError(path, what string, has, known int) error {
-	return fatalError{invalidPath(path, fmt.Sprintf("was written by a newer version of the library: it has the %s %d, and this version knows %d", what, has, known))}
+	const reason = "was written by a newer version of the library: it has the %s %d, and this version knows %d"
+	return fatalError{invalidPath(path, fmt.Sprintf(reason, what, has, known))}
 }
 
 // systemError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. It keeps nil.

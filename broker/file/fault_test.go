@@ -52,7 +52,8 @@ func TestStoppedHolder(t *testing.T) {
 	_, err := b.Publish("t", 0, "refused")
 	require.ErrorIs(t, err, broker.ErrTimedOut)
 	assert.ErrorContains(t, err, fmt.Sprintf("process %d holds the lock", os.Getpid()))
-	require.NoError(t, openTuned(t, path, Options{}, small(&fakeDisk{})).Backup(path+".backup"), "open and backup need no lock")
+	require.NoError(t, openTuned(t, path, Options{}, small(&fakeDisk{})).Backup(path+".backup"),
+		"open and backup need no lock")
 	_, err = b.NextAt("t", "g", "m", []event.Settlement{first.Settle(event.Ack)}, 1, time.Now())
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.NotErrorIs(t, err, broker.ErrTimedOut)
@@ -244,7 +245,8 @@ func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 					for _, r := range held {
 						require.Equal(t, payloadAt(0, r.Offset), r.Payload)
 						require.GreaterOrEqual(t, r.Offset, last[group+r.Key()])
-						require.Equal(t, []int{event.Settled}, must(b.NextAt("t", group, "m", []event.Settlement{r.Settle(event.Ack)}, 0, due)).Settled)
+						require.Equal(t, []int{event.Settled},
+							must(b.NextAt("t", group, "m", []event.Settlement{r.Settle(event.Ack)}, 0, due)).Settled)
 						got[group]++
 						last[group+r.Key()] = r.Offset + 1
 						settled++
@@ -313,7 +315,8 @@ func TestFailingDisk(t *testing.T) {
 		_, err = b.Topics()
 		require.ErrorIs(t, err, broker.ErrStorage, "permanently")
 		_, err = idle.Topics()
-		assert.Equal(t, kind == "sync", errors.Is(err, broker.ErrStorage), "only a failed sync ends the other connections")
+		assert.Equal(t, kind == "sync", errors.Is(err, broker.ErrStorage),
+			"only a failed sync ends the other connections")
 		require.NoError(t, idle.Close())
 		require.Contains(t, allowed, must(readAll(openTuned(t, path, Options{Logger: quiet}, small(&fakeDisk{})))))
 	}
@@ -324,13 +327,22 @@ func TestFileIsTakenAway(t *testing.T) {
 		do   func(path string) error
 		says string
 	}{
-		"deleted":                       {os.Remove, "deleted or renamed"},
-		"renamed":                       {func(path string) error { return os.Rename(path, path+".old") }, "deleted or renamed"},
-		"replaced":                      {func(path string) error { return os.Rename(path+".backup", path) }, "replaced"},
-		"truncated":                     {func(path string) error { return os.Truncate(path, 0) }, "truncated"},
-		"overwritten":                   {func(path string) error { return os.WriteFile(path, must(os.ReadFile(path+".backup")), 0) }, "overwritten"},
-		"overwritten with its own copy": {func(path string) error { return os.WriteFile(path, must(os.ReadFile(path+".copy")), 0) }, "overwritten"},
-		"lock truncated":                {func(path string) error { return os.Truncate(path+"-lock", 0) }, "changed its lock file"},
+		"deleted": {os.Remove, "deleted or renamed"},
+		"renamed": {func(path string) error { return os.Rename(path, path+".old") },
+			"deleted or renamed"},
+		"replaced": {func(path string) error { return os.Rename(path+".backup", path) },
+			"replaced"},
+		"truncated": {func(path string) error { return os.Truncate(path, 0) }, "truncated"},
+		"overwritten": {func(path string) error {
+			return os.WriteFile(path,
+				must(os.ReadFile(path+".backup")), 0)
+		}, "overwritten"},
+		"overwritten with its own copy": {func(path string) error {
+			return os.WriteFile(path,
+				must(os.ReadFile(path+".copy")), 0)
+		}, "overwritten"},
+		"lock truncated": {func(path string) error { return os.Truncate(path+"-lock", 0) },
+			"changed its lock file"},
 		"lock overwritten": {func(path string) error { return os.WriteFile(path+"-lock", make([]byte, pageSize), 0) },
 			"changed its lock file"},
 	} {

@@ -33,15 +33,17 @@ func TestFileFormat_Layout(t *testing.T) {
 		return fmt.Sprintf("%x", j.buffer)
 	}
 	frame := func(k kind, noRoom bool, call string) string {
-		return written(j.append(&entry{k, remote.Entry{Session: 0x61626364, Time: time.UnixMilli(0x7172737475), Level: firstLevel,
-			NoRoom: noRoom, Call: []byte(call)}}))
+		return written(
+			j.append(&entry{k, remote.Entry{Session: 0x61626364, Time: time.UnixMilli(0x7172737475), Level: firstLevel,
+				NoRoom: noRoom, Call: []byte(call)}}))
 	}
 	codectest.PinFile(t, "file", map[string]any{
 		"checkpoint":   checkpoint{},
 		"header":       fmt.Sprint(pageSize, headerAreaSize),
 		"anchor":       fmt.Sprintf("%x", must(s.read(make([]byte, headerSize), 0))),
 		"sum of block": fmt.Sprintf("%x", sumOf(0x01020304, []byte("block"))),
-		"frames, each with the mark": strings.Join([]string{frame(callFrame, false, "call"), frame(callFrame, true, "call"),
+		"frames, each with the mark": strings.Join([]string{frame(callFrame, false, "call"),
+			frame(callFrame, true, "call"),
 			frame(closeFrame, false, ""), frame(lossFrame, false, ""), written(j.link(b, firstLevel))}, "\n"),
 	})
 }
@@ -52,16 +54,25 @@ func TestFileFormat_SharedPage(t *testing.T) {
 	const rule = "any change but a field at the end needs a new sharedPageVersion"
 	var b sharedPage
 	assert.Equal(t, []uintptr{0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 160, 168, 176, 184, 188, 192, 196, 200}, []uintptr{
-		unsafe.Offsetof(b.magic), unsafe.Offsetof(b.version), unsafe.Offsetof(b.token), unsafe.Offsetof(b.id), unsafe.Offsetof(b.inode),
-		unsafe.Offsetof(b.size), unsafe.Offsetof(b.end), unsafe.Offsetof(b.syncWanted), unsafe.Offsetof(b.headerEnds), unsafe.Offsetof(b.segments),
+		unsafe.Offsetof(b.magic), unsafe.Offsetof(b.version), unsafe.Offsetof(b.token), unsafe.Offsetof(b.id),
+		unsafe.Offsetof(b.inode),
+		unsafe.Offsetof(b.size), unsafe.Offsetof(b.end), unsafe.Offsetof(b.syncWanted), unsafe.Offsetof(b.headerEnds),
+		unsafe.Offsetof(b.segments),
 		unsafe.Offsetof(b.synced), unsafe.Offsetof(b.reaped), unsafe.Offsetof(b.writer), unsafe.Offsetof(b.syncs),
-		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.anyChange), unsafe.Offsetof(b.anyChange) + unsafe.Offsetof(b.anyChange.sleeper), unsafe.Offsetof(b.queues)}, rule)
+		unsafe.Offsetof(b.failed), unsafe.Offsetof(b.anyChange),
+		unsafe.Offsetof(b.anyChange) + unsafe.Offsetof(b.anyChange.sleeper), unsafe.Offsetof(b.queues)}, rule)
 	assert.Equal(t, []int64{1, 0x6b636f6c2d6265, 1 << 31, 1<<32 - 1, 0, 1, 8, 1 << 31},
-		[]int64{sharedPageVersion, sharedPageMagic, contended, several, openLock, backupLock, firstSession, firstToken}, rule)
+		[]int64{sharedPageVersion, sharedPageMagic, contended, several, openLock, backupLock, firstSession, firstToken},
+		rule)
 }
 
 // sampleAnswers maps each sample to the text file with its answers. Two ways to store a state share one.
-var sampleAnswers = map[string]string{"killed": "killed.txt", "killed-small": "killed.txt", "closed": "closed.txt", "backup": "closed.txt"}
+var sampleAnswers = map[string]string{
+	"killed":       "killed.txt",
+	"killed-small": "killed.txt",
+	"closed":       "closed.txt",
+	"backup":       "closed.txt",
+}
 
 // The samples of each level open with all their content, and give the answers of the version that wrote them.
 func TestFileFormat_Samples(t *testing.T) {
@@ -71,7 +82,8 @@ func TestFileFormat_Samples(t *testing.T) {
 			t.Run(filepath.Base(folder)+"/"+name, func(t *testing.T) {
 				var level codec.Level
 				must(fmt.Sscanf(filepath.Base(folder), "file-%d", &level))
-				assert.Equal(t, codectest.ReadText(t, filepath.Join(folder, answers)), answersOf(t, level, unpack(path)))
+				assert.Equal(t, codectest.ReadText(t, filepath.Join(folder, answers)),
+					answersOf(t, level, unpack(path)))
 			})
 		}
 	}
@@ -93,10 +105,12 @@ func TestFileFormat_TheKilledSampleReplaysEveryOperation(t *testing.T) {
 			calls = append(calls, string(readEntry(body).Call))
 			kinds[body[0]] = true
 		}
-		assert.Equal(t, map[byte]bool{byte(callFrame): true, byte(callFrame) | noRoomBit: true, byte(closeFrame): true, byte(lossFrame): true}, kinds)
+		assert.Equal(t, map[byte]bool{byte(callFrame): true, byte(callFrame) | noRoomBit: true, byte(closeFrame): true,
+			byte(lossFrame): true}, kinds)
 		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
 			head := firstLevel.Append(nil, operation)
-			assert.True(t, event.IsQuery(&remote.Entry{Call: head}) || strings.Contains("\n"+strings.Join(calls, "\n"), "\n"+string(head)), "%s lacks %s", path, operation)
+			assert.True(t, event.IsQuery(&remote.Entry{Call: head}) ||
+				strings.Contains("\n"+strings.Join(calls, "\n"), "\n"+string(head)), "%s lacks %s", path, operation)
 		}
 	}
 }

@@ -98,5 +98,10 @@ func (s *store) readHeaders() (intact []header, err error) {
 
 // setHeader writes both copies of the header, with a sync before each. No other connection may have the file open.
 func (s *store) setHeader(h header) error {
-	return runSteps(s.sync, func() error { return s.writeHeader(0, h) }, s.sync, func() error { return s.writeHeader(1, h) })
+	return runSteps(
+		s.sync,
+		func() error { return s.writeHeader(0, h) },
+		s.sync,
+		func() error { return s.writeHeader(1, h) },
+	)
 }

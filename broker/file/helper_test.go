@@ -83,8 +83,16 @@ func (f fakeDevice) Sync() error { return f.disk.do(diskOp{kind: "sync"}, func()
 
 // small returns a tuning with which a few calls reach checkpoints, reuse and shrinking.
 func small(disk *fakeDisk) tuning {
-	return tuning{room: 512, maxRoom: 512, block: 512, step: 512, retired: 4 << 10, delay: time.Millisecond, portable: newTuning().portable,
-		wrap: func(d device) device { return fakeDevice{d, disk} }}
+	return tuning{
+		room:     512,
+		maxRoom:  512,
+		block:    512,
+		step:     512,
+		retired:  4 << 10,
+		delay:    time.Millisecond,
+		portable: newTuning().portable,
+		wrap:     func(d device) device { return fakeDevice{d, disk} },
+	}
 }
 
 func connect(t testing.TB, path string, o Options, tuned tuning) (*event.Broker, *client) {

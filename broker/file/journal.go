@@ -53,8 +53,13 @@ func (e *entry) appendBody(dst []byte) []byte {
 }
 
 func readEntry(body []byte) entry {
-	return entry{kind(body[0] &^ noRoomBit), remote.Entry{NoRoom: body[0]&noRoomBit != 0, Level: codec.Level(body[1]),
-		Session: remote.Session(le.Uint32(body[2:])), Time: time.UnixMilli(int64(le.Uint64(body[6:]))), Call: body[entryHead:]}}
+	return entry{kind(body[0] &^ noRoomBit), remote.Entry{
+		NoRoom:  body[0]&noRoomBit != 0,
+		Level:   codec.Level(body[1]),
+		Session: remote.Session(le.Uint32(body[2:])),
+		Time:    time.UnixMilli(int64(le.Uint64(body[6:]))),
+		Call:    body[entryHead:],
+	}}
 }
 
 func frameSum(before uint32, frame []byte) uint32 {

@@ -19,9 +19,11 @@ type localState struct {
 }
 
 func newLocalState(blocks *cache, seg segment, saved checkpoint, level codec.Level) (*localState, error) {
-	m, err := event.NewFileMachine(saved.Settings.Capacity, broker.Options(saved.Settings.Limits), blocks, level, saved.State)
+	m, err := event.NewFileMachine(saved.Settings.Capacity, broker.Options(saved.Settings.Limits),
+		blocks, level, saved.State)
 	if err != nil {
-		return nil, damagedError(blocks.store.path, "the checkpoint at byte %d is malformed: %s", seg.Checkpoint.Offset, err.Error())
+		return nil, damagedError(blocks.store.path, "the checkpoint at byte %d is malformed: %s",
+			seg.Checkpoint.Offset, err.Error())
 	}
 	saved.State = nil
 	saved.Added = nil

@@ -13,8 +13,9 @@ import (
 )
 
 func (c *client) inUseError() error {
-	return fmt.Errorf("%w: %q: another process uses the file without the lock file %q; was that deleted, or has the file "+
-		"a second name, or is it mounted without its folder?", broker.ErrInUse, c.path, filepath.Base(c.absolute)+"-lock")
+	return fmt.Errorf("%w: %q: another process uses the file without the lock file %q; "+
+		"was that deleted, or has the file a second name, or is it mounted without its folder?",
+		broker.ErrInUse, c.path, filepath.Base(c.absolute)+"-lock")
 }
 
 // joinSharedPage maps the shared page of the other connections.
@@ -31,7 +32,8 @@ func (c *client) joinSharedPage() error {
 		return err
 	}
 	if has := c.shared.version.Load(); c.shared.magic.Load() == sharedPageMagic && has != sharedPageVersion {
-		return invalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: its lock file has the version %d instead of %d", has, sharedPageVersion))
+		return invalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: "+
+			"its lock file has the version %d instead of %d", has, sharedPageVersion))
 	}
 	c.token = c.shared.token.Load()
 	if c.shared.magic.Load() != sharedPageMagic || c.token < firstToken || c.system.probe(c.token) != held {

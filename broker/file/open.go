@@ -76,7 +76,7 @@ func (c *client) open() error {
 		c.system.unlock(openLock, false)
 	}
 	if err = c.retry(context.Background(), func() error { return c.begin(first) }); err == nil {
-		// Otherwise release frees it last, so that the next connection is the first again.
+		// After a failure, release frees the lock last, so that the next connection is the first again.
 		c.system.unlock(openLock, false)
 	}
 	return err
@@ -244,7 +244,8 @@ func (c *client) recover(created bool) error {
 func (c *client) warn(found *recovery, created bool) {
 	old := c.shared
 	log := c.options.Logger.With(slog.String("path", c.path))
-	isOurs := old.magic.Load() == sharedPageMagic && old.version.Load() == sharedPageVersion && old.inode.Load() == inodeOf(c.info)
+	isOurs := old.magic.Load() == sharedPageMagic && old.version.Load() == sharedPageVersion &&
+		old.inode.Load() == inodeOf(c.info)
 	isSame := isOurs && found != nil && old.id.Load() == found.header.ID
 	diedWriting := isSame && old.end.Load() == found.at && old.writer.Load() != 0 // so that call had not returned
 	switch {
@@ -252,7 +253,8 @@ func (c *client) warn(found *recovery, created bool) {
 		log.Warn("the file is empty although it has had a broker; a new one is created")
 	case found == nil:
 	case found.isTorn && !diedWriting:
-		log.Warn("the last calls before a crash are incomplete, and are undone", slog.Int64("byte", found.segment.offset(found.at)))
+		log.Warn("the last calls before a crash are incomplete, and are undone",
+			slog.Int64("byte", found.segment.offset(found.at)))
 	case isSame && old.end.Load() > found.at:
 		log.Warn("the file lacks its last calls; the power has failed, or it is an older copy")
 	case isOurs && old.failed.Load() != 0:
@@ -261,7 +263,8 @@ func (c *client) warn(found *recovery, created bool) {
 }
 
 func (c *client) create() (h header, size int64, err error) {
-	local, err := newLocalState(&c.blocks, segment{Start: 1}, checkpoint{Settings: c.options.newSettings()}, codec.Latest)
+	empty := checkpoint{Settings: c.options.newSettings()}
+	local, err := newLocalState(&c.blocks, segment{Start: 1}, empty, codec.Latest)
 	if err != nil {
 		return h, 0, err
 	}

@@ -52,18 +52,25 @@ func TestOpen_Refuses(t *testing.T) {
 		is      error
 		says    string
 	}{
-		"no path":        {func(*testing.T, string) string { return "" }, Options{}, broker.ErrInvalidArgument, "path: is empty"},
+		"no path": {func(*testing.T, string) string { return "" }, Options{},
+			broker.ErrInvalidArgument, "path: is empty"},
 		"folder":         {at("."), Options{}, broker.ErrInvalidArgument, "is a folder"},
 		"missing folder": {at("missing/q"), Options{}, broker.ErrInvalidArgument, "is in a folder that does not exist"},
 		"NUL":            {at("a\x00b"), Options{}, broker.ErrInvalidArgument, "cannot be opened"},
 		"missing":        {at("q"), Options{NoCreate: true}, broker.ErrInvalidArgument, "does not exist"},
 		"empty":          {write("", nil), Options{NoCreate: true}, broker.ErrInvalidArgument, "is empty"},
-		"capacity":       {at("q"), Options{Capacity: 1001, KafkaLimits: new(false)}, broker.ErrInvalidArgument, "capacity_per_partition: 1001 is outside"},
-		"timeout":        {at("q"), Options{Timeout: -1}, broker.ErrInvalidArgument, "timeout: -1ns is outside"},
-		"foreign":        {write("", []byte("SQLite format 3\x00")), Options{}, broker.ErrDamaged, "is not the file of an event broker"},
-		"zeros":          {write("", make([]byte, 1<<16)), Options{}, broker.ErrDamaged, "is not the file of an event broker"},
-		"other options":  {closed, Options{Capacity: 6}, broker.ErrInvalidArgument, "capacity_per_partition: is 6, but the file"},
-		"name of the lock file": {func(t *testing.T, path string) string { return write("-lock", make([]byte, 1<<16))(t, closed(t, path)) },
+		"capacity": {at("q"), Options{Capacity: 1001, KafkaLimits: new(false)}, broker.ErrInvalidArgument,
+			"capacity_per_partition: 1001 is outside"},
+		"timeout": {at("q"), Options{Timeout: -1}, broker.ErrInvalidArgument, "timeout: -1ns is outside"},
+		"foreign": {write("", []byte("SQLite format 3\x00")), Options{}, broker.ErrDamaged,
+			"is not the file of an event broker"},
+		"zeros": {write("", make([]byte, 1<<16)), Options{}, broker.ErrDamaged,
+			"is not the file of an event broker"},
+		"other options": {closed, Options{Capacity: 6}, broker.ErrInvalidArgument,
+			"capacity_per_partition: is 6, but the file"},
+		"name of the lock file": {func(t *testing.T, path string) string {
+			return write("-lock", make([]byte, 1<<16))(t, closed(t, path))
+		},
 			Options{}, broker.ErrInvalidArgument, "another file has it"},
 		"newer format": {func(t *testing.T, path string) string {
 			file := must(os.ReadFile(closed(t, path)))

@@ -121,7 +121,8 @@ func TestLossOfPower(t *testing.T) {
 			require.GreaterOrEqual(t, size, at.extent().end(), "otherwise growing would write over the journal")
 			state, err := readAll(b)
 			require.NoError(t, err, "seed %d", seed)
-			require.Contains(t, w.states[least:min(h.returned[crash]+2, len(w.states))], state, "seed %d, sync %v", seed, o.Sync)
+			require.Contains(t, w.states[least:min(h.returned[crash]+2, len(w.states))], state,
+				"seed %d, sync %v", seed, o.Sync)
 			if !slices.Contains(w.states[h.returned[crash]:], state) {
 				earlier++
 			}

@@ -101,5 +101,8 @@ func (c *client) reclaim() error {
 	if err := c.advanceHeader(now); err != nil || c.local.at == c.local.segment.Start && !c.splitsFreeSpace() {
 		return err
 	}
-	return runSteps(func() error { return c.checkpoint(c.newMinimalSaver(), false) }, func() error { return c.advanceHeader(now) })
+	return runSteps(
+		func() error { return c.checkpoint(c.newMinimalSaver(), false) },
+		func() error { return c.advanceHeader(now) },
+	)
 }

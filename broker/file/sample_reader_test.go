@@ -49,7 +49,8 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		local := must(loadLocalState(&cache{store: s}, found.segment))
 		require.NoError(t, local.follow(found.at))
 		limits := local.saved.Settings.Limits
-		r.note("capacity", local.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary, limits.KafkaLimits, limits.MaxBytes)
+		r.note("capacity", local.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary,
+			limits.KafkaLimits, limits.MaxBytes)
 		r.Broker = event.NewRemote(localClient{localState: local}, limits)
 		r.describe("as the writer has left it")
 
@@ -81,7 +82,8 @@ func (r *sampleReader) noteRecord(what any, record event.ConsumerRecord) {
 	for name, value := range record.Headers() {
 		text += fmt.Sprintf(" %s=%s", name, value)
 	}
-	r.note("   ", what, record.Topic, record.Partition, record.Offset, "attempt", record.Attempt, "delivery", record.Delivery, text)
+	r.note("   ", what, record.Topic, record.Partition, record.Offset, "attempt", record.Attempt, "delivery",
+		record.Delivery, text)
 }
 
 func (r *sampleReader) eachGroup(do func(topic, group string)) {
@@ -104,7 +106,8 @@ func (r *sampleReader) describe(when string) {
 		for _, g := range d.Groups {
 			r.note("  group", g.Name, g.Members)
 			for i, p := range g.Partitions {
-				r.note("   ", i, *cmp.Or(p.Owner, new("-")), "committed", p.Committed, "lag", p.Lag, "attempts", p.Attempts,
+				r.note("   ", i, *cmp.Or(p.Owner, new("-")), "committed", p.Committed, "lag", p.Lag,
+					"attempts", p.Attempts,
 					"letters", p.DeadLetters, "in flight", p.InFlight, max(p.Since.UnixMilli(), 0))
 			}
 			for _, f := range must(r.Failures(topic, g.Name)) {
@@ -122,9 +125,11 @@ func (r *sampleReader) inspect(topic string) {
 	status := must(r.Inspect(topic))
 	r.note("  delayed", status.Delayed, "due", milliseconds(status.NextDue))
 	for _, g := range status.Groups {
-		r.note("  group", g.Name, "by", g.Order, "acknowledged", g.Acknowledged, "failed", g.Failed, fmt.Sprintf("%q", g.Reason), milliseconds(g.FailedAt))
+		r.note("  group", g.Name, "by", g.Order, "acknowledged", g.Acknowledged, "failed", g.Failed,
+			fmt.Sprintf("%q", g.Reason), milliseconds(g.FailedAt))
 		for _, p := range must(r.Pending(topic, g.Name, 100)) {
-			r.noteRecord(fmt.Sprintf("pending (%s, %d, %d)", p.Member, milliseconds(p.Since), milliseconds(p.RestsUntil)), p.Record)
+			r.noteRecord(fmt.Sprintf("pending (%s, %d, %d)", p.Member, milliseconds(p.Since),
+				milliseconds(p.RestsUntil)), p.Record)
 		}
 	}
 }
@@ -147,10 +152,12 @@ func (r *sampleReader) measureBudget() {
 
 // failOnce shows when each partition has its next record, which depends on back-offs and suspects.
 func (r *sampleReader) failOnce(topic, group string, from time.Time) {
-	r.note("\n# fail once:", topic, group, must(r.JoinWith(topic, group, "reader", event.Rules{MaxAttempts: 2, Order: r.order(topic, group)})))
+	r.note("\n# fail once:", topic, group,
+		must(r.JoinWith(topic, group, "reader", event.Rules{MaxAttempts: 2, Order: r.order(topic, group)})))
 	var failures []event.Settlement
 	for minute := range 61 {
-		for _, record := range must(r.NextAt(topic, group, "reader", nil, event.MaxRecords, from.Add(time.Duration(minute)*time.Minute))).Records {
+		for _, record := range must(r.NextAt(topic, group, "reader", nil, event.MaxRecords,
+			from.Add(time.Duration(minute)*time.Minute))).Records {
 			r.noteRecord(fmt.Sprint("minute ", minute), record)
 			failures = append(failures, record.Settle(event.Fail))
 		}
@@ -160,7 +167,8 @@ func (r *sampleReader) failOnce(topic, group string, from time.Time) {
 
 // drain takes all records and dead letters, each delayed record when it is due, and then a new record.
 func (r *sampleReader) drain(topic, group string, now time.Time) {
-	r.note("\n# drain:", topic, group, must(r.Redeliver(topic, group, event.Deliveries(must(r.Failures(topic, group))))))
+	r.note("\n# drain:", topic, group,
+		must(r.Redeliver(topic, group, event.Deliveries(must(r.Failures(topic, group))))))
 	if order := r.order(topic, group); order == event.ByKey {
 		must(r.JoinWith(topic, group, "reader", event.Rules{Order: order}))
 	} else {

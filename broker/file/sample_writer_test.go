@@ -62,7 +62,8 @@ func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 	w.delay(b)
 	require.NoError(t, c.step(c.endJournal)) // the following calls find their records and dead letters in blocks
 	require.NoError(t, c.advanceHeader(c.step))
-	for _, calls := range []func(*event.Broker){w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.sendBatches, w.waitForRoom} {
+	for _, calls := range []func(*event.Broker){w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey,
+		w.delayMore, w.sendBatches, w.waitForRoom} {
 		time.Sleep(time.Second)
 		calls(b)
 	}
@@ -96,7 +97,8 @@ func (w *sampleWriter) take(b *event.Broker, topic, member string, count int) []
 }
 
 func (w *sampleWriter) settle(b *event.Broker, member string, r event.ConsumerRecord, outcome event.Outcome, want int) {
-	require.Equal(w.t, want, must(b.SettleWith(r.Topic, "work", member, r.Settle(outcome), fmt.Sprint("no route für ", r.Offset), time.Time{})))
+	require.Equal(w.t, want, must(b.SettleWith(r.Topic, "work", member, r.Settle(outcome),
+		fmt.Sprint("no route für ", r.Offset), time.Time{})))
 }
 
 const orders = "orders.eu"
@@ -107,7 +109,10 @@ func (w *sampleWriter) fill(b *event.Broker) {
 	must(b.CreateGroup(orders, "obsolete"))
 	for n := range 33 {
 		must(b.Send(w.t.Context(), orders, fmt.Sprint("order ", n, "\xff\x00ä", strings.Repeat(".", n*n%100)),
-			event.SendOptions{Key: fmt.Sprint("customer ", n), Headers: []event.Header{{Name: "n", Value: fmt.Sprint(n)}}}))
+			event.SendOptions{
+				Key:     fmt.Sprint("customer ", n),
+				Headers: []event.Header{{Name: "n", Value: fmt.Sprint(n)}},
+			}))
 	}
 	must(b.JoinWith(orders, "work", "first", event.Rules{MaxAttempts: 1}))
 	for range 18 {
@@ -128,7 +133,8 @@ func (w *sampleWriter) poll(b *event.Broker) {
 	polled := must(b.Poll(orders, "audit", "poller", 3))
 	must(b.Ack(orders, "audit", "poller", polled[0].Partition, polled[0].Offset))
 	must(b.Retry(orders, "audit", "poller", polled[1].Partition, polled[1].Offset))
-	must(b.AckMany(orders, "audit", "poller", []event.Position{{Partition: polled[2].Partition, Offset: polled[2].Offset}}))
+	must(b.AckMany(orders, "audit", "poller",
+		[]event.Position{{Partition: polled[2].Partition, Offset: polled[2].Offset}}))
 	must(b.Poll(orders, "audit", "poller", 1))
 	must(must(b.Topic(orders)).JoinNew("audit", "second"))
 	must(b.DeleteGroup(orders, "obsolete"))
@@ -168,7 +174,13 @@ func (w *sampleWriter) crash(b *event.Broker) {
 // handOver ends two hand-overs. A third stays open; by the rules of its holder, the recovery makes a suspect.
 func (w *sampleWriter) handOver(b *event.Broker) {
 	w.create(b, "mails", 5, 15)
-	rules := event.Rules{MaxAttempts: 2, Backoff: 50 * time.Minute, MaxBackoff: time.Hour, Jitter: true, HandOver: time.Minute}
+	rules := event.Rules{
+		MaxAttempts: 2,
+		Backoff:     50 * time.Minute,
+		MaxBackoff:  time.Hour,
+		Jitter:      true,
+		HandOver:    time.Minute,
+	}
 	leaver, c := w.connect()
 	must(leaver.JoinWith("mails", "work", "leaver", rules))
 	w.take(leaver, "mails", "leaver", 5)
@@ -181,12 +193,19 @@ func (w *sampleWriter) handOver(b *event.Broker) {
 	must(next.JoinWith("mails", "work", "new", event.Rules{})) // gets the even partitions
 	w.settle(b, "old", taken[0], event.Ack, event.Settled)
 	w.settle(b, "old", taken[1], event.Fail, event.Settled)
-	must(b.NextAt("mails", "work", "old", []event.Settlement{{Partition: 3, Delivery: taken[3].Delivery, Outcome: event.Retry, Rest: 7 * time.Minute}}, 0, time.Now()))
+	must(b.NextAt("mails", "work", "old", []event.Settlement{{Partition: 3, Delivery: taken[3].Delivery,
+		Outcome: event.Retry, Rest: 7 * time.Minute}}, 0, time.Now()))
 	w.settle(b, "old", taken[4], event.Ack, event.Settled)
 
 	taken = w.take(next, "mails", "new", 2)
 	c.detour = func(call []byte) { // as on a full disk
-		_, _, err := c.change(&entry{callFrame, remote.Entry{Session: remote.Session(c.session), Time: time.Now(), Level: codec.Latest, NoRoom: true, Call: call}})
+		_, _, err := c.change(&entry{callFrame, remote.Entry{
+			Session: remote.Session(c.session),
+			Time:    time.Now(),
+			Level:   codec.Latest,
+			NoRoom:  true,
+			Call:    call,
+		}})
 		require.NoError(w.t, err)
 	}
 	_, _ = next.NextAt("mails", "work", "new", []event.Settlement{taken[0].Settle(event.Reject)}, 0, time.Now())
@@ -203,8 +222,11 @@ var byKey = event.Rules{MaxAttempts: 3, Backoff: 20 * time.Minute, Order: event.
 func (w *sampleWriter) sendKeys(b *event.Broker, topic, keys string) {
 	var records []event.ProducerRecord
 	for n, key := range strings.Split(keys, "") {
-		records = append(records, event.ProducerRecord{Payload: fmt.Sprint(key, n, " of ", keys), Key: strings.TrimSpace(key),
-			Headers: []event.Header{{Name: "n", Value: fmt.Sprint(n)}}})
+		records = append(records, event.ProducerRecord{
+			Payload: fmt.Sprint(key, n, " of ", keys),
+			Key:     strings.TrimSpace(key),
+			Headers: []event.Header{{Name: "n", Value: fmt.Sprint(n)}},
+		})
 	}
 	must(b.SendMany(w.t.Context(), topic, records, event.SendManyOptions{}))
 }
@@ -237,7 +259,8 @@ func (w *sampleWriter) workByKey(b *event.Broker) {
 
 func (w *sampleWriter) sendLater(b *event.Broker, partition int, delays ...time.Duration) {
 	for _, delay := range delays {
-		must(b.Send(w.t.Context(), "reminders", fmt.Sprint("after ", delay), event.SendOptions{Key: "ä", Partition: &partition, Delay: delay}))
+		must(b.Send(w.t.Context(), "reminders", fmt.Sprint("after ", delay),
+			event.SendOptions{Key: "ä", Partition: &partition, Delay: delay}))
 	}
 }
 
@@ -254,13 +277,15 @@ func (w *sampleWriter) delayMore(b *event.Broker) {
 	must(b.JoinWith("reminders", "work", "clock", event.Rules{}))
 	w.settle(b, "clock", w.take(b, "reminders", "clock", 2)[1], event.Ack, event.Settled)
 	w.sendLater(b, 1, 5*time.Minute, 2*time.Hour)
-	must(b.Send(w.t.Context(), "reminders", "at a time", event.SendOptions{NotBefore: time.Now().Add(20 * time.Minute)}))
+	must(b.Send(w.t.Context(), "reminders", "at a time",
+		event.SendOptions{NotBefore: time.Now().Add(20 * time.Minute)}))
 }
 
 // sendBatches has batches that wait for room. The last one still waits at the end.
 func (w *sampleWriter) sendBatches(b *event.Broker) {
 	start := func(payload string) *event.Sender {
-		return must(must(b.Topic("batches")).StartSendMany([]event.ProducerRecord{{Payload: payload}, {Payload: payload, Key: "k"}}))
+		return must(must(b.Topic("batches")).StartSendMany([]event.ProducerRecord{{Payload: payload},
+			{Payload: payload, Key: "k"}}))
 	}
 	w.create(b, "batches", 1, 15)
 	stopped := start("is stopped in time")

@@ -16,7 +16,8 @@ import (
 )
 
 func batchOf(records, bytes int) []event.ProducerRecord {
-	return slices.Repeat([]event.ProducerRecord{{Payload: strings.Repeat("x", bytes), Headers: []event.Header{{Name: "h", Value: "v"}}}}, records)
+	return slices.Repeat([]event.ProducerRecord{{Payload: strings.Repeat("x", bytes),
+		Headers: []event.Header{{Name: "h", Value: "v"}}}}, records)
 }
 
 // quiet returns the usual tuning on a fake disk, without syncs in the background.

@@ -20,8 +20,12 @@ type settings struct {
 // applyTo returns the settings with the values that the options set.
 func (o *Options) applyTo(s settings) settings {
 	l := &s.Limits
-	return settings{cmp.Or(o.Capacity, s.Capacity), broker.Limits{MaxPayload: cmp.Or(o.MaxPayload, l.MaxPayload),
-		Binary: *cmp.Or(o.Binary, &l.Binary), KafkaLimits: *cmp.Or(o.KafkaLimits, &l.KafkaLimits), MaxBytes: cmp.Or(o.MaxBytes, l.MaxBytes)}}
+	return settings{cmp.Or(o.Capacity, s.Capacity), broker.Limits{
+		MaxPayload:  cmp.Or(o.MaxPayload, l.MaxPayload),
+		Binary:      *cmp.Or(o.Binary, &l.Binary),
+		KafkaLimits: *cmp.Or(o.KafkaLimits, &l.KafkaLimits),
+		MaxBytes:    cmp.Or(o.MaxBytes, l.MaxBytes),
+	}}
 }
 
 // newSettings returns the settings of a new file.
@@ -63,7 +67,10 @@ func (o *Options) match(has settings, path string) error {
 		{"max_bytes", limitOf(wanted.Limits.MaxBytes), limitOf(has.Limits.MaxBytes)},
 	} {
 		if a.wanted != a.has {
-			return &broker.ArgumentError{Argument: a.name, Reason: fmt.Sprintf("is %v, but the file %q was created with %v", a.wanted, path, a.has)}
+			return &broker.ArgumentError{
+				Argument: a.name,
+				Reason:   fmt.Sprintf("is %v, but the file %q was created with %v", a.wanted, path, a.has),
+			}
 		}
 	}
 	return nil

@@ -153,8 +153,10 @@ func (s *portableSystem) unlockAll() {
 // wait polls less often the longer it waits, so that an idle process needs little.
 func (*portableSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
 	began := time.Now()
-	for pause := pollInterval / 16; word.Load() == value && time.Since(began) < limit; pause = min(2*pause, 5*pollInterval) {
+	pause := pollInterval / 16
+	for word.Load() == value && time.Since(began) < limit {
 		time.Sleep(pause)
+		pause = min(2*pause, 5*pollInterval)
 	}
 }
 

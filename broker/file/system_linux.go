@@ -70,7 +70,8 @@ func (linuxSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) 
 	if limit >= checkInterval {
 		waitInKernel(word, value, &t)
 	} else { // mostly so short that the runtime should keep its processor here
-		_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), uintptr(unsafe.Pointer(&t)), 0, 0)
+		_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value),
+			uintptr(unsafe.Pointer(&t)), 0, 0)
 	}
 }
 
@@ -81,7 +82,8 @@ func (linuxSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) 
 //go:norace
 func waitInKernel(word *atomic.Uint32, value uint32, limit *unix.Timespec) {
 	entersyscallblock()
-	_, _, _ = syscall.RawSyscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), uintptr(unsafe.Pointer(limit)), 0, 0)
+	_, _, _ = syscall.RawSyscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value),
+		uintptr(unsafe.Pointer(limit)), 0, 0)
 	exitsyscall()
 }
 
@@ -106,9 +108,19 @@ func (f dataFile) Sync() error {
 
 // networkFileSystems has the names of the file systems that several machines share, by their number.
 var networkFileSystems = map[uint32]string{
-	unix.NFS_SUPER_MAGIC: "NFS", unix.CIFS_SUPER_MAGIC: "CIFS", unix.SMB_SUPER_MAGIC: "SMB", unix.SMB2_SUPER_MAGIC: "SMB",
-	unix.CEPH_SUPER_MAGIC: "Ceph", unix.V9FS_MAGIC: "9P", unix.AFS_SUPER_MAGIC: "AFS", unix.AFS_FS_MAGIC: "AFS",
-	unix.CODA_SUPER_MAGIC: "Coda", unix.OCFS2_SUPER_MAGIC: "OCFS2", 0x01161970: "GFS2", 0x0bd00bd0: "Lustre", 0x47504653: "GPFS",
+	unix.NFS_SUPER_MAGIC:   "NFS",
+	unix.CIFS_SUPER_MAGIC:  "CIFS",
+	unix.SMB_SUPER_MAGIC:   "SMB",
+	unix.SMB2_SUPER_MAGIC:  "SMB",
+	unix.CEPH_SUPER_MAGIC:  "Ceph",
+	unix.V9FS_MAGIC:        "9P",
+	unix.AFS_SUPER_MAGIC:   "AFS",
+	unix.AFS_FS_MAGIC:      "AFS",
+	unix.CODA_SUPER_MAGIC:  "Coda",
+	unix.OCFS2_SUPER_MAGIC: "OCFS2",
+	0x01161970:             "GFS2",
+	0x0bd00bd0:             "Lustre",
+	0x47504653:             "GPFS",
 }
 
 // networkFileSystem returns the name of the path's file system, or "" if it is local or unknown.

@@ -66,7 +66,9 @@ func (t *target) check() (string, error) {
 
 // replace renames a file to the path. It creates the path to lock it, because some file systems have no links.
 func (t *target) replace(made string) error {
-	_, err := t.withOld(os.O_CREATE, func(resolved string) error { return openError(t.path, os.Rename(made, resolved)) })
+	_, err := t.withOld(os.O_CREATE, func(resolved string) error {
+		return openError(t.path, os.Rename(made, resolved))
+	})
 	return err
 }
 
@@ -91,7 +93,8 @@ func (t *target) withOld(flags int, do func(resolved string) error) (resolved st
 	}
 	if named, err := os.Stat(resolved); !got || err != nil || !os.SameFile(named, info) {
 		if !t.isBackup {
-			return "", fmt.Errorf("%w: %q is open, so a copy cannot replace it; choose a new path", broker.ErrInUse, t.path)
+			return "", fmt.Errorf("%w: %q is open, so a copy cannot replace it; choose a new path",
+				broker.ErrInUse, t.path)
 		}
 		return "", fmt.Errorf("%w: %q is open, so a backup cannot replace it", broker.ErrInUse, t.path)
 	}
@@ -112,10 +115,12 @@ func (t *target) checkOld(old *store, size int64) error {
 		return err
 	case !t.isBackup:
 		return readClosed(old, headers[0], size, func(local *localState) error {
-			return (&remote.ExistingBroker{Settings: local.settings(), HasTopics: local.machine.HasTopics()}).CheckReplace("event", t.wanted)
+			existing := remote.ExistingBroker{Settings: local.settings(), HasTopics: local.machine.HasTopics()}
+			return existing.CheckReplace("event", t.wanted)
 		})
 	case !headers[0].IsBackup || !old.endsAt(headers[0]):
-		return invalidPath(t.path, "has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
+		return invalidPath(t.path,
+			"has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
 	}
 	return nil
 }

@@ -11,15 +11,14 @@ import (
 // A tuning has the sizes and times that only affect speed and space. Processes with different tunings can
 // share a file, except for portable.
 type tuning struct {
-	room, maxRoom int64 // least and most bytes for the journal after a checkpoint
-	block         int64 // size at which a block is complete
-	step          int64 // bytes by which the file grows
-	// Bytes that publishers must leave for dead letters, in addition to the longest record.
-	deadLetters int64
-	retired     int64         // retired bytes above which the sync comes at once
-	slack       int64         // free bytes that a busy file keeps
-	delay       time.Duration // time from a change to its sync
-	portable    bool          // use lock files and a short poll
+	room, maxRoom int64         // least and most bytes for the journal after a checkpoint
+	block         int64         // size at which a block is complete
+	step          int64         // bytes by which the file grows
+	deadLetters   int64         // bytes that publishers must leave for dead letters, plus the longest record
+	retired       int64         // retired bytes above which the sync comes at once
+	slack         int64         // free bytes that a busy file keeps
+	delay         time.Duration // time from a change to its sync
+	portable      bool          // use lock files and a short poll
 
 	wrap func(device) device // nil except in tests
 }
@@ -27,8 +26,16 @@ type tuning struct {
 // newTuning obeys the variable EVENTBROKER_TEST_FILE, so that tests in every language can reach
 // checkpoints with a few calls, and can use the way of macOS on Linux.
 func newTuning() tuning {
-	t := tuning{room: 256 << 10, maxRoom: 16 << 20, block: 64 << 10, step: 256 << 10, deadLetters: 128 << 10, retired: 4 << 20,
-		slack: 16 << 20, delay: time.Second}
+	t := tuning{
+		room:        256 << 10,
+		maxRoom:     16 << 20,
+		block:       64 << 10,
+		step:        256 << 10,
+		deadLetters: 128 << 10,
+		retired:     4 << 20,
+		slack:       16 << 20,
+		delay:       time.Second,
+	}
 	switches := strings.Split(os.Getenv("EVENTBROKER_TEST_FILE"), ",")
 	if slices.Contains(switches, "small") {
 		t = tuning{room: 512, maxRoom: 512, block: 512, step: 4 << 10, retired: 64 << 10, delay: 20 * time.Millisecond}
