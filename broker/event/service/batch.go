@@ -17,13 +17,13 @@ const (
 	maxBatchWait = 24 * time.Hour
 )
 
-// batches is the state of a loop over batches (SV-20). The number of its first delivery stands for a batch.
+// batches is the state of a loop over batches (SV-20). The number of its first delivery identifies a batch.
 type batches struct {
 	used      bool
-	held      map[int64][]*Delivery // by their numbers
-	gathering []*gathering          // that calls have left at the end of their slices; the most urgent one is first
+	held      map[int64][]*Delivery // the batches that workers hold, by number
+	gathering []*gathering          // incomplete batches that no call has; the earliest deadline is first
 
-	complete     context.Context // see whenComplete; may be nil
+	complete     context.Context // ends at the deadline of an incomplete batch that no call has; may be nil
 	noteComplete context.CancelFunc
 }
 
@@ -32,7 +32,7 @@ type gathering struct {
 	records []Record
 	until   time.Time
 	waited  bool
-	timer   *time.Timer // for until, while no call has the batch
+	timer   *time.Timer // fires at until, while no call has the batch
 }
 
 // CheckBatches validates the arguments of [Service.NextBatch].
@@ -71,9 +71,11 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	}
 	s.calls++
 	s.batches.used = true
-	finished, g := s.dropBatch(last), (*gathering)(nil)
+	finished := s.dropBatch(last)
+	var g *gathering
 	if len(s.batches.gathering) > 0 {
-		g, s.batches.gathering = s.batches.gathering[0], s.batches.gathering[1:]
+		g = s.batches.gathering[0]
+		s.batches.gathering = s.batches.gathering[1:]
 		g.timer.Stop()
 	}
 	s.mu.Unlock()
@@ -81,7 +83,8 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	if holdings := s.holdings(thread); holdings != nil {
 		defer s.takeOver(holdings)()
 	}
-	began, done := time.Now(), settlements(finished, Ack, "")
+	began := time.Now()
+	done := settlements(finished, Ack, "")
 	if g == nil {
 		records, step := s.beginBatch(done, size, timeout, slice)
 		if len(records) == 0 {
@@ -90,7 +93,8 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 		if timeout != Forever {
 			wait = min(wait, timeout-time.Since(began))
 		}
-		g, done = &gathering{records: records, until: time.Now().Add(wait)}, nil
+		g = &gathering{records: records, until: time.Now().Add(wait)}
+		done = nil
 	}
 	_, _ = s.tellAll(s.taking, done)
 	if !s.gather(g, size, slice, began) {
@@ -100,7 +104,8 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	return s.holdBatch(thread, g, size)
 }
 
-// beginBatch is [Service.take] for a batch.
+// beginBatch carries out the settlements, and waits for the first records of a batch. Without records, it returns the
+// step with which the call ends.
 func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Duration) ([]Record, Step) {
 	if len(done) == 0 && s.isStopping() {
 		return nil, Step{End: true}
@@ -123,12 +128,14 @@ func (s *Service) gather(g *gathering, size int, slice time.Duration, began time
 		if left <= 0 {
 			break
 		}
-		wait, sliced := left, false
+		wait := left
+		sliced := false
 		if slice != Forever {
 			wait, sliced = shorter(left, max(slice-time.Since(began), 0))
 		}
 		_, records, err := s.member.NextBatch(s.taking, nil, size-len(g.records), true, wait)
-		g.records, g.waited = append(g.records, records...), true
+		g.records = append(g.records, records...)
+		g.waited = true
 		if len(records) == 0 {
 			return err != nil || !sliced
 		}
@@ -151,7 +158,7 @@ func (s *Service) keepGathering(g *gathering) {
 	})
 }
 
-// whenComplete returns a context that ends when the wait of a batch that no call has is over.
+// whenComplete returns a context that ends at the deadline of an incomplete batch that no call has.
 func (s *Service) whenComplete() context.Context {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -180,9 +187,13 @@ func (s *Service) holdBatch(thread Thread, g *gathering, size int) Step {
 	if stopping {
 		size = 0
 	}
-	batch, surplus := batch[:min(size, len(batch))], batch[min(size, len(batch)):]
+	count := min(size, len(batch))
+	surplus := batch[count:]
+	batch = batch[:count]
 	for _, d := range batch {
-		if d.batch, s.held = batch, append(s.held, d); s.limits.limit != 0 {
+		d.batch = batch
+		s.held = append(s.held, d)
+		if s.limits.limit != 0 {
 			d.began = time.Since(s.limits.began)
 			s.setDue(d, d.began+s.limits.limit)
 		}
@@ -192,14 +203,15 @@ func (s *Service) holdBatch(thread Thread, g *gathering, size int) Step {
 		if s.batches.held == nil {
 			s.batches.held = map[int64][]*Delivery{}
 		}
-		s.batches.held[batch[0].Delivery], step = batch, Step{Delivery: batch[0], Batch: batch}
+		s.batches.held[batch[0].Delivery] = batch
+		step = Step{Delivery: batch[0], Batch: batch}
 	}
 	s.mu.Unlock()
 	_, _ = s.tellAll(s.taking, settlements(surplus, Release, ""))
 	return s.endNext(step)
 }
 
-// dropRevoked removes the records that were taken away while the batch waited.
+// dropRevoked removes the records that were revoked while the batch waited.
 func (s *Service) dropRevoked(batch []*Delivery) []*Delivery {
 	questions := make([]Settlement, len(batch))
 	for i, d := range batch {
@@ -217,10 +229,12 @@ func (s *Service) dropRevoked(batch []*Delivery) []*Delivery {
 	return slices.DeleteFunc(batch, func(d *Delivery) bool { return d == nil })
 }
 
-// dropBatch is [Service.drop] for a batch or a single record. The caller holds the lock.
+// dropBatch removes a batch or a single record from held, and returns the deliveries that may need a settlement. The
+// caller holds the lock.
 func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
 	batch := s.batches.held[number]
-	if delete(s.batches.held, number); batch == nil {
+	delete(s.batches.held, number)
+	if batch == nil {
 		batch = []*Delivery{{Record: Record{Delivery: number}}}
 	}
 	for _, d := range batch {
@@ -242,7 +256,7 @@ func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Sett
 	return list
 }
 
-// tellAll is [Service.tell] for any number of settlements.
+// tellAll sends any number of settlements to the broker, and returns their results.
 func (s *Service) tellAll(ctx context.Context, list []Settlement) ([]Result, error) {
 	if len(list) == 0 {
 		return nil, nil
@@ -254,7 +268,7 @@ func (s *Service) tellAll(ctx context.Context, list []Settlement) ([]Result, err
 	return results, err
 }
 
-// finishBatch is [Service.Finish]. The caller has begun a call and holds the lock, which finishBatch releases.
+// finishBatch is [Service.Finish] for a batch. The caller has begun a call and holds the lock, which finishBatch releases.
 func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *notice.Entry {
 	batch := s.dropBatch(number)
 	s.mu.Unlock()

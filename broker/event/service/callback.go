@@ -12,9 +12,9 @@ import (
 // callbacks is the state of the thread that calls on_assigned and on_revoked.
 type callbacks struct {
 	due     []Callback
-	owned   []int    // after all callbacks that are due
+	owned   []int    // the member's partitions after all callbacks that are due
 	running string   // name of the callback that the thread is calling, or ""
-	failure *Failure // of that call
+	failure *Failure // the failure of the running callback, or nil
 	gone    bool     // the member has left
 	done    bool     // the thread has got the end, or there is no thread
 }
@@ -76,7 +76,8 @@ func (s *Service) awaitRebalance(ctx context.Context) {
 		s.noteGone(err)
 	}
 	s.locked(func() {
-		if s.callback.gone = s.callback.gone || gone; gone {
+		s.callback.gone = s.callback.gone || gone
+		if gone {
 			revoked = s.callback.owned
 		}
 		s.callback.add(revoked, assigned)
@@ -90,12 +91,15 @@ func (s *Service) takeCallback() (next Callback, err error) {
 		case s.phase < joined:
 			err = errNotJoined
 		case len(c.due) > 0 && !c.done:
-			next, c.due, c.running = c.due[0], c.due[1:], "on_assigned"
+			next = c.due[0]
+			c.due = c.due[1:]
+			c.running = "on_assigned"
 			if next.Revoked {
 				c.running = "on_revoked"
 			}
 		case c.gone || c.done:
-			next.End, c.done = true, true
+			next.End = true
+			c.done = true
 		}
 	})
 	return next, err
@@ -107,5 +111,6 @@ func (s *Service) endCallback() {
 	if c.failure != nil {
 		s.finishFailure(c.failure)
 	}
-	c.running, c.failure = "", nil
+	c.running = ""
+	c.failure = nil
 }

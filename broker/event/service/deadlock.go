@@ -2,12 +2,12 @@ package service
 
 import "sync"
 
-// A Caller says which code of a service makes a call. Service is nil for all other code. The
-// binding finds it out, because a thread of the system says nothing about coroutines or virtual threads.
+// A Caller says which code of a service makes a call. Service is nil for all other code. The binding determines the
+// caller, because a thread of the system says nothing about coroutines or virtual threads.
 type Caller struct {
 	Service  *Service
-	Delivery int64  // of the handler; 0 or CallbackThread for a callback
-	Thread   Thread // that makes the call
+	Delivery int64  // the delivery of the handler; 0 or CallbackThread for a callback
+	Thread   Thread // the thread that makes the call
 }
 
 // CallbackThread stands for the thread of the callbacks in place of a delivery. As a caller, it waits
@@ -35,7 +35,7 @@ type wait struct {
 	target   *Service
 	forEnd   bool // waits for all handlers and callbacks of the target
 	forGroup bool // waits for all records of the target's group
-	blocks   bool // see Caller.blocksGroup
+	blocks   bool // a wait for the caller's group to be idle may wait for the caller
 
 	skipsCallback bool // the caller is the target's callback, and waits only for the handlers
 

@@ -8,7 +8,9 @@ import (
 
 // Cases cannot show that a call does wait, and Go's Stop never waits in a handler.
 func TestWaits_AreRefusedOnlyInACycle(t *testing.T) {
-	a, b, c := New(nil, Group{Name: "a"}, Options{}), New(nil, Group{Name: "b"}, Options{}), New(nil, Group{Name: "c"}, Options{})
+	a := New(nil, Group{Name: "a"}, Options{})
+	b := New(nil, Group{Name: "b"}, Options{})
+	c := New(nil, Group{Name: "c"}, Options{})
 	set := waitSet{all: map[*wait]bool{}}
 	first := b.newStop(Caller{Service: a, Delivery: 1})
 	assert.True(t, set.begin(first))

@@ -19,21 +19,21 @@ type Delivery struct {
 	Record
 	Handler Handler // from Options.NewDelivery, or nil
 
-	thread Thread      // that holds it
-	batch  []*Delivery // that it came in, or nil
+	thread Thread      // the thread that holds the record
+	batch  []*Delivery // the batch in which the record came, or nil
 	late   atomic.Bool // a stop has given up on its handler; set under the service's lock
 
 	// The service's lock guards these.
-	failure  *Failure      // of its handler
-	began    time.Duration // of its handler or of on_error, since limits.began; 0 if it has no limit
-	due      time.Duration // when the timer must look at it, since limits.began, or 0
+	failure  *Failure      // the failure of its handler, or nil
+	began    time.Duration // when its handler or on_error began, since limits.began; 0 if it has no limit
+	due      time.Duration // when the timer must check it, since limits.began, or 0
 	returned bool          // its handler has failed, and no more code of the user will run
 	handled  bool          // only the log entry of the failure is left to do
 	stopping bool          // its handler has stopped the service
 
 	mu      sync.Mutex // held while a call settles the record; guards the rest
-	settled bool       // by its worker, not by the end of the delivery
-	revoked bool       // the delivery is known to have ended before that
+	settled bool       // its worker has settled it
+	revoked bool       // the delivery is known to have ended before its worker settled it
 }
 
 func (r *Record) settlement(outcome Outcome) Settlement {
@@ -58,7 +58,7 @@ func (s *Service) indexOf(number int64) int {
 	return slices.IndexFunc(s.held, func(d *Delivery) bool { return d.Delivery == number })
 }
 
-// find returns the delivery if a worker holds it, or else nil. The caller holds the lock.
+// find returns the delivery if a worker holds it, and otherwise nil. The caller holds the lock.
 func (s *Service) find(number int64) *Delivery {
 	if i := s.indexOf(number); i >= 0 {
 		return s.held[i]
@@ -87,7 +87,7 @@ func (s *Service) Settle(number int64, outcome Outcome, rest time.Duration, reas
 	return result > late || result == noRoom, s.checkRoom(d, result)
 }
 
-// Revoked reports whether the record was taken away before its worker settled it.
+// Revoked reports whether the record was revoked before its worker settled it.
 func (s *Service) Revoked(d *Delivery) bool { return s.check(context.Background(), d) == late }
 
 // check returns the result that a settlement would have, but never noRoom or deadLettered.
@@ -104,7 +104,8 @@ func (s *Service) check(ctx context.Context, d *Delivery) Result {
 	if d.settled {
 		return settledBefore
 	}
-	if d.revoked = d.revoked || result == late; d.revoked {
+	d.revoked = d.revoked || result == late
+	if d.revoked {
 		return late
 	}
 	return result
@@ -136,12 +137,14 @@ func (s *Service) takeAway(d *Delivery, outcome Outcome, reason string, cause er
 	if d.settled {
 		return settledBefore
 	}
-	if d.revoked = true; d.late.Load() {
+	d.revoked = true
+	if d.late.Load() {
 		return late
 	}
 	return s.tell(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
 }
 
+// tell sends one settlement to the broker, and returns its result.
 func (s *Service) tell(ctx context.Context, settlement Settlement) Result {
 	result, err := s.member.Settle(ctx, settlement)
 	switch {

@@ -15,9 +15,9 @@ type Failure struct {
 	Err error
 
 	topic    string
-	record   *Record // nil for a callback
-	reason   string  // for a dead letter
-	reported bool    // guarded by the service's lock
+	record   *Record // the record of the handler; nil for a callback
+	reason   string  // the reason that a dead letter gets
+	reported bool    // its thread has logged it; guarded by the service's lock
 }
 
 // Explain returns the error, with the record if the failure has one.
@@ -28,13 +28,13 @@ func (f *Failure) Explain() error {
 	return fmt.Errorf("%s/%d/%d: attempt %d: %w", f.topic, f.record.Partition, f.record.Offset, f.record.Attempt, f.Err)
 }
 
-// A Verdict says what the service makes of a failure.
+// A Verdict says whether the service counts a failure.
 type Verdict int
 
 // The verdicts.
 const (
-	Ignored      Verdict = iota // the record was taken away before, so its handler has not failed
-	Counted                     // a failure
+	Ignored      Verdict = iota // the record was revoked before, so its handler has not failed
+	Counted                     // the failure counts, but is not the first
 	CountedFirst                // the failure that WaitIdle will return
 )
 
@@ -52,7 +52,8 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	}
 	s.calls++
 	s.failing++ // before the settlement, which may end a WaitIdle
-	if d.returned = !s.options.OnError; s.options.OnError && s.options.HandlerTimeout != 0 {
+	d.returned = !s.options.OnError
+	if s.options.OnError && s.options.HandlerTimeout != 0 {
 		d.began = time.Since(s.limits.began) // on_error has a limit of its own
 	}
 	s.mu.Unlock()
@@ -116,7 +117,7 @@ func (s *Service) settleReported(number int64) *notice.Entry {
 	return s.checkRoom(d, s.settle(s.taking, d, Fail, 0, d.failure.reason))
 }
 
-// FailOnError returns the entry for a failure of the code that reports failures. There is none if that code is
+// FailOnError returns the entry for a failure of the code that reports failures. It returns nil if that code is
 // overdue or late with this delivery, because it may have failed by being interrupted.
 func (s *Service) FailOnError(number int64, err error) *notice.Entry {
 	s.mu.Lock()
@@ -136,7 +137,8 @@ func (s *Service) FailCallback(err error) (verdict Verdict, entry *notice.Entry)
 		}
 		s.failing++
 		c.failure = &Failure{Err: err}
-		verdict, entry = s.count(c.failure), s.describeCallback(c.running, err)
+		verdict = s.count(c.failure)
+		entry = s.describeCallback(c.running, err)
 	})
 	return verdict, entry
 }

@@ -23,16 +23,16 @@ const (
 
 // limits is the state of the time limits of handlers.
 type limits struct {
-	limit time.Duration // after which a delivery is due, or 0; never changes
-	began time.Time     // of the service; never changes
+	limit time.Duration // the time after which a delivery is due, or 0; never changes
+	began time.Time     // when the service was created; never changes
 
-	timer    *time.Timer   // one for all deliveries, so that a record costs only a look at the clock
-	firesAt  time.Duration // since began; 0 if the timer is not set
+	timer    *time.Timer   // one timer for all deliveries, so that a record costs only a read of the clock
+	firesAt  time.Duration // when the timer fires, since began; 0 if it is not set
 	expiring int           // calls of expire that will add a notice
-	overdue  []*Delivery   // whose workers have not come back; they are not in held
+	overdue  []*Delivery   // the deliveries whose handlers have timed out and still run; they are not in held
 
 	notices []Notice
-	taken   *Notice // that the supervisor is dealing with, or nil
+	taken   *Notice // the notice that the supervisor is handling, or nil
 }
 
 func newLimits(o *Options) limits {
@@ -45,7 +45,7 @@ func newLimits(o *Options) limits {
 
 // A Notice is the result of [Service.Supervise]. It may be empty; then repeat the call.
 type Notice struct {
-	Entry   *notice.Entry // to log
+	Entry   *notice.Entry // an entry that the supervisor must log, or nil
 	Overdue int64         // if not 0: interrupt the handler of this delivery, and start another worker
 	End     bool
 
@@ -60,20 +60,24 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	l := &s.limits
 	s.await(ctx, func() bool {
 		if done := l.taken; done != nil {
-			if l.taken = nil; done.failure != nil {
+			l.taken = nil
+			if done.failure != nil {
 				s.finishFailure(done.failure)
 			}
 			s.update()
 		}
 		if s.unlogged != nil && s.hasEnded() { // every worker may be overdue
-			l.notices, s.unlogged = append(l.notices, Notice{Entry: s.unlogged}), nil
+			l.notices = append(l.notices, Notice{Entry: s.unlogged})
+			s.unlogged = nil
 		}
 		if len(l.notices) > 0 {
-			next, l.taken = l.notices[0], new(l.notices[0])
+			next = l.notices[0]
+			l.taken = new(next)
 			l.notices = slices.Delete(l.notices, 0, 1)
 			return true
 		}
-		if next.End = s.noticesAreOver(); next.End && l.timer != nil {
+		next.End = s.noticesAreOver()
+		if next.End && l.timer != nil {
 			l.timer.Stop()
 		}
 		return next.End
@@ -97,13 +101,15 @@ func (s *Service) AwaitNotices(ctx context.Context) {
 	s.await(ctx, func() bool { return s.limits.expiring == 0 && len(s.limits.notices) == 0 && s.limits.taken == nil })
 }
 
-// setDue makes the timer look at the delivery at this time since limits.began. The caller holds the lock.
+// setDue makes the timer check the delivery at this time since limits.began. The caller holds the lock.
 func (s *Service) setDue(d *Delivery, due time.Duration) {
 	l := &s.limits
-	if d.due = due; l.firesAt != 0 && l.firesAt <= due {
+	d.due = due
+	if l.firesAt != 0 && l.firesAt <= due {
 		return
 	}
-	if l.firesAt = due; l.timer == nil {
+	l.firesAt = due
+	if l.timer == nil {
 		l.timer = time.AfterFunc(due-time.Since(l.began), s.checkTimes)
 	} else {
 		l.timer.Reset(due - time.Since(l.began))
@@ -152,7 +158,8 @@ func (s *Service) expire(d *Delivery) {
 	if next.Entry != nil {
 		next.Entry.Attributes = append(next.Entry.Attributes, slog.Any("error", failure.Err))
 	} else {
-		next.Entry = s.warning("handler timed out", slices.Concat(d.position(), s.consequence(d, result), []slog.Attr{slog.Duration("limit", limit)})...)
+		attributes := slices.Concat(d.position(), s.consequence(d, result), []slog.Attr{slog.Duration("limit", limit)})
+		next.Entry = s.warning("handler timed out", attributes...)
 	}
 	if s.options.Replaces {
 		next.Overdue = d.Delivery
@@ -176,7 +183,8 @@ func (s *Service) expire(d *Delivery) {
 func (s *Service) markOverdue(d *Delivery, paused time.Duration, outage bool) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	l, i := &s.limits, s.indexOf(d.Delivery)
+	l := &s.limits
+	i := s.indexOf(d.Delivery)
 	now := time.Since(l.began)
 	switch due := d.began + l.limit + paused; {
 	case i < 0 || d.returned || d.handled || s.closed:
@@ -188,7 +196,8 @@ func (s *Service) markOverdue(d *Delivery, paused time.Duration, outage bool) bo
 		s.setDue(d, due)
 		return false
 	}
-	s.held, l.overdue = slices.Delete(s.held, i, i+1), append(l.overdue, d)
+	s.held = slices.Delete(s.held, i, i+1)
+	l.overdue = append(l.overdue, d)
 	s.calls++
 	s.failing++ // before the settlement, which may end a WaitIdle
 	l.expiring++
@@ -204,8 +213,9 @@ func (s *Service) checkOverdue() {
 	if s.options.Loop || len(l.overdue) < s.options.Workers+spareOverdue || s.isStopping() {
 		return
 	}
-	l.notices = append(l.notices, Notice{Entry: s.setReason(fmt.Errorf(
-		"%w: too many handlers hang: %d have exceeded the handler_timeout of %v and are still running", broker.ErrTimedOut, len(l.overdue), l.limit))})
+	reason := fmt.Errorf("%w: too many handlers hang: %d have exceeded the handler_timeout of %v and are still running",
+		broker.ErrTimedOut, len(l.overdue), l.limit)
+	l.notices = append(l.notices, Notice{Entry: s.setReason(reason)})
 	s.stopTaking()
 	s.member.Hurry()
 }

@@ -62,9 +62,9 @@ type Settlement struct {
 	Partition int
 	Delivery  int64
 	Outcome   Outcome
-	Rest      time.Duration
-	Reason    string // for a dead letter
-	Shared    bool   // the record has failed with others, so it becomes no dead letter (SV-21)
+	Rest      time.Duration // the back-off before the next attempt
+	Reason    string        // the reason that a dead letter gets
+	Shared    bool          // the record has failed with others, so it becomes no dead letter (SV-21)
 }
 
 // An Outcome is an event.Outcome.
@@ -87,25 +87,25 @@ const (
 	deadLettered Result = 2
 
 	// The broker does not have these two.
-	unanswered    Result = -2 // by a cluster, which carries it out if it comes back
-	settledBefore Result = -3 // by the worker
+	unanswered    Result = -2 // a cluster has not answered; it carries out the settlement if it comes back
+	settledBefore Result = -3 // the worker has settled the record before
 )
 
 // A Backlog is the state of a group.
 type Backlog struct {
 	Members    int
 	Partitions []Partition
-	Delayed    int       // records of the topic
-	NextDue    time.Time // of these
+	Delayed    int       // the number of delayed records of the topic
+	NextDue    time.Time // when the first delayed record is due
 }
 
 // A Partition is the state of a group in one partition.
 type Partition struct {
 	Committed     int64
-	Lag, InFlight int       // records
+	Lag, InFlight int       // numbers of records
 	Owned         bool      // this member may take its records
 	Refused       bool      // by key: full dead letters block all its records
-	Since         time.Time // of the delivery in flight
+	Since         time.Time // when the delivery in flight began
 }
 
 // count returns the sum of a number over all partitions.

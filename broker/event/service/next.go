@@ -14,8 +14,8 @@ import (
 // A Step is the result of [Service.Next]. If it has no delivery and is not the end, repeat the call.
 type Step struct {
 	Delivery *Delivery     // the worker holds it until it passes its number to Next or Finish
-	Batch    []*Delivery   // from NextBatch; Delivery is the first of these
-	Entry    *notice.Entry // to log
+	Batch    []*Delivery   // set by NextBatch; Delivery is its first element
+	Entry    *notice.Entry // an entry that the worker must log, or nil
 	End      bool
 	Err      error // why a loop has ended, unless it has stopped or timed out
 }
@@ -24,7 +24,8 @@ type Step struct {
 // record, unless it is settled or has failed. Nothing is finished if the worker does not hold last,
 // so the call can be repeated.
 //
-// The timeout ends a loop. The slice limits only this call. Each may be [Forever].
+// The timeout ends a loop. The slice is a time limit for this call only, so that a binding can notice interrupts.
+// Each may be [Forever].
 func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) Step {
 	if s.options.OnError {
 		if entry := s.settleReported(last); entry != nil {
@@ -45,7 +46,8 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 		return Step{End: true}
 	}
 	s.calls++
-	d, scans := s.drop(last), s.scans
+	d := s.drop(last)
+	scans := s.scans
 	s.mu.Unlock()
 
 	if s.options.Loop {
@@ -149,12 +151,13 @@ func (s *Service) endNext(step Step) Step {
 	defer s.mu.Unlock()
 	s.endCall()
 	if step.End && s.unlogged != nil {
-		step, s.unlogged = Step{Entry: s.unlogged}, nil
+		step = Step{Entry: s.unlogged}
+		s.unlogged = nil
 	}
 	return step
 }
 
-// endCall ends a call that calls counts. The caller holds the lock.
+// endCall decrements s.calls, and wakes a stop that waits for that. The caller holds the lock.
 func (s *Service) endCall() {
 	s.calls--
 	if s.isStopping() {
@@ -232,7 +235,8 @@ func (s *Service) Finish(number int64, outcome Outcome, reason string) *notice.E
 	s.limits.comeBack(number)
 	d := s.drop(number)
 	if d != nil && d.failure != nil {
-		outcome, reason = Fail, d.failure.reason
+		outcome = Fail
+		reason = d.failure.reason
 	}
 	s.mu.Unlock()
 	defer s.locked(s.endCall)

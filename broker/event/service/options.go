@@ -24,10 +24,10 @@ type Options struct {
 
 	Loop      bool // the user's threads take the records, and only Close leaves the group
 	Callbacks bool // a thread calls NextCallback until it returns End
-	OnError   bool // the binding reports the failures of handlers; see Service.FailHandler
+	OnError   bool // the binding reports the failures of handlers, and only Next settles their records
 	Replaces  bool // the supervisor starts a worker for each overdue one, which then gets the end
 
-	BlockThread bool // the workers are threads of C; see event.NextOptions
+	BlockThread bool // the workers are threads of C, so a call that waits blocks its thread
 
 	// Conventions of languages.
 	WaitForOthers bool // a handler that stops its own service waits for the other handlers

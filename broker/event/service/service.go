@@ -52,10 +52,10 @@ type Service struct {
 	calls    int           // calls of workers that may still settle or take a record
 	scans    int           // counts the checks for revoked records
 	failing  int           // failures that a worker is still reporting
-	failure  *Failure      // the first since the last ClearFailure
+	failure  *Failure      // the first failure since the last ClearFailure, or nil
 	reason   error         // why the service has failed
-	unlogged *notice.Entry // about reason, until a worker takes it
-	unsent   error         // of a leave that a cluster has not answered
+	unlogged *notice.Entry // the log entry for reason, until a worker takes it
+	unsent   error         // the error of a leave that a cluster has not answered, or nil
 	callback callbacks
 	limits   limits
 	batches  batches
@@ -107,7 +107,8 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	}
 	var closed bool
 	s.locked(func() {
-		s.phase, closed = joined, s.closed
+		s.phase = joined
+		closed = s.closed
 		s.callback.add(nil, assigned)
 		if s.isStopping() {
 			s.member.Hurry()
@@ -161,7 +162,8 @@ func (s *Service) locked(change func()) {
 	s.update()
 }
 
-// update follows every change for which a call may wait. The caller holds the lock.
+// update wakes the calls that wait, and lets a finished service leave. It must follow every change for which a call
+// may wait. The caller holds the lock.
 func (s *Service) update() {
 	if s.phase == joined && s.isStopping() && s.calls == 0 && !s.isBusy() {
 		s.phase = finished

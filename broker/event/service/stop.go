@@ -19,7 +19,7 @@ var ErrAbandoned = errors.New("the wait was abandoned")
 // Stopped is the result of a stop or a drain.
 type Stopped struct {
 	GaveUp  bool        // a handler or a callback was running at the limit
-	Late    []*Delivery // of these handlers, sorted by partition
+	Late    []*Delivery // the deliveries of these handlers, sorted by partition
 	NotIdle bool        // a drain has left records, or does not know
 	Entry   *notice.Entry
 }
@@ -41,7 +41,10 @@ func (s *Service) StopWithin(limited bool) {
 // Close stops, and leaves the group without waiting for handlers.
 func (s *Service) Close() {
 	var hasJoined bool
-	s.locked(func() { s.closed, hasJoined = true, s.phase >= joined })
+	s.locked(func() {
+		s.closed = true
+		hasJoined = s.phase >= joined
+	})
 	s.Stop()
 	if hasJoined {
 		s.giveUp()
@@ -162,7 +165,10 @@ func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 // leave returns when the member has left.
 func (s *Service) leave() {
 	var first bool
-	s.locked(func() { first, s.phase = s.phase != leaving, leaving })
+	s.locked(func() {
+		first = s.phase != leaving
+		s.phase = leaving
+	})
 	if first {
 		err := s.member.Leave() // also fails if the topic does not exist any more
 		s.removeSibling()
@@ -196,7 +202,8 @@ func (s *Service) outage() error {
 // as [Service.StopAndWait].
 func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stopped {
 	w := s.newStop(s.beforeGroupWait(ctx, caller))
-	w.forGroup, w.refused = true, make(chan struct{}, 1)
+	w.forGroup = true
+	w.refused = make(chan struct{}, 1)
 	if !waits.begin(w) {
 		s.StopWithin(limited)
 		return s.countLeft(Stopped{}, Partition.waiting)
@@ -254,7 +261,8 @@ func (s *Service) awaitDrained(ctx context.Context, w *wait) bool {
 // countLeft adds to the result of a drain what the group has not settled.
 func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped {
 	const message = "service stops before its group is idle"
-	backlog, err := Backlog{}, s.outage()
+	var backlog Backlog
+	err := s.outage()
 	if err == nil {
 		backlog, err = s.member.Backlog(expired())
 	}

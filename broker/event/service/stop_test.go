@@ -13,7 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
-// A slowMember needs a second for each call, as a cluster might, and always has a record. Cases judge
+// A slowMember needs a second for each call, as a cluster might, and always has a record. Cases check
 // the rules with real brokers, where these moments are too short to meet.
 type slowMember struct {
 	Member

@@ -19,10 +19,10 @@ type siblings struct{ list atomic.Pointer[[]*Service] }
 
 var families = struct {
 	sync.Mutex
-	byGroup map[Group]*siblings // see Group.family
+	byGroup map[Group]*siblings // the key is the result of Group.family
 }{byGroup: map[Group]*siblings{}}
 
-// family returns the same for all groups that may be one.
+// family returns the same value for all groups that may be the same group.
 func (g Group) family() Group {
 	if g.Home != "" {
 		g.Broker = nil
@@ -30,12 +30,14 @@ func (g Group) family() Group {
 	return g
 }
 
-// addSibling follows the join. It comes before the phase joined, because later calls read s.siblings without a lock.
+// addSibling registers the service after its join. It must precede the phase joined, because later calls read
+// s.siblings without a lock.
 func (s *Service) addSibling() {
 	families.Lock()
 	defer families.Unlock()
 	list := []*Service{s}
-	if s.siblings = families.byGroup[s.group.family()]; s.siblings == nil {
+	s.siblings = families.byGroup[s.group.family()]
+	if s.siblings == nil {
 		s.siblings = &siblings{}
 		families.byGroup[s.group.family()] = s.siblings
 	} else {
@@ -44,12 +46,13 @@ func (s *Service) addSibling() {
 	s.siblings.list.Store(&list)
 }
 
-// removeSibling follows the leave, once.
+// removeSibling unregisters the service. Call it once, after the leave.
 func (s *Service) removeSibling() {
 	families.Lock()
 	defer families.Unlock()
 	list := slices.DeleteFunc(slices.Clone(*s.siblings.list.Load()), func(other *Service) bool { return other == s })
-	if s.siblings.list.Store(&list); len(list) == 0 {
+	s.siblings.list.Store(&list)
+	if len(list) == 0 {
 		delete(families.byGroup, s.group.family())
 	}
 }
@@ -128,7 +131,8 @@ func (s *Service) beforeGroupWait(ctx context.Context, caller Caller) Caller {
 		if s.isHandingOver(ctx, h, false) {
 			h.service.takeAway(h.delivery, Release, "", nil)
 		} else if h.service.group == s.group && h.service.check(ctx, h.delivery) > late {
-			caller.Service, caller.Delivery = h.service, h.delivery.Delivery
+			caller.Service = h.service
+			caller.Delivery = h.delivery.Delivery
 		}
 	}
 	return caller

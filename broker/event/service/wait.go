@@ -47,7 +47,7 @@ func cause(ctx context.Context) error {
 }
 
 // WaitIdle waits until the group has settled every record. It returns the first failure of the user's
-// code, or else the reason why the service has failed, as soon as there is one.
+// code, or otherwise the reason why the service has failed, as soon as there is one.
 func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error) {
 	if w := (&wait{caller: s.beforeGroupWait(ctx, caller), target: s, forGroup: true}); waits.begin(w) {
 		defer waits.end(w)
@@ -86,7 +86,8 @@ func (failureFound) Error() string { return "the user's code has failed" }
 func (s *Service) cancelEarly(ctx context.Context, cancel context.CancelCauseFunc, caller Caller) {
 	var result error
 	s.await(ctx, func() bool {
-		if result = s.reason; s.hasFailure() {
+		result = s.reason
+		if s.hasFailure() {
 			result = failureFound{s.failure}
 		}
 		return result != nil || s.hasLeft() && (s.callback.done || caller.Service == s)
