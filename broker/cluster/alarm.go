@@ -12,8 +12,8 @@ const (
 	maxKeys       = 10_000 // of each map, to bound its memory
 )
 
-// An alarm logs faults that can recur many times a second, and the end of an outage. Any number of
-// goroutines may use it.
+// An alarm logs faults that can recur many times a second, but limits how often. It also logs the end of an outage.
+// Any number of goroutines may use it.
 type alarm struct {
 	logger *slog.Logger
 
@@ -21,7 +21,7 @@ type alarm struct {
 	last        map[string]time.Time // message => when it was logged
 	mismatches  map[[2]uint64]int    // client and number of a request => how often it got a mismatch
 	reasons     map[string]bool      // the warnings of this outage; empty if the log works
-	refusedSize int                  // of the last entry that the log has refused
+	refusedSize int                  // the size of the last entry that the log has refused
 	refusedAt   time.Time
 }
 
@@ -64,9 +64,11 @@ func (a *alarm) mismatch(r *request, reason string) {
 
 // outage logs each warning once in an outage. The error may be nil.
 func (a *alarm) outage(message string, err error) {
-	key, args := message, []any(nil)
+	key := message
+	args := []any(nil)
 	if err != nil {
-		key, args = message+err.Error(), []any{"error", err}
+		key = message + err.Error()
+		args = []any{"error", err}
 	}
 	a.mu.Lock()
 	known := a.reasons[key]
@@ -82,7 +84,8 @@ func (a *alarm) outage(message string, err error) {
 
 func (a *alarm) refused(size int, err error) {
 	a.mu.Lock()
-	a.refusedSize, a.refusedAt = size, time.Now()
+	a.refusedSize = size
+	a.refusedAt = time.Now()
 	a.mu.Unlock()
 	a.outage("the log refuses entries; trying again", err)
 }

@@ -13,14 +13,14 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A client is a [remote.Client] and a [remote.Looker]. Calls that come while a request is under way share the next one.
+// A client is a [remote.Client] and a [remote.Querier]. Calls that come while a request is under way share the next one.
 type client struct {
 	courier *courier
 	system  string
 	limits  broker.Limits
 	timeout time.Duration
 	queued  signal
-	singly  int // how many of the next requests get only one call; only run uses it
+	singly  int // how many of the next requests get only one call; only run uses this field
 
 	open  context.Context // ends when Close begins; canceled under mu
 	close context.CancelFunc
@@ -28,7 +28,7 @@ type client struct {
 	ended chan struct{}      // closed when run has returned
 
 	mu     sync.Mutex // guards the rest, and the calls
-	queue  []*call    // not sent yet
+	queue  []*call    // the calls that are not sent yet
 	silent bool       // a call has timed out since the last answer
 }
 
@@ -77,7 +77,8 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 	c.mu.Unlock()
 	c.queued.raise()
 
-	began, over := time.Now(), time.NewTimer(c.timeout)
+	began := time.Now()
+	over := time.NewTimer(c.timeout)
 	defer over.Stop()
 	for ended := ctx.Done(); ; ended = nil {
 		select {
@@ -151,7 +152,8 @@ func (c *client) wait() bool {
 	for {
 		runtime.Gosched() // callers that have just got their results often call again
 		c.mu.Lock()
-		waiting, closed := len(c.queue) > 0, c.open.Err() != nil
+		waiting := len(c.queue) > 0
+		closed := c.open.Err() != nil
 		c.mu.Unlock()
 		if waiting || closed {
 			return waiting

@@ -205,7 +205,8 @@ func TestConnect_Refuses(t *testing.T) {
 
 func TestConnectExisting(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		c, has := &cable{world: w}, broker.Options{MaxPayload: 5000, Binary: true, MaxBytes: 1 << 20}
+		c := &cable{world: w}
+		has := broker.Options{MaxPayload: 5000, Binary: true, MaxBytes: 1 << 20}
 		w.connect(Options{Options: has})
 		for _, given := range []broker.Options{{}, {Binary: true}, has} {
 			b := must(ConnectExisting(t.Context(), c, Options{Options: given}))
@@ -239,7 +240,8 @@ func TestACallThatIsTooLongFailsAlone(t *testing.T) {
 		c.cut.Store(true) // so that the calls share a request
 		long := later(func() error { return errorOf(b.Publish("t", 0, strings.Repeat("x", 1000))) })
 		short := func() error { return errorOf(b.Publish("t", 0, strings.Repeat("x", 300))) }
-		first, second := later(short), later(short)
+		first := later(short)
+		second := later(short)
 		c.cut.Store(false)
 		require.ErrorIs(t, <-long, broker.ErrInvalidArgument)
 		assert.NoError(t, <-first)
@@ -430,7 +432,8 @@ func TestConsume_LeavesALaterMemberOfItsNameAlone(t *testing.T) {
 		must(b.Publish("t", 0, ""))
 		turns := 0
 		for _, err := range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{Member: "m", Timeout: time.Second}) {
-			if turns++; turns == 1 {
+			turns++
+			if turns == 1 {
 				must(b.Leave("t", "g", "m"))
 				join(b, "m")
 			} else {
@@ -445,7 +448,8 @@ func TestConsume_LeavesALaterMemberOfItsNameAlone(t *testing.T) {
 func TestWaitsSurviveReplicasAndOutages(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
-		ctx, c := t.Context(), join(b, "m")
+		ctx := t.Context()
+		c := join(b, "m")
 		send := func() int64 {
 			return must(b.Send(ctx, "t", "", event.SendOptions{Partition: new(int), Timeout: event.Forever})).Offset
 		}
@@ -488,7 +492,9 @@ func TestClose_GivesBackADeadLetterAtOnce(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		closing, _ := w.connect(Options{})
 		b, _ := w.connect(Options{})
-		ctx, first, second := t.Context(), join(closing, "m"), join(b, "m")
+		ctx := t.Context()
+		first := join(closing, "m")
+		second := join(b, "m")
 		must(b.PublishMany("t", make([]event.Message, 2)))
 		r := must(first.Next(ctx, nil, 1)).Records[0]
 		must(first.Next(ctx, []event.Settlement{r.Settle(event.Reject)}, 0))
@@ -508,7 +514,8 @@ func TestClose_EndsWaits(t *testing.T) {
 	for outage, sendFails := range map[bool]error{false: broker.ErrClosed, true: broker.ErrUnknownOutcome} {
 		inWorld(t, func(t *testing.T, w *world) {
 			b, _ := w.connect(Options{})
-			ctx, c := t.Context(), join(b, "m")
+			ctx := t.Context()
+			c := join(b, "m")
 			must(b.PublishMany("t", make([]event.Message, 2)))
 			must(c.Poll(1))
 			must(c.NextRebalance(ctx))
@@ -537,7 +544,8 @@ func TestClose_EndsWaits(t *testing.T) {
 func TestServe_GoesOnAfterAnOutage(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{Lease: time.Hour})
-		held, proceed := make(chan *event.HeldRecord), make(chan bool)
+		held := make(chan *event.HeldRecord)
+		proceed := make(chan bool)
 		s := must(b.Serve("t", "g", func(ctx context.Context, r *event.HeldRecord) error {
 			held <- r
 			select {

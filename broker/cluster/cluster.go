@@ -9,21 +9,21 @@ package cluster
 
 // For people who change this package:
 //
-//	protocol.go  what clients, replicas and the log exchange
-//	client.go    collects the calls of goroutines, and decides what a failure means
-//	courier.go   numbers the requests, and repeats each until it is answered
-//	replica.go   appends requests to the log, and answers when they come back
-//	watch.go     requests that wait on a replica, without an entry
-//	look.go      reads the state of a replica, without an entry
-//	long_answer.go  answers looks, in parts if necessary
-//	inspect.go   what a replica tells its own process
-//	digest.go    identifies the log, and compares it with what a client knows
-//	peer.go      compares the log with the logs of other replicas
-//	alarm.go     logs a lasting fault without flooding the output
-//	settings.go  creates a broker, or compares its arguments with a client's
-//	state.go     applies entries: sessions, leases, brokers
-//	snapshot.go  saves and loads the state
-//	move.go      exports the brokers, and imports them through the log
+//	protocol.go        what clients, replicas and the log exchange
+//	client.go          collects the calls of goroutines, and decides what a failure means
+//	request_sender.go  numbers the requests, and repeats each until it is answered
+//	replica.go         appends requests to the log, and answers when they come back
+//	watch.go           requests that wait on a replica, without an entry
+//	query.go           reads the state of a replica, without an entry
+//	long_answer.go     answers queries, in parts if necessary
+//	inspect.go         what a replica tells its own process
+//	digest.go          identifies the log, and compares it with what a client knows
+//	peer.go            compares the log with the logs of other replicas
+//	throttled_log.go   logs a lasting fault without flooding the output
+//	settings.go        creates a broker, or compares its arguments with a client's
+//	state.go           applies entries: sessions, leases, brokers
+//	snapshot.go        saves and loads the state
+//	move.go            exports the brokers, and imports them through the log
 //
 // A call happens exactly once because a client has one request under way, the state applies only
 // the next number of a session, and it keeps the results of the last number. A session that has
@@ -138,7 +138,8 @@ const (
 
 // connect opens a session. If limit is nil, the broker must exist.
 func connect(ctx context.Context, t Transport, system string, limit *int, o Options) (*client, error) {
-	timeout, lease := cmp.Or(o.Timeout, defaultTimeout), cmp.Or(o.Lease, defaultLease)
+	timeout := cmp.Or(o.Timeout, defaultTimeout)
+	lease := cmp.Or(o.Lease, defaultLease)
 	limits, err := broker.NewLimits(o.Options)
 	h := hello{System: system, Settings: settings{Limits: broker.Limits(o.Options)}, Lease: lease, Existing: limit == nil}
 	if limit != nil {

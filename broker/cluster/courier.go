@@ -23,7 +23,8 @@ const (
 
 var (
 	errNotSent   = errors.New("no replica got the request")
-	errForgotten = fmt.Errorf("%w: the cluster has forgotten this connection, because it was reset or did not hear from it for an hour", broker.ErrUnknownOutcome)
+	errForgotten = fmt.Errorf("%w: the cluster has forgotten this connection, "+
+		"because it was reset or did not hear from it for an hour", broker.ErrUnknownOutcome)
 )
 
 // A tooLongError is the error of a transport that cannot carry a request.
@@ -34,7 +35,8 @@ func (e tooLongError) Unwrap() error { return e.error }
 // clientLevel is the level of new connections. Tests replace it.
 var clientLevel = codec.Latest
 
-// A courier carries the requests of a client. One goroutine sends; any may call watch, look and timeoutError.
+// A courier numbers the requests of a client, and repeats each until it is answered. One goroutine sends; any
+// goroutine may call watch, query and timeoutError.
 type courier struct {
 	transport Transport
 	level     codec.Level
@@ -43,11 +45,11 @@ type courier struct {
 	mu       sync.Mutex // guards the rest; the goroutine that sends may read them without it
 	client   uint64
 	session  remote.Session // 0 if none is open
-	number   uint64         // of the last request that was answered
+	number   uint64         // the number of the last request that was answered
 	log      uint64         // ID of the log, from the first answer
-	position uint64         // of the last answer
-	trouble  error          // of the last attempt
-	broken   error          // why the connection has ended for good
+	position uint64         // the position in the last answer
+	trouble  error          // the error of the last attempt, or nil
+	broken   error          // why the connection has ended permanently, or nil
 }
 
 // open opens a session.
@@ -57,9 +59,12 @@ func (c *courier) open(ctx context.Context) error {
 	if err != nil && ctx.Err() != nil {
 		return withCancel(ctx, c.timeoutError())
 	}
-	if c.setSession(client, a.Session); a.Welcome != nil {
+	c.setSession(client, a.Session)
+	if a.Welcome != nil {
 		c.mu.Lock()
-		c.log, c.hello.Settings, c.hello.Existing = a.Welcome.Log, a.Welcome.Settings, false
+		c.log = a.Welcome.Log
+		c.hello.Settings = a.Welcome.Settings
+		c.hello.Existing = false
 		c.mu.Unlock()
 	}
 	return cmp.Or(c.broken, err)
@@ -76,7 +81,9 @@ func withCancel(ctx context.Context, err error) error {
 func (c *courier) setSession(client uint64, session remote.Session) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.client, c.session, c.number = client, session, 0
+	c.client = client
+	c.session = session
+	c.number = 0
 }
 
 func (c *courier) countAnswer() {
@@ -113,21 +120,28 @@ func (c *courier) send(ctx context.Context, calls [][]byte) (results []remote.Re
 // exchange sends the data in parts, and fetches the results in parts.
 func (c *courier) exchange(ctx context.Context, data []byte) (results []byte, err error) {
 	first := true
-	for ; len(data) > maxPart; data, first = data[maxPart:], false {
+	for len(data) > maxPart {
 		if _, err := c.repeat(ctx, c.next(partRequest, data[:maxPart]), first); err != nil {
 			return nil, err
 		}
 		c.countAnswer()
+		data = data[maxPart:]
+		first = false
 	}
-	for r := c.next(callsRequest, data); ; r.Data, r.Skip, first = nil, len(results), false {
+	r := c.next(callsRequest, data)
+	for {
 		a, err := c.repeat(ctx, r, first)
 		if err != nil {
 			return nil, err
 		}
-		if results = append(results, a.Data...); !a.More {
+		results = append(results, a.Data...)
+		if !a.More {
 			c.countAnswer()
 			return results, nil
 		}
+		r.Data = nil
+		r.Skip = len(results)
+		first = false
 	}
 }
 
@@ -137,7 +151,7 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 	if c.broken != nil {
 		return answer{}, c.broken
 	}
-	var mismatch error // the first
+	var mismatch error // the first mismatch, or nil
 	var giveUp time.Time
 	size := len(r.Data)
 	if r.Skip > 0 {
@@ -145,7 +159,8 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 	}
 	enough := attemptTime + attemptTime*time.Duration(size)/smallPart
 	limit := min(enough, c.hello.Lease/2) // so that the lease outlasts one lost attempt
-	for data := encode(c.level, r); ctx.Err() == nil; mayWithdraw, limit = false, enough {
+	data := encode(c.level, r)
+	for ctx.Err() == nil {
 		a, err := c.attempt(ctx, data, limit)
 		c.note(ctx, a, err)
 		switch {
@@ -158,7 +173,8 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 		case errors.Is(err, ErrFormat) && r.Kind == openRequest:
 			return a, &broker.UnreachableError{Cause: broker.OldReplica, Err: err}
 		case a.Mismatch != "" && mismatch == nil:
-			mismatch, giveUp = err, time.Now().Add(mismatchTime)
+			mismatch = err
+			giveUp = time.Now().Add(mismatchTime)
 		case a.Mismatch != "" && time.Now().After(giveUp), a.Forgotten && mismatch != nil:
 			return a, c.breakOff(mismatch)
 		case err != nil: // also ErrFormat, because a newer replica may have got the same request
@@ -170,6 +186,8 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 		default:
 			return a, nil
 		}
+		mayWithdraw = false
+		limit = enough
 	}
 	return answer{}, fmt.Errorf("%w: the connection ended before the cluster answered", broker.ErrUnknownOutcome)
 }
@@ -194,14 +212,15 @@ func (c *courier) attempt(ctx context.Context, request []byte, limit time.Durati
 	}
 	level, err := decode(c.level, data, &a)
 	if err == nil && level < c.level {
-		err = fmt.Errorf("%w: this client needs level %d, but the replica knows only up to level %d; upgrade every eventbroker-replica before the clients", ErrFormat, c.level, level)
+		err = fmt.Errorf("%w: this client needs level %d, but the replica knows only up to level %d; "+
+			"upgrade every eventbroker-replica before the clients", ErrFormat, c.level, level)
 	} else if err == nil && a.Mismatch != "" {
 		err = errors.New(a.Mismatch)
 	}
 	return a, err
 }
 
-// note keeps the outcome of an attempt.
+// note records the position and the error of an attempt.
 func (c *courier) note(ctx context.Context, a answer, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

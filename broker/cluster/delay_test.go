@@ -33,7 +33,8 @@ func TestDelayed_ComeOnTimeAfterASnapshot(t *testing.T) {
 					<-w.replicas[i].Load().Ready()
 				}
 				assert.Equal(t, 5-minutes, must(b.Details("t")).Delayed)
-				r, due := w.await(b, "t", "m"), began.Add(time.Duration(minutes)*time.Minute)
+				r := w.await(b, "t", "m")
+				due := began.Add(time.Duration(minutes) * time.Minute)
 				assert.Equal(t, strconv.Itoa(minutes), r.Payload)
 				assert.WithinRange(t, time.Now(), due, due.Add(10*time.Millisecond))
 				must(b.NextAt("t", "g", "m", []event.Settlement{r.Settle(event.Ack)}, 0, time.Now()))

@@ -23,7 +23,8 @@ func (s *state) extendDigest(e Entry) {
 	if s.level < digestLevel {
 		return
 	}
-	if s.Digest = crc64.Update(s.logDigest().Sum, crc64.MakeTable(crc64.ISO), e.Data); s.Log == 0 {
+	s.Digest = crc64.Update(s.logDigest().Sum, crc64.MakeTable(crc64.ISO), e.Data)
+	if s.Log == 0 {
 		s.Log = s.Digest
 	}
 }
@@ -51,7 +52,8 @@ func (s *state) mismatch(r *request) string {
 	case r.Log != s.Log:
 		return "the cluster has another log than before: the old one was deleted or lost, or is on other servers"
 	case c == nil && r.Session > s.Forgotten, c != nil && (r.Number > c.Number+1 || r.Number > c.Number && r.Skip > 0):
-		return "the cluster's log has lost its end, with calls that were answered: a server has lost power, or a backup was restored"
+		return "the cluster's log has lost its end, with calls that were answered: " +
+			"a server has lost power, or a backup was restored"
 	}
 	return ""
 }

@@ -21,7 +21,8 @@ func (w *world) cut(entries int) {
 		w.replicas[i].Load().kill()
 	}
 	w.mu.Lock()
-	w.entries, w.dropped = slices.Clone(w.entries[:entries]), 0
+	w.entries = slices.Clone(w.entries[:entries])
+	w.dropped = 0
 	clear(w.snapshots)
 	w.mu.Unlock()
 	for i := range w.replicas {
@@ -50,7 +51,10 @@ func announce(first, second *process) {
 func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 	for kept, reason := range map[string]string{"nothing": "another log", "other clients": "lost its end", "the first calls": "lost its end"} {
 		inWorld(t, func(t *testing.T, w *world) {
-			length := func() int { synctest.Wait(); return len(w.entries) }
+			length := func() int {
+				synctest.Wait()
+				return len(w.entries)
+			}
 			entries := map[string]int{}
 			earlier, _ := w.connect(Options{})
 			require.NoError(t, earlier.Close())
@@ -88,7 +92,8 @@ func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 
 func TestIdentity_ResultsAreLostWhileTheyAreFetched(t *testing.T) {
 	s := newState()
-	s.Log, s.Sessions[1] = 1, &session{ID: 1, Number: 4}
+	s.Log = 1
+	s.Sessions[1] = &session{ID: 1, Number: 4}
 	assert.Empty(t, s.mismatch(&request{Log: 1, Client: 1, Session: 1, Number: 4, Skip: smallPart}))
 	assert.Contains(t, s.mismatch(&request{Log: 1, Client: 1, Session: 1, Number: 5, Skip: smallPart}), "lost its end")
 }
@@ -131,7 +136,8 @@ func TestCompare_FindsAnEarlierEntryThatDiffers(t *testing.T) {
 		published := &w.entries[len(w.entries)-2]
 		published.Data = bytes.Replace(published.Data, []byte("a pen"), []byte("a pin"), 1)
 		w.restart(1)
-		first, second := w.replicas[0].Load(), w.replicas[1].Load()
+		first := w.replicas[0].Load()
+		second := w.replicas[1].Load()
 		<-second.Ready()
 		synctest.Wait()
 

@@ -144,7 +144,8 @@ func resultsWithoutWording(level codec.Level, data []byte) []byte {
 
 func dropWording(e *remote.Error) {
 	if e != nil {
-		if e.Text = ""; e.Argument != nil {
+		e.Text = ""
+		if e.Argument != nil {
 			e.Argument.Reason = ""
 		}
 	}
@@ -172,7 +173,8 @@ func (w *world) upgrade(i int) {
 func TestLevels_ANewerClientIsRefusedBeforeTheLog(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		synctest.Wait()
-		before, began := len(w.entries), time.Now()
+		before := len(w.entries)
+		began := time.Now()
 		_, err := w.connectAhead(Options{})
 		require.ErrorIs(t, err, ErrFormat)
 		var unreachable *broker.UnreachableError

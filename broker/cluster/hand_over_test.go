@@ -17,7 +17,10 @@ func (w *world) serve(b *event.Broker, topic string, handler event.Handler, o ev
 	before := slog.Default()
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	s := must(b.Serve(topic, "g", handler, o))
-	w.t.Cleanup(func() { s.Stop(w.t.Context()); slog.SetDefault(before) })
+	w.t.Cleanup(func() {
+		s.Stop(w.t.Context())
+		slog.SetDefault(before)
+	})
 }
 
 // outage lets the log store nothing for this long.
@@ -61,7 +64,8 @@ func TestHandOver_BothSidesLearnOfItsEnd(t *testing.T) {
 			old, _ := w.connect(Options{})
 			b, _ := w.connect(Options{})
 			must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Payload: "second"}}))
-			began, cancelled := time.Now(), make(chan time.Duration, 1)
+			began := time.Now()
+			cancelled := make(chan time.Duration, 1)
 			w.serve(old, "t", func(ctx context.Context, _ *event.HeldRecord) error {
 				<-ctx.Done()
 				cancelled <- time.Since(began)

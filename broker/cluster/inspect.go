@@ -28,7 +28,7 @@ func (r *Replica) InspectAll() (map[string]event.TopicStatus, error) {
 	return event.NewRemote(machineLooker{machine: m}, r.state.Settings["event"].Limits).InspectAll()
 }
 
-// A machineLooker is a client that can only look.
+// A machineLooker is a client that can only make queries.
 type machineLooker struct {
 	remote.Client // nil
 	machine       remote.Machine
@@ -42,12 +42,12 @@ func (l machineLooker) Query(_ context.Context, call []byte) ([]byte, error) {
 	return result.Value, nil
 }
 
-// Vitals are the numbers of a replica that take no time to read.
+// Vitals are the health and the counters of a replica that take no time to read.
 type Vitals struct {
 	Healthy      bool
-	Position     uint64 // of the last entry
+	Position     uint64 // the position of the last entry
 	Clients      int
-	SnapshotSize int // in bytes, of the last snapshot that the replica has saved or loaded
+	SnapshotSize int // the bytes of the last snapshot that the replica has saved or loaded
 }
 
 // Vitals returns the vitals. Unlike [Replica.Status], it reads no records.

@@ -33,13 +33,15 @@ type keyLedger struct {
 // handler returns the handler of a worker, which has no more effects when its life has ended.
 func (l *keyLedger) handler(life context.Context) event.Handler {
 	return func(_ context.Context, r *event.HeldRecord) error {
-		key, n := r.Key(), must(strconv.Atoi(r.Payload))
+		key := r.Key()
+		n := must(strconv.Atoi(r.Payload))
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		if life.Err() != nil {
 			return errors.New("the worker is dead")
 		}
-		other, last := l.running[key], l.handled[key]
+		other := l.running[key]
+		last := l.handled[key]
 		assert.True(l.t, other == nil || other.Err() != nil, "two records of %s at once", key)
 		assert.True(l.t, n == last+1 || n == last && l.by[key].Err() != nil, "%s has %d after %d", key, n, last)
 		assert.False(l.t, time.Now().Before(r.Time()), "%s has %d too early", key, n)
@@ -55,7 +57,8 @@ func (l *keyLedger) handler(life context.Context) event.Handler {
 		if life.Err() != nil || rand.N(10) == 0 {
 			return errors.New("the attempt has failed")
 		}
-		l.handled[key], l.by[key] = n, life
+		l.handled[key] = n
+		l.by[key] = life
 		return nil
 	}
 }
@@ -77,7 +80,8 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 		for i := range keys {
 			o := event.SendOptions{Key: fmt.Sprint("k", i)}
 			if i%2 == 0 {
-				o.Delay, o.Time = 3*time.Second, time.Now().Add(3*time.Second)
+				o.Delay = 3 * time.Second
+				o.Time = time.Now().Add(3 * time.Second)
 			}
 			must(b.Send(t.Context(), "keys", strconv.Itoa(n), o))
 			sent[o.Key] = n
@@ -176,7 +180,8 @@ func entriesPerRecord(t *testing.T, order event.Order, delay time.Duration) (ent
 // call. So the test cannot compare the two numbers. If all idle processes woke up, each would add an entry.
 func TestByKey_WakesOneIdleProcess(t *testing.T) {
 	for _, delay := range []time.Duration{0, 50 * time.Millisecond} {
-		byKey, byPartition := entriesPerRecord(t, event.ByKey, delay), entriesPerRecord(t, event.ByPartition, delay)
+		byKey := entriesPerRecord(t, event.ByKey, delay)
+		byPartition := entriesPerRecord(t, event.ByPartition, delay)
 		t.Logf("entries for a record with a delay of %v: %.2f by key, %.2f by partition", delay, byKey, byPartition)
 		assert.Less(t, max(byKey, byPartition), 5.0)
 	}

@@ -28,7 +28,7 @@ type longAnswer struct {
 	requests chan partWanted
 	drop     context.CancelFunc
 
-	weight   int  // guarded by the replica's mu
+	weight   int  // the bytes that count for answerBudget; guarded by the replica's mu
 	finished bool // the last part was sent; also guarded by mu
 }
 
@@ -39,7 +39,7 @@ type partWanted struct {
 
 // The caller of these methods holds r.mu, except for sendParts.
 
-// handleLook is silent if this replica cannot answer, because another one may.
+// handleLook answers a query. It is silent if this replica cannot answer, because another replica may.
 func (r *Replica) handleLook(p pending) {
 	var l look
 	if p.level.Decode(p.request.Data, &l) != nil {
@@ -132,19 +132,23 @@ func (r *Replica) dropAnswer(id uint64) {
 
 // sendParts answers requests until the answer is dropped or its client stays away.
 func (r *Replica) sendParts(ctx context.Context, long *longAnswer, from *bufio.Reader) {
-	part, start := readPart(from, smallPart), int64(0)
+	part := readPart(from, smallPart)
+	start := int64(0)
 	for {
 		select {
 		case wanted := <-long.requests:
 			if end := start + int64(len(part.Data)); wanted.skip == end && part.More {
-				part, start = readPart(from, maxPart), end
+				part = readPart(from, maxPart)
+				start = end
 			}
 			if !part.More {
 				r.mu.Lock()
-				long.weight, long.finished = leastWeight, true
+				long.weight = leastWeight
+				long.finished = true
 				r.mu.Unlock()
 			}
-			if part.Source = long.source; wanted.skip == start {
+			part.Source = long.source
+			if wanted.skip == start {
 				wanted.answer(part)
 			}
 		case <-time.After(answerLife):

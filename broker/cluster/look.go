@@ -16,24 +16,25 @@ import (
 const longestAttempt = attemptTime + attemptTime*maxPart/smallPart
 
 var (
-	errAnswerLost = fmt.Errorf("%w: the replica that was answering has stopped, or has dropped the rest of its answer", broker.ErrTimedOut)
-	errBusy       = fmt.Errorf("%w: the replica is sending too many long answers", broker.ErrTimedOut)
+	errAnswerLost = fmt.Errorf("%w: the replica that was answering has stopped, "+
+		"or has dropped the rest of its answer", broker.ErrTimedOut)
+	errBusy = fmt.Errorf("%w: the replica is sending too many long answers", broker.ErrTimedOut)
 )
 
 // A look reads the state of one replica, without an entry. The replica answers only if it is healthy,
 // and has applied all calls for which the client has got an answer.
 type look struct {
 	ID        uint64 // random; the same in all requests of one look
-	Position  uint64 // that the replica must have reached
-	System    string // whose machine gets Call; empty for a snapshot of the whole state
-	Call      []byte // for [remote.Machine.Query]
+	Position  uint64 // the position that the replica must have reached
+	System    string // the broker that gets Call; empty for a snapshot of the whole state
+	Call      []byte // the argument of [remote.Machine.Query]
 	Occupants bool   // asks only which brokers exist
 
-	Source uint64 // from the first part of a long answer
+	Source uint64 // identifies a long answer; copied from its first part
 	Skip   int64  // bytes of the answer that the client already has
 }
 
-// Query starts again if the replica is lost between two parts of its answer.
+// Query implements [remote.Querier]. It starts again if the replica is lost between two parts of its answer.
 func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 	limited, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
@@ -62,7 +63,9 @@ func (c *courier) look(ctx context.Context, l look, timeout time.Duration, to io
 		if err != nil || !a.More {
 			return err
 		}
-		l.Call, l.Source, l.Skip = nil, a.Source, l.Skip+int64(len(a.Data))
+		l.Call = nil
+		l.Source = a.Source
+		l.Skip += int64(len(a.Data))
 	}
 }
 
@@ -92,7 +95,8 @@ func (c *courier) fetch(ctx context.Context, l look, timeout time.Duration) (ans
 			return a, err
 		case err != nil || a.Busy:
 			if ctx.Err() == nil {
-				trouble, busy = err, a.Busy
+				trouble = err
+				busy = a.Busy
 			}
 			sleep(ctx, retryPause)
 		case a.Forgotten:

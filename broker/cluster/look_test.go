@@ -79,7 +79,8 @@ func TestLook_MakesNoEntry(t *testing.T) {
 		join(b, "m")
 		payload := fill(b)
 		synctest.Wait()
-		entries, before := len(w.entries), w.replicas[0].Load().Status()
+		entries := len(w.entries)
+		before := w.replicas[0].Load().Status()
 
 		assert.Equal(t, 2, must(b.Inspect("t")).Groups[0].Lag)
 		assert.Equal(t, 2, must(b.InspectAll())["t"].Retained)
@@ -132,7 +133,8 @@ func TestLook_SkipsAReplicaThatIsBehind(t *testing.T) {
 		defer w.replicas[0].Store(right)
 		assert.Equal(t, 1, must(b.Inspect("t")).Retained)
 
-		between := &courier{transport: &cable{world: frozen}, level: clientLevel, position: right.position()} // between two sessions
+		// The sender is between two sessions.
+		between := &courier{transport: &cable{world: frozen}, level: clientLevel, position: right.position()}
 		behind.healthy.Store(true)
 		require.ErrorIs(t, between.look(t.Context(), look{}, retryPause, io.Discard), broker.ErrTimedOut)
 	})
@@ -198,7 +200,8 @@ func TestLook_StartsAgainIfTheReplicaDies(t *testing.T) {
 		payload := fill(b)
 		looks := map[uint64]bool{}
 		looker := w.connectTap(func(l look, send func() ([]byte, error)) ([]byte, error) {
-			if looks[l.ID] = true; len(looks) == 1 && l.Skip > smallPart {
+			looks[l.ID] = true
+			if len(looks) == 1 && l.Skip > smallPart {
 				w.restart(0)
 			}
 			return send()
@@ -245,7 +248,8 @@ func TestLook_AbandonedAnswersAreBounded(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		fill(b)
-		courier, replica := w.courier(&cable{world: w}), w.replicas[0].Load()
+		courier := w.courier(&cable{world: w})
+		replica := w.replicas[0].Load()
 		for range answerBudget / streamWeight {
 			must(courier.fetch(t.Context(), look{ID: newID()}, time.Second))
 		}
@@ -274,7 +278,8 @@ func TestLook_FinishedAnswersMakeRoom(t *testing.T) {
 
 func TestLook_AFailedWriteIsNoShortAnswer(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		r, courier := w.replicas[0].Load(), w.courier(&cable{world: w})
+		r := w.replicas[0].Load()
+		courier := w.courier(&cable{world: w})
 		r.mu.Lock()
 		r.startAnswer(pending{level: codec.Latest, reply: func([]byte) {}}, 1, 0, func() func(io.Writer) error {
 			return func(w io.Writer) error { return errors.Join(errorOf(io.WriteString(w, "half")), io.ErrShortBuffer) }

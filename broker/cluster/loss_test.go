@@ -38,7 +38,8 @@ func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan e
 	defer die()
 	for _, topic := range []string{"t", "t", "u"} {
 		w.serve(b, topic, func(_ context.Context, r *event.HeldRecord) error {
-			if sleep(alive, 50*time.Millisecond); r.Payload == "killer" {
+			sleep(alive, 50*time.Millisecond)
+			if r.Payload == "killer" {
 				c.cut.Store(true)
 				die()
 			}
@@ -64,8 +65,14 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 		killers              []int // partitions
 		maxAttempts, crashes int
 	}{
-		{event.ByPartition, []int{3}, 3, 3}, {event.ByPartition, []int{3}, 2, 2}, {event.ByPartition, []int{3}, 1, 2}, {event.ByPartition, []int{0, 3, 4}, 3, 5},
-		{event.ByKey, []int{3}, 3, 3}, {event.ByKey, []int{3}, 2, 2}, {event.ByKey, []int{3}, 1, 2}, {event.ByKey, []int{0, 3, 4}, 3, 5},
+		{event.ByPartition, []int{3}, 3, 3},
+		{event.ByPartition, []int{3}, 2, 2},
+		{event.ByPartition, []int{3}, 1, 2},
+		{event.ByPartition, []int{0, 3, 4}, 3, 5},
+		{event.ByKey, []int{3}, 3, 3},
+		{event.ByKey, []int{3}, 2, 2},
+		{event.ByKey, []int{3}, 1, 2},
+		{event.ByKey, []int{0, 3, 4}, 3, 5},
 	} {
 		inWorld(t, func(t *testing.T, w *world) {
 			b, _ := w.connect(Options{})
@@ -81,7 +88,10 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 					must(b.PublishMany(topic, []event.Message{{Partition: p, Payload: first}, {Partition: p, Payload: "innocent"}}))
 				}
 			}
-			idle := later(func() error { _ = b.WaitIdle(t.Context(), "u", "g"); return b.WaitIdle(t.Context(), "t", "g") })
+			idle := later(func() error {
+				_ = b.WaitIdle(t.Context(), "u", "g")
+				return b.WaitIdle(t.Context(), "t", "g")
+			})
 			crashes := 0
 			for ; w.serveUntilKilled(test.order, test.maxAttempts, idle); crashes++ {
 				require.Less(t, crashes, 20)
@@ -150,7 +160,8 @@ func TestLoss_ADeadLetterMakesRoomInEveryReplica(t *testing.T) {
 		})
 		dying, c := w.connect(Options{})
 		must(dying.JoinWith("t", "g", "last", event.Rules{MaxAttempts: 1}))
-		killer, began := w.await(dying, "t", "last"), time.Now()
+		killer := w.await(dying, "t", "last")
+		began := time.Now()
 		c.cut.Store(true)
 		synctest.Wait()
 		require.NoError(t, w.replicas[1].Load().reload())
@@ -238,14 +249,14 @@ func TestLoss_AWaitBesideASuspectMakesNoCalls(t *testing.T) {
 		must(b.JoinWith("t", "g", "a", rules)) // owns partition 0
 		w.crash(rules, "t")
 		must(b.JoinWith("t", "g", "m", rules))
-		must(b.Publish("t", 0, "rests"))
+		must(b.Publish("t", 0, "backs off"))
 		failed := w.await(b, "t", "a")
 		must(b.SettleWith("t", "g", "a", failed.Settle(event.Fail), "", time.Time{}))
 		require.Len(t, take(b, "t", "m"), 1)
 
 		c.byteTime.Store(int64(10 * time.Microsecond)) // otherwise a client that never pauses would stop the clock
 		before := w.replicas[0].Load().position()
-		assert.Equal(t, "rests", w.await(b, "t", "a").Payload)
+		assert.Equal(t, "backs off", w.await(b, "t", "a").Payload)
 		assert.Less(t, w.replicas[0].Load().position()-before, uint64(200), "entries")
 	})
 }
@@ -266,7 +277,10 @@ func TestLoss_ASuspectDoesNotRunBesideTheKiller(t *testing.T) {
 				die()
 				return nil
 			}, event.ServeOptions{})
-			w.serve(p, "u", func(context.Context, *event.HeldRecord) error { sleep(alive, 100*time.Millisecond); return nil },
+			w.serve(p, "u", func(context.Context, *event.HeldRecord) error {
+				sleep(alive, 100*time.Millisecond)
+				return nil
+			},
 				event.ServeOptions{MaxAttempts: 2})
 			<-alive.Done()
 			lose(c)

@@ -22,10 +22,11 @@ const (
 	importRate = 4 << 20
 )
 
-// A Move is for package transfer. It is a session that has no broker, and so creates none. It is not safe for concurrent use.
+// A Move is for package transfer. It is a session that copies brokers into or out of a cluster. It has no broker of
+// its own, and so creates none. It is not safe for concurrent use.
 type Move struct {
 	courier *courier
-	timeout time.Duration // for each request
+	timeout time.Duration // the limit of each request
 }
 
 // WithMove is for package transfer. It calls use with a new session, and then closes the transport.
@@ -51,7 +52,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	return use(&Move{c, timeout})
 }
 
-// Occupants returns the brokers of the cluster, by name.
+// Occupants returns the brokers that the cluster has already, by name.
 func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.ExistingBroker, err error) {
 	var data bytes.Buffer
 	if err := m.courier.look(ctx, look{Occupants: true}, m.timeout, &data); err != nil {
@@ -80,7 +81,8 @@ func (m *Move) Export(ctx context.Context, read remote.Meter) (a *archive.Archiv
 	}
 	a = &archive.Archive{Head: archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}}, Snapshots: map[string]any{}}
 	for name, machine := range s.machines {
-		a.Settings[name], a.Snapshots[name] = remote.Settings(s.Settings[name]), machine.Export()
+		a.Settings[name] = remote.Settings(s.Settings[name])
+		a.Snapshots[name] = machine.Export()
 	}
 	for _, c := range s.Sessions {
 		if c.System != "" && !c.Absent {
@@ -110,13 +112,16 @@ func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Me
 	parts := bufio.NewWriterSize(written.Writer(to), maxPart)
 	if err := a.Write(parts, m.courier.level); err != nil {
 		return err
-	} else if err := parts.Flush(); err != nil {
+	}
+	if err := parts.Flush(); err != nil {
 		return err
-	} else if err := ctx.Err(); err != nil {
+	}
+	if err := ctx.Err(); err != nil {
 		return err
 	}
 	// The end of ctx would only hide the outcome now.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), m.timeout+time.Duration(to.sent/importRate)*time.Second)
+	limit := m.timeout + time.Duration(to.sent/importRate)*time.Second
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
 	answered, err := m.courier.repeat(ctx, m.courier.next(importRequest, nil), false)
 	var result remote.Result
@@ -126,7 +131,8 @@ func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Me
 	}
 	switch {
 	case err != nil:
-		return fmt.Errorf("%w: the cluster has not confirmed the last part, so it has either everything or nothing (%s)", broker.ErrUnknownOutcome, err.Error())
+		return fmt.Errorf("%w: the cluster has not confirmed the last part, "+
+			"so it has either everything or nothing (%s)", broker.ErrUnknownOutcome, err.Error())
 	case result.Error != nil:
 		return result.Error
 	}
@@ -146,7 +152,8 @@ func (p *partSender) Write(data []byte) (n int, err error) {
 		if err := p.send(part); err != nil {
 			return n, err
 		}
-		n, p.sent = n+len(part), p.sent+int64(len(part))
+		n += len(part)
+		p.sent += int64(len(part))
 	}
 	return n, nil
 }
@@ -176,7 +183,8 @@ func (s *state) importArchive(level codec.Level, data []byte) error {
 	for _, name := range a.Names() {
 		if err := found[name].CheckReplace(name, a.Settings[name]); err != nil {
 			return err
-		} else if _, err := a.Check(name); err != nil {
+		}
+		if _, err := a.Check(name); err != nil {
 			return refusal(err)
 		}
 	}

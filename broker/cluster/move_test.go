@@ -26,7 +26,10 @@ func (w *world) move(c *cable, use func(*Move) error) error {
 }
 
 func (w *world) export() (a *archive.Archive) {
-	require.NoError(w.t, w.move(&cable{world: w}, func(m *Move) (err error) { a, _, err = m.Export(w.t.Context(), unmetered); return err }))
+	require.NoError(w.t, w.move(&cable{world: w}, func(m *Move) (err error) {
+		a, _, err = m.Export(w.t.Context(), unmetered)
+		return err
+	}))
 	return a
 }
 
@@ -44,7 +47,8 @@ func (w *world) emptied() *archive.Archive {
 	_, _, err := messages.Poll("m", "g")
 	require.NoError(w.t, err)
 	a := w.export()
-	_, _ = events.Close(), messages.Close()
+	_ = events.Close()
+	_ = messages.Close()
 	require.NoError(w.t, Reset(w.t.Context(), &cable{world: w}))
 	return a
 }
@@ -98,11 +102,14 @@ func TestImport_ServesAClientThatWasConnected(t *testing.T) {
 // MV-02
 func TestImport_OfADeadClientLeavesNothing(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		a, c, parts := w.emptied(), &cable{world: w}, 0
+		a := w.emptied()
+		c := &cable{world: w}
+		parts := 0
 		ctx, kill := context.WithCancel(t.Context())
 		err := w.move(c, func(m *Move) error {
 			return m.Import(ctx, a, func(int64) error {
-				if parts++; parts == 3 {
+				parts++
+				if parts == 3 {
 					c.cut.Store(true)
 					kill()
 				}
@@ -130,9 +137,12 @@ func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
 		a := w.emptied()
 		var intact bytes.Buffer
 		require.NoError(t, a.Write(&intact, codec.Latest))
-		tooSmall, fewAttempts := must(archive.Read(bytes.NewReader(intact.Bytes()), codec.Latest)), a
+		tooSmall := must(archive.Read(bytes.NewReader(intact.Bytes()), codec.Latest))
+		fewAttempts := a
 		tooSmall.Settings["event"] = remote.Settings{Limit: 2, Limits: broker.Limits{MaxPayload: 10}}
-		require.NoError(t, codec.Latest.Decode(bytes.Replace(codec.Latest.Append(nil, a.Snapshots["message"]), []byte("g\x00\x02"), []byte("g\x00\x08"), 1), a.Snapshots["message"]))
+		tooMany := codec.Latest.Append(nil, a.Snapshots["message"])
+		tooMany = bytes.Replace(tooMany, []byte("g\x00\x02"), []byte("g\x00\x08"), 1)
+		require.NoError(t, codec.Latest.Decode(tooMany, a.Snapshots["message"]))
 		for text, data := range map[string]*archive.Archive{"max_payload is 10": tooSmall, "wrong offset or attempt": fewAttempts} {
 			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
 		}

@@ -11,7 +11,8 @@ import (
 // keptDigests is the number of entries for which a replica can still compare a peer that is behind.
 const keptDigests = 4096
 
-const oneLog = "check that all replicas use the same servers (in NATS: one JetStream domain), and that no server has lost data"
+const oneLog = "check that all replicas use the same servers (in NATS: one JetStream domain), " +
+	"and that no server has lost data"
 
 // A Peer is what another replica of the cluster has announced.
 type Peer struct {
@@ -25,9 +26,9 @@ type Peer struct {
 type digests struct {
 	mu     sync.Mutex
 	last   LogDigest
-	recent [keptDigests]LogDigest // by position
-	ahead  *Peer                  // nil once the replica has reached it
-	since  time.Time              // of ahead
+	recent [keptDigests]LogDigest // the latest digests, indexed by position modulo keptDigests
+	ahead  *Peer                  // a peer with a higher position; nil once the replica has reached it
+	since  time.Time              // when ahead was set
 }
 
 // LogDigest returns the digest of the entries that the replica has applied. It does not wait.
@@ -45,24 +46,28 @@ func (r *Replica) Compare(p Peer) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	switch {
-	case p.Digest.Log != 0 && d.last.Log != 0 && p.Digest.Log != d.last.Log: // the length must not decide, too, or both would stop
+	case p.Digest.Log != 0 && d.last.Log != 0 && p.Digest.Log != d.last.Log:
+		// The length must not decide as well, because then both replicas would stop.
 		r.differ(p, "another log")
 	case p.Digest.Position <= d.last.Position:
 		r.compare(p)
 	case d.ahead == nil:
-		d.ahead, d.since = &p, time.Now()
+		d.ahead = &p
+		d.since = time.Now()
 	case time.Since(d.since) > attemptTime && r.healthy.Swap(false): // the probe shows where the log ends
 		r.alarm.outage("another replica is ahead; testing the log", nil)
 		r.queued.raise()
 	}
 }
 
-// keepDigest is called whenever the position has changed.
+// keepDigest records the replica's digest, and compares a peer that it has reached. Call it whenever the position has
+// changed.
 func (r *Replica) keepDigest(own LogDigest) {
 	d := &r.digests
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.last, d.recent[own.Position%keptDigests] = own, own
+	d.last = own
+	d.recent[own.Position%keptDigests] = own
 	if d.ahead != nil && d.ahead.Digest.Position <= own.Position {
 		r.compare(*d.ahead)
 		d.ahead = nil
@@ -79,7 +84,8 @@ func (r *Replica) peerAhead() *Peer {
 // checkEnd stops the replica if its batch has got a position that a peer had passed before.
 func (r *Replica) checkEnd(ahead *Peer, position uint64) {
 	if ahead != nil && position <= ahead.Digest.Position {
-		r.stop(fmt.Errorf("%w: the log ends at entry %d, but another replica, %q, has reached %d, so this is another log or it has lost its end; %s",
+		r.stop(fmt.Errorf("%w: the log ends at entry %d, but another replica, %q, has reached %d, "+
+			"so this is another log or it has lost its end; %s",
 			broker.ErrDamaged, position, ahead.Name, ahead.Digest.Position, oneLog))
 	}
 }

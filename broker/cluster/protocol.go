@@ -41,7 +41,8 @@ func checkLevel(latest, found codec.Level) error {
 	if codec.First <= found && found <= latest {
 		return nil
 	}
-	return fmt.Errorf("%w: it has level %d, but this version knows only up to level %d; upgrade eventbroker-replica", ErrFormat, found, latest)
+	return fmt.Errorf("%w: it has level %d, but this version knows only up to level %d; upgrade eventbroker-replica",
+		ErrFormat, found, latest)
 }
 
 // newID returns the ID of a client or a replica. Tests replace it.
@@ -69,7 +70,7 @@ type request struct {
 	Kind    kind
 	Client  uint64 // random, and new for each session
 	Session remote.Session
-	Number  uint64 // in the session, from 1
+	Number  uint64 // counts the requests of the session, from 1
 	Skip    int    // bytes of the results that the client already has
 	Data    []byte
 
@@ -80,11 +81,11 @@ type answer struct {
 	Error     *remote.Error
 	Forgotten bool // the session has ended, or the replica lacks the rest of a long answer
 	Session   remote.Session
-	Position  uint64 // of the last entry that the replica has applied
+	Position  uint64 // the position of the last entry that the replica has applied
 	Data      []byte // a part of the list of results
 	More      bool   // ask again, for the next part or because the condition does not hold yet
 
-	Welcome  *welcome `level:"3"` // for an openRequest
+	Welcome  *welcome `level:"3"` // set only in the answer to an openRequest
 	Mismatch string   `level:"3"` // how the log differs from the log that the client knows, or ""
 
 	Source uint64 `level:"4"` // identifies a long answer to a look
@@ -106,9 +107,9 @@ type hello struct {
 }
 
 type condition struct {
-	Position uint64        // that the replica must have reached
-	Wait     time.Duration // before it answers that the condition does not hold
-	Data     []byte        // for [remote.Machine.Watch]
+	Position uint64        // the position that the replica must have reached
+	Wait     time.Duration // how long the replica waits before it answers that the condition does not hold
+	Data     []byte        // the argument of [remote.Machine.Watch]
 }
 
 // A batch is the data of an entry. Without requests, it only lets the time advance.

@@ -55,18 +55,18 @@ type Replica struct {
 
 	mu      sync.Mutex // guards everything below
 	state   *state
-	queue   []pending          // for the next batch; one for each client
+	queue   []pending          // the requests for the next batch; at most one for each client
 	flights map[uint64]*flight // by serial: batches that have not come back from the log
 	watches map[*watch]bool
 	answers map[uint64]*longAnswer // by the ID of their look
 
 	applied   time.Time     // when the last entry came, by the local clock
-	tickAfter time.Duration // from then until tick fires
+	tickAfter time.Duration // the time from applied until tick fires
 	tick      *time.Timer   // asks for an entry without requests
 
 	saving       bool
 	unsaved      int // bytes of entries since the last snapshot
-	snapshotSize int // of the last snapshot
+	snapshotSize int // the bytes of the last snapshot
 }
 
 // A pending is a request that waits for its answer.
@@ -78,15 +78,17 @@ type pending struct {
 
 func (p *pending) answer(a *answer) { p.reply(encode(p.level, a)) }
 
+// A flight is a batch that this replica has appended, and has not read back from the log yet.
 type flight struct {
 	requests []pending
-	landed   chan struct{}
-	ahead    *Peer // when the batch was made
+	landed   chan struct{} // closed when the replica has applied and answered the batch
+	ahead    *Peer         // a peer that was ahead when the batch was made, or nil
 }
 
 // NewReplica returns a replica. Start it with [Replica.Run].
 func NewReplica(log Log, o ReplicaOptions) *Replica {
-	o.SnapshotBytes, o.Logger = cmp.Or(o.SnapshotBytes, 16<<20), cmp.Or(o.Logger, slog.Default())
+	o.SnapshotBytes = cmp.Or(o.SnapshotBytes, 16<<20)
+	o.Logger = cmp.Or(o.Logger, slog.Default())
 	stopped, stop := context.WithCancelCause(context.Background())
 	return &Replica{log: log, options: o, id: newID(), latest: codec.Latest, ready: make(chan struct{}), queued: newSignal(),
 		stopped: stopped, stop: stop, alarm: alarm{logger: o.Logger, last: map[string]time.Time{}, mismatches: map[[2]uint64]int{}},
@@ -157,15 +159,17 @@ func (r *Replica) Healthy() bool { return r.healthy.Load() }
 
 // A Status describes the state of a replica.
 type Status struct {
-	Position uint64 // of the last entry; it stands still while no client is connected
+	Position uint64 // the position of the last entry; constant while no client is connected
 	Clients  int
-	Digest   string // of the whole state; replicas at the same position have the same digest
+	Digest   string // a hash of the whole state; replicas at the same position have the same digest
 }
 
 // Status returns the status. It reads all records.
 func (r *Replica) Status() Status {
 	r.mu.Lock()
-	position, clients, copied := r.state.Position, r.state.clients(), r.state.snapshot()
+	position := r.state.Position
+	clients := r.state.clients()
+	copied := r.state.snapshot()
 	r.mu.Unlock()
 	sum := sha256.New()
 	_ = copied.write(sum) // fails only if the state does not fit its level, which save logs
@@ -197,14 +201,16 @@ func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 	} else if known := r.state.recall(&p.request); known != nil && !r.state.needsRenewal(&p.request) {
 		p.answer(known)
 	} else {
-		r.queue = append(slices.DeleteFunc(r.queue, func(old pending) bool { return old.request.Client == p.request.Client }), p)
+		isOlder := func(old pending) bool { return old.request.Client == p.request.Client }
+		r.queue = append(slices.DeleteFunc(r.queue, isOlder), p)
 		r.queued.raise()
 	}
 }
 
 // write appends one batch at a time. It never repeats one, because clients repeat their requests.
 func (r *Replica) write(ctx context.Context) {
-	for serial, lostSize := uint64(1), 0; r.waitForWork(ctx); serial++ {
+	lostSize := 0
+	for serial := uint64(1); r.waitForWork(ctx); serial++ {
 		data, landed := r.nextBatch(serial)
 		err := r.log.Append(data)
 		if err != nil && lostSize > 0 {
@@ -216,7 +222,8 @@ func (r *Replica) write(ctx context.Context) {
 			r.alarm.stored(len(data), r.position())
 		case <-ctx.Done():
 		case <-time.After(attemptTime):
-			if lostSize = max(lostSize, len(data)); err != nil {
+			lostSize = max(lostSize, len(data))
+			if err != nil {
 				r.alarm.refused(lostSize, err)
 			}
 			if r.healthy.Swap(false) {
@@ -249,8 +256,11 @@ func (r *Replica) waitForWork(ctx context.Context) bool {
 func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	b, f, size := batch{Replica: r.id, Serial: serial}, &flight{landed: make(chan struct{}), ahead: r.peerAhead()}, overhead
-	level, left := codec.First, r.queue[:0]
+	b := batch{Replica: r.id, Serial: serial}
+	f := &flight{landed: make(chan struct{}), ahead: r.peerAhead()}
+	size := overhead
+	level := codec.First
+	left := r.queue[:0]
 	if len(r.queue) > 0 {
 		level = r.queue[0].level
 	}
@@ -259,7 +269,8 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{})
 			size += overhead + len(p.request.Data)
 		}
 		if p.level == level && size <= MaxMessage {
-			b.Requests, f.requests = append(b.Requests, p.request), append(f.requests, p)
+			b.Requests = append(b.Requests, p.request)
+			f.requests = append(f.requests, p)
 		} else {
 			left = append(left, p)
 		}
@@ -292,7 +303,7 @@ func (r *Replica) follow(ctx context.Context) error {
 	})
 }
 
-// apply applies the next entry. The caller holds r.mu, also for land, setTick and save.
+// apply applies the next entry. The caller holds r.mu, also for answerBatch, setTick and save.
 func (r *Replica) apply(ctx context.Context, e Entry) error {
 	r.unsaved += overhead + len(e.Data)
 	latest := r.latest
@@ -304,7 +315,8 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 	case err == nil:
 	case e.Unmarked:
 		r.alarm.warn("skipped a message of another program in the log", "position", e.Position, "bytes", len(e.Data))
-		b, e.Data = batch{}, encodeProbe(batch{})
+		b = batch{}
+		e.Data = encodeProbe(batch{})
 	case errors.Is(err, ErrFormat):
 		return fmt.Errorf("entry %d: %w", e.Position, err)
 	default:
@@ -316,7 +328,8 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 		r.checkEnd(f.ahead, e.Position)
 	}
 	answers := r.state.apply(e, b.Requests)
-	if r.keepDigest(r.state.logDigest()); r.stopped.Err() != nil {
+	r.keepDigest(r.state.logDigest())
+	if r.stopped.Err() != nil {
 		return context.Cause(r.stopped)
 	}
 	if own {
@@ -339,7 +352,8 @@ func (r *Replica) land(f *flight, answers []*answer) {
 	defer close(f.landed)
 	for i, p := range f.requests {
 		if a := answers[i]; a != nil {
-			if p.answer(a); a.Mismatch != "" {
+			p.answer(a)
+			if a.Mismatch != "" {
 				r.alarm.mismatch(&p.request, a.Mismatch)
 			}
 		}
@@ -360,8 +374,10 @@ func (r *Replica) setTick(afterLastEntry time.Duration) {
 // save copies the state and stores it in the background. If that fails, the log only stays longer
 // until the next snapshot.
 func (r *Replica) save(ctx context.Context) {
-	position, copied := r.state.Position, r.state.snapshot()
-	r.saving, r.unsaved = true, 0
+	position := r.state.Position
+	copied := r.state.snapshot()
+	r.saving = true
+	r.unsaved = 0
 	r.tasks.Go(func() {
 		var size byteCount
 		err := r.log.Save(ctx, position, func(w io.Writer) error { return copied.write(io.MultiWriter(w, &size)) })
@@ -370,7 +386,8 @@ func (r *Replica) save(ctx context.Context) {
 		}
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if r.saving = false; err == nil {
+		r.saving = false
+		if err == nil {
 			r.snapshotSize = int(size)
 		}
 	})
@@ -391,7 +408,9 @@ func (r *Replica) load(ctx context.Context) error {
 			if r.state.Log != 0 && loaded.Log != r.state.Log {
 				return fmt.Errorf("%w: the snapshot belongs to another log than the entries that this replica has read", broker.ErrDamaged)
 			}
-			r.state, r.unsaved, r.snapshotSize = loaded, 0, int(size)
+			r.state = loaded
+			r.unsaved = 0
+			r.snapshotSize = int(size)
 			r.keepDigest(loaded.logDigest())
 			r.options.Logger.Info("loaded a snapshot", "position", loaded.Position, "bytes", int(size))
 		}

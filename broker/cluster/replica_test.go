@@ -21,11 +21,17 @@ func TestLateReplica(t *testing.T) {
 	}{
 		"starts from the newest snapshot": {func(_ *world, older, _ []byte) { clear(older) }, nil},
 		"falls back to the older one":     {func(_ *world, _, newest []byte) { newest[1]++ }, nil},
-		"both are damaged":                {func(_ *world, older, newest []byte) { older[1] ^= 2; newest[1] ^= 2 }, broker.ErrDamaged},
-		"no snapshot covers a gap":        {func(w *world, _, _ []byte) { clear(w.snapshots) }, broker.ErrDamaged},
-		"newer snapshots":                 {func(_ *world, older, newest []byte) { older[0]++; newest[0]++ }, ErrFormat},
-		"newer entry":                     {func(w *world, _, _ []byte) { _ = w.Append([]byte{byte(codec.Latest + 1)}) }, ErrFormat},
-		"damaged entry":                   {func(w *world, _, _ []byte) { _ = w.Append([]byte{byte(codec.First)}) }, broker.ErrDamaged},
+		"both are damaged": {func(_ *world, older, newest []byte) {
+			older[1] ^= 2
+			newest[1] ^= 2
+		}, broker.ErrDamaged},
+		"no snapshot covers a gap": {func(w *world, _, _ []byte) { clear(w.snapshots) }, broker.ErrDamaged},
+		"newer snapshots": {func(_ *world, older, newest []byte) {
+			older[0]++
+			newest[0]++
+		}, ErrFormat},
+		"newer entry":   {func(w *world, _, _ []byte) { _ = w.Append([]byte{byte(codec.Latest + 1)}) }, ErrFormat},
+		"damaged entry": {func(w *world, _, _ []byte) { _ = w.Append([]byte{byte(codec.First)}) }, broker.ErrDamaged},
 		"another log": {func(w *world, _, _ []byte) {
 			w.entries[slices.Max(slices.Collect(maps.Keys(w.snapshots)))-1].Time = time.Time{}
 		}, broker.ErrDamaged},

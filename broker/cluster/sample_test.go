@@ -54,7 +54,10 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) {
 	defer func(random func() uint64) { newID = random }(newID)
 	last := uint64(0)
-	newID = func() uint64 { last++; return last }
+	newID = func() uint64 {
+		last++
+		return last
+	}
 	inWorld(t, func(t *testing.T, w *world) {
 		for i, scene := range scenes {
 			if i > 0 {
@@ -90,7 +93,8 @@ func everyOperation(t *testing.T, w *world) {
 	require.Error(t, errorOf(ConnectExisting(ctx, &cable{world: w}, Options{})))
 
 	b, _ := w.connect(Options{})
-	c, options := join(b, "m"), event.SendOptions{Key: "k", Headers: []event.Header{{Name: "n", Value: "v"}}, Partition: new(int)}
+	c := join(b, "m")
+	options := event.SendOptions{Key: "k", Headers: []event.Header{{Name: "n", Value: "v"}}, Partition: new(int)}
 	must(b.Send(ctx, "t", "a", options))
 	must(b.PublishMany("t", []event.Message{{Payload: "b"}, {Partition: 1, Payload: "c"}}))
 	require.ErrorIs(t, errorOf(b.Send(ctx, "t", "full", options)), broker.ErrFull)
@@ -150,11 +154,13 @@ func randomCalls(t *testing.T, w *world) {
 	outcomes := []event.Outcome{event.Ack, event.Retry, event.Release, event.Reject, event.Keep}
 	held := map[string][]event.ConsumerRecord{}
 	for n := range 1500 {
-		b, name := first, fmt.Sprint(random.IntN(3))
+		b := first
+		name := fmt.Sprint(random.IntN(3))
 		if name == "0" {
 			b = second
 		}
-		g, partition := []string{"g", "h"}[random.IntN(2)], random.IntN(2)
+		g := []string{"g", "h"}[random.IntN(2)]
+		partition := random.IntN(2)
 		switch choice := random.IntN(40); {
 		case choice < 4:
 			_, _ = b.Join("t", g, name)

@@ -85,7 +85,10 @@ func TestSendMany_WaitsThroughSnapshots(t *testing.T) {
 func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
 	for name, end := range map[string]func(*event.Broker, *cable){
 		"closed": func(b *event.Broker, _ *cable) { _ = b.Close() },
-		"lost":   func(_ *event.Broker, c *cable) { c.cut.Store(true); time.Sleep(retention + 2*defaultLease) },
+		"lost": func(_ *event.Broker, c *cable) {
+			c.cut.Store(true)
+			time.Sleep(retention + 2*defaultLease)
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {

@@ -52,7 +52,8 @@ func (s *state) ensureMachine(name string, wanted settings) error {
 	}
 	m, err := system.newMachine(wanted.Limit, broker.Options(wanted.Limits))
 	if err == nil {
-		s.machines[name], s.Settings[name] = m, wanted
+		s.machines[name] = m
+		s.Settings[name] = wanted
 	}
 	return err
 }

@@ -14,9 +14,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// A snapshot is a copy of the state: the ledger, and the images of the machines in the order of
-// their names. It shares the payloads with the state, so making it takes little time. Stored, it
-// begins with its level and ends with a CRC-32.
+// A snapshot is a copy of the state: the metadata, and the snapshots of the state machines in the order of their
+// names. It shares the payloads with the state, so making it takes little time. Stored, it begins with its level and
+// ends with a CRC-32.
 type snapshot struct {
 	level codec.Level
 	parts []any
@@ -27,7 +27,8 @@ const residue = 0x2144df1c
 
 func (s *state) snapshot() snapshot {
 	l := s.ledger
-	l.Settings, l.Sessions = maps.Clone(l.Settings), map[uint64]*session{}
+	l.Settings = maps.Clone(l.Settings)
+	l.Sessions = map[uint64]*session{}
 	for client, c := range s.Sessions {
 		copied := *c
 		l.Sessions[client] = &copied
@@ -56,8 +57,10 @@ func (s snapshot) write(w io.Writer) error {
 // readState reads a snapshot. It fails with the reader's error, [ErrFormat] or
 // [broker.ErrDamaged].
 func readState(latest codec.Level, from io.Reader) (*state, error) {
-	sum, watched := crc32.NewIEEE(), &archive.Source{Reader: from}
-	r, s := bufio.NewReader(io.TeeReader(watched, sum)), newState()
+	sum := crc32.NewIEEE()
+	watched := &archive.Source{Reader: from}
+	r := bufio.NewReader(io.TeeReader(watched, sum))
+	s := newState()
 	if found, err := r.ReadByte(); err == nil {
 		s.level = codec.Level(found)
 	}
@@ -72,13 +75,13 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 	if err != nil || rest != crc32.Size || sum.Sum32() != residue {
 		return nil, fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
 	}
-	for name, image := range images { // only now, because machines trust their images
+	for name, image := range images { // only now, because state machines trust their snapshots
 		s.machines[name].Restore(image)
 	}
 	return s, nil
 }
 
-// readParts reads the ledger, creates empty machines, and returns their images.
+// readParts reads the metadata, creates empty state machines, and returns their snapshots.
 func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
 	if err := s.level.Read(r, &s.ledger); err != nil {
 		return nil, err

@@ -27,22 +27,22 @@ const (
 type state struct {
 	ledger
 	machines map[string]remote.Machine // by system
-	level    codec.Level               // the highest of all entries
+	level    codec.Level               // the highest level of all entries
 }
 
-// A ledger is the state without the brokers.
+// A ledger is the state without the brokers. The names of its fields are part of the stored format.
 type ledger struct {
-	Position uint64              // of the last entry
-	Time     time.Time           // of the last entry
-	Clock    time.Duration       // for leases; see maxStep
-	Counted  time.Time           // of the last entry that was not a probe
+	Position uint64              // the position of the last entry
+	Time     time.Time           // the time of the last entry
+	Clock    time.Duration       // the clock of the leases; advances at most maxStep for each entry
+	Counted  time.Time           // the time of the last entry that was not a probe
 	Slow     bool                // that entry came after more than maxStep
 	Settings map[string]settings // by system
 	Sessions map[uint64]*session // by client
 	Opened   remote.Session      // the last session that was opened
 
 	Log       uint64         `level:"3"` // identifies the log: the first value of Digest
-	Digest    uint64         `level:"3"` // of all entries since the first of this level
+	Digest    uint64         `level:"3"` // the running digest of all entries since the first of this level
 	Forgotten remote.Session `level:"3"` // the highest session that a reset or a long absence has ended since then
 }
 
@@ -53,9 +53,9 @@ type session struct {
 	Renewed time.Duration // the clock at its last request
 	Absent  bool
 
-	Number  uint64 // of its last request
-	Parts   []byte // of the calls that it is sending; only appended to
-	Results []byte // of its last request; never changed
+	Number  uint64 // the number of its last request
+	Parts   []byte // the parts of the calls that it is sending; only appended to
+	Results []byte // the results of its last request; never changed in place
 }
 
 func newState() *state {
@@ -65,7 +65,9 @@ func newState() *state {
 // apply applies an entry. It returns an answer for each request, or nil if the request is obsolete.
 func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
-	s.Position, s.Time, s.level = e.Position, e.Time.Round(0), max(s.level, e.level())
+	s.Position = e.Position
+	s.Time = e.Time.Round(0)
+	s.level = max(s.level, e.level())
 	s.extendDigest(e)
 	if e.Data[0] != probe { // a probe does not show that clients can renew their leases
 		step := max(s.Time.Sub(s.Counted), 0)
@@ -77,7 +79,8 @@ func (s *state) apply(e Entry, requests []request) []*answer {
 				m.Pause(outage)
 			}
 		}
-		s.Counted, s.Slow = s.Time, step > maxStep
+		s.Counted = s.Time
+		s.Slow = step > maxStep
 	}
 	answers := make([]*answer, len(requests))
 	for i := range requests {
@@ -123,7 +126,8 @@ func (s *state) recall(r *request) *answer {
 	if c == nil || c.Number != r.Number || r.Skip < 0 || r.Skip > len(c.Results) {
 		return nil
 	}
-	rest, most := c.Results[r.Skip:], maxPart
+	rest := c.Results[r.Skip:]
+	most := maxPart
 	if r.Skip == 0 {
 		most = smallPart
 	}
@@ -158,7 +162,9 @@ func (s *state) open(level codec.Level, r *request) error {
 
 // advance applies the next request of a session.
 func (s *state) advance(c *session, level codec.Level, r *request) {
-	c.Number, c.Renewed, c.Results = r.Number, s.Clock, nil
+	c.Number = r.Number
+	c.Renewed = s.Clock
+	c.Results = nil
 	if c.Absent && r.Kind != closeRequest {
 		s.setPresence(r.Client, remote.Present)
 	}
@@ -166,10 +172,13 @@ func (s *state) advance(c *session, level codec.Level, r *request) {
 	case partRequest:
 		c.Parts = append(c.Parts, r.Data...)
 	case callsRequest:
-		c.Results, c.Parts = s.call(c, level, append(c.Parts, r.Data...)), nil
+		c.Results = s.call(c, level, append(c.Parts, r.Data...))
+		c.Parts = nil
 	case importRequest:
 		if level >= archive.FirstLevel {
-			c.Results, c.Parts = level.Append(nil, remote.NewResult(level, true, s.importArchive(level, append(c.Parts, r.Data...)))), nil
+			err := s.importArchive(level, append(c.Parts, r.Data...))
+			c.Results = level.Append(nil, remote.NewResult(level, true, err))
+			c.Parts = nil
 		}
 	case closeRequest:
 		s.setPresence(r.Client, remote.Gone)
@@ -191,7 +200,8 @@ func (s *state) call(c *session, level codec.Level, data []byte) []byte {
 		return nil
 	}
 	results := make([]remote.Result, 0, len(calls))
-	for i, size := 0, 0; i < len(calls) && size < longResults; i++ {
+	size := 0
+	for i := 0; i < len(calls) && size < longResults; i++ {
 		results = append(results, m.Apply(c.ID, s.Time, level, calls[i]))
 		size += len(results[i].Value)
 	}
@@ -201,7 +211,8 @@ func (s *state) call(c *session, level codec.Level, data []byte) []byte {
 func (s *state) checkLeases() {
 	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
 		c := s.Sessions[client]
-		isImport := c.System == "" && len(c.Parts) > 0 && s.level >= archive.FirstLevel // its parts may be as large as a broker
+		// An import ends with its lease, because its parts may be as large as a broker.
+		isImport := c.System == "" && len(c.Parts) > 0 && s.level >= archive.FirstLevel
 		if overdue := s.Clock - c.Renewed - c.Lease; overdue > retention || overdue > 0 && isImport {
 			s.forget(c.ID)
 			s.setPresence(client, remote.Gone)

@@ -13,7 +13,7 @@ type watch struct {
 	condition condition
 	timer     *time.Timer
 
-	state *state // to which due belongs
+	state *state // the state that due reads
 	due   func() int64
 }
 
@@ -45,7 +45,8 @@ func (r *Replica) checkWatch(w *watch) {
 		return
 	}
 	if w.state != r.state {
-		w.state, w.due = r.state, r.state.machines[c.System].Watch(w.level, w.condition.Data)
+		w.state = r.state
+		w.due = r.state.machines[c.System].Watch(w.level, w.condition.Data)
 	}
 	if left := w.due() - max(r.state.Time.UnixMilli(), 0); left <= 0 {
 		r.endWatch(w, answer{})

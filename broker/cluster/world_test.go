@@ -35,7 +35,7 @@ type world struct {
 	skew     atomic.Int64
 	ahead    codec.Level // levels that new replicas know beyond the latest
 
-	logged output // by all replicas
+	logged output // what all replicas have logged
 
 	mu        sync.Mutex
 	entries   []Entry
@@ -86,7 +86,10 @@ func (w *world) start() *process {
 	ended := make(chan error, 1)
 	go func() { ended <- r.Run(ctx) }()
 	wait := sync.OnceValue(func() error { return <-ended })
-	return &process{r, func() { cancel(); _ = wait() }, wait}
+	return &process{r, func() {
+		cancel()
+		_ = wait()
+	}, wait}
 }
 
 func (w *world) restart(i int) {
@@ -129,7 +132,8 @@ func (w *world) store(e Entry) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if !w.down.Load() {
-		e.Position, e.Time = uint64(len(w.entries)+1), time.Now().Add(time.Duration(w.skew.Load()))
+		e.Position = uint64(len(w.entries) + 1)
+		e.Time = time.Now().Add(time.Duration(w.skew.Load()))
 		w.entries = append(w.entries, e)
 		close(w.grown)
 		w.grown = make(chan struct{})
@@ -143,7 +147,8 @@ func (w *world) Tail(ctx context.Context, from uint64, each func(Entry) error) e
 			return errors.New("connection lost")
 		}
 		w.mu.Lock()
-		entries, grown := w.entries[max(from-1, w.dropped):], w.grown
+		entries := w.entries[max(from-1, w.dropped):]
+		grown := w.grown
 		w.mu.Unlock()
 		for _, e := range entries {
 			if err := each(e); err != nil {
@@ -189,8 +194,8 @@ func (w *world) Load(ctx context.Context, read func(io.Reader) error) (err error
 type cable struct {
 	*world
 	cut, deaf atomic.Bool  // requests do not leave; answers do not arrive
-	byteTime  atomic.Int64 // that a byte takes
-	longest   atomic.Int64 // request that it carries, or 0
+	byteTime  atomic.Int64 // the nanoseconds that a byte takes
+	longest   atomic.Int64 // the size of the longest request that it carries, or 0
 	chosen    atomic.Int64
 }
 
@@ -203,7 +208,8 @@ func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
 	if longest := c.longest.Load(); longest > 0 && int64(len(request)) > longest {
 		return nil, &broker.ArgumentError{Argument: "payload"}
 	}
-	chosen, answers := c.chosen.Load(), make(chan []byte, 4)
+	chosen := c.chosen.Load()
+	answers := make(chan []byte, 4)
 	c.carry(request, func() {
 		c.replicas[chosen].Load().Handle(request, func(answer []byte) {
 			if !c.deaf.Load() && !c.cut.Load() {

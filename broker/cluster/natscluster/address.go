@@ -77,7 +77,7 @@ func usesTLS(addresses []*url.URL, o *nats.Options) bool {
 type part struct {
 	name     string
 	settings []string // such as "tls=true" or "tls"
-	sent     bool     // in the request that opens a WebSocket, where a proxy may read it
+	sent     bool     // the part is in the request that opens a WebSocket, where a proxy may read it
 }
 
 func partsOf(u *url.URL, o *nats.Options) []part {
@@ -94,7 +94,8 @@ func partsOf(u *url.URL, o *nats.Options) []part {
 
 // The names by which other clients and databases ask for security, as askedFor returns them.
 var (
-	tlsName         = regexp.MustCompile(`^(use|require|enable|start)?(tls|ssl|secure|encrypt(ed|ion)?)(mode|required|enabled?|verify|(handshake)?first)?$`)
+	tlsName = regexp.MustCompile(`^(use|require|enable|start)?(tls|ssl|secure|encrypt(ed|ion)?)` +
+		`(mode|required|enabled?|verify|(handshake)?first)?$`)
 	caName          = regexp.MustCompile(`^(tls|ssl)?((root)?cas?(certs?)?|rootcert)(file|path)?$`)
 	certificateName = regexp.MustCompile(`^(tls|ssl)?(client)?(cert|certificate|key)(file|path)?$`)
 	passwordName    = regexp.MustCompile(`^(auth|(auth|access)?token|user(name)?|pass(word|wd)?|pwd|secret|apikey)$`)

@@ -63,8 +63,10 @@ func TestAddress_RefusesIgnoredSecurity(t *testing.T) {
 
 func TestAddress_WarnsOnceOfOtherIgnoredParts(t *testing.T) {
 	files := func(o *nats.Options) error { // as Security.apply leaves them
-		o.Secure, o.RootCAsCB = true, func() (*x509.CertPool, error) { return nil, nil }
-		o.TLSCertCB, o.UserJWT = func() (tls.Certificate, error) { return tls.Certificate{}, nil }, func() (string, error) { return "", nil }
+		o.Secure = true
+		o.RootCAsCB = func() (*x509.CertPool, error) { return nil, nil }
+		o.TLSCertCB = func() (tls.Certificate, error) { return tls.Certificate{}, nil }
+		o.UserJWT = func() (string, error) { return "", nil }
 		return nil
 	}
 	for _, c := range []struct {

@@ -49,7 +49,8 @@ func (r *Replica) announcement() *nats.Msg {
 // listen subscribes to the announcements, and waits for the first if another replica runs. Otherwise a
 // new replica with another log could answer clients before it hears of the others.
 func (r *Replica) listen(ctx context.Context) error {
-	conn, subject := r.log.conn, healthySubject.of(r.log.name)
+	conn := r.log.conn
+	subject := healthySubject.of(r.log.name)
 	ctx, heard := context.WithTimeout(ctx, answerTime) // unhealthy replicas are silent
 	defer heard()
 	replies, err := conn.Subscribe(conn.NewInbox(), func(m *nats.Msg) {
@@ -63,7 +64,8 @@ func (r *Replica) listen(ctx context.Context) error {
 	defer func() { _ = replies.Unsubscribe() }()                        // fails only after Close
 	_ = conn.PublishRequest(subject, replies.Subject, []byte(youngest)) // an error only makes the wait longer
 	_, err = conn.Subscribe(subject, func(m *nats.Msg) {
-		if r.handleAnnouncement(m); string(m.Data) != youngest {
+		r.handleAnnouncement(m)
+		if string(m.Data) != youngest {
 			heard()
 		}
 	})
@@ -78,7 +80,9 @@ func (r *Replica) handleAnnouncement(m *nats.Msg) {
 	if peer.Leads {
 		r.standBy.Store(takeOverAfter)
 	}
-	if _, err := fmt.Sscanf(m.Header.Get(digestKey), digestFormat, &peer.Digest.Log, &peer.Digest.Position, &peer.Digest.Sum); err == nil && peer.Name != r.id {
+	digest := &peer.Digest
+	_, err := fmt.Sscanf(m.Header.Get(digestKey), digestFormat, &digest.Log, &digest.Position, &digest.Sum)
+	if err == nil && peer.Name != r.id {
 		r.core.Compare(peer)
 	}
 }

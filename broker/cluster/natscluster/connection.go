@@ -39,12 +39,12 @@ const (
 // A dialer has the validated arguments for connecting.
 type dialer struct {
 	name    string
-	hosts   []string // for errors, because URLs may contain passwords
+	hosts   []string // the hosts for error messages, because URLs may contain passwords
 	options nats.Options
 	logger  *slog.Logger
 
 	rejected lastRefusal // why a server has refused to reconnect
-	denied   lastRefusal // the use of a subject
+	denied   lastRefusal // why a server has denied the use of a subject
 }
 
 func newDialer(urls, name string, inbox subject, s Security, logger *slog.Logger) (*dialer, error) {
@@ -55,14 +55,19 @@ func newDialer(urls, name string, inbox subject, s Security, logger *slog.Logger
 		return nil, err
 	}
 	for _, u := range addresses {
-		o.Servers, d.hosts = append(o.Servers, u.String()), append(d.hosts, u.Host)
+		o.Servers = append(o.Servers, u.String())
+		d.hosts = append(d.hosts, u.Host)
 	}
 	if new(broker.Limits).CheckName("name", name) != nil {
 		return nil, invalid("name", "%q is not 1 to %d characters out of A-Z a-z 0-9 _ -", name, broker.MaxIdentifier)
 	}
 	o.Name = "eventbroker " + name
-	o.MaxReconnect, o.ReconnectWait, o.IgnoreAuthErrorAbort = -1, retryPause, true
-	o.PingInterval, o.FlusherTimeout, o.ReconnectOnFlusherError = time.Second, switchTime, true
+	o.MaxReconnect = -1
+	o.ReconnectWait = retryPause
+	o.IgnoreAuthErrorAbort = true
+	o.PingInterval = time.Second
+	o.FlusherTimeout = switchTime
+	o.ReconnectOnFlusherError = true
 	if err := s.apply(o); err != nil {
 		return nil, err
 	}
@@ -114,7 +119,8 @@ func (d *dialer) dial(refused func(error)) (*nats.Conn, error) {
 		switch {
 		case strings.Contains(err.Error(), `"`+refusalSubject.of(d.name)+`"`): // permissions for 0.1.0 may lack it
 		case errors.Is(err, nats.ErrPermissionViolation),
-			errors.Is(err, nats.ErrMaxSubscriptionsExceeded) && o.InboxPrefix == replicaInbox.of(d.name): // a client needs only its first
+			// A client needs only its first subscription.
+			errors.Is(err, nats.ErrMaxSubscriptionsExceeded) && o.InboxPrefix == replicaInbox.of(d.name):
 			d.denied.set(err)
 			refused(&broker.UnreachableError{Cause: broker.Denied, Err: fmt.Errorf("%w; check the name, and what the user is allowed", err)})
 		}
@@ -149,8 +155,11 @@ func (d *dialer) noServer(reason error) error {
 }
 
 func (d *dialer) noReplica() error {
-	return &broker.UnreachableError{Cause: broker.NoReplica, Err: fmt.Errorf("no replica is ready; check the name, and start "+
-		"`eventbroker-replica --name %s`; if it runs, read its output and check that most servers run", d.name)}
+	return &broker.UnreachableError{
+		Cause: broker.NoReplica,
+		Err: fmt.Errorf("no replica is ready; check the name, and start `eventbroker-replica --name %s`; "+
+			"if it runs, read its output and check that most servers run", d.name),
+	}
 }
 
 // endOfWait returns the error for a context that a refusal or the caller has ended, and otherwise nil.

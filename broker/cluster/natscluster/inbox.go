@@ -22,8 +22,8 @@ type inbox struct {
 	serial  atomic.Uint64
 	waiting sync.Map // subject of the reply => chan *nats.Msg
 
-	stranger lastRefusal // another program has replied
-	refusal  lastRefusal // of a replica's request
+	stranger lastRefusal // set when another program has replied
+	refusal  lastRefusal // why the servers have refused a replica's request
 }
 
 func newInbox(conn *nats.Conn, name string) (*inbox, error) {
@@ -53,7 +53,8 @@ func hasNoResponders(m *nats.Msg) bool { return len(m.Data) == 0 && m.Header.Get
 
 // request returns the first answer, or [nats.ErrNoResponders].
 func (in *inbox) request(ctx context.Context, subject string, data []byte) ([]byte, error) {
-	reply, answers := in.prefix+strconv.FormatUint(in.serial.Add(1), 36), make(chan *nats.Msg, 1)
+	reply := in.prefix + strconv.FormatUint(in.serial.Add(1), 36)
+	answers := make(chan *nats.Msg, 1)
 	in.waiting.Store(reply, answers)
 	defer in.waiting.Delete(reply)
 	if err := in.PublishRequest(subject, reply, data); err != nil {

@@ -40,9 +40,9 @@ type streamLog struct {
 	missing            int // answers in a row that a stream does not exist
 
 	receipts   atomic.Value                       // subject for the receipts of appends
-	refusal    atomic.Pointer[jetstream.APIError] // of an append, until the next append returns it
-	appended   atomic.Bool                        // since the last entry came
-	progressed atomic.Bool                        // an entry or a chunk came since the replica last looked
+	refusal    atomic.Pointer[jetstream.APIError] // why an append was refused, until the next append returns it
+	appended   atomic.Bool                        // an append has happened since the last entry came
+	progressed atomic.Bool                        // an entry or a chunk came since the replica last checked
 }
 
 func (l *streamLog) Append(data []byte) error {
@@ -65,7 +65,8 @@ func (l *streamLog) Append(data []byte) error {
 // It avoids the ordered consumer of nats.go, which can stall for minutes after a server is killed.
 func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Entry) error) error {
 	messages := make(chan *nats.Msg, tailBuffer)
-	inbox, receipts := l.conn.NewInbox(), l.conn.NewInbox()
+	inbox := l.conn.NewInbox()
+	receipts := l.conn.NewInbox()
 	for _, subject := range []string{inbox, receipts} {
 		subscription, err := l.conn.ChanSubscribe(subject, messages)
 		if err != nil {
@@ -75,7 +76,8 @@ func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Ent
 	}
 	l.receipts.Store(receipts)
 	err := l.createConsumer(ctx, inbox, from)
-	t, silence := tail{log: l, from: from, each: each}, time.NewTimer(3*heartbeat)
+	t := tail{log: l, from: from, each: each}
+	silence := time.NewTimer(3 * heartbeat)
 	for err == nil {
 		select {
 		case m := <-messages:
@@ -117,9 +119,13 @@ func (l *streamLog) createConsumer(ctx context.Context, inbox string, from uint6
 
 // checkDeleted returns the error of a request, or [broker.ErrDamaged] if the stream stays missing.
 func (l *streamLog) checkDeleted(s jetstream.Stream, err error) error {
-	if tellClients(l.conn, l.name, err); !errors.Is(err, jetstream.ErrStreamNotFound) {
+	tellClients(l.conn, l.name, err)
+	if !errors.Is(err, jetstream.ErrStreamNotFound) {
 		l.missing = 0
-	} else if l.missing++; l.missing >= maxMissing {
+		return err
+	}
+	l.missing++
+	if l.missing >= maxMissing {
 		return fmt.Errorf("%w: stream %s was deleted", broker.ErrDamaged, s.CachedInfo().Config.Name)
 	}
 	return err
@@ -146,7 +152,8 @@ func (t *tail) noteReceipt(m *nats.Msg) {
 	if receipt.Stream != "" && receipt.Stream != "EB_"+t.log.name {
 		return
 	}
-	if t.end = max(t.end, receipt.Sequence); receipt.Error != nil {
+	t.end = max(t.end, receipt.Sequence)
+	if receipt.Error != nil {
 		t.log.refusal.Store(receipt.Error)
 		tellClients(t.log.conn, t.log.name, receipt.Error)
 	}
@@ -169,7 +176,8 @@ func (t *tail) deliver(m *nats.Msg) error {
 	if err != nil {
 		return err
 	}
-	if t.delivered++; meta.Sequence.Consumer != t.delivered {
+	t.delivered++
+	if meta.Sequence.Consumer != t.delivered {
 		return errLostOnTheWay
 	}
 	t.idleBeats = 0

@@ -42,7 +42,8 @@ func positions(t *testing.T, l *streamLog, from, last uint64) (seen []uint64) {
 	eventually(t, func() bool {
 		seen = nil
 		return errors.Is(l.Tail(t.Context(), from, func(e cluster.Entry) error {
-			if seen = append(seen, e.Position); e.Position >= last {
+			seen = append(seen, e.Position)
+			if e.Position >= last {
 				return errEnough
 			}
 			return nil
@@ -202,18 +203,24 @@ func TestLoad_TellsDroppedChunksFromLostOnes(t *testing.T) {
 		})
 	}
 	save(t, l, 1, "a")
-	assert.ErrorIs(t, loadAfter(func() { save(t, l, 2, "b"); save(t, l, 3, "c") }), jetstream.ErrMsgNotFound)
+	assert.ErrorIs(t, loadAfter(func() {
+		save(t, l, 2, "b")
+		save(t, l, 3, "c")
+	}), jetstream.ErrMsgNotFound)
 	assert.ErrorIs(t, loadAfter(func() { _ = l.snapshots.Purge(t.Context(), jetstream.WithPurgeKeep(1)) }), broker.ErrDamaged)
 }
 
 func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {
 	c := servers(t, 1, "")
-	l, ctx, loaded := testLog(t, c.URL()), patient(t), make(chan error)
+	l := testLog(t, c.URL())
+	ctx := patient(t)
+	loaded := make(chan error)
 	save(t, l, 1, "a")
 	save(t, l, 2, "b")
 	require.Len(t, saved(t, l), 2)
 	assert.Error(t, l.Save(ctx, 3, func(w io.Writer) error {
-		killed, newest := make(chan error), true
+		killed := make(chan error)
+		newest := true
 		go func() {
 			loaded <- l.Load(ctx, func(r io.Reader) error {
 				if newest {

@@ -48,12 +48,17 @@ type Security struct {
 
 // Options are the options of a connection. The zero value has the defaults.
 type Options struct {
-	MaxPayload          int           // see [broker.Options]
-	Binary, KafkaLimits bool          // see [broker.Options]
-	MaxBytes            int64         // see [broker.Options]
-	Timeout, Lease      time.Duration // see [cluster.Options]
-	Security            Security
-	Logger              *slog.Logger // gets a warning about a doubtful URL; the default is [slog.Default]
+	// MaxPayload is the largest payload in bytes. [broker.Options] has its range and default.
+	MaxPayload int
+	// Binary allows payloads that are not UTF-8. KafkaLimits chooses the limits of Kafka. [broker.Options] has the details.
+	Binary, KafkaLimits bool
+	// MaxBytes limits the bytes that the event broker stores. The default is no limit.
+	MaxBytes int64
+	// Timeout is how long a call waits for the cluster; the default is 30 seconds. Lease is how long the members of a
+	// silent client stay in their groups; the default is 10 seconds. [cluster.Options] has the ranges.
+	Timeout, Lease time.Duration
+	Security       Security
+	Logger         *slog.Logger // gets a warning about a doubtful URL; the default is [slog.Default]
 }
 
 func (o Options) cluster() cluster.Options {
@@ -118,7 +123,8 @@ func withTransport(ctx context.Context, url, name string, o Options, use func(co
 	ctx, refuse := context.WithCancelCause(ctx)
 	defer refuse(nil)
 	t := &transport{dialer: d, refuse: refuse}
-	if err = use(ctx, t); err == nil && len(d.hosts) > 1 && runsAlone(t.conn.Load().Conn) {
+	err = use(ctx, t)
+	if err == nil && len(d.hosts) > 1 && runsAlone(t.conn.Load().Conn) {
 		d.logger.Warn("the URL has several addresses, but the server runs alone; other servers would have other records")
 	}
 	if cause := context.Cause(ctx); err != nil && errors.Is(cause, broker.ErrUnreachable) {

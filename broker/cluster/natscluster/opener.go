@@ -77,7 +77,8 @@ func (o *opener) wait(ctx context.Context, refused func(error)) (*streamLog, err
 
 // open checks the server, and checks or creates both streams.
 func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) {
-	version, clustered := conn.ConnectedServerVersion(), conn.ConnectedClusterName() != ""
+	version := conn.ConnectedServerVersion()
+	clustered := conn.ConnectedClusterName() != ""
 	enabled, _ := conn.ConnectedServerJetStream()
 	if version == "" || !conn.IsConnected() {
 		return nil, nats.ErrDisconnected
@@ -102,12 +103,14 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 	if err == nil {
 		if o.creating {
 			o.creating = false
-			o.logger.Warn("created a new, empty log; if this name had records, check the servers before clients use it", "stream", "EB_"+o.name, "copies", copies)
+			o.logger.Warn("created a new, empty log; if this name had records, check the servers before clients use it",
+				"stream", "EB_"+o.name, "copies", copies)
 		}
 		var created bool
 		l.snapshots, err = o.openStream(ctx, l.js, "EBS_"+o.name, snapshotSubject.of(o.name)+".*", copies, &created)
 		if created && l.entries.CachedInfo().State.FirstSeq > 1 {
-			o.logger.Warn("the snapshots are missing, and the log lacks its beginning; only a replica that still runs has all records", "stream", "EBS_"+o.name)
+			o.logger.Warn("the snapshots are missing, and the log lacks its beginning; "+
+				"only a replica that still runs has all records", "stream", "EBS_"+o.name)
 		}
 	}
 	if !errors.Is(err, jetstream.ErrStreamNotFound) {

@@ -29,7 +29,8 @@ type lastRefusal struct {
 func (l *lastRefusal) set(reason error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.reason, l.at = reason, time.Now()
+	l.reason = reason
+	l.at = time.Now()
 }
 
 // get returns nil if no refusal is recent.

@@ -25,10 +25,13 @@ type ReplicaOptions struct {
 	Copies int
 	// NoCreate makes StartReplica fail with [ErrUnsuitable] if a stream is missing. Set it in
 	// production; otherwise a wrong address or a lost disk gives a new, empty broker.
-	NoCreate      bool
-	SnapshotBytes int          // see [cluster.ReplicaOptions]
-	Logger        *slog.Logger // see [cluster.ReplicaOptions]
-	Security      Security
+	NoCreate bool
+	// SnapshotBytes is how much the log grows before the replica saves a snapshot; the default is 16 MiB. If the last
+	// snapshot was larger, the log grows by that size.
+	SnapshotBytes int
+	// Logger gets outages and snapshots. The default is [slog.Default].
+	Logger   *slog.Logger
+	Security Security
 }
 
 // A Replica holds the brokers of a cluster in memory. The oldest healthy replica answers the clients,
@@ -63,7 +66,8 @@ func StartReplica(ctx context.Context, url, name string, o ReplicaOptions) (*Rep
 	go func() {
 		defer close(r.done)
 		defer stop(nil)
-		if r.log, r.err = opener.wait(life, stop); r.err == nil {
+		r.log, r.err = opener.wait(life, stop)
+		if r.err == nil {
 			r.core = cluster.NewReplica(r.log, cluster.ReplicaOptions{SnapshotBytes: o.SnapshotBytes, Logger: r.logger})
 			r.err = r.run(life, ready)
 		}
@@ -97,7 +101,7 @@ func (r *Replica) Wait() error {
 // InspectAll is [cluster.Replica.InspectAll]. Pass it to package metrics.
 func (r *Replica) InspectAll() (map[string]event.TopicStatus, error) { return r.core.InspectAll() }
 
-// Vitals are the numbers of a replica that take no time to read.
+// Vitals are the health and the counters of a replica that take no time to read.
 type Vitals struct {
 	cluster.Vitals
 	Serving bool // it answers the clients

@@ -17,7 +17,8 @@ import (
 func TestReplica_OldestServes(t *testing.T) {
 	url := servers(t, 1, "").URL()
 	silentReplica(t, url)
-	old, young := startReplica(t, url, ReplicaOptions{}), startReplica(t, url, ReplicaOptions{})
+	old := startReplica(t, url, ReplicaOptions{})
+	young := startReplica(t, url, ReplicaOptions{})
 	b := connect(t, url, Security{})
 	require.Equal(t, 0, publish(t, b, "a"))
 	eventually(t, func() bool {
@@ -52,7 +53,8 @@ func TestReplica_WaitsForItsServer(t *testing.T) {
 
 // truncatedLog returns the log of a stopped replica. It has two snapshots and lacks its beginning.
 func truncatedLog(t *testing.T, url string) (l *streamLog, records int) {
-	r, b := startReplica(t, url, ReplicaOptions{SnapshotBytes: 1}), connect(t, url, Security{})
+	r := startReplica(t, url, ReplicaOptions{SnapshotBytes: 1})
+	b := connect(t, url, Security{})
 	_, err := b.Join("t", "g", "m")
 	require.NoError(t, err)
 	for l = testLog(t, url); records < 2 || stateOf(t, l.entries).FirstSeq < 3; records++ {

@@ -47,7 +47,8 @@ func (d *dialer) checkAddresses(conn *nats.Conn) (silent []string, err error) {
 	for i, address := range d.options.Servers {
 		dials.Go(func() {
 			o := d.options
-			o.Servers, o.AsyncErrorCB = []string{address}, func(*nats.Conn, *nats.Subscription, error) {}
+			o.Servers = []string{address}
+			o.AsyncErrorCB = func(*nats.Conn, *nats.Subscription, error) {}
 			if other, err := o.Connect(); err == nil {
 				defer other.Close()
 				ids[i] = own

@@ -53,7 +53,8 @@ func (l *streamLog) readIndex(ctx context.Context) (index []snapshot, sequence u
 	if err != nil {
 		return nil, 0, fmt.Errorf("index of snapshots: %w", err)
 	}
-	if index = l.parseIndex(m.Data); index != nil {
+	index = l.parseIndex(m.Data)
+	if index != nil {
 		return index, m.Sequence, nil
 	}
 	// Another program has published the message, so find the last index before it.
@@ -195,7 +196,8 @@ func (w *chunkWriter) locate() error {
 	}
 	last, err := s.GetLastMsgForSubject(ctx, w.Subject)
 	if err == nil {
-		w.First, w.Last = first.Sequence, last.Sequence
+		w.First = first.Sequence
+		w.Last = last.Sequence
 	}
 	return err
 }
@@ -226,7 +228,8 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 			r.failed = true
 			return 0, err
 		}
-		r.unread, r.rest.First = m.Data, m.Sequence+1
+		r.unread = m.Data
+		r.rest.First = m.Sequence + 1
 		r.log.progressed.Store(true)
 	}
 	n := copy(p, r.unread)

@@ -62,7 +62,8 @@ func Status(ctx context.Context, url, name string, s Security) ([]ReplicaStatus,
 }
 
 func collect(ctx context.Context, answers *nats.Subscription) (all []ReplicaStatus) {
-	for promised, wait := 0, storeTime; ; {
+	promised := 0
+	for wait := storeTime; ; {
 		limited, cancel := context.WithTimeout(ctx, wait)
 		m, err := answers.NextMsgWithContext(limited)
 		cancel()
@@ -75,7 +76,8 @@ func collect(ctx context.Context, answers *nats.Subscription) (all []ReplicaStat
 		case json.Unmarshal(m.Data, &status) == nil && status.ID != "": // any subscriber may reply
 			all = append(all, status)
 		}
-		if wait = quietTime; len(all) < promised {
+		wait = quietTime
+		if len(all) < promised {
 			wait = statusTime
 		}
 	}

@@ -19,7 +19,7 @@ func unsuitable(format string, values ...any) error {
 	return fmt.Errorf("%w %s", ErrUnsuitable, fmt.Sprintf(format, values...))
 }
 
-// incurable has the errors of JetStream that waiting cannot cure, and what can.
+// incurable maps the errors of JetStream that do not end by themselves to what the operator must do.
 var incurable = map[jetstream.ErrorCode]string{
 	10027: "allow the account two more streams",
 	10052: "the server refuses this configuration",

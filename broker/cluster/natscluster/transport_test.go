@@ -52,7 +52,8 @@ func silentReplica(t *testing.T, url string) {
 }
 
 func TestTransport_LeavesAServerThatIsCutOff(t *testing.T) {
-	cutOff, good := servers(t, 1, "").URL(), natstest.New(t, 1, natstest.Options{}).URL()
+	cutOff := servers(t, 1, "").URL()
+	good := natstest.New(t, 1, natstest.Options{}).URL()
 	startReplica(t, good, ReplicaOptions{})
 	connect(t, cutOff+","+good, inOrder)
 }

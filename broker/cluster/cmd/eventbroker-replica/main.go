@@ -110,7 +110,8 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	case *listen != "" && (*create || *status):
 		return fmt.Errorf("--listen excludes --create and --status; %w", errUsage)
 	case *create:
-		if err = natscluster.Create(ctx, url, *name, o); err != nil && ctx.Err() != nil {
+		err = natscluster.Create(ctx, url, *name, o)
+		if err != nil && ctx.Err() != nil {
 			return errors.New("interrupted; run --create again")
 		}
 	case *status:
@@ -161,7 +162,9 @@ func printStatus(ctx context.Context, url, name string, s natscluster.Security, 
 	for _, r := range replicas {
 		state := "unhealthy"
 		if r.Healthy {
-			if state, err = "standby", nil; r.Serving {
+			err = nil
+			state = "standby"
+			if r.Serving {
 				state = "serving"
 			}
 		}

@@ -76,7 +76,11 @@ func startListening(t *testing.T, url string) (address string) {
 	replica := exec.CommandContext(ctx, os.Getenv("EVENTBROKER_REPLICA"), "--name=orders", "--server="+url, "--listen=127.0.0.1:0")
 	replica.Stderr = output
 	require.NoError(t, replica.Start())
-	t.Cleanup(func() { kill(); _, _ = replica.Wait(), output.Close() })
+	t.Cleanup(func() {
+		kill()
+		_ = replica.Wait()
+		_ = output.Close()
+	})
 	require.EventuallyWithT(t, func(t *assert.CollectT) {
 		text, _ := os.ReadFile(output.Name()) // an error shows as a missing address
 		found := regexp.MustCompile(`address=(\S+)\n`).FindSubmatch(text)
