@@ -15,12 +15,12 @@ import (
 
 // A client is a [remote.Client] and a [remote.Querier]. Calls that come while a request is under way share the next one.
 type client struct {
-	courier *courier
-	system  string
-	limits  broker.Limits
-	timeout time.Duration
-	queued  signal
-	singly  int // how many of the next requests get only one call; only run uses this field
+	sender    *requestSender
+	system    string
+	limits    broker.Limits
+	timeout   time.Duration
+	queued    signal
+	sendAlone int // how many of the next requests get only one call; only run uses this field
 
 	open  context.Context // ends when Close begins; canceled under mu
 	close context.CancelFunc
@@ -54,9 +54,9 @@ func (s signal) raise() {
 	}
 }
 
-func startClient(opened *courier, timeout time.Duration) *client {
+func startClient(opened *requestSender, timeout time.Duration) *client {
 	ctx, abort := context.WithCancel(context.Background())
-	c := &client{courier: opened, system: opened.hello.System, limits: opened.hello.Settings.Limits, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
+	c := &client{sender: opened, system: opened.hello.System, limits: opened.hello.Settings.Limits, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
 	c.open, c.close = context.WithCancel(context.Background())
 	go c.run(ctx)
 	return c
@@ -78,15 +78,15 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 	c.queued.raise()
 
 	began := time.Now()
-	over := time.NewTimer(c.timeout)
-	defer over.Stop()
+	timer := time.NewTimer(c.timeout)
+	defer timer.Stop()
 	for ended := ctx.Done(); ; ended = nil {
 		select {
 		case <-made.done:
 			return made.value, made.err
 		case <-ended:
-			over.Reset(min(grace, c.timeout-time.Since(began)))
-		case <-over.C:
+			timer.Reset(min(grace, c.timeout-time.Since(began)))
+		case <-timer.C:
 			return c.abandon(made)
 		}
 	}
@@ -104,11 +104,11 @@ func (c *client) abandon(late *call) ([]byte, error) {
 	c.silent = true
 	if i := slices.Index(c.queue, late); i >= 0 && !late.keepTrying {
 		c.queue = slices.Delete(c.queue, i, i+1)
-		return nil, c.courier.timeoutError()
+		return nil, c.sender.timeoutError()
 	}
 	late.abandoned = true
 	// Only the text of the cause, because its kind would say that nothing has happened.
-	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome, c.courier.timeoutError().Error())
+	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome, c.sender.timeoutError().Error())
 }
 
 func (c *client) Watch(ctx context.Context, condition []byte) error {
@@ -116,7 +116,7 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 	defer cancel()
 	defer context.AfterFunc(c.open, cancel)()
 	switch {
-	case c.courier.watch(watching, condition):
+	case c.sender.watch(watching, condition):
 		return nil
 	case ctx.Err() != nil:
 		return ctx.Err()
@@ -135,20 +135,20 @@ func (c *client) Close(ctx context.Context) {
 // run sends the calls, and renews the lease if none come.
 func (c *client) run(ctx context.Context) {
 	defer close(c.ended)
-	defer c.courier.transport.Close()
+	defer c.sender.transport.Close()
 	for ctx.Err() == nil && c.wait() {
 		c.send(ctx)
 	}
 	for calls := c.take(); len(calls) > 0; calls = c.take() {
 		c.finish(calls, nil, broker.ErrClosed)
 	}
-	_ = c.courier.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+	_ = c.sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
 }
 
 // wait returns true when it is time for a request, and false if the client is closed and has
 // nothing left to send.
 func (c *client) wait() bool {
-	renewal := time.After(min(c.courier.hello.Lease, defaultLease) / 5)
+	renewal := time.After(min(c.sender.hello.Lease, defaultLease) / 5)
 	for {
 		runtime.Gosched() // callers that have just got their results often call again
 		c.mu.Lock()
@@ -168,8 +168,8 @@ func (c *client) wait() bool {
 }
 
 func (c *client) send(ctx context.Context) {
-	if c.courier.session == 0 {
-		if err := c.courier.open(ctx); err != nil {
+	if c.sender.session == 0 {
+		if err := c.sender.open(ctx); err != nil {
 			c.finish(c.take(), nil, err)
 			return
 		}
@@ -179,14 +179,14 @@ func (c *client) send(ctx context.Context) {
 	for i := range calls {
 		data[i] = calls[i].data
 	}
-	results, err := c.courier.send(ctx, data)
+	results, err := c.sender.send(ctx, data)
 	if err == nil && len(results) < len(calls) {
 		c.putBack(calls[len(results):])
 		calls = calls[:len(results)]
 	}
 	if errors.As(err, new(tooLongError)) && len(calls) > 1 { // each may fit alone
 		c.putBack(calls)
-		c.singly = len(calls)
+		c.sendAlone = len(calls)
 		return
 	}
 	if !errors.Is(err, errNotSent) {
@@ -197,7 +197,7 @@ func (c *client) send(ctx context.Context) {
 	c.putBack(calls)
 	for errors.Is(err, errNotSent) {
 		sleep(ctx, retryPause)
-		_, err = c.courier.send(ctx, nil)
+		_, err = c.sender.send(ctx, nil)
 	}
 }
 
@@ -206,10 +206,10 @@ func (c *client) take() []*call {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := 0
-	for size := 0; n < len(c.queue) && size < maxPart && (n == 0 || c.singly == 0); n++ {
+	for size := 0; n < len(c.queue) && size < maxPart && (n == 0 || c.sendAlone == 0); n++ {
 		size += len(c.queue[n].data)
 	}
-	c.singly = max(c.singly-1, 0)
+	c.sendAlone = max(c.sendAlone-1, 0)
 	calls := slices.Clone(c.queue[:n])
 	c.queue = slices.Delete(c.queue, 0, n)
 	return calls

@@ -24,14 +24,14 @@ func TestBrokersAgreeWithTheModel(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		for system, connect := range map[string]any{
 			"event": func(limit int, o broker.Options) (*event.Broker, error) {
-				return Connect(t.Context(), &cable{world: w}, limit, Options{Options: o})
+				return Connect(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
 			},
 			"message": func(limit int, o broker.Options) (*message.Broker, error) {
-				return ConnectMessage(t.Context(), &cable{world: w}, limit, Options{Options: o})
+				return ConnectMessage(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
 			},
 		} {
 			fuzztest.Compare(t, system, 60, func(args []any) (fuzztest.Broker, error) {
-				require.NoError(t, Reset(t.Context(), &cable{world: w}))
+				require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))
 				made, err := gocall.Prepare(connect, args)()
 				if err != nil {
 					return fuzztest.Broker{}, err
@@ -50,7 +50,7 @@ func TestEveryCallHappensOnce(t *testing.T) {
 		patient := Options{Timeout: time.Hour, Lease: time.Hour}
 		var sent, got sync.Map // position => payload
 		var threads sync.WaitGroup
-		w.unruly.Store(true)
+		w.lossy.Store(true)
 		for i := range clients {
 			b, _ := w.connect(patient)
 			c := join(b, "m")
@@ -78,7 +78,7 @@ func TestEveryCallHappensOnce(t *testing.T) {
 			}
 		}()
 		threads.Wait()
-		w.unruly.Store(false)
+		w.lossy.Store(false)
 		finish()
 		time.Sleep(time.Minute) // for all delayed messages
 		assert.NotContains(t, w.logged.String(), "level=ERROR", "delays are no difference between logs")
@@ -98,7 +98,7 @@ func TestEveryCallHappensOnce(t *testing.T) {
 func TestLargeCallsTravelInParts(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{Options: broker.Options{MaxPayload: broker.MaxMaxPayload}, Timeout: time.Hour, Lease: time.Hour})
-		w.unruly.Store(true)
+		w.lossy.Store(true)
 		payload := strings.Repeat("0123456789", broker.MaxMaxPayload/10)
 		must(b.PublishMany("t", []event.Message{{Partition: 0, Payload: payload}, {Partition: 1, Payload: payload[1:]}}))
 		records := must(join(b, "m").Poll(2))
@@ -167,8 +167,8 @@ func TestLease_TheShortestOutlastsFailures(t *testing.T) {
 		must(join(b, "m").Poll(1))
 		before := group(b)
 
-		c.deaf.Store(true)
-		time.AfterFunc(retryPause, func() { c.deaf.Store(false) })
+		c.dropsAnswers.Store(true)
+		time.AfterFunc(retryPause, func() { c.dropsAnswers.Store(false) })
 		must(b.Publish("t", 1, strings.Repeat("x", maxPart)))
 		assert.Equal(t, before.Partitions[0], group(b).Partitions[0], "after a lost attempt of a long call")
 
@@ -205,7 +205,7 @@ func TestConnect_Refuses(t *testing.T) {
 
 func TestConnectExisting(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		c := &cable{world: w}
+		c := &fakeTransport{world: w}
 		has := broker.Options{MaxPayload: 5000, Binary: true, MaxBytes: 1 << 20}
 		w.connect(Options{Options: has})
 		for _, given := range []broker.Options{{}, {Binary: true}, has} {
@@ -291,9 +291,9 @@ func TestAbandonedCallsGiveBack(t *testing.T) {
 			must(b.PublishMany("t", []event.Message{{}, {}, {Partition: 1}}))
 			must(join(b, "m").Poll(1)) // stays in flight
 			before := group(b)
-			c.deaf.Store(true)
+			c.dropsAnswers.Store(true)
 			assert.ErrorIs(t, call(b), broker.ErrUnknownOutcome, name)
-			c.deaf.Store(false)
+			c.dropsAnswers.Store(false)
 			assert.Equal(t, before, group(b), name)
 			assert.True(t, must(b.Ack("t", "g", "m", 0, 0)), name)
 			assert.Equal(t, 1, group(b).Partitions[0].Lag, name)

@@ -147,17 +147,17 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 		_, err = systems[system].newMachine(*limit, o.Options)
 	}
 	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour), checkDuration("lease", lease, 2*maxStep, time.Hour))
-	c := &courier{transport: t, level: clientLevel, hello: h}
+	sender := &requestSender{transport: t, level: clientLevel, hello: h}
 	if err == nil {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
-		err = c.open(ctx)
+		err = sender.open(ctx)
 	}
 	if err != nil {
 		t.Close()
 		return nil, err
 	}
-	return startClient(c, timeout), nil
+	return startClient(sender, timeout), nil
 }
 
 func checkDuration(argument string, d, low, high time.Duration) error {
@@ -173,9 +173,9 @@ func Reset(ctx context.Context, t Transport) error {
 	defer t.Close()
 	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
 	defer cancel()
-	c := &courier{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
-	if err := c.open(ctx); err != nil {
+	sender := &requestSender{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
+	if err := sender.open(ctx); err != nil {
 		return err
 	}
-	return c.end(ctx, resetRequest)
+	return sender.end(ctx, resetRequest)
 }

@@ -26,10 +26,10 @@ import (
 // The constants decide what an entry does.
 func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "cluster", map[string]any{
-		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{}, "ledger": ledger{},
+		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{}, "ledger": metadata{},
 		"kinds":   fmt.Sprint(openRequest, partRequest, callsRequest, closeRequest, resetRequest, watchRequest),
 		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention, "longResults": longResults, "maxPart": maxPart,
-		"look": look{}, "kinds of level 4": fmt.Sprint(lookRequest, importRequest),
+		"look": query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
 	})
 }
 
@@ -114,7 +114,7 @@ func written(t *testing.T, s snapshot) []byte {
 
 func stateWithoutWording(t *testing.T, s *state) []byte {
 	copied := s.snapshot()
-	for _, c := range copied.parts[0].(ledger).Sessions {
+	for _, c := range copied.parts[0].(metadata).Sessions {
 		c.Results = resultsWithoutWording(s.level, c.Results)
 	}
 	return written(t, copied)
@@ -155,7 +155,7 @@ func dropWording(e *remote.Error) {
 func (w *world) connectAhead(o Options) (*event.Broker, error) {
 	defer func(level codec.Level) { clientLevel = level }(clientLevel)
 	clientLevel++
-	b, err := Connect(w.t.Context(), &cable{world: w}, 2, o)
+	b, err := Connect(w.t.Context(), &fakeTransport{world: w}, 2, o)
 	if err == nil {
 		w.t.Cleanup(func() { _ = b.Close() })
 	}
@@ -255,7 +255,7 @@ func TestLevels_ClientsOfTwoLevelsShareABroker(t *testing.T) {
 			b, _ := w.connect(patient)
 			brokers = append(brokers, b, must(w.connectAhead(patient)))
 		}
-		w.unruly.Store(true)
+		w.lossy.Store(true)
 		var threads sync.WaitGroup
 		for i, b := range brokers {
 			threads.Go(func() {
@@ -265,7 +265,7 @@ func TestLevels_ClientsOfTwoLevelsShareABroker(t *testing.T) {
 			})
 		}
 		threads.Wait()
-		w.unruly.Store(false)
+		w.lossy.Store(false)
 		assert.Len(t, must(brokers[0].Topics()), 1+len(brokers)*40)
 
 		time.Sleep(time.Minute) // for all delayed messages

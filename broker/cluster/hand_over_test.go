@@ -102,19 +102,19 @@ func TestHandOver_WaitsForAHandlerWithALongLimit(t *testing.T) {
 	})
 }
 
-// A longCable delays each request.
-type longCable struct{ *cable }
+// A slowTransport delays each request.
+type slowTransport struct{ *fakeTransport }
 
-func (c longCable) Request(ctx context.Context, request []byte) ([]byte, error) {
+func (c slowTransport) Request(ctx context.Context, request []byte) ([]byte, error) {
 	sleep(ctx, 100*time.Millisecond)
-	return c.cable.Request(ctx, request)
+	return c.fakeTransport.Request(ctx, request)
 }
 
 // Otherwise a handler that returns when it is cancelled could acknowledge its record before the failure counts.
 func TestHandlerTimeout_SettlesBeforeItCancels(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		observer, _ := w.connect(Options{})
-		b := must(Connect(t.Context(), longCable{&cable{world: w}}, 2, Options{}))
+		b := must(Connect(t.Context(), slowTransport{&fakeTransport{world: w}}, 2, Options{}))
 		t.Cleanup(func() { _ = b.Close() })
 		must(b.Publish("t", 0, ""))
 		letters := make(chan []event.ConsumerRecord, 1)

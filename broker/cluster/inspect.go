@@ -25,17 +25,17 @@ func (r *Replica) InspectAll() (map[string]event.TopicStatus, error) {
 	case m == nil:
 		return map[string]event.TopicStatus{}, nil
 	}
-	return event.NewRemote(machineLooker{machine: m}, r.state.Settings["event"].Limits).InspectAll()
+	return event.NewRemote(machineQuerier{machine: m}, r.state.Settings["event"].Limits).InspectAll()
 }
 
-// A machineLooker is a client that can only make queries.
-type machineLooker struct {
+// A machineQuerier is a client that can only make queries.
+type machineQuerier struct {
 	remote.Client // nil
 	machine       remote.Machine
 }
 
-func (l machineLooker) Query(_ context.Context, call []byte) ([]byte, error) {
-	result := l.machine.Query(codec.Latest, call)
+func (q machineQuerier) Query(_ context.Context, call []byte) ([]byte, error) {
+	result := q.machine.Query(codec.Latest, call)
 	if result.Error != nil {
 		return nil, result.Error
 	}

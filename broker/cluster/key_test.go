@@ -19,8 +19,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A keyLedger watches the handlers of all workers. The records of each key have the payloads 1, 2, 3 and so on.
-type keyLedger struct {
+// A keyChecker watches the handlers of all workers. The records of each key have the payloads 1, 2, 3 and so on.
+type keyChecker struct {
 	t *testing.T
 
 	mu      sync.Mutex                 // guards the rest
@@ -31,7 +31,7 @@ type keyLedger struct {
 }
 
 // handler returns the handler of a worker, which has no more effects when its life has ended.
-func (l *keyLedger) handler(life context.Context) event.Handler {
+func (l *keyChecker) handler(life context.Context) event.Handler {
 	return func(_ context.Context, r *event.HeldRecord) error {
 		key := r.Key()
 		n := must(strconv.Atoi(r.Payload))
@@ -71,7 +71,7 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	must(b.Create("keys", 2))
 	must(b.CreateGroup("keys", "g", event.ByKey))
-	l := &keyLedger{t: t, running: map[string]context.Context{}, handled: map[string]int{}, by: map[string]context.Context{}}
+	l := &keyChecker{t: t, running: map[string]context.Context{}, handled: map[string]int{}, by: map[string]context.Context{}}
 	sent := map[string]int{}
 	var workers []func(kill bool)
 	ended, end := context.WithCancel(t.Context())
@@ -103,9 +103,9 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 		}
 		time.Sleep(rand.N(300 * time.Millisecond))
 	}
-	patience, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	limited, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
-	assert.NoError(t, b.WaitIdle(patience, "keys", "g"))
+	assert.NoError(t, b.WaitIdle(limited, "keys", "g"))
 	for _, stop := range workers {
 		stop(false)
 	}
@@ -121,8 +121,8 @@ func TestByKey_ReplacementsInMemory(t *testing.T) {
 }
 
 // connectLarge returns a broker with a capacity of 1,000.
-func (w *world) connectLarge(o Options) (*event.Broker, *cable) {
-	c := &cable{world: w}
+func (w *world) connectLarge(o Options) (*event.Broker, *fakeTransport) {
+	c := &fakeTransport{world: w}
 	b := must(Connect(w.t.Context(), c, 1000, o))
 	w.t.Cleanup(func() { _ = b.Close() })
 	return b, c

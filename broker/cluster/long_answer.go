@@ -21,10 +21,10 @@ const (
 	streamWeight = answerBudget / 4 // for a copy of the state, which shares the payloads
 )
 
-// A longAnswer is the answer to a look that needs several parts. Its goroutine produces a part when
+// A longAnswer is the answer to a query that needs several parts. Its goroutine produces a part when
 // the client asks for it, and keeps only the last one.
 type longAnswer struct {
-	source   uint64 // random; two replicas may answer one look from different states
+	source   uint64 // random; two replicas may answer one query from different states
 	requests chan partWanted
 	drop     context.CancelFunc
 
@@ -39,45 +39,45 @@ type partWanted struct {
 
 // The caller of these methods holds r.mu, except for sendParts.
 
-// handleLook answers a query. It is silent if this replica cannot answer, because another replica may.
-func (r *Replica) handleLook(p pending) {
-	var l look
-	if p.level.Decode(p.request.Data, &l) != nil {
+// handleQuery answers a query. It is silent if this replica cannot answer, because another replica may.
+func (r *Replica) handleQuery(p pending) {
+	var q query
+	if p.level.Decode(p.request.Data, &q) != nil {
 		p.answer(&answer{Error: remote.NewError(remote.ErrMalformed)})
 		return
 	}
-	switch long := r.answers[l.ID]; {
-	case long != nil && (l.Skip == 0 || l.Source == long.source):
+	switch long := r.answers[q.ID]; {
+	case long != nil && (q.Skip == 0 || q.Source == long.source):
 		select {
-		case long.requests <- partWanted{p, l.Skip}:
+		case long.requests <- partWanted{p, q.Skip}:
 		default: // the client asks again
 		}
-	case l.Skip != 0: // late, so that the replica that has the answer comes first
+	case q.Skip != 0: // late, so that the replica that has the answer comes first
 		time.AfterFunc(attemptTime/2, func() { p.answer(&answer{Forgotten: true}) })
-	case r.Healthy() && r.state.Position >= l.Position && r.state.mismatch(&p.request) == "":
-		r.startLook(p, l)
+	case r.Healthy() && r.state.Position >= q.Position && r.state.mismatch(&p.request) == "":
+		r.startQuery(p, q)
 	}
 }
 
-func (r *Replica) startLook(p pending, l look) {
-	if l.Occupants {
-		p.answer(&answer{Data: p.level.Append(nil, r.state.occupants())})
+func (r *Replica) startQuery(p pending, q query) {
+	if q.Occupants {
+		p.answer(&answer{Data: p.level.Append(nil, r.state.existingBrokers())})
 		return
 	}
-	if l.System == "" {
-		r.startAnswer(p, l.ID, streamWeight, func() func(io.Writer) error { return r.state.snapshot().write })
+	if q.System == "" {
+		r.startAnswer(p, q.ID, streamWeight, func() func(io.Writer) error { return r.state.snapshot().write })
 		return
 	}
-	m := r.state.machines[l.System]
+	m := r.state.machines[q.System]
 	if m == nil { // after a reset, until the client has opened its next session
 		return
 	}
-	result := m.Query(p.level, l.Call)
+	result := m.Query(p.level, q.Call)
 	if len(result.Value) <= smallPart {
 		p.answer(&answer{Error: result.Error, Data: result.Value})
 		return
 	}
-	r.startAnswer(p, l.ID, leastWeight+len(result.Value), func() func(io.Writer) error {
+	r.startAnswer(p, q.ID, leastWeight+len(result.Value), func() func(io.Writer) error {
 		return func(w io.Writer) error {
 			_, err := w.Write(result.Value)
 			return err

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// lose cuts the cable, and waits for the end of its lease.
-func lose(c *cable) {
+// lose cuts the transport, and waits for the end of its lease.
+func lose(c *fakeTransport) {
 	c.cut.Store(true)
 	time.Sleep(defaultLease + 2*maxStep)
 }

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// moveLease is how long the replicas keep the parts of an import whose client is silent.
-	moveLease = time.Minute
+	// copyLease is how long the replicas keep the parts of an import whose client is silent.
+	copyLease = time.Minute
 	// importRate is the bytes per second at which even a slow replica applies an import.
 	importRate = 4 << 20
 )
@@ -25,7 +25,7 @@ const (
 // A Move is for package transfer. It is a session that copies brokers into or out of a cluster. It has no broker of
 // its own, and so creates none. It is not safe for concurrent use.
 type Move struct {
-	courier *courier
+	sender  *requestSender
 	timeout time.Duration // the limit of each request
 }
 
@@ -38,30 +38,30 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	if err := checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour); err != nil {
 		return err
 	}
-	c := &courier{transport: t, level: clientLevel, hello: hello{Lease: moveLease}}
+	sender := &requestSender{transport: t, level: clientLevel, hello: hello{Lease: copyLease}}
 	opening, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	if err := c.open(opening); err != nil {
+	if err := sender.open(opening); err != nil {
 		return err
 	}
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), remote.Grace)
 		defer cancel()
-		_ = c.end(ctx, closeRequest) // if it fails, the end of the lease does the same
+		_ = sender.end(ctx, closeRequest) // if it fails, the end of the lease does the same
 	}()
-	return use(&Move{c, timeout})
+	return use(&Move{sender, timeout})
 }
 
 // Occupants returns the brokers that the cluster has already, by name.
 func (m *Move) Occupants(ctx context.Context) (found map[string]*remote.ExistingBroker, err error) {
 	var data bytes.Buffer
-	if err := m.courier.look(ctx, look{Occupants: true}, m.timeout, &data); err != nil {
+	if err := m.sender.query(ctx, query{Occupants: true}, m.timeout, &data); err != nil {
 		return nil, err
 	}
-	return found, m.courier.level.Decode(data.Bytes(), &found)
+	return found, m.sender.level.Decode(data.Bytes(), &found)
 }
 
-func (s *state) occupants() map[string]*remote.ExistingBroker {
+func (s *state) existingBrokers() map[string]*remote.ExistingBroker {
 	found := map[string]*remote.ExistingBroker{}
 	for name, m := range s.machines {
 		found[name] = &remote.ExistingBroker{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
@@ -97,7 +97,7 @@ func (m *Move) fetchState(ctx context.Context, read remote.Meter) (*state, error
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		to.CloseWithError(m.courier.look(ctx, look{}, m.timeout, read.Writer(to)))
+		to.CloseWithError(m.sender.query(ctx, query{}, m.timeout, read.Writer(to)))
 	}()
 	s, err := readState(codec.Latest, from)
 	_ = from.Close()
@@ -110,7 +110,7 @@ func (m *Move) fetchState(ctx context.Context, read remote.Meter) (*state, error
 func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Meter) error {
 	to := &partSender{Move: m, ctx: ctx}
 	parts := bufio.NewWriterSize(written.Writer(to), maxPart)
-	if err := a.Write(parts, m.courier.level); err != nil {
+	if err := a.Write(parts, m.sender.level); err != nil {
 		return err
 	}
 	if err := parts.Flush(); err != nil {
@@ -123,11 +123,11 @@ func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Me
 	limit := m.timeout + time.Duration(to.sent/importRate)*time.Second
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
-	answered, err := m.courier.repeat(ctx, m.courier.next(importRequest, nil), false)
+	answered, err := m.sender.repeat(ctx, m.sender.next(importRequest, nil), false)
 	var result remote.Result
 	if err == nil {
-		m.courier.countAnswer()
-		err = m.courier.level.Decode(answered.Data, &result)
+		m.sender.countAnswer()
+		err = m.sender.level.Decode(answered.Data, &result)
 	}
 	switch {
 	case err != nil:
@@ -161,13 +161,13 @@ func (p *partSender) Write(data []byte) (n int, err error) {
 func (p *partSender) send(part []byte) error {
 	ctx, cancel := context.WithTimeout(p.ctx, p.timeout)
 	defer cancel()
-	c := p.courier
-	switch _, err := c.repeat(ctx, c.next(partRequest, part), false); {
+	sender := p.sender
+	switch _, err := sender.repeat(ctx, sender.next(partRequest, part), false); {
 	case err == nil:
-		c.countAnswer()
+		sender.countAnswer()
 		return nil
 	case ctx.Err() != nil:
-		return withCancel(ctx, c.timeoutError())
+		return withCancel(ctx, sender.timeoutError())
 	default: // only the text, because without the last part the outcome is known
 		return fmt.Errorf("the cluster has dropped the copy (%s)", err.Error())
 	}
@@ -179,7 +179,7 @@ func (s *state) importArchive(level codec.Level, data []byte) error {
 	if err != nil {
 		return refusal(err)
 	}
-	found := s.occupants()
+	found := s.existingBrokers()
 	for _, name := range a.Names() {
 		if err := found[name].CheckReplace(name, a.Settings[name]); err != nil {
 			return err
@@ -188,7 +188,7 @@ func (s *state) importArchive(level codec.Level, data []byte) error {
 			return refusal(err)
 		}
 	}
-	for _, name := range a.Names() { // Check has done the same with machines of its own
+	for _, name := range a.Names() { // Check has done the same with state machines of its own
 		_ = s.ensureMachine(name, settings(a.Settings[name]))
 		_ = s.machines[name].Import(a.Snapshots[name])
 	}

@@ -21,12 +21,12 @@ var largePayloads = Options{Options: broker.Options{MaxPayload: 1 << 20}, Timeou
 
 func unmetered(int64) error { return nil }
 
-func (w *world) move(c *cable, use func(*Move) error) error {
+func (w *world) move(c *fakeTransport, use func(*Move) error) error {
 	return WithMove(w.t.Context(), c, time.Hour, use)
 }
 
 func (w *world) export() (a *archive.Archive) {
-	require.NoError(w.t, w.move(&cable{world: w}, func(m *Move) (err error) {
+	require.NoError(w.t, w.move(&fakeTransport{world: w}, func(m *Move) (err error) {
 		a, _, err = m.Export(w.t.Context(), unmetered)
 		return err
 	}))
@@ -34,14 +34,14 @@ func (w *world) export() (a *archive.Archive) {
 }
 
 func (w *world) importArchive(a *archive.Archive, written remote.Meter) error {
-	return w.move(&cable{world: w}, func(m *Move) error { return m.Import(w.t.Context(), a, written) })
+	return w.move(&fakeTransport{world: w}, func(m *Move) error { return m.Import(w.t.Context(), a, written) })
 }
 
 // emptied returns an archive of several parts with both brokers, and leaves the cluster without brokers.
 func (w *world) emptied() *archive.Archive {
 	events, _ := w.connect(largePayloads)
 	must(events.Publish("t", 0, strings.Repeat("x", 3*maxPart)))
-	messages := must(ConnectMessage(w.t.Context(), &cable{world: w}, 3, largePayloads))
+	messages := must(ConnectMessage(w.t.Context(), &fakeTransport{world: w}, 3, largePayloads))
 	must(messages.CreateTopic("m"))
 	must(messages.Publish("m", "message"))
 	_, _, err := messages.Poll("m", "g")
@@ -49,16 +49,16 @@ func (w *world) emptied() *archive.Archive {
 	a := w.export()
 	_ = events.Close()
 	_ = messages.Close()
-	require.NoError(w.t, Reset(w.t.Context(), &cable{world: w}))
+	require.NoError(w.t, Reset(w.t.Context(), &fakeTransport{world: w}))
 	return a
 }
 
-func imagesOf(a *archive.Archive) (images []any) {
+func snapshotsOf(a *archive.Archive) (snapshots []any) {
 	for _, name := range a.Names() {
 		must(a.Check(name))
-		images = append(images, name, a.Settings[name], codec.Latest.Append(nil, a.Snapshots[name]))
+		snapshots = append(snapshots, name, a.Settings[name], codec.Latest.Append(nil, a.Snapshots[name]))
 	}
-	return images
+	return snapshots
 }
 
 func TestImport_SurvivesSnapshotsAndRestarts(t *testing.T) {
@@ -67,7 +67,7 @@ func TestImport_SurvivesSnapshotsAndRestarts(t *testing.T) {
 		require.NoError(t, w.importArchive(a, func(int64) error { return w.reload() }))
 		w.restart(0)
 		w.restart(1)
-		assert.Equal(t, imagesOf(a), imagesOf(w.export()))
+		assert.Equal(t, snapshotsOf(a), snapshotsOf(w.export()))
 	})
 }
 
@@ -75,7 +75,7 @@ func TestImport_SurvivesSnapshotsAndRestarts(t *testing.T) {
 func TestImport_LosesTheRaceWithANewClient(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		a := w.emptied()
-		messages := must(ConnectMessage(t.Context(), &cable{world: w}, 3, largePayloads))
+		messages := must(ConnectMessage(t.Context(), &fakeTransport{world: w}, 3, largePayloads))
 		defer messages.Close() //nolint:errcheck // always nil
 		err := w.importArchive(a, func(int64) error { return errorOf(messages.CreateTopic("new")) })
 		require.ErrorIs(t, err, broker.ErrInvalidArgument)
@@ -103,7 +103,7 @@ func TestImport_ServesAClientThatWasConnected(t *testing.T) {
 func TestImport_OfADeadClientLeavesNothing(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		a := w.emptied()
-		c := &cable{world: w}
+		c := &fakeTransport{world: w}
 		parts := 0
 		ctx, kill := context.WithCancel(t.Context())
 		err := w.move(c, func(m *Move) error {
@@ -125,7 +125,7 @@ func TestImport_OfADeadClientLeavesNothing(t *testing.T) {
 			return len(written(t, r.state.snapshot()))
 		}
 		require.Greater(t, held(), maxPart)
-		time.Sleep(2 * moveLease)
+		time.Sleep(2 * copyLease)
 		assert.Less(t, held(), 1000)
 		assert.Empty(t, w.export().Names())
 	})
@@ -146,8 +146,8 @@ func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
 		for text, data := range map[string]*archive.Archive{"max_payload is 10": tooSmall, "wrong offset or attempt": fewAttempts} {
 			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
 		}
-		require.NoError(t, w.move(&cable{world: w}, func(m *Move) error {
-			answered, err := m.courier.repeat(t.Context(), m.courier.next(importRequest, intact.Bytes()[:100]), false)
+		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
+			answered, err := m.sender.repeat(t.Context(), m.sender.next(importRequest, intact.Bytes()[:100]), false)
 			assert.Contains(t, string(answered.Data), "the backup is cut off")
 			return err
 		}))

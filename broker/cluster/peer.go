@@ -11,7 +11,7 @@ import (
 // keptDigests is the number of entries for which a replica can still compare a peer that is behind.
 const keptDigests = 4096
 
-const oneLog = "check that all replicas use the same servers (in NATS: one JetStream domain), " +
+const sameLogAdvice = "check that all replicas use the same servers (in NATS: one JetStream domain), " +
 	"and that no server has lost data"
 
 // A Peer is what another replica of the cluster has announced.
@@ -55,7 +55,7 @@ func (r *Replica) Compare(p Peer) {
 		d.ahead = &p
 		d.since = time.Now()
 	case time.Since(d.since) > attemptTime && r.healthy.Swap(false): // the probe shows where the log ends
-		r.alarm.outage("another replica is ahead; testing the log", nil)
+		r.faults.outage("another replica is ahead; testing the log", nil)
 		r.queued.raise()
 	}
 }
@@ -86,7 +86,7 @@ func (r *Replica) checkEnd(ahead *Peer, position uint64) {
 	if ahead != nil && position <= ahead.Digest.Position {
 		r.stop(fmt.Errorf("%w: the log ends at entry %d, but another replica, %q, has reached %d, "+
 			"so this is another log or it has lost its end; %s",
-			broker.ErrDamaged, position, ahead.Name, ahead.Digest.Position, oneLog))
+			broker.ErrDamaged, position, ahead.Name, ahead.Digest.Position, sameLogAdvice))
 	}
 }
 
@@ -102,8 +102,8 @@ func (r *Replica) compare(p Peer) {
 // differ stops the replica if the peer leads, unless clients have used only this replica's log.
 func (r *Replica) differ(p Peer, what string) {
 	if p.Leads && (p.Digest.Log != 0 || r.digests.last.Log == 0) {
-		r.stop(fmt.Errorf("%w: another replica, %q, has %s; %s", broker.ErrDamaged, p.Name, what, oneLog))
+		r.stop(fmt.Errorf("%w: another replica, %q, has %s; %s", broker.ErrDamaged, p.Name, what, sameLogAdvice))
 	} else {
-		r.alarm.error("another replica has other entries", "replica", p.Name, "difference", what)
+		r.faults.error("another replica has other entries", "replica", p.Name, "difference", what)
 	}
 }

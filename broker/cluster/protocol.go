@@ -62,7 +62,7 @@ const (
 	closeRequest              // ends the session
 	resetRequest              // ends all sessions and deletes the brokers
 	watchRequest              // Data is a condition; gets no entry
-	lookRequest               // Data is a look; gets no entry
+	queryRequest              // Data is a query; gets no entry
 	importRequest             // Data ends an archive; the results are one remote.Result
 )
 
@@ -88,7 +88,7 @@ type answer struct {
 	Welcome  *welcome `level:"3"` // set only in the answer to an openRequest
 	Mismatch string   `level:"3"` // how the log differs from the log that the client knows, or ""
 
-	Source uint64 `level:"4"` // identifies a long answer to a look
+	Source uint64 `level:"4"` // identifies a long answer to a query
 	Busy   bool   `level:"4"` // the replica has no room for a long answer
 }
 

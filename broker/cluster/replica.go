@@ -50,15 +50,15 @@ type Replica struct {
 	tasks   sync.WaitGroup
 	stopped context.Context // its cause is why the replica must not go on
 	stop    context.CancelCauseFunc
-	alarm   alarm
+	faults  throttledLog
 	digests digests
 
-	mu      sync.Mutex // guards everything below
-	state   *state
-	queue   []pending          // the requests for the next batch; at most one for each client
-	flights map[uint64]*flight // by serial: batches that have not come back from the log
-	watches map[*watch]bool
-	answers map[uint64]*longAnswer // by the ID of their look
+	mu             sync.Mutex // guards everything below
+	state          *state
+	queue          []pending                // the requests for the next batch; at most one for each client
+	pendingBatches map[uint64]*pendingBatch // by serial: batches that have not come back from the log
+	watches        map[*watch]bool
+	answers        map[uint64]*longAnswer // by the ID of their query
 
 	applied   time.Time     // when the last entry came, by the local clock
 	tickAfter time.Duration // the time from applied until tick fires
@@ -78,10 +78,10 @@ type pending struct {
 
 func (p *pending) answer(a *answer) { p.reply(encode(p.level, a)) }
 
-// A flight is a batch that this replica has appended, and has not read back from the log yet.
-type flight struct {
+// A pendingBatch is a batch that this replica has appended, and has not read back from the log yet.
+type pendingBatch struct {
 	requests []pending
-	landed   chan struct{} // closed when the replica has applied and answered the batch
+	applied  chan struct{} // closed when the replica has applied and answered the batch
 	ahead    *Peer         // a peer that was ahead when the batch was made, or nil
 }
 
@@ -91,8 +91,8 @@ func NewReplica(log Log, o ReplicaOptions) *Replica {
 	o.Logger = cmp.Or(o.Logger, slog.Default())
 	stopped, stop := context.WithCancelCause(context.Background())
 	return &Replica{log: log, options: o, id: newID(), latest: codec.Latest, ready: make(chan struct{}), queued: newSignal(),
-		stopped: stopped, stop: stop, alarm: alarm{logger: o.Logger, last: map[string]time.Time{}, mismatches: map[[2]uint64]int{}},
-		state: newState(), flights: map[uint64]*flight{}, watches: map[*watch]bool{}, answers: map[uint64]*longAnswer{},
+		stopped: stopped, stop: stop, faults: throttledLog{logger: o.Logger, last: map[string]time.Time{}, mismatches: map[[2]uint64]int{}},
+		state: newState(), pendingBatches: map[uint64]*pendingBatch{}, watches: map[*watch]bool{}, answers: map[uint64]*longAnswer{},
 		tick: time.NewTimer(0)}
 }
 
@@ -122,7 +122,7 @@ func (r *Replica) Run(ctx context.Context) error {
 			return fmt.Errorf("%w: %w, and no snapshot covers them", broker.ErrDamaged, err)
 		default:
 			if reloads > 1 { // one gap is normal for a replica that was behind
-				r.alarm.outage("waiting for a snapshot", err)
+				r.faults.outage("waiting for a snapshot", err)
 			}
 			sleep(ctx, attemptTime)
 		}
@@ -147,7 +147,7 @@ func (r *Replica) retry(ctx context.Context, task func(context.Context) error) e
 		if err == nil || ctx.Err() != nil || errors.Is(err, errGap) || errors.Is(err, ErrFormat) || errors.Is(err, broker.ErrDamaged) {
 			return err
 		}
-		r.alarm.outage("cannot read the log; trying again", err)
+		r.faults.outage("cannot read the log; trying again", err)
 	}
 }
 
@@ -196,9 +196,9 @@ func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 	defer r.mu.Unlock()
 	if p.request.Kind == watchRequest {
 		r.addWatch(p)
-	} else if p.request.Kind == lookRequest {
-		r.handleLook(p)
-	} else if known := r.state.recall(&p.request); known != nil && !r.state.needsRenewal(&p.request) {
+	} else if p.request.Kind == queryRequest {
+		r.handleQuery(p)
+	} else if known := r.state.cachedAnswer(&p.request); known != nil && !r.state.needsRenewal(&p.request) {
 		p.answer(known)
 	} else {
 		isOlder := func(old pending) bool { return old.request.Client == p.request.Client }
@@ -211,23 +211,23 @@ func (r *Replica) Handle(request []byte, reply func(answer []byte)) {
 func (r *Replica) write(ctx context.Context) {
 	lostSize := 0
 	for serial := uint64(1); r.waitForWork(ctx); serial++ {
-		data, landed := r.nextBatch(serial)
+		data, applied := r.nextBatch(serial)
 		err := r.log.Append(data)
 		if err != nil && lostSize > 0 {
-			r.alarm.refused(lostSize, err)
+			r.faults.refused(lostSize, err)
 		}
 		select {
-		case <-landed:
+		case <-applied:
 			lostSize = 0
-			r.alarm.stored(len(data), r.position())
+			r.faults.stored(len(data), r.position())
 		case <-ctx.Done():
 		case <-time.After(attemptTime):
 			lostSize = max(lostSize, len(data))
 			if err != nil {
-				r.alarm.refused(lostSize, err)
+				r.faults.refused(lostSize, err)
 			}
 			if r.healthy.Swap(false) {
-				r.alarm.outage("the log does not store entries; trying again", nil)
+				r.faults.outage("the log does not store entries; trying again", nil)
 			}
 		}
 	}
@@ -253,11 +253,11 @@ func (r *Replica) waitForWork(ctx context.Context) bool {
 }
 
 // nextBatch takes the oldest request from the queue, and later ones of the same level.
-func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{}) {
+func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	b := batch{Replica: r.id, Serial: serial}
-	f := &flight{landed: make(chan struct{}), ahead: r.peerAhead()}
+	appended := &pendingBatch{applied: make(chan struct{}), ahead: r.peerAhead()}
 	size := overhead
 	level := codec.First
 	left := r.queue[:0]
@@ -270,19 +270,19 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, landed <-chan struct{})
 		}
 		if p.level == level && size <= MaxMessage {
 			b.Requests = append(b.Requests, p.request)
-			f.requests = append(f.requests, p)
+			appended.requests = append(appended.requests, p)
 		} else {
 			left = append(left, p)
 		}
 	}
 	clear(r.queue[len(left):])
 	r.queue = left
-	r.flights[serial] = f
-	delete(r.flights, serial-keptBatches)
+	r.pendingBatches[serial] = appended
+	delete(r.pendingBatches, serial-keptBatches)
 	if len(b.Requests) == 0 && !r.Healthy() {
-		return encodeProbe(b), f.landed
+		return encodeProbe(b), appended.applied
 	}
-	return encode(level, b), f.landed
+	return encode(level, b), appended.applied
 }
 
 // follow applies entries until an error. It reads the last entry again, to see that the log is
@@ -314,7 +314,7 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 	switch {
 	case err == nil:
 	case e.Unmarked:
-		r.alarm.warn("skipped a message of another program in the log", "position", e.Position, "bytes", len(e.Data))
+		r.faults.warn("skipped a message of another program in the log", "position", e.Position, "bytes", len(e.Data))
 		b = batch{}
 		e.Data = encodeProbe(batch{})
 	case errors.Is(err, ErrFormat):
@@ -322,10 +322,10 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 	default:
 		return fmt.Errorf("%w: entry %d: %w", broker.ErrDamaged, e.Position, err)
 	}
-	f := r.flights[b.Serial]
-	own := f != nil && b.Replica == r.id
+	appended := r.pendingBatches[b.Serial]
+	own := appended != nil && b.Replica == r.id
 	if own {
-		r.checkEnd(f.ahead, e.Position)
+		r.checkEnd(appended.ahead, e.Position)
 	}
 	answers := r.state.apply(e, b.Requests)
 	r.keepDigest(r.state.logDigest())
@@ -333,8 +333,8 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 		return context.Cause(r.stopped)
 	}
 	if own {
-		delete(r.flights, b.Serial)
-		r.land(f, answers)
+		delete(r.pendingBatches, b.Serial)
+		r.answerBatch(appended, answers)
 		if !r.saving && r.unsaved >= max(r.options.SnapshotBytes, r.snapshotSize) {
 			r.save(ctx)
 		}
@@ -347,14 +347,14 @@ func (r *Replica) apply(ctx context.Context, e Entry) error {
 	return nil
 }
 
-// land answers the requests of a batch that this replica wrote.
-func (r *Replica) land(f *flight, answers []*answer) {
-	defer close(f.landed)
-	for i, p := range f.requests {
+// answerBatch answers the requests of a batch that this replica wrote.
+func (r *Replica) answerBatch(appended *pendingBatch, answers []*answer) {
+	defer close(appended.applied)
+	for i, p := range appended.requests {
 		if a := answers[i]; a != nil {
 			p.answer(a)
 			if a.Mismatch != "" {
-				r.alarm.mismatch(&p.request, a.Mismatch)
+				r.faults.logMismatch(&p.request, a.Mismatch)
 			}
 		}
 	}

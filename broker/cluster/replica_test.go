@@ -104,6 +104,6 @@ func FuzzEntry(f *testing.F) {
 		}
 		first := written(t, s.snapshot())
 		assert.Equal(t, first, written(t, must(readState(codec.Latest, bytes.NewReader(first))).snapshot()))
-		_ = codec.Latest.Decode(patch, new(ledger))
+		_ = codec.Latest.Decode(patch, new(metadata))
 	})
 }

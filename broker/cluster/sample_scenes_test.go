@@ -22,8 +22,8 @@ var sampleRules = map[string]event.Rules{
 }
 
 // connectSample connects to a broker whose partitions and whose budget of bytes both get full.
-func connectSample(w *world, lease time.Duration) (*event.Broker, *cable) {
-	link := &cable{world: w}
+func connectSample(w *world, lease time.Duration) (*event.Broker, *fakeTransport) {
+	link := &fakeTransport{world: w}
 	o := Options{Options: broker.Options{MaxBytes: 2500}, Timeout: time.Second, Lease: lease}
 	b := must(Connect(w.t.Context(), link, 12, o))
 	w.t.Cleanup(func() { _ = b.Close() })
@@ -73,7 +73,7 @@ func randomWork(t *testing.T, w *world) {
 	random := rand.New(rand.NewPCG(3, 4))
 	workAtRandom(w, random)
 	exported := w.export()
-	require.NoError(t, Reset(t.Context(), &cable{world: w}))
+	require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))
 	require.NoError(t, w.importArchive(exported, func(int64) error { return nil }))
 	workAtRandom(w, random)
 }

@@ -61,7 +61,7 @@ func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) 
 	inWorld(t, func(t *testing.T, w *world) {
 		for i, scene := range scenes {
 			if i > 0 {
-				require.NoError(t, Reset(t.Context(), &cable{world: w}))
+				require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))
 			}
 			scene(t, w)
 		}
@@ -74,7 +74,7 @@ func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) 
 // everyOperation uses every operation and every field of the first level, and makes calls that are refused.
 func everyOperation(t *testing.T, w *world) {
 	ctx := t.Context()
-	m := must(ConnectMessage(ctx, &cable{world: w}, 2, Options{}))
+	m := must(ConnectMessage(ctx, &fakeTransport{world: w}, 2, Options{}))
 	must(m.CreateTopic("t"))
 	must(m.Publish("t", "a"))
 	must(m.Publish("t", "b"))
@@ -87,10 +87,10 @@ func everyOperation(t *testing.T, w *world) {
 	must(m.DeadLetters("t", "g"))
 	require.Error(t, errorOf(m.Publish("unknown", "a")))
 	require.NoError(t, m.Close())
-	require.Error(t, errorOf(ConnectMessage(ctx, &cable{world: w}, 3, Options{})))
+	require.Error(t, errorOf(ConnectMessage(ctx, &fakeTransport{world: w}, 3, Options{})))
 
-	require.NoError(t, must(ConnectExistingMessage(ctx, &cable{world: w}, Options{})).Close())
-	require.Error(t, errorOf(ConnectExisting(ctx, &cable{world: w}, Options{})))
+	require.NoError(t, must(ConnectExistingMessage(ctx, &fakeTransport{world: w}, Options{})).Close())
+	require.Error(t, errorOf(ConnectExisting(ctx, &fakeTransport{world: w}, Options{})))
 
 	b, _ := w.connect(Options{})
 	c := join(b, "m")
@@ -123,9 +123,9 @@ func everyOperation(t *testing.T, w *world) {
 	other, link := w.connect(Options{Timeout: time.Second, Lease: 4 * time.Second})
 	c = must(must(other.Topic("t")).JoinNew("g", "n"))
 	require.Error(t, errorOf(must(b.Topic("t")).JoinNew("g", "n")))
-	link.deaf.Store(true)
+	link.dropsAnswers.Store(true)
 	require.ErrorIs(t, errorOf(c.Poll(1)), broker.ErrUnknownOutcome)
-	link.deaf.Store(false)
+	link.dropsAnswers.Store(false)
 	time.Sleep(time.Second)
 	require.NotEmpty(t, must(c.Poll(1)))
 	link.cut.Store(true)
@@ -209,7 +209,7 @@ func longCalls(t *testing.T, w *world) {
 	must(b.Publish("t", 0, strings.Repeat("\xff\x00", maxPart/2+1)))
 	must(join(b, "a.b").Poll(1))
 	require.NoError(t, b.Close())
-	m := must(ConnectMessage(t.Context(), &cable{world: w}, 1, o))
+	m := must(ConnectMessage(t.Context(), &fakeTransport{world: w}, 1, o))
 	must(m.CreateTopic("a.b"))
 	must(m.Publish("a.b", "\xff"))
 	require.NoError(t, m.Close())

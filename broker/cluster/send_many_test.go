@@ -29,7 +29,7 @@ func startBatch(b *event.Broker) *event.Sender {
 
 func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		b := must(Connect(t.Context(), &cable{world: w}, 1000, Options{}))
+		b := must(Connect(t.Context(), &fakeTransport{world: w}, 1000, Options{}))
 		defer func() { _ = b.Close() }()
 		must(b.Create("t", 8))
 		for bytes, entries := range map[int]int{100: 1, 1000: 4} {
@@ -49,7 +49,7 @@ func TestSendMany_PartsOfALostClientPublishNothing(t *testing.T) {
 		o := Options{Options: broker.Options{MaxPayload: maxPart}}
 		b, _ := w.connect(o)
 		large := event.ProducerRecord{Payload: strings.Repeat("x", maxPart*3/4)}
-		lost := must(Connect(t.Context(), cutAfterOne{&cable{world: w}}, 2, o))
+		lost := must(Connect(t.Context(), cutAfterOne{&fakeTransport{world: w}}, 2, o))
 		defer func() { _ = lost.Close() }()
 		before := w.entryCount()
 		_, err := lost.SendMany(t.Context(), "t", []event.ProducerRecord{large, large}, event.SendManyOptions{})
@@ -83,9 +83,9 @@ func TestSendMany_WaitsThroughSnapshots(t *testing.T) {
 }
 
 func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
-	for name, end := range map[string]func(*event.Broker, *cable){
-		"closed": func(b *event.Broker, _ *cable) { _ = b.Close() },
-		"lost": func(_ *event.Broker, c *cable) {
+	for name, end := range map[string]func(*event.Broker, *fakeTransport){
+		"closed": func(b *event.Broker, _ *fakeTransport) { _ = b.Close() },
+		"lost": func(_ *event.Broker, c *fakeTransport) {
 			c.cut.Store(true)
 			time.Sleep(retention + 2*defaultLease)
 		},
@@ -110,11 +110,11 @@ func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
 	}
 }
 
-// A cutAfterOne is a cable that breaks when it has carried a part of a long call.
-type cutAfterOne struct{ *cable }
+// A cutAfterOne is a transport that breaks when it has carried a part of a long call.
+type cutAfterOne struct{ *fakeTransport }
 
 func (c cutAfterOne) Request(ctx context.Context, request []byte) ([]byte, error) {
-	answer, err := c.cable.Request(ctx, request)
+	answer, err := c.fakeTransport.Request(ctx, request)
 	if len(request) >= maxPart {
 		c.cut.Store(true)
 	}

@@ -26,14 +26,14 @@ type snapshot struct {
 const residue = 0x2144df1c
 
 func (s *state) snapshot() snapshot {
-	l := s.ledger
-	l.Settings = maps.Clone(l.Settings)
-	l.Sessions = map[uint64]*session{}
+	meta := s.metadata
+	meta.Settings = maps.Clone(meta.Settings)
+	meta.Sessions = map[uint64]*session{}
 	for client, c := range s.Sessions {
 		copied := *c
-		l.Sessions[client] = &copied
+		meta.Sessions[client] = &copied
 	}
-	parts := []any{l}
+	parts := []any{meta}
 	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
 		parts = append(parts, s.machines[name].Snapshot())
 	}
@@ -67,7 +67,7 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 	if err := checkLevel(latest, s.level); err != nil {
 		return nil, err
 	}
-	images, err := s.readParts(r)
+	snapshots, err := s.readParts(r)
 	rest, _ := io.Copy(io.Discard, r)
 	if watched.Err != nil {
 		return nil, watched.Err
@@ -75,28 +75,28 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 	if err != nil || rest != crc32.Size || sum.Sum32() != residue {
 		return nil, fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
 	}
-	for name, image := range images { // only now, because state machines trust their snapshots
-		s.machines[name].Restore(image)
+	for name, saved := range snapshots { // only now, because state machines trust their snapshots
+		s.machines[name].Restore(saved)
 	}
 	return s, nil
 }
 
 // readParts reads the metadata, creates empty state machines, and returns their snapshots.
 func (s *state) readParts(r *bufio.Reader) (map[string]any, error) {
-	if err := s.level.Read(r, &s.ledger); err != nil {
+	if err := s.level.Read(r, &s.metadata); err != nil {
 		return nil, err
 	}
-	images := map[string]any{}
+	snapshots := map[string]any{}
 	for _, name := range slices.Sorted(maps.Keys(s.Settings)) {
 		if err := s.ensureMachine(name, s.Settings[name]); err != nil {
 			return nil, err
 		}
-		images[name] = s.machines[name].Snapshot()
-		if err := s.level.Read(r, images[name]); err != nil {
+		snapshots[name] = s.machines[name].Snapshot()
+		if err := s.level.Read(r, snapshots[name]); err != nil {
 			return nil, err
 		}
 	}
-	return images, nil
+	return snapshots, nil
 }
 
 // A byteCount counts the bytes that are written to it.

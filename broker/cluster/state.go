@@ -25,13 +25,13 @@ const (
 
 // A state is what the entries of the log have built. It is the same in every replica.
 type state struct {
-	ledger
+	metadata
 	machines map[string]remote.Machine // by system
 	level    codec.Level               // the highest level of all entries
 }
 
-// A ledger is the state without the brokers. The names of its fields are part of the stored format.
-type ledger struct {
+// A metadata is the state without the brokers. The names of its fields are part of the stored format.
+type metadata struct {
 	Position uint64              // the position of the last entry
 	Time     time.Time           // the time of the last entry
 	Clock    time.Duration       // the clock of the leases; advances at most maxStep for each entry
@@ -59,7 +59,7 @@ type session struct {
 }
 
 func newState() *state {
-	return &state{ledger{Settings: map[string]settings{}, Sessions: map[uint64]*session{}}, map[string]remote.Machine{}, codec.First}
+	return &state{metadata{Settings: map[string]settings{}, Sessions: map[uint64]*session{}}, map[string]remote.Machine{}, codec.First}
 }
 
 // apply applies an entry. It returns an answer for each request, or nil if the request is obsolete.
@@ -109,7 +109,7 @@ func (s *state) applyRequest(level codec.Level, r *request) *answer {
 	if s.find(r) == nil {
 		return &answer{Forgotten: true, Position: s.Position}
 	}
-	return s.recall(r)
+	return s.cachedAnswer(r)
 }
 
 // find returns the session of the request, or nil.
@@ -120,8 +120,8 @@ func (s *state) find(r *request) *session {
 	return nil
 }
 
-// recall returns the answer if the request is the last one of its session, and otherwise nil.
-func (s *state) recall(r *request) *answer {
+// cachedAnswer returns the answer if the request is the last one of its session, and otherwise nil.
+func (s *state) cachedAnswer(r *request) *answer {
 	c := s.find(r)
 	if c == nil || c.Number != r.Number || r.Skip < 0 || r.Skip > len(c.Results) {
 		return nil
@@ -138,7 +138,7 @@ func (s *state) recall(r *request) *answer {
 	return a
 }
 
-// needsRenewal reports whether a request that recall can answer should get an entry anyway.
+// needsRenewal reports whether a request that cachedAnswer can answer should get an entry anyway.
 // Otherwise a client would lose its lease while it fetches long results.
 func (s *state) needsRenewal(r *request) bool {
 	c := s.find(r)

@@ -29,7 +29,7 @@ import (
 type world struct {
 	t        *testing.T
 	replicas [2]atomic.Pointer[process]
-	unruly   atomic.Bool // entries, requests and answers are lost, repeated and delayed
+	lossy    atomic.Bool // entries, requests and answers are lost, repeated and delayed
 	down     atomic.Bool // the log stores nothing
 	loadTime atomic.Int64
 	skew     atomic.Int64
@@ -115,10 +115,10 @@ func (p *process) reload() (err error) {
 // carry delivers a message.
 func (w *world) carry(message []byte, deliver func()) {
 	assert.LessOrEqual(w.t, len(message), MaxMessage)
-	if w.unruly.Load() && rand.N(10) == 0 {
+	if w.lossy.Load() && rand.N(10) == 0 {
 		time.AfterFunc(rand.N(5*time.Second), deliver)
 	}
-	if !w.unruly.Load() || rand.N(10) > 0 {
+	if !w.lossy.Load() || rand.N(10) > 0 {
 		deliver()
 	}
 }
@@ -142,7 +142,7 @@ func (w *world) store(e Entry) {
 
 func (w *world) Tail(ctx context.Context, from uint64, each func(Entry) error) error {
 	for ctx.Err() == nil {
-		if w.unruly.Load() && rand.N(50) == 0 {
+		if w.lossy.Load() && rand.N(50) == 0 {
 			sleep(ctx, rand.N(20*time.Second)) // long enough for a gap
 			return errors.New("connection lost")
 		}
@@ -190,19 +190,19 @@ func (w *world) Load(ctx context.Context, read func(io.Reader) error) (err error
 	return err
 }
 
-// A cable is the [Transport] of one client.
-type cable struct {
+// A fakeTransport is the [Transport] of one client.
+type fakeTransport struct {
 	*world
-	cut, deaf atomic.Bool  // requests do not leave; answers do not arrive
-	byteTime  atomic.Int64 // the nanoseconds that a byte takes
-	longest   atomic.Int64 // the size of the longest request that it carries, or 0
-	chosen    atomic.Int64
+	cut, dropsAnswers atomic.Bool  // requests do not leave; answers do not arrive
+	byteTime          atomic.Int64 // the nanoseconds that a byte takes
+	longest           atomic.Int64 // the size of the longest request that it carries, or 0
+	chosen            atomic.Int64
 }
 
-func (c *cable) Close() {}
+func (c *fakeTransport) Close() {}
 
-func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
-	if c.cut.Load() || c.unruly.Load() && rand.N(20) == 0 {
+func (c *fakeTransport) Request(ctx context.Context, request []byte) ([]byte, error) {
+	if c.cut.Load() || c.lossy.Load() && rand.N(20) == 0 {
 		return nil, broker.ErrUnreachable
 	}
 	if longest := c.longest.Load(); longest > 0 && int64(len(request)) > longest {
@@ -212,7 +212,7 @@ func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
 	answers := make(chan []byte, 4)
 	c.carry(request, func() {
 		c.replicas[chosen].Load().Handle(request, func(answer []byte) {
-			if !c.deaf.Load() && !c.cut.Load() {
+			if !c.dropsAnswers.Load() && !c.cut.Load() {
 				c.carry(answer, func() { answers <- answer })
 			}
 		})
@@ -230,8 +230,8 @@ func (c *cable) Request(ctx context.Context, request []byte) ([]byte, error) {
 }
 
 // connect returns a broker with a capacity of 2, and the topic t with 2 partitions.
-func (w *world) connect(o Options) (*event.Broker, *cable) {
-	c := &cable{world: w}
+func (w *world) connect(o Options) (*event.Broker, *fakeTransport) {
+	c := &fakeTransport{world: w}
 	b := must(Connect(w.t.Context(), c, 2, o))
 	w.t.Cleanup(func() { _ = b.Close() })
 	must(b.Create("t", 2))

@@ -22,16 +22,16 @@ type inbox struct {
 	serial  atomic.Uint64
 	waiting sync.Map // subject of the reply => chan *nats.Msg
 
-	stranger lastRefusal // set when another program has replied
-	refusal  lastRefusal // why the servers have refused a replica's request
+	foreignReply lastRefusal // set when another program has replied
+	refusal      lastRefusal // why the servers have refused a replica's request
 }
 
 func newInbox(conn *nats.Conn, name string) (*inbox, error) {
 	in := &inbox{Conn: conn, prefix: conn.NewInbox() + "."}
-	stranger := fmt.Errorf("another program replies on %s, for example a stream, and may hide that no replica runs", callSubject.of(name))
+	foreignReply := fmt.Errorf("another program replies on %s, for example a stream, and may hide that no replica runs", callSubject.of(name))
 	_, replies := conn.Subscribe(in.prefix+"*", func(m *nats.Msg) {
 		if !isAnswer(m) && !hasNoResponders(m) {
-			in.stranger.set(stranger)
+			in.foreignReply.set(foreignReply)
 		} else if waiter, found := in.waiting.LoadAndDelete(m.Subject); found {
 			waiter.(chan *nats.Msg) <- m
 		}

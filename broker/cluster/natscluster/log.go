@@ -26,10 +26,10 @@ const (
 
 var errLostOnTheWay = errors.New("an entry was lost between the server and the replica")
 
-// mark is the header of our entries. Replicas of 0.1.0 neither set nor read it.
-var mark = nats.Header{markKey: {"1"}}
+// entryHeader is the header of our entries. Replicas of 0.1.0 neither set nor read it.
+var entryHeader = nats.Header{entryHeaderKey: {"1"}}
 
-const markKey = "EB"
+const entryHeaderKey = "EB"
 
 // A streamLog is a [cluster.Log] on two streams. One goroutine calls Tail and Load.
 type streamLog struct {
@@ -49,7 +49,7 @@ func (l *streamLog) Append(data []byte) error {
 	l.appended.Store(true)
 	receipts, _ := l.receipts.Load().(string)
 	refusal := l.refusal.Swap(nil)
-	err := l.conn.PublishMsg(&nats.Msg{Subject: logSubject.of(l.name), Reply: receipts, Header: mark, Data: data})
+	err := l.conn.PublishMsg(&nats.Msg{Subject: logSubject.of(l.name), Reply: receipts, Header: entryHeader, Data: data})
 	switch {
 	case refusal != nil:
 		return errors.New(describe(refusal))
@@ -185,7 +185,7 @@ func (t *tail) deliver(m *nats.Msg) error {
 	if t.delivered > 1 { // the replica reads the first entry for the second time
 		t.log.progressed.Store(true)
 	}
-	return t.each(cluster.Entry{Position: meta.Sequence.Stream, Time: meta.Timestamp, Data: m.Data, Unmarked: m.Header.Get(markKey) == ""})
+	return t.each(cluster.Entry{Position: meta.Sequence.Stream, Time: meta.Timestamp, Data: m.Data, Unmarked: m.Header.Get(entryHeaderKey) == ""})
 }
 
 // control handles flow control, heartbeats and the end of the consumer.

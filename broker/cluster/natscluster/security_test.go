@@ -135,9 +135,9 @@ func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
 	for n := 0; n < 4 || stateOf(t, entries).FirstSeq < 2; n++ { // needs flow control, snapshots and purging
 		publish(t, b, strings.Repeat("x", 1<<20))
 	}
-	looked, err := b.Peek("t", "", 0, 0, 1) // a look with a long answer
+	peeked, err := b.Peek("t", "", 0, 0, 1) // a query with a long answer
 	require.NoError(t, err)
-	assert.Len(t, looked[0].Payload, 1<<20)
+	assert.Len(t, peeked[0].Payload, 1<<20)
 	startReplica(t, as("replica:secret"), ReplicaOptions{})
 	_, err = Status(t.Context(), as("replica:secret"), "orders", Security{})
 	assert.NoError(t, err)

@@ -19,8 +19,8 @@ func unsuitable(format string, values ...any) error {
 	return fmt.Errorf("%w %s", ErrUnsuitable, fmt.Sprintf(format, values...))
 }
 
-// incurable maps the errors of JetStream that do not end by themselves to what the operator must do.
-var incurable = map[jetstream.ErrorCode]string{
+// remedies maps the errors of JetStream that do not end by themselves to what the operator must do.
+var remedies = map[jetstream.ErrorCode]string{
 	10027: "allow the account two more streams",
 	10052: "the server refuses this configuration",
 	10065: "another stream stores subjects that begin with eventbroker; narrow its subjects",
@@ -49,8 +49,8 @@ func (o *opener) openStream(ctx context.Context, js jetstream.JetStream, name, s
 	if errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
 		return nil, unsuitable("account: JetStream is off for it")
 	}
-	if refusal, ok := errors.AsType[*jetstream.APIError](err); ok && incurable[refusal.ErrorCode] != "" {
-		return nil, unsuitable("stream %s: %s; %s", name, describe(refusal), incurable[refusal.ErrorCode])
+	if refusal, ok := errors.AsType[*jetstream.APIError](err); ok && remedies[refusal.ErrorCode] != "" {
+		return nil, unsuitable("stream %s: %s; %s", name, describe(refusal), remedies[refusal.ErrorCode])
 	}
 	if err != nil {
 		return nil, fmt.Errorf("stream %s (servers needed to create it: %d): %w", name, copies, err)

@@ -57,7 +57,7 @@ func (t *transport) Trouble() error {
 	if conn == nil {
 		return nil
 	}
-	return cmp.Or(t.dialer.denied.get(), conn.refusal.get(), conn.stranger.get())
+	return cmp.Or(t.dialer.denied.get(), conn.refusal.get(), conn.foreignReply.get())
 }
 
 // connection dials if necessary. A connection reconnects by itself, except after an error from the

@@ -19,16 +19,16 @@ const (
 
 // batches is the state of a loop over batches (SV-20). The number of its first delivery identifies a batch.
 type batches struct {
-	used      bool
-	held      map[int64][]*Delivery // the batches that workers hold, by number
-	gathering []*gathering          // incomplete batches that no call has; the earliest deadline is first
+	used    bool
+	held    map[int64][]*Delivery // the batches that workers hold, by number
+	partial []*partialBatch       // incomplete batches that no call has; the earliest deadline is first
 
 	complete     context.Context // ends at the deadline of an incomplete batch that no call has; may be nil
 	noteComplete context.CancelFunc
 }
 
-// A gathering is a batch that waits for more records. They are in flight, but no worker holds them yet.
-type gathering struct {
+// A partialBatch is a batch that waits for more records. They are in flight, but no worker holds them yet.
+type partialBatch struct {
 	records []Record
 	until   time.Time
 	waited  bool
@@ -72,11 +72,11 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	s.calls++
 	s.batches.used = true
 	finished := s.dropBatch(last)
-	var g *gathering
-	if len(s.batches.gathering) > 0 {
-		g = s.batches.gathering[0]
-		s.batches.gathering = s.batches.gathering[1:]
-		g.timer.Stop()
+	var p *partialBatch
+	if len(s.batches.partial) > 0 {
+		p = s.batches.partial[0]
+		s.batches.partial = s.batches.partial[1:]
+		p.timer.Stop()
 	}
 	s.mu.Unlock()
 
@@ -85,7 +85,7 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 	}
 	began := time.Now()
 	done := settlements(finished, Ack, "")
-	if g == nil {
+	if p == nil {
 		records, step := s.beginBatch(done, size, timeout, slice)
 		if len(records) == 0 {
 			return s.endNext(step)
@@ -93,15 +93,15 @@ func (s *Service) NextBatch(thread Thread, last int64, size int, wait, timeout, 
 		if timeout != Forever {
 			wait = min(wait, timeout-time.Since(began))
 		}
-		g = &gathering{records: records, until: time.Now().Add(wait)}
+		p = &partialBatch{records: records, until: time.Now().Add(wait)}
 		done = nil
 	}
-	_, _ = s.tellAll(s.taking, done)
-	if !s.gather(g, size, slice, began) {
-		s.locked(func() { s.keepGathering(g) })
+	_, _ = s.sendSettlements(s.taking, done)
+	if !s.gather(p, size, slice, began) {
+		s.locked(func() { s.keepPartial(p) })
 		return s.endNext(Step{})
 	}
-	return s.holdBatch(thread, g, size)
+	return s.holdBatch(thread, p, size)
 }
 
 // beginBatch carries out the settlements, and waits for the first records of a batch. Without records, it returns the
@@ -113,18 +113,18 @@ func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Du
 	wait, sliced := shorter(timeout, slice)
 	_, records, err := s.member.NextBatch(s.taking, done, size, false, wait)
 	if errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
-		_, _ = s.tellAll(s.taking, done)
+		_, _ = s.sendSettlements(s.taking, done)
 	}
 	if len(records) > 0 {
 		return records, Step{}
 	}
-	return nil, s.stepWithout(err, timeout, sliced)
+	return nil, s.stepWithoutRecord(err, timeout, sliced)
 }
 
 // gather adds records to the batch. It returns false if the slice ends before the batch is complete.
-func (s *Service) gather(g *gathering, size int, slice time.Duration, began time.Time) bool {
-	for len(g.records) < size && g.records[0].Attempt == 1 && !s.isStopping() {
-		left := time.Until(g.until)
+func (s *Service) gather(p *partialBatch, size int, slice time.Duration, began time.Time) bool {
+	for len(p.records) < size && p.records[0].Attempt == 1 && !s.isStopping() {
+		left := time.Until(p.until)
 		if left <= 0 {
 			break
 		}
@@ -133,9 +133,9 @@ func (s *Service) gather(g *gathering, size int, slice time.Duration, began time
 		if slice != Forever {
 			wait, sliced = shorter(left, max(slice-time.Since(began), 0))
 		}
-		_, records, err := s.member.NextBatch(s.taking, nil, size-len(g.records), true, wait)
-		g.records = append(g.records, records...)
-		g.waited = true
+		_, records, err := s.member.NextBatch(s.taking, nil, size-len(p.records), true, wait)
+		p.records = append(p.records, records...)
+		p.waited = true
 		if len(records) == 0 {
 			return err != nil || !sliced
 		}
@@ -143,12 +143,12 @@ func (s *Service) gather(g *gathering, size int, slice time.Duration, began time
 	return true
 }
 
-// keepGathering leaves the batch to the next call. The caller holds the lock.
-func (s *Service) keepGathering(g *gathering) {
+// keepPartial leaves the batch to the next call. The caller holds the lock.
+func (s *Service) keepPartial(p *partialBatch) {
 	b := &s.batches
-	b.gathering = append(b.gathering, g)
-	slices.SortFunc(b.gathering, func(x, y *gathering) int { return x.until.Compare(y.until) })
-	g.timer = time.AfterFunc(time.Until(g.until), func() {
+	b.partial = append(b.partial, p)
+	slices.SortFunc(b.partial, func(x, y *partialBatch) int { return x.until.Compare(y.until) })
+	p.timer = time.AfterFunc(time.Until(p.until), func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if b.complete != nil {
@@ -163,7 +163,7 @@ func (s *Service) whenComplete() context.Context {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	b := &s.batches
-	if len(b.gathering) > 0 && time.Until(b.gathering[0].until) <= 0 {
+	if len(b.partial) > 0 && time.Until(b.partial[0].until) <= 0 {
 		return expired()
 	}
 	if b.complete == nil {
@@ -173,12 +173,12 @@ func (s *Service) whenComplete() context.Context {
 }
 
 // holdBatch ends a call of NextBatch that has records. It gives back those beyond the size, or all after a stop.
-func (s *Service) holdBatch(thread Thread, g *gathering, size int) Step {
-	batch := make([]*Delivery, len(g.records))
-	for i, r := range g.records {
+func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
+	batch := make([]*Delivery, len(p.records))
+	for i, r := range p.records {
 		batch[i] = &Delivery{Record: r, thread: thread}
 	}
-	if g.waited {
+	if p.waited {
 		batch = s.dropRevoked(batch)
 	}
 	s.threads.Or(thread.bit())
@@ -207,7 +207,7 @@ func (s *Service) holdBatch(thread Thread, g *gathering, size int) Step {
 		step = Step{Delivery: batch[0], Batch: batch}
 	}
 	s.mu.Unlock()
-	_, _ = s.tellAll(s.taking, settlements(surplus, Release, ""))
+	_, _ = s.sendSettlements(s.taking, settlements(surplus, Release, ""))
 	return s.endNext(step)
 }
 
@@ -217,7 +217,7 @@ func (s *Service) dropRevoked(batch []*Delivery) []*Delivery {
 	for i, d := range batch {
 		questions[i] = d.settlement(Keep)
 	}
-	results, err := s.tellAll(s.taking, questions)
+	results, err := s.sendSettlements(s.taking, questions)
 	if err != nil && !remote.IsOutage(err) { // the next call reports it
 		return nil
 	}
@@ -238,7 +238,7 @@ func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
 		batch = []*Delivery{{Record: Record{Delivery: number}}}
 	}
 	for _, d := range batch {
-		s.limits.comeBack(d.Delivery)
+		s.limits.removeOverdue(d.Delivery)
 		if held := s.drop(d.Delivery); held != nil {
 			dropped = append(dropped, held)
 		}
@@ -256,8 +256,8 @@ func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Sett
 	return list
 }
 
-// tellAll sends any number of settlements to the broker, and returns their results.
-func (s *Service) tellAll(ctx context.Context, list []Settlement) ([]Result, error) {
+// sendSettlements sends any number of settlements to the broker, and returns their results.
+func (s *Service) sendSettlements(ctx context.Context, list []Settlement) ([]Result, error) {
 	if len(list) == 0 {
 		return nil, nil
 	}
@@ -273,7 +273,7 @@ func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *not
 	batch := s.dropBatch(number)
 	s.mu.Unlock()
 	defer s.locked(s.endCall)
-	if results, _ := s.tellAll(expired(), settlements(batch, outcome, reason)); len(results) == 1 {
+	if results, _ := s.sendSettlements(expired(), settlements(batch, outcome, reason)); len(results) == 1 {
 		return s.checkRoom(batch[0], results[0]) // only a batch of one record can make a dead letter
 	}
 	return nil

@@ -48,7 +48,7 @@ func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
 	if err != nil || next.End || next.Partitions != nil {
 		return next, err
 	}
-	ctx, cancel := within(s.present, slice)
+	ctx, cancel := within(s.membership, slice)
 	defer cancel()
 	s.awaitRebalance(ctx)
 	return s.takeCallback()
@@ -63,7 +63,7 @@ func (s *Service) CallbackReady(ctx context.Context) {
 	if !ready {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		defer context.AfterFunc(s.present, cancel)()
+		defer context.AfterFunc(s.membership, cancel)()
 		s.awaitRebalance(ctx)
 	}
 }

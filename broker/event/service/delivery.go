@@ -67,9 +67,9 @@ func (s *Service) find(number int64) *Delivery {
 }
 
 // Settle settles a record that a worker holds, and reports whether that is known to count. With
-// [Keep], it reports whether the record may still be in flight. The outcome and the rest must be valid.
+// [Keep], it reports whether the record may still be in flight. The outcome and the back-off must be valid.
 // The reason is for a dead letter.
-func (s *Service) Settle(number int64, outcome Outcome, rest time.Duration, reason string) (bool, *notice.Entry) {
+func (s *Service) Settle(number int64, outcome Outcome, backoff time.Duration, reason string) (bool, *notice.Entry) {
 	s.mu.Lock()
 	d := s.find(number)
 	if i := s.limits.findOverdue(number); i >= 0 { // it is revoked only after its attempt has failed
@@ -83,7 +83,7 @@ func (s *Service) Settle(number int64, outcome Outcome, rest time.Duration, reas
 		result := s.check(context.Background(), d)
 		return result != late && result != settledBefore, nil
 	}
-	result := s.settle(context.Background(), d, outcome, rest, reason)
+	result := s.settle(context.Background(), d, outcome, backoff, reason)
 	return result > late || result == noRoom, s.checkRoom(d, result)
 }
 
@@ -94,7 +94,7 @@ func (s *Service) Revoked(d *Delivery) bool { return s.check(context.Background(
 func (s *Service) check(ctx context.Context, d *Delivery) Result {
 	result := late
 	if !d.late.Load() {
-		result = s.tell(ctx, d.settlement(Keep))
+		result = s.sendSettlement(ctx, d.settlement(Keep))
 	}
 	if result != late && result != unanswered {
 		return result
@@ -112,7 +112,7 @@ func (s *Service) check(ctx context.Context, d *Delivery) Result {
 }
 
 // settle ends the delivery. The first settlement counts.
-func (s *Service) settle(ctx context.Context, d *Delivery, outcome Outcome, rest time.Duration, reason string) Result {
+func (s *Service) settle(ctx context.Context, d *Delivery, outcome Outcome, backoff time.Duration, reason string) Result {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.settled {
@@ -121,14 +121,14 @@ func (s *Service) settle(ctx context.Context, d *Delivery, outcome Outcome, rest
 	if d.late.Load() || d.revoked {
 		return late
 	}
-	result := s.tell(ctx, Settlement{d.Partition, d.Delivery, outcome, rest, reason, false})
+	result := s.sendSettlement(ctx, Settlement{d.Partition, d.Delivery, outcome, backoff, reason, false})
 	d.settled = result != late
 	return result
 }
 
-// takeAway ends the delivery against the will of its worker. Only then does it cancel the handler; otherwise
+// revoke ends the delivery against the will of its worker. Only then does it cancel the handler; otherwise
 // a handler that returns because of that could acknowledge the record.
-func (s *Service) takeAway(d *Delivery, outcome Outcome, reason string, cause error) Result {
+func (s *Service) revoke(d *Delivery, outcome Outcome, reason string, cause error) Result {
 	if d.Handler != nil {
 		defer d.Handler.Cancel(cause)
 	}
@@ -141,11 +141,11 @@ func (s *Service) takeAway(d *Delivery, outcome Outcome, reason string, cause er
 	if d.late.Load() {
 		return late
 	}
-	return s.tell(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
+	return s.sendSettlement(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
 }
 
-// tell sends one settlement to the broker, and returns its result.
-func (s *Service) tell(ctx context.Context, settlement Settlement) Result {
+// sendSettlement sends one settlement to the broker, and returns its result.
+func (s *Service) sendSettlement(ctx context.Context, settlement Settlement) Result {
 	result, err := s.member.Settle(ctx, settlement)
 	switch {
 	case err == nil:

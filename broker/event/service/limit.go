@@ -17,8 +17,8 @@ const (
 	slowAfter = time.Minute
 	// spareOverdue is how many more overdue handlers than workers end a service (SV-16).
 	spareOverdue = 64
-	// askAgain is the pause between two questions to a cluster that does not answer.
-	askAgain = 100 * time.Millisecond
+	// retryInterval is the pause between two questions to a cluster that does not answer.
+	retryInterval = 100 * time.Millisecond
 )
 
 // limits is the state of the time limits of handlers.
@@ -142,7 +142,7 @@ func (s *Service) checkTimes() {
 // expire fails the attempt of a handler that has reached its limit, unless an outage has used up some of
 // its time.
 func (s *Service) expire(d *Delivery) {
-	paused, err := s.member.Paused(s.present, d.Partition, d.Delivery)
+	paused, err := s.member.Paused(s.membership, d.Partition, d.Delivery)
 	if !s.markOverdue(d, paused, remote.IsOutage(err)) {
 		return
 	}
@@ -153,7 +153,7 @@ func (s *Service) expire(d *Delivery) {
 	}
 	failure := &Failure{Err: fmt.Errorf("%w: the handler has not finished within %v", broker.ErrTimedOut, limit),
 		topic: s.group.Topic, record: &d.Record}
-	result := s.takeAway(d, Fail, reason, failure.Err)
+	result := s.revoke(d, Fail, reason, failure.Err)
 	next := Notice{Entry: s.checkRoom(d, result)}
 	if next.Entry != nil {
 		next.Entry.Attributes = append(next.Entry.Attributes, slog.Any("error", failure.Err))
@@ -190,7 +190,7 @@ func (s *Service) markOverdue(d *Delivery, paused time.Duration, outage bool) bo
 	case i < 0 || d.returned || d.handled || s.closed:
 		return false
 	case outage && !s.hasLeft():
-		s.setDue(d, now+askAgain)
+		s.setDue(d, now+retryInterval)
 		return false
 	case due > now:
 		s.setDue(d, due)
@@ -225,8 +225,8 @@ func (l *limits) findOverdue(number int64) int {
 	return slices.IndexFunc(l.overdue, func(d *Delivery) bool { return d.Delivery == number })
 }
 
-// comeBack reports whether the delivery was overdue, and forgets it.
-func (l *limits) comeBack(number int64) bool {
+// removeOverdue reports whether the delivery was overdue, and forgets it.
+func (l *limits) removeOverdue(number int64) bool {
 	i := l.findOverdue(number)
 	if i >= 0 {
 		l.overdue = slices.Delete(l.overdue, i, i+1)

@@ -41,7 +41,7 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 		s.mu.Unlock()
 		return s.NextBatch(thread, last, 1, 0, timeout, slice)
 	}
-	if s.limits.comeBack(last) && s.options.Replaces {
+	if s.limits.removeOverdue(last) && s.options.Replaces {
 		s.mu.Unlock()
 		return Step{End: true}
 	}
@@ -73,7 +73,7 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 	if done != nil && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
 		_, _ = s.member.Settle(s.taking, done.settlement(Ack))
 	}
-	return s.endNext(s.stepWithout(err, timeout, sliced))
+	return s.endNext(s.stepWithoutRecord(err, timeout, sliced))
 }
 
 // newDelivery returns a delivery without a record.
@@ -94,22 +94,22 @@ func shorter(timeout, slice time.Duration) (wait time.Duration, sliced bool) {
 	return timeout, false
 }
 
-// stepWithout returns the step after a call has taken no record.
-func (s *Service) stepWithout(err error, timeout time.Duration, sliced bool) Step {
+// stepWithoutRecord returns the step after a call has taken no record.
+func (s *Service) stepWithoutRecord(err error, timeout time.Duration, sliced bool) Step {
 	switch {
 	case s.isStopping():
 		return Step{End: true}
 	case err != nil:
-		return s.stepAfter(err, timeout)
+		return s.stepAfterError(err, timeout)
 	case sliced || timeout == Forever: // if the member is gone, the next call says so
 		return Step{}
 	}
 	return s.timeOut(timeout)
 }
 
-// stepAfter returns the step after a call has failed. Without a timeout, a worker waits for the end
+// stepAfterError returns the step after a call has failed. Without a timeout, a worker waits for the end
 // of an outage; the connection keeps its settlement until then.
-func (s *Service) stepAfter(err error, timeout time.Duration) Step {
+func (s *Service) stepAfterError(err error, timeout time.Duration) Step {
 	switch outage := remote.IsOutage(err); {
 	case outage && timeout == Forever:
 		return Step{Entry: s.warning("waiting for the "+s.group.Home, slog.Any("error", err))}
@@ -131,7 +131,7 @@ func (s *Service) timeOut(timeout time.Duration) Step {
 		backlog, err = s.member.Backlog(s.taking)
 	}
 	if err != nil && !s.isStopping() {
-		return s.stepAfter(err, timeout)
+		return s.stepAfterError(err, timeout)
 	}
 	records := backlog.count(func(p Partition) int {
 		if p.Owned {
@@ -180,7 +180,7 @@ func (s *Service) hold(d *Delivery, scans int) (held *Delivery, stopped bool) {
 	s.mu.Lock()
 	if s.isStopping() {
 		s.mu.Unlock()
-		s.tell(s.taking, d.settlement(Release))
+		s.sendSettlement(s.taking, d.settlement(Release))
 		return nil, true
 	}
 	s.held = append(s.held, d)
@@ -232,7 +232,7 @@ func (s *Service) Finish(number int64, outcome Outcome, reason string) *notice.E
 	if s.batches.held[number] != nil {
 		return s.finishBatch(number, outcome, reason)
 	}
-	s.limits.comeBack(number)
+	s.limits.removeOverdue(number)
 	d := s.drop(number)
 	if d != nil && d.failure != nil {
 		outcome = Fail

@@ -38,28 +38,28 @@ type Service struct {
 
 	taking     context.Context // ends when the service stops; canceled under mu
 	stopTaking context.CancelFunc
-	present    context.Context // ends when the member has left; canceled under mu
+	membership context.Context // ends when the member has left; canceled under mu
 	noteLeft   context.CancelFunc
 	mayLeave   chan struct{} // closed when the service has stopped, and no worker needs the member
 
 	siblings *siblings     // set by Join
 	threads  atomic.Uint64 // the union of Thread.bit of all threads that have held a record
 
-	mu       sync.Mutex // guards everything below; never held during a call of member, except Hurry and Closed
-	phase    phase
-	closed   bool
-	held     []*Delivery   // at most one record or batch for each thread; faster than a map
-	calls    int           // calls of workers that may still settle or take a record
-	scans    int           // counts the checks for revoked records
-	failing  int           // failures that a worker is still reporting
-	failure  *Failure      // the first failure since the last ClearFailure, or nil
-	reason   error         // why the service has failed
-	unlogged *notice.Entry // the log entry for reason, until a worker takes it
-	unsent   error         // the error of a leave that a cluster has not answered, or nil
-	callback callbacks
-	limits   limits
-	batches  batches
-	changed  chan struct{} // closed to wake await; nil if no call waits
+	mu         sync.Mutex // guards everything below; never held during a call of member, except Hurry and Closed
+	phase      phase
+	closed     bool
+	held       []*Delivery   // at most one record or batch for each thread; faster than a map
+	calls      int           // calls of workers that may still settle or take a record
+	scans      int           // counts the checks for revoked records
+	failing    int           // failures that a worker is still reporting
+	failure    *Failure      // the first failure since the last ClearFailure, or nil
+	reason     error         // why the service has failed
+	unlogged   *notice.Entry // the log entry for reason, until a worker takes it
+	leaveError error         // the error of a leave that a cluster has not answered, or nil
+	callback   callbacks
+	limits     limits
+	batches    batches
+	changed    chan struct{} // closed to wake await; nil if no call waits
 }
 
 type phase int
@@ -76,7 +76,7 @@ const (
 func New(member Member, group Group, options Options) *Service {
 	s := &Service{member: member, group: group, options: options, mayLeave: make(chan struct{}), limits: newLimits(&options)}
 	s.taking, s.stopTaking = context.WithCancel(context.Background())
-	s.present, s.noteLeft = context.WithCancel(context.Background())
+	s.membership, s.noteLeft = context.WithCancel(context.Background())
 	s.callback.done = !options.Callbacks
 	return s
 }
@@ -150,7 +150,7 @@ func (s *Service) Ready(ctx context.Context) {
 
 func (s *Service) isStopping() bool { return s.taking.Err() != nil }
 
-func (s *Service) hasLeft() bool { return s.present.Err() != nil }
+func (s *Service) hasLeft() bool { return s.membership.Err() != nil }
 
 func (s *Service) hasEnded() bool { return s.hasLeft() && s.callback.done && len(s.held) == 0 }
 

@@ -88,7 +88,7 @@ func (s *Service) StopsAtOnce(caller Caller) bool {
 	if caller.Service == s {
 		return caller.Delivery == 0 || caller.Delivery > 0 && !s.options.WaitForOthers
 	}
-	return s.hasEnded() && s.unsent == nil
+	return s.hasEnded() && s.leaveError == nil
 }
 
 func isAbandoned(ctx context.Context) bool { return errors.Is(context.Cause(ctx), ErrAbandoned) }
@@ -157,7 +157,7 @@ func (s *Service) waitForOthers(ctx context.Context, caller Caller) Stopped {
 	}
 	result := s.markLate(true)
 	for _, d := range result.Late {
-		s.tell(ctx, d.settlement(Release))
+		s.sendSettlement(ctx, d.settlement(Release))
 	}
 	return result
 }
@@ -174,19 +174,19 @@ func (s *Service) leave() {
 		s.removeSibling()
 		s.locked(func() {
 			if remote.IsOutage(err) {
-				s.unsent = err
+				s.leaveError = err
 			}
 			s.noteLeft()
 		})
 	}
-	<-s.present.Done()
+	<-s.membership.Done()
 }
 
 // flush waits until a cluster has carried out the leave, or ctx has ended.
 func (s *Service) flush(ctx context.Context) {
 	for s.outage() != nil && ctx.Err() == nil {
 		if _, err := s.member.Settle(ctx, Settlement{}); !remote.IsOutage(err) {
-			s.locked(func() { s.unsent = nil })
+			s.locked(func() { s.leaveError = nil })
 		}
 	}
 }
@@ -195,7 +195,7 @@ func (s *Service) flush(ctx context.Context) {
 func (s *Service) outage() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.unsent
+	return s.leaveError
 }
 
 // Drain waits until the group has settled every record or waiting is of no use, and then does the same

@@ -23,11 +23,11 @@ var families = struct {
 }{byGroup: map[Group]*siblings{}}
 
 // family returns the same value for all groups that may be the same group.
-func (g Group) family() Group {
-	if g.Home != "" {
-		g.Broker = nil
+func (p Group) family() Group {
+	if p.Home != "" {
+		p.Broker = nil
 	}
-	return g
+	return p
 }
 
 // addSibling registers the service after its join. It must precede the phase joined, because later calls read
@@ -100,11 +100,11 @@ func (s *Service) isHandingOver(ctx context.Context, h holding, toMe bool) bool 
 // caller calls stop.
 func (s *Service) takeOver(holdings []holding) (stop func()) {
 	ctx, stop := context.WithCancel(s.taking)
-	look := func() <-chan struct{} {
+	revokeMoved := func() <-chan struct{} {
 		moved := s.member.WatchDeliveries(ctx) // before the checks, so that no change is missed
 		for _, h := range holdings {
 			if ctx.Err() == nil && s.isHandingOver(ctx, h, true) && ctx.Err() == nil {
-				h.service.takeAway(h.delivery, Release, "", nil)
+				h.service.revoke(h.delivery, Release, "", nil)
 			}
 		}
 		return moved
@@ -113,11 +113,11 @@ func (s *Service) takeOver(holdings []holding) (stop func()) {
 		for ctx.Err() == nil {
 			select {
 			case <-moved:
-				moved = look()
+				moved = revokeMoved()
 			case <-ctx.Done():
 			}
 		}
-	}(look())
+	}(revokeMoved())
 	return stop
 }
 
@@ -129,7 +129,7 @@ func (s *Service) beforeGroupWait(ctx context.Context, caller Caller) Caller {
 			continue
 		}
 		if s.isHandingOver(ctx, h, false) {
-			h.service.takeAway(h.delivery, Release, "", nil)
+			h.service.revoke(h.delivery, Release, "", nil)
 		} else if h.service.group == s.group && h.service.check(ctx, h.delivery) > late {
 			caller.Service = h.service
 			caller.Delivery = h.delivery.Delivery

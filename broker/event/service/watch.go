@@ -6,7 +6,7 @@ import "context"
 // ended without their handlers. When the workers have finished, it leaves the group.
 func (s *Service) watch() {
 	for {
-		moved := s.member.WatchDeliveries(s.present) // before the checks, so that no change is missed
+		moved := s.member.WatchDeliveries(s.membership) // before the checks, so that no change is missed
 		if moved == nil {
 			s.checkMember(context.Background())
 		}
@@ -15,7 +15,7 @@ func (s *Service) watch() {
 		}
 		select {
 		case <-moved:
-		case <-s.present.Done():
+		case <-s.membership.Done():
 			return
 		case <-s.mayLeave:
 			s.leave()

@@ -35,39 +35,39 @@ func (e tooLongError) Unwrap() error { return e.error }
 // clientLevel is the level of new connections. Tests replace it.
 var clientLevel = codec.Latest
 
-// A courier numbers the requests of a client, and repeats each until it is answered. One goroutine sends; any
+// A requestSender numbers the requests of a client, and repeats each until it is answered. One goroutine sends; any
 // goroutine may call watch, query and timeoutError.
-type courier struct {
+type requestSender struct {
 	transport Transport
 	level     codec.Level
 	hello     hello
 
-	mu       sync.Mutex // guards the rest; the goroutine that sends may read them without it
-	client   uint64
-	session  remote.Session // 0 if none is open
-	number   uint64         // the number of the last request that was answered
-	log      uint64         // ID of the log, from the first answer
-	position uint64         // the position in the last answer
-	trouble  error          // the error of the last attempt, or nil
-	broken   error          // why the connection has ended permanently, or nil
+	mu        sync.Mutex // guards the rest; the goroutine that sends may read them without it
+	client    uint64
+	session   remote.Session // 0 if none is open
+	number    uint64         // the number of the last request that was answered
+	log       uint64         // ID of the log, from the first answer
+	position  uint64         // the position in the last answer
+	lastError error          // the error of the last attempt, or nil
+	broken    error          // why the connection has ended permanently, or nil
 }
 
 // open opens a session.
-func (c *courier) open(ctx context.Context) error {
+func (s *requestSender) open(ctx context.Context) error {
 	client := newID()
-	a, err := c.repeat(ctx, request{Kind: openRequest, Client: client, Data: c.level.Append(nil, c.hello), Log: c.log}, false)
+	a, err := s.repeat(ctx, request{Kind: openRequest, Client: client, Data: s.level.Append(nil, s.hello), Log: s.log}, false)
 	if err != nil && ctx.Err() != nil {
-		return withCancel(ctx, c.timeoutError())
+		return withCancel(ctx, s.timeoutError())
 	}
-	c.setSession(client, a.Session)
+	s.setSession(client, a.Session)
 	if a.Welcome != nil {
-		c.mu.Lock()
-		c.log = a.Welcome.Log
-		c.hello.Settings = a.Welcome.Settings
-		c.hello.Existing = false
-		c.mu.Unlock()
+		s.mu.Lock()
+		s.log = a.Welcome.Log
+		s.hello.Settings = a.Welcome.Settings
+		s.hello.Existing = false
+		s.mu.Unlock()
 	}
-	return cmp.Or(c.broken, err)
+	return cmp.Or(s.broken, err)
 }
 
 // withCancel makes the error match [context.Canceled] if ctx was canceled.
@@ -78,27 +78,27 @@ func withCancel(ctx context.Context, err error) error {
 	return err
 }
 
-func (c *courier) setSession(client uint64, session remote.Session) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.client = client
-	c.session = session
-	c.number = 0
+func (s *requestSender) setSession(client uint64, session remote.Session) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.client = client
+	s.session = session
+	s.number = 0
 }
 
-func (c *courier) countAnswer() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.number++
+func (s *requestSender) countAnswer() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.number++
 }
 
-func (c *courier) next(k kind, data []byte) request {
-	return request{Kind: k, Client: c.client, Session: c.session, Number: c.number + 1, Data: data, Log: c.log}
+func (s *requestSender) next(k kind, data []byte) request {
+	return request{Kind: k, Client: s.client, Session: s.session, Number: s.number + 1, Data: data, Log: s.log}
 }
 
 // end sends a request that ends the session.
-func (c *courier) end(ctx context.Context, k kind) error {
-	if _, err := c.repeat(ctx, c.next(k, nil), false); !errors.Is(err, errForgotten) {
+func (s *requestSender) end(ctx context.Context, k kind) error {
+	if _, err := s.repeat(ctx, s.next(k, nil), false); !errors.Is(err, errForgotten) {
 		return err
 	}
 	return nil
@@ -106,37 +106,37 @@ func (c *courier) end(ctx context.Context, k kind) error {
 
 // send returns the results of the first calls; the other calls were not made. After errNotSent or
 // a tooLongError, it is as if send had not been called. After any other error, the session is over.
-func (c *courier) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
-	data, err := c.exchange(ctx, c.level.Append(nil, calls))
-	if err == nil && (c.level.Decode(data, &results) != nil || len(results) > len(calls)) {
+func (s *requestSender) send(ctx context.Context, calls [][]byte) (results []remote.Result, err error) {
+	data, err := s.exchange(ctx, s.level.Append(nil, calls))
+	if err == nil && (s.level.Decode(data, &results) != nil || len(results) > len(calls)) {
 		err = fmt.Errorf("%w: the answer is malformed", broker.ErrUnknownOutcome)
 	}
 	if err != nil && !errors.Is(err, errNotSent) && !errors.As(err, new(tooLongError)) {
-		c.setSession(0, 0)
+		s.setSession(0, 0)
 	}
 	return results, err
 }
 
 // exchange sends the data in parts, and fetches the results in parts.
-func (c *courier) exchange(ctx context.Context, data []byte) (results []byte, err error) {
+func (s *requestSender) exchange(ctx context.Context, data []byte) (results []byte, err error) {
 	first := true
 	for len(data) > maxPart {
-		if _, err := c.repeat(ctx, c.next(partRequest, data[:maxPart]), first); err != nil {
+		if _, err := s.repeat(ctx, s.next(partRequest, data[:maxPart]), first); err != nil {
 			return nil, err
 		}
-		c.countAnswer()
+		s.countAnswer()
 		data = data[maxPart:]
 		first = false
 	}
-	r := c.next(callsRequest, data)
+	r := s.next(callsRequest, data)
 	for {
-		a, err := c.repeat(ctx, r, first)
+		a, err := s.repeat(ctx, r, first)
 		if err != nil {
 			return nil, err
 		}
 		results = append(results, a.Data...)
 		if !a.More {
-			c.countAnswer()
+			s.countAnswer()
 			return results, nil
 		}
 		r.Data = nil
@@ -147,9 +147,9 @@ func (c *courier) exchange(ctx context.Context, data []byte) (results []byte, er
 
 // repeat sends the request until it is answered or ctx ends. With mayWithdraw, it returns
 // errNotSent or a tooLongError if the first attempt reaches no replica.
-func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answer, error) {
-	if c.broken != nil {
-		return answer{}, c.broken
+func (s *requestSender) repeat(ctx context.Context, r request, mayWithdraw bool) (answer, error) {
+	if s.broken != nil {
+		return answer{}, s.broken
 	}
 	var mismatch error // the first mismatch, or nil
 	var giveUp time.Time
@@ -158,11 +158,11 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 		size = maxPart
 	}
 	enough := attemptTime + attemptTime*time.Duration(size)/smallPart
-	limit := min(enough, c.hello.Lease/2) // so that the lease outlasts one lost attempt
-	data := encode(c.level, r)
+	limit := min(enough, s.hello.Lease/2) // so that the lease outlasts one lost attempt
+	data := encode(s.level, r)
 	for ctx.Err() == nil {
-		a, err := c.attempt(ctx, data, limit)
-		c.note(ctx, a, err)
+		a, err := s.attempt(ctx, data, limit)
+		s.recordAttempt(ctx, a, err)
 		switch {
 		case mayWithdraw && errors.Is(err, broker.ErrUnreachable):
 			return a, errNotSent
@@ -176,7 +176,7 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 			mismatch = err
 			giveUp = time.Now().Add(mismatchTime)
 		case a.Mismatch != "" && time.Now().After(giveUp), a.Forgotten && mismatch != nil:
-			return a, c.breakOff(mismatch)
+			return a, s.endPermanently(mismatch)
 		case err != nil: // also ErrFormat, because a newer replica may have got the same request
 			sleep(ctx, retryPause)
 		case a.Forgotten:
@@ -192,55 +192,55 @@ func (c *courier) repeat(ctx context.Context, r request, mayWithdraw bool) (answ
 	return answer{}, fmt.Errorf("%w: the connection ended before the cluster answered", broker.ErrUnknownOutcome)
 }
 
-// breakOff ends the connection for good, and returns the error of the request under way.
-func (c *courier) breakOff(mismatch error) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.broken = fmt.Errorf("%w: %w; a new connection would accept the log as it is now", broker.ErrDamaged, mismatch)
+// endPermanently ends the connection permanently, and returns the error of the request under way.
+func (s *requestSender) endPermanently(mismatch error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.broken = fmt.Errorf("%w: %w; a new connection would accept the log as it is now", broker.ErrDamaged, mismatch)
 	return fmt.Errorf("%w: the connection has ended, because %w", broker.ErrUnknownOutcome, mismatch)
 }
 
 // attempt passes on the end of ctx as a cancellation, because for the transport a deadline
 // means that the replica is silent.
-func (c *courier) attempt(ctx context.Context, request []byte, limit time.Duration) (a answer, err error) {
+func (s *requestSender) attempt(ctx context.Context, request []byte, limit time.Duration) (a answer, err error) {
 	limited, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	defer context.AfterFunc(ctx, cancel)()
-	data, err := c.transport.Request(limited, request)
+	data, err := s.transport.Request(limited, request)
 	if err != nil {
 		return a, err
 	}
-	level, err := decode(c.level, data, &a)
-	if err == nil && level < c.level {
+	level, err := decode(s.level, data, &a)
+	if err == nil && level < s.level {
 		err = fmt.Errorf("%w: this client needs level %d, but the replica knows only up to level %d; "+
-			"upgrade every eventbroker-replica before the clients", ErrFormat, c.level, level)
+			"upgrade every eventbroker-replica before the clients", ErrFormat, s.level, level)
 	} else if err == nil && a.Mismatch != "" {
 		err = errors.New(a.Mismatch)
 	}
 	return a, err
 }
 
-// note records the position and the error of an attempt.
-func (c *courier) note(ctx context.Context, a answer, err error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+// recordAttempt records the position and the error of an attempt.
+func (s *requestSender) recordAttempt(ctx context.Context, a answer, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if err == nil {
-		c.position = a.Position
+		s.position = a.Position
 	}
 	if ctx.Err() == nil {
-		c.trouble = err
+		s.lastError = err
 	}
 }
 
 // timeoutError returns the error of a call that could not be sent in time.
-func (c *courier) timeoutError() error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.explainTimeout(c.trouble)
+func (s *requestSender) timeoutError() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.explainTimeout(s.lastError)
 }
 
 // explainTimeout returns the error for a request whose last attempt failed for this reason, which may be nil.
-func (c *courier) explainTimeout(reason error) error {
+func (s *requestSender) explainTimeout(reason error) error {
 	switch {
 	case errors.Is(reason, broker.ErrUnreachable):
 		return reason
@@ -249,7 +249,7 @@ func (c *courier) explainTimeout(reason error) error {
 	case errors.Is(reason, context.DeadlineExceeded):
 		reason = nil
 	}
-	if t, ok := c.transport.(interface{ Trouble() error }); ok {
+	if t, ok := s.transport.(interface{ Trouble() error }); ok {
 		reason = cmp.Or(reason, t.Trouble())
 	}
 	if reason == nil {
@@ -260,21 +260,21 @@ func (c *courier) explainTimeout(reason error) error {
 
 // watch asks until the condition holds or ctx ends, and reports whether it holds. It also returns true
 // if the connection is broken, so that the caller gets the error from its next call.
-func (c *courier) watch(ctx context.Context, data []byte) bool {
+func (s *requestSender) watch(ctx context.Context, data []byte) bool {
 	for ctx.Err() == nil {
 		wait := longestWatch
 		if deadline, limited := ctx.Deadline(); limited {
 			wait = min(wait, time.Until(deadline))
 		}
-		c.mu.Lock()
-		until := condition{Position: c.position, Wait: wait, Data: data}
-		r := request{Kind: watchRequest, Client: c.client, Session: c.session, Data: c.level.Append(nil, until)}
-		broken := c.broken != nil
-		c.mu.Unlock()
+		s.mu.Lock()
+		until := condition{Position: s.position, Wait: wait, Data: data}
+		r := request{Kind: watchRequest, Client: s.client, Session: s.session, Data: s.level.Append(nil, until)}
+		broken := s.broken != nil
+		s.mu.Unlock()
 		if broken {
 			return true
 		}
-		if a, err := c.attempt(ctx, encode(c.level, r), wait+attemptTime); err != nil {
+		if a, err := s.attempt(ctx, encode(s.level, r), wait+attemptTime); err != nil {
 			sleep(ctx, retryPause)
 		} else if !a.More {
 			return true

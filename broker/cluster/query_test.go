@@ -33,9 +33,9 @@ func fill(b *event.Broker) string {
 
 var large = Options{Options: broker.Options{MaxPayload: 1 << 20}}
 
-// courier returns a connection without a broker, which renews no lease.
-func (w *world) courier(t Transport) *courier {
-	c := &courier{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
+// newSender returns a connection without a broker, which renews no lease.
+func (w *world) newSender(t Transport) *requestSender {
+	c := &requestSender{transport: t, level: clientLevel, hello: hello{Lease: defaultLease}}
 	require.NoError(w.t, c.open(w.t.Context()))
 	return c
 }
@@ -51,29 +51,29 @@ type writerFunc func([]byte) error
 
 func (f writerFunc) Write(p []byte) (int, error) { return len(p), f(p) }
 
-// A tap is a cable that passes on the requests of looks as its function decides.
+// A tap is a transport that passes on the requests of queries as its function decides.
 type tap struct {
-	*cable
-	pass func(l look, send func() ([]byte, error)) ([]byte, error)
+	*fakeTransport
+	pass func(q query, send func() ([]byte, error)) ([]byte, error)
 }
 
 func (t tap) Request(ctx context.Context, data []byte) ([]byte, error) {
 	var r request
-	var l look
-	send := func() ([]byte, error) { return t.cable.Request(ctx, data) }
-	if level := must(decode(codec.Latest, data, &r)); r.Kind != lookRequest || level.Decode(r.Data, &l) != nil {
+	var q query
+	send := func() ([]byte, error) { return t.fakeTransport.Request(ctx, data) }
+	if level := must(decode(codec.Latest, data, &r)); r.Kind != queryRequest || level.Decode(r.Data, &q) != nil {
 		return send()
 	}
-	return t.pass(l, send)
+	return t.pass(q, send)
 }
 
-func (w *world) connectTap(pass func(look, func() ([]byte, error)) ([]byte, error)) *event.Broker {
-	b := must(ConnectExisting(w.t.Context(), tap{&cable{world: w}, pass}, Options{}))
+func (w *world) connectTap(pass func(query, func() ([]byte, error)) ([]byte, error)) *event.Broker {
+	b := must(ConnectExisting(w.t.Context(), tap{&fakeTransport{world: w}, pass}, Options{}))
 	w.t.Cleanup(func() { _ = b.Close() })
 	return b
 }
 
-func TestLook_MakesNoEntry(t *testing.T) {
+func TestQuery_MakesNoEntry(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		join(b, "m")
@@ -95,11 +95,11 @@ func TestLook_MakesNoEntry(t *testing.T) {
 	})
 }
 
-func TestLook_SeesTheClientsOwnCalls(t *testing.T) {
+func TestQuery_SeesTheClientsOwnCalls(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{Options: large.Options, Timeout: time.Hour, Lease: time.Hour})
 		payload := fill(b)
-		w.unruly.Store(true)
+		w.lossy.Store(true)
 		var threads sync.WaitGroup
 		threads.Go(func() {
 			for range 5 {
@@ -113,12 +113,12 @@ func TestLook_SeesTheClientsOwnCalls(t *testing.T) {
 			require.NoError(t, errorOf(b.Inspect(fmt.Sprint(i))))
 		}
 		threads.Wait()
-		w.unruly.Store(false)
+		w.lossy.Store(false)
 		time.Sleep(time.Minute) // for all delayed messages
 	})
 }
 
-func TestLook_SkipsAReplicaThatIsBehind(t *testing.T) {
+func TestQuery_SkipsAReplicaThatIsBehind(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		synctest.Wait()
@@ -134,13 +134,13 @@ func TestLook_SkipsAReplicaThatIsBehind(t *testing.T) {
 		assert.Equal(t, 1, must(b.Inspect("t")).Retained)
 
 		// The sender is between two sessions.
-		between := &courier{transport: &cable{world: frozen}, level: clientLevel, position: right.position()}
+		between := &requestSender{transport: &fakeTransport{world: frozen}, level: clientLevel, position: right.position()}
 		behind.healthy.Store(true)
-		require.ErrorIs(t, between.look(t.Context(), look{}, retryPause, io.Discard), broker.ErrTimedOut)
+		require.ErrorIs(t, between.query(t.Context(), query{}, retryPause, io.Discard), broker.ErrTimedOut)
 	})
 }
 
-func TestLook_FailsInAnOutage(t *testing.T) {
+func TestQuery_FailsInAnOutage(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})
 		c.cut.Store(true)
@@ -150,18 +150,18 @@ func TestLook_FailsInAnOutage(t *testing.T) {
 		w.down.Store(true)
 		time.Sleep(tickInterval + 2*attemptTime)
 		require.ErrorIs(t, errorOf(b.Inspect("t")), broker.ErrTimedOut, "the replicas are cut off from the log")
-		looked := later(func() error { return errorOf(b.Inspect("t")) })
+		queried := later(func() error { return errorOf(b.Inspect("t")) })
 		w.down.Store(false)
-		require.NoError(t, <-looked)
+		require.NoError(t, <-queried)
 
-		c.deaf.Store(true)
-		looked = later(func() error { return errorOf(b.Inspect("t")) })
+		c.dropsAnswers.Store(true)
+		queried = later(func() error { return errorOf(b.Inspect("t")) })
 		require.NoError(t, b.Close())
-		require.ErrorIs(t, <-looked, broker.ErrClosed)
+		require.ErrorIs(t, <-queried, broker.ErrClosed)
 	})
 }
 
-func TestLook_RefusesAnotherLog(t *testing.T) {
+func TestQuery_RefusesAnotherLog(t *testing.T) {
 	for kept, reason := range map[bool]string{false: "another log", true: "lost its end"} {
 		inWorld(t, func(t *testing.T, w *world) {
 			b, c := w.connect(Options{})
@@ -182,7 +182,7 @@ func TestLook_RefusesAnotherLog(t *testing.T) {
 	}
 }
 
-func TestLook_AnOlderReplicaIsNamed(t *testing.T) {
+func TestQuery_AnOlderReplicaIsNamed(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.upgrade(0)
 		b := must(w.connectAhead(Options{Timeout: time.Second}))
@@ -194,48 +194,48 @@ func TestLook_AnOlderReplicaIsNamed(t *testing.T) {
 	})
 }
 
-func TestLook_StartsAgainIfTheReplicaDies(t *testing.T) {
+func TestQuery_StartsAgainIfTheReplicaDies(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		payload := fill(b)
-		looks := map[uint64]bool{}
-		looker := w.connectTap(func(l look, send func() ([]byte, error)) ([]byte, error) {
-			looks[l.ID] = true
-			if len(looks) == 1 && l.Skip > smallPart {
+		queries := map[uint64]bool{}
+		reader := w.connectTap(func(q query, send func() ([]byte, error)) ([]byte, error) {
+			queries[q.ID] = true
+			if len(queries) == 1 && q.Skip > smallPart {
 				w.restart(0)
 			}
 			return send()
 		})
-		records := must(looker.Peek("t", "", 0, 0, 2))
+		records := must(reader.Peek("t", "", 0, 0, 2))
 		assert.True(t, records[0].Payload == payload && records[1].Payload == payload)
-		assert.Len(t, looks, 2)
+		assert.Len(t, queries, 2)
 	})
 }
 
 // Two replicas take requests for a moment when one takes over, and each has its own answer.
-func TestLook_NeverMixesTwoAnswers(t *testing.T) {
+func TestQuery_NeverMixesTwoAnswers(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		fill(b)
-		c := &cable{world: w}
-		courier := w.courier(c)
-		first := must(courier.fetch(t.Context(), look{ID: 1}, time.Minute))
-		require.ErrorIs(t, errorOf(courier.fetch(t.Context(), look{ID: 1, Source: first.Source, Skip: 1}, time.Second)), broker.ErrTimedOut, "no part begins there")
+		c := &fakeTransport{world: w}
+		sender := w.newSender(c)
+		first := must(sender.fetch(t.Context(), query{ID: 1}, time.Minute))
+		require.ErrorIs(t, errorOf(sender.fetch(t.Context(), query{ID: 1, Source: first.Source, Skip: 1}, time.Second)), broker.ErrTimedOut, "no part begins there")
 		c.chosen.Store(1)
-		must(courier.fetch(t.Context(), look{ID: 1}, time.Minute))
-		require.ErrorIs(t, errorOf(courier.fetch(t.Context(), look{ID: 1, Source: first.Source, Skip: smallPart}, time.Minute)), errAnswerLost)
+		must(sender.fetch(t.Context(), query{ID: 1}, time.Minute))
+		require.ErrorIs(t, errorOf(sender.fetch(t.Context(), query{ID: 1, Source: first.Source, Skip: smallPart}, time.Minute)), errAnswerLost)
 	})
 }
 
-func TestLook_ASnapshotIsOfOneInstantAndHoldsUpNoCall(t *testing.T) {
+func TestQuery_ASnapshotIsOfOneInstantAndHoldsUpNoCall(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		fill(b)
-		courier := w.courier(&cable{world: w})
+		sender := w.newSender(&fakeTransport{world: w})
 		synctest.Wait()
 		want := written(t, w.replicas[0].Load().state.snapshot())
 		var got bytes.Buffer
-		require.NoError(t, courier.look(t.Context(), look{}, time.Second, writerFunc(func(part []byte) error {
+		require.NoError(t, sender.query(t.Context(), query{}, time.Second, writerFunc(func(part []byte) error {
 			must(b.Create(fmt.Sprint(got.Len()), 1))
 			time.Sleep(answerLife - time.Second) // the timeout is for each part
 			return errorOf(got.Write(part))
@@ -244,16 +244,16 @@ func TestLook_ASnapshotIsOfOneInstantAndHoldsUpNoCall(t *testing.T) {
 	})
 }
 
-func TestLook_AbandonedAnswersAreBounded(t *testing.T) {
+func TestQuery_AbandonedAnswersAreBounded(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		fill(b)
-		courier := w.courier(&cable{world: w})
+		sender := w.newSender(&fakeTransport{world: w})
 		replica := w.replicas[0].Load()
 		for range answerBudget / streamWeight {
-			must(courier.fetch(t.Context(), look{ID: newID()}, time.Second))
+			must(sender.fetch(t.Context(), query{ID: newID()}, time.Second))
 		}
-		require.ErrorIs(t, courier.look(t.Context(), look{}, time.Second, io.Discard), errBusy)
+		require.ErrorIs(t, sender.query(t.Context(), query{}, time.Second, io.Discard), errBusy)
 		must(b.Inspect("t")) // a short answer needs no room
 		assert.Equal(t, answerBudget/streamWeight, replica.heldAnswers())
 
@@ -263,7 +263,7 @@ func TestLook_AbandonedAnswersAreBounded(t *testing.T) {
 	})
 }
 
-func TestLook_FinishedAnswersMakeRoom(t *testing.T) {
+func TestQuery_FinishedAnswersMakeRoom(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(large)
 		must(b.Publish("t", 0, strings.Repeat("x", smallPart)))
@@ -276,15 +276,15 @@ func TestLook_FinishedAnswersMakeRoom(t *testing.T) {
 	})
 }
 
-func TestLook_AFailedWriteIsNoShortAnswer(t *testing.T) {
+func TestQuery_AFailedWriteIsNoShortAnswer(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		r := w.replicas[0].Load()
-		courier := w.courier(&cable{world: w})
+		sender := w.newSender(&fakeTransport{world: w})
 		r.mu.Lock()
 		r.startAnswer(pending{level: codec.Latest, reply: func([]byte) {}}, 1, 0, func() func(io.Writer) error {
 			return func(w io.Writer) error { return errors.Join(errorOf(io.WriteString(w, "half")), io.ErrShortBuffer) }
 		})
 		r.mu.Unlock()
-		require.ErrorContains(t, errorOf(courier.fetch(t.Context(), look{ID: 1}, time.Second)), io.ErrShortBuffer.Error())
+		require.ErrorContains(t, errorOf(sender.fetch(t.Context(), query{ID: 1}, time.Second)), io.ErrShortBuffer.Error())
 	})
 }

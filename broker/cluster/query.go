@@ -21,10 +21,10 @@ var (
 	errBusy = fmt.Errorf("%w: the replica is sending too many long answers", broker.ErrTimedOut)
 )
 
-// A look reads the state of one replica, without an entry. The replica answers only if it is healthy,
+// A query reads the state of one replica, without an entry. The replica answers only if it is healthy,
 // and has applied all calls for which the client has got an answer.
-type look struct {
-	ID        uint64 // random; the same in all requests of one look
+type query struct {
+	ID        uint64 // random; the same in all requests of one query
 	Position  uint64 // the position that the replica must have reached
 	System    string // the broker that gets Call; empty for a snapshot of the whole state
 	Call      []byte // the argument of [remote.Machine.Query]
@@ -41,7 +41,7 @@ func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 	defer context.AfterFunc(c.open, cancel)()
 	for c.open.Err() == nil {
 		var value bytes.Buffer
-		err := c.courier.look(limited, look{System: c.system, Call: call}, c.timeout, &value)
+		err := c.sender.query(limited, query{System: c.system, Call: call}, c.timeout, &value)
 		if err == nil {
 			return value.Bytes(), nil
 		}
@@ -52,50 +52,50 @@ func (c *client) Query(ctx context.Context, call []byte) ([]byte, error) {
 	return nil, broker.ErrClosed
 }
 
-// look writes the answer, which may have any length. The timeout applies to each part. After
-// errAnswerLost, the caller may discard what was written and call look again.
-func (c *courier) look(ctx context.Context, l look, timeout time.Duration, to io.Writer) error {
-	for l.ID = rand.Uint64(); ; {
-		a, err := c.fetch(ctx, l, timeout)
+// query writes the answer, which may have any length. The timeout applies to each part. After
+// errAnswerLost, the caller may discard what was written and call query again.
+func (s *requestSender) query(ctx context.Context, q query, timeout time.Duration, to io.Writer) error {
+	for q.ID = rand.Uint64(); ; {
+		a, err := s.fetch(ctx, q, timeout)
 		if err == nil {
 			_, err = to.Write(a.Data)
 		}
 		if err != nil || !a.More {
 			return err
 		}
-		l.Call = nil
-		l.Source = a.Source
-		l.Skip += int64(len(a.Data))
+		q.Call = nil
+		q.Source = a.Source
+		q.Skip += int64(len(a.Data))
 	}
 }
 
 // fetch asks for one part until it comes. Replicas with another log are silent; the renewal of
 // the lease finds them, and ends the connection.
-func (c *courier) fetch(ctx context.Context, l look, timeout time.Duration) (answer, error) {
+func (s *requestSender) fetch(ctx context.Context, q query, timeout time.Duration) (answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	limit := attemptTime
-	if l.Skip > 0 {
+	if q.Skip > 0 {
 		limit = longestAttempt
 	}
-	var trouble error
+	var lastError error
 	for busy := false; ; limit = min(2*limit, longestAttempt) {
-		r, broken := c.lookRequest(l)
+		r, broken := s.encodeQuery(q)
 		switch {
 		case broken != nil:
 			return answer{}, broken
 		case ctx.Err() != nil && busy:
 			return answer{}, withCancel(ctx, errBusy)
 		case ctx.Err() != nil:
-			return answer{}, withCancel(ctx, c.explainTimeout(trouble))
+			return answer{}, withCancel(ctx, s.explainTimeout(lastError))
 		}
-		a, err := c.attempt(ctx, r, limit)
+		a, err := s.attempt(ctx, r, limit)
 		switch {
 		case errors.Is(err, broker.ErrInvalidArgument):
 			return a, err
 		case err != nil || a.Busy:
 			if ctx.Err() == nil {
-				trouble = err
+				lastError = err
 				busy = a.Busy
 			}
 			sleep(ctx, retryPause)
@@ -109,10 +109,10 @@ func (c *courier) fetch(ctx context.Context, l look, timeout time.Duration) (ans
 	}
 }
 
-// lookRequest returns the request, or the reason why the connection has ended.
-func (c *courier) lookRequest(l look) ([]byte, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	l.Position = c.position
-	return encode(c.level, c.next(lookRequest, c.level.Append(nil, l))), c.broken
+// encodeQuery returns the request, or the reason why the connection has ended.
+func (s *requestSender) encodeQuery(q query) ([]byte, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	q.Position = s.position
+	return encode(s.level, s.next(queryRequest, s.level.Append(nil, q))), s.broken
 }
