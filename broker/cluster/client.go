@@ -13,7 +13,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A client is a [remote.Client] and a [remote.Querier]. Calls that come while a request is under way share the next one.
+// A client is a [remote.Client] and a [remote.Querier]. Calls that come while a request is under way share the next
+// one.
 type client struct {
 	sender    *requestSender
 	system    string
@@ -56,7 +57,15 @@ func (s signal) raise() {
 
 func startClient(opened *requestSender, timeout time.Duration) *client {
 	ctx, abort := context.WithCancel(context.Background())
-	c := &client{sender: opened, system: opened.hello.System, limits: opened.hello.Settings.Limits, timeout: timeout, queued: newSignal(), abort: abort, ended: make(chan struct{})}
+	c := &client{
+		sender:  opened,
+		system:  opened.hello.System,
+		limits:  opened.hello.Settings.Limits,
+		timeout: timeout,
+		queued:  newSignal(),
+		abort:   abort,
+		ended:   make(chan struct{}),
+	}
 	c.open, c.close = context.WithCancel(context.Background())
 	go c.run(ctx)
 	return c
@@ -108,7 +117,8 @@ func (c *client) abandon(late *call) ([]byte, error) {
 	}
 	late.abandoned = true
 	// Only the text of the cause, because its kind would say that nothing has happened.
-	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome, c.sender.timeoutError().Error())
+	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome,
+		c.sender.timeoutError().Error())
 }
 
 func (c *client) Watch(ctx context.Context, condition []byte) error {

@@ -57,7 +57,8 @@ func TestEveryCallHappensOnce(t *testing.T) {
 			threads.Go(func() {
 				for k := range each {
 					payload := fmt.Sprint(i, k)
-					sent.Store(must(b.Send(t.Context(), "t", payload, event.SendOptions{Timeout: event.Forever})), payload)
+					sent.Store(must(b.Send(t.Context(), "t", payload, event.SendOptions{Timeout: event.Forever})),
+						payload)
 					if i == 0 && k%10 == 0 {
 						w.restart(rand.N(len(w.replicas)))
 					}
@@ -65,7 +66,8 @@ func TestEveryCallHappensOnce(t *testing.T) {
 			})
 			threads.Go(func() {
 				for range each {
-					r := must(c.AppendNext(t.Context(), event.Taken{}, nil, 1, &event.NextOptions{Timeout: time.Hour})).Records[0]
+					r := must(c.AppendNext(t.Context(), event.Taken{}, nil, 1,
+						&event.NextOptions{Timeout: time.Hour})).Records[0]
 					assert.True(t, must(c.Ack(r.Partition, r.Offset)))
 					got.Store(event.Position{Partition: r.Partition, Offset: r.Offset}, r.Payload)
 				}
@@ -97,10 +99,15 @@ func TestEveryCallHappensOnce(t *testing.T) {
 
 func TestLargeCallsTravelInParts(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		b, _ := w.connect(Options{Options: broker.Options{MaxPayload: broker.MaxMaxPayload}, Timeout: time.Hour, Lease: time.Hour})
+		b, _ := w.connect(Options{
+			Options: broker.Options{MaxPayload: broker.MaxMaxPayload},
+			Timeout: time.Hour,
+			Lease:   time.Hour,
+		})
 		w.lossy.Store(true)
 		payload := strings.Repeat("0123456789", broker.MaxMaxPayload/10)
-		must(b.PublishMany("t", []event.Message{{Partition: 0, Payload: payload}, {Partition: 1, Payload: payload[1:]}}))
+		must(b.PublishMany("t",
+			[]event.Message{{Partition: 0, Payload: payload}, {Partition: 1, Payload: payload[1:]}}))
 		records := must(join(b, "m").Poll(2))
 		assert.True(t, records[0].Payload == payload && records[1].Payload == payload[1:])
 	})
@@ -188,9 +195,10 @@ func TestConnect_Refuses(t *testing.T) {
 		_, c := w.connect(Options{})
 		for argument, err := range map[string]error{
 			"capacity_per_partition": errorOf(Connect(t.Context(), c, 3, Options{})),
-			"binary":                 errorOf(Connect(t.Context(), c, 2, Options{Options: broker.Options{Binary: true}})),
-			"timeout":                errorOf(Connect(t.Context(), c, 2, Options{Timeout: -1})),
-			"lease":                  errorOf(Connect(t.Context(), c, 2, Options{Lease: time.Second})),
+			"binary": errorOf(Connect(t.Context(), c, 2,
+				Options{Options: broker.Options{Binary: true}})),
+			"timeout": errorOf(Connect(t.Context(), c, 2, Options{Timeout: -1})),
+			"lease":   errorOf(Connect(t.Context(), c, 2, Options{Lease: time.Second})),
 		} {
 			var wrong *broker.ArgumentError
 			require.ErrorAs(t, err, &wrong)
@@ -215,9 +223,11 @@ func TestConnectExisting(t *testing.T) {
 		}
 		for argument, err := range map[string]error{
 			"max_attempts": errorOf(ConnectExistingMessage(t.Context(), c, Options{})),
-			"max_payload":  errorOf(ConnectExisting(t.Context(), c, Options{Options: broker.Options{MaxPayload: 1024}})),
-			"kafka_limits": errorOf(ConnectExisting(t.Context(), c, Options{Options: broker.Options{KafkaLimits: true}})),
-			"max_bytes":    errorOf(ConnectExisting(t.Context(), c, Options{Options: broker.Options{MaxBytes: 1}})),
+			"max_payload": errorOf(ConnectExisting(t.Context(), c,
+				Options{Options: broker.Options{MaxPayload: 1024}})),
+			"kafka_limits": errorOf(ConnectExisting(t.Context(), c,
+				Options{Options: broker.Options{KafkaLimits: true}})),
+			"max_bytes": errorOf(ConnectExisting(t.Context(), c, Options{Options: broker.Options{MaxBytes: 1}})),
 		} {
 			assert.ErrorContains(t, err, "invalid argument: "+argument)
 		}
@@ -228,7 +238,8 @@ func TestConnectExisting(t *testing.T) {
 		require.NoError(t, Reset(t.Context(), c))
 		require.NoError(t, must(ConnectMessage(t.Context(), c, 8, Options{})).Close())
 		require.ErrorIs(t, errorOf(m.CreateTopic("t")), broker.ErrUnknownOutcome)
-		require.ErrorContains(t, errorOf(m.CreateTopic("t")), "max_attempts: is 7", "the connection keeps what it has taken")
+		require.ErrorContains(t, errorOf(m.CreateTopic("t")), "max_attempts: is 7",
+			"the connection keeps what it has taken")
 		require.NoError(t, m.Close())
 	})
 }
@@ -280,10 +291,12 @@ func TestAbandonedCallsGiveBack(t *testing.T) {
 		"poll": func(b *event.Broker) error { return errorOf(b.Poll("t", "g", "m", 2)) },
 		"next": func(b *event.Broker) error { return errorOf(b.NextAt("t", "g", "m", nil, 2, time.Now())) },
 		"serve": func(b *event.Broker) error {
-			return errorOf(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{Member: "z"}))
+			return errorOf(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil },
+				event.ServeOptions{Member: "z"}))
 		},
 		"send": func(b *event.Broker) error {
-			return errorOf(b.Send(context.Background(), "t", "", event.SendOptions{Partition: new(int), Timeout: event.Forever}))
+			return errorOf(b.Send(context.Background(), "t", "",
+				event.SendOptions{Partition: new(int), Timeout: event.Forever}))
 		},
 	} {
 		inWorld(t, func(t *testing.T, w *world) {
@@ -396,7 +409,8 @@ func TestStop_WaitsForTheClusterOnlyWithALimit(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		for ctx, waits := range map[context.Context]bool{t.Context(): true, context.Background(): false} {
 			b, c := w.connect(Options{})
-			s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{}))
+			s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil },
+				event.ServeOptions{}))
 			c.cut.Store(true)
 			time.AfterFunc(8*time.Second, func() { c.cut.Store(false) })
 			s.Stop(ctx)

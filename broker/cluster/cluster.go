@@ -141,12 +141,18 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 	timeout := cmp.Or(o.Timeout, defaultTimeout)
 	lease := cmp.Or(o.Lease, defaultLease)
 	limits, err := broker.NewLimits(o.Options)
-	h := hello{System: system, Settings: settings{Limits: broker.Limits(o.Options)}, Lease: lease, Existing: limit == nil}
+	h := hello{
+		System:   system,
+		Settings: settings{Limits: broker.Limits(o.Options)},
+		Lease:    lease,
+		Existing: limit == nil,
+	}
 	if limit != nil {
 		h.Settings = settings{*limit, limits}
 		_, err = systems[system].newMachine(*limit, o.Options)
 	}
-	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour), checkDuration("lease", lease, 2*maxStep, time.Hour))
+	err = cmp.Or(err, checkDuration("timeout", timeout, time.Millisecond, 24*time.Hour),
+		checkDuration("lease", lease, 2*maxStep, time.Hour))
 	sender := &requestSender{transport: t, level: clientLevel, hello: h}
 	if err == nil {
 		ctx, cancel := context.WithTimeout(ctx, timeout)

@@ -32,7 +32,12 @@ func (w *world) cut(entries int) {
 
 // fork returns another world, with a copy of the first entries and one replica.
 func (w *world) fork(entries int) (*world, *process) {
-	other := &world{t: w.t, grown: make(chan struct{}), snapshots: map[uint64][]byte{}, entries: slices.Clone(w.entries[:entries])}
+	other := &world{
+		t:         w.t,
+		grown:     make(chan struct{}),
+		snapshots: map[uint64][]byte{},
+		entries:   slices.Clone(w.entries[:entries]),
+	}
 	p := other.start()
 	other.replicas[0].Store(p)
 	other.replicas[1].Store(p)
@@ -49,7 +54,11 @@ func announce(first, second *process) {
 }
 
 func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
-	for kept, reason := range map[string]string{"nothing": "another log", "other clients": "lost its end", "the first calls": "lost its end"} {
+	for kept, reason := range map[string]string{
+		"nothing":         "another log",
+		"other clients":   "lost its end",
+		"the first calls": "lost its end",
+	} {
 		inWorld(t, func(t *testing.T, w *world) {
 			length := func() int {
 				synctest.Wait()
@@ -65,7 +74,8 @@ func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 			for range 100 { // so that a wait needs a position that the next log does not reach
 				must(b.Topics())
 			}
-			service := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{}))
+			service := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil },
+				event.ServeOptions{}))
 			must(b.Create("idle", 1))
 			idle := must(must(b.Topic("idle")).Join("g", "m"))
 			waited := later(func() error { return idle.Wait(t.Context()) })

@@ -26,9 +26,11 @@ import (
 // The constants decide what an entry does.
 func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "cluster", map[string]any{
-		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{}, "ledger": metadata{},
+		"batch": batch{}, "answer": answer{}, "hello": hello{}, "condition": condition{}, "result": remote.Result{},
+		"ledger":  metadata{},
 		"kinds":   fmt.Sprint(openRequest, partRequest, callsRequest, closeRequest, resetRequest, watchRequest),
-		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention, "longResults": longResults, "maxPart": maxPart,
+		"maxStep": maxStep, "leaseCheck": leaseCheck, "retention": retention,
+		"longResults": longResults, "maxPart": maxPart,
 		"look": query{}, "kinds of level 4": fmt.Sprint(queryRequest, importRequest),
 	})
 }
@@ -50,7 +52,8 @@ func TestReleasedLog_HasEveryOperation(t *testing.T) {
 			used = append(used, operationsOf(recorded.Entry)...)
 		}
 		for _, operation := range codectest.Operations(t, filepath.Join(filepath.Dir(path), "event-layout.txt")) {
-			assert.True(t, slices.Contains(used, operation) || slices.Contains(withoutEntry, operation), "%s lacks %s", path, operation)
+			assert.True(t, slices.Contains(used, operation) || slices.Contains(withoutEntry, operation),
+				"%s lacks %s", path, operation)
 		}
 	}
 }
@@ -96,12 +99,15 @@ func replay(t *testing.T, s *state, steps []step) {
 		var want []*answer
 		level := must(decode(codec.Latest, recorded.Answers, &want))
 		got := s.apply(recorded.Entry, b.Requests)
-		require.Equal(t, answersWithoutWording(level, want), answersWithoutWording(level, got), "entry %d: %.200q", recorded.Position, recorded.Data)
+		require.Equal(t, answersWithoutWording(level, want), answersWithoutWording(level, got), "entry %d: %.200q",
+			recorded.Position, recorded.Data)
 		if recorded.Snapshot != nil {
 			stored, err := readState(codec.Latest, bytes.NewReader(recorded.Snapshot))
 			require.NoError(t, err, "snapshot %d", recorded.Position)
-			require.Equal(t, recorded.Snapshot, written(t, stored.snapshot()), "snapshot %d, read and written", recorded.Position)
-			require.Equal(t, stateWithoutWording(t, stored), stateWithoutWording(t, s), "snapshot %d", recorded.Position)
+			require.Equal(t, recorded.Snapshot, written(t, stored.snapshot()),
+				"snapshot %d, read and written", recorded.Position)
+			require.Equal(t, stateWithoutWording(t, stored), stateWithoutWording(t, s),
+				"snapshot %d", recorded.Position)
 		}
 	}
 }

@@ -39,7 +39,8 @@ func take(b *event.Broker, topic, member string) []event.ConsumerRecord {
 // await returns the next record of the member of the group g.
 func (w *world) await(b *event.Broker, topic, member string) event.ConsumerRecord {
 	c := must(must(b.Topic(topic)).Consumer("g", member))
-	records := must(c.AppendNext(w.t.Context(), event.Taken{}, nil, 1, &event.NextOptions{Timeout: 10 * time.Minute})).Records
+	records := must(c.AppendNext(w.t.Context(), event.Taken{}, nil, 1,
+		&event.NextOptions{Timeout: 10 * time.Minute})).Records
 	require.Len(w.t, records, 1)
 	return records[0]
 }
@@ -151,7 +152,8 @@ func TestOutage_IsNotAHandlersTime(t *testing.T) {
 
 			failures := must(b.Failures("t", "g"))
 			if assert.Equal(t, test.overdue, len(failures) > 0, name) && test.overdue {
-				assert.WithinRange(t, failures[0].Time, began.Add(outage+limit-maxStep), began.Add(outage+limit+2*attemptTime))
+				assert.WithinRange(t, failures[0].Time, began.Add(outage+limit-maxStep),
+					began.Add(outage+limit+2*attemptTime))
 			}
 		})
 	}
@@ -190,6 +192,7 @@ func TestOutage_IsNotTheTimeOfAHandOver(t *testing.T) {
 		began = time.Now()
 		must(b.JoinWith("t", "g", "0", event.Rules{}))
 		w.await(b, "t", "0")
-		assert.WithinDuration(t, began.Add(handOver), time.Now(), time.Millisecond, "the next delivery has seen no outage")
+		assert.WithinDuration(t, began.Add(handOver), time.Now(), time.Millisecond,
+			"the next delivery has seen no outage")
 	})
 }

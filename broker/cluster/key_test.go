@@ -71,7 +71,12 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	must(b.Create("keys", 2))
 	must(b.CreateGroup("keys", "g", event.ByKey))
-	l := &keyChecker{t: t, running: map[string]context.Context{}, handled: map[string]int{}, by: map[string]context.Context{}}
+	l := &keyChecker{
+		t:       t,
+		running: map[string]context.Context{},
+		handled: map[string]int{},
+		by:      map[string]context.Context{},
+	}
 	sent := map[string]int{}
 	var workers []func(kill bool)
 	ended, end := context.WithCancel(t.Context())
@@ -88,7 +93,11 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 		}
 		connection, cut := connect()
 		life, die := context.WithCancel(t.Context())
-		s := must(connection.Serve("keys", "g", l.handler(life), event.ServeOptions{Order: event.ByKey, Workers: 3, MaxAttempts: event.NoLimit}))
+		s := must(connection.Serve("keys", "g", l.handler(life), event.ServeOptions{
+			Order:       event.ByKey,
+			Workers:     3,
+			MaxAttempts: event.NoLimit,
+		}))
 		workers = append(workers, func(kill bool) {
 			if kill {
 				cut()
@@ -176,8 +185,8 @@ func entriesPerRecord(t *testing.T, order event.Order, delay time.Duration) (ent
 	return entries / records
 }
 
-// In both orders, a record is sent, taken and acknowledged, and the scheduling decides whether the service makes a fourth
-// call. So the test cannot compare the two numbers. If all idle processes woke up, each would add an entry.
+// In both orders, a record is sent, taken and acknowledged, and the scheduling decides whether the service makes a
+// fourth call. So the test cannot compare the two numbers. If all idle processes woke up, each would add an entry.
 func TestByKey_WakesOneIdleProcess(t *testing.T) {
 	for _, delay := range []time.Duration{0, 50 * time.Millisecond} {
 		byKey := entriesPerRecord(t, event.ByKey, delay)

@@ -85,7 +85,8 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 					if topic == "t" && slices.Contains(test.killers, p) {
 						first = "killer"
 					}
-					must(b.PublishMany(topic, []event.Message{{Partition: p, Payload: first}, {Partition: p, Payload: "innocent"}}))
+					must(b.PublishMany(topic,
+						[]event.Message{{Partition: p, Payload: first}, {Partition: p, Payload: "innocent"}}))
 				}
 			}
 			idle := later(func() error {
@@ -101,7 +102,8 @@ func TestLoss_OnlyTheKillerBecomesADeadLetter(t *testing.T) {
 			for _, f := range slices.Concat(must(b.Failures("t", "g")), must(b.Failures("u", "g"))) {
 				dead = append(dead, f.Record.Payload+": "+f.Reason)
 			}
-			assert.Equal(t, slices.Repeat([]string{"killer: the process was lost"}, len(test.killers)), dead, "%+v", test)
+			assert.Equal(t,
+				slices.Repeat([]string{"killer: the process was lost"}, len(test.killers)), dead, "%+v", test)
 			assert.Equal(t, test.crashes, crashes, "%+v", test)
 		})
 	}
@@ -155,7 +157,8 @@ func TestLoss_ADeadLetterMakesRoomInEveryReplica(t *testing.T) {
 		must(b.PublishMany("t", make([]event.Message, 2)))
 		w.crash(event.Rules{MaxAttempts: 1}, "t")
 		sent := later(func() time.Time {
-			assert.NoError(t, errorOf(b.Send(t.Context(), "t", "", event.SendOptions{Partition: new(int), Timeout: time.Minute})))
+			assert.NoError(t,
+				errorOf(b.Send(t.Context(), "t", "", event.SendOptions{Partition: new(int), Timeout: time.Minute})))
 			return time.Now()
 		})
 		dying, c := w.connect(Options{})
@@ -168,7 +171,12 @@ func TestLoss_ADeadLetterMakesRoomInEveryReplica(t *testing.T) {
 
 		lost := <-sent
 		assert.WithinRange(t, lost, began.Add(defaultLease), began.Add(defaultLease+maxStep))
-		assert.Equal(t, []event.Failure{{Record: killer, Reason: "the process was lost", Member: "last", Time: time.UnixMilli(lost.UnixMilli())}},
+		assert.Equal(t, []event.Failure{{
+			Record: killer,
+			Reason: "the process was lost",
+			Member: "last",
+			Time:   time.UnixMilli(lost.UnixMilli()),
+		}},
 			must(b.Failures("t", "g")))
 		synctest.Wait()
 		assert.Equal(t, w.replicas[0].Load().Status(), w.replicas[1].Load().Status())

@@ -79,7 +79,10 @@ func (m *Move) Export(ctx context.Context, read remote.Meter) (a *archive.Archiv
 	if err != nil {
 		return nil, 0, err
 	}
-	a = &archive.Archive{Head: archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}}, Snapshots: map[string]any{}}
+	a = &archive.Archive{
+		Head:      archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}},
+		Snapshots: map[string]any{},
+	}
 	for name, machine := range s.machines {
 		a.Settings[name] = remote.Settings(s.Settings[name])
 		a.Snapshots[name] = machine.Export()
@@ -106,7 +109,8 @@ func (m *Move) fetchState(ctx context.Context, read remote.Meter) (*state, error
 }
 
 // Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if
-// [remote.ExistingBroker.CheckReplace] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have happened.
+// [remote.ExistingBroker.CheckReplace] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have
+// happened.
 func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Meter) error {
 	to := &partSender{Move: m, ctx: ctx}
 	parts := bufio.NewWriterSize(written.Writer(to), maxPart)

@@ -143,7 +143,10 @@ func TestImport_ReplicasRefuseABadArchive(t *testing.T) {
 		tooMany := codec.Latest.Append(nil, a.Snapshots["message"])
 		tooMany = bytes.Replace(tooMany, []byte("g\x00\x02"), []byte("g\x00\x08"), 1)
 		require.NoError(t, codec.Latest.Decode(tooMany, a.Snapshots["message"]))
-		for text, data := range map[string]*archive.Archive{"max_payload is 10": tooSmall, "wrong offset or attempt": fewAttempts} {
+		for text, data := range map[string]*archive.Archive{
+			"max_payload is 10":       tooSmall,
+			"wrong offset or attempt": fewAttempts,
+		} {
 			assert.ErrorContains(t, w.importArchive(data, unmetered), text)
 		}
 		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {

@@ -134,7 +134,11 @@ func TestQuery_SkipsAReplicaThatIsBehind(t *testing.T) {
 		assert.Equal(t, 1, must(b.Inspect("t")).Retained)
 
 		// The sender is between two sessions.
-		between := &requestSender{transport: &fakeTransport{world: frozen}, level: clientLevel, position: right.position()}
+		between := &requestSender{
+			transport: &fakeTransport{world: frozen},
+			level:     clientLevel,
+			position:  right.position(),
+		}
 		behind.healthy.Store(true)
 		require.ErrorIs(t, between.query(t.Context(), query{}, retryPause, io.Discard), broker.ErrTimedOut)
 	})
@@ -220,10 +224,12 @@ func TestQuery_NeverMixesTwoAnswers(t *testing.T) {
 		c := &fakeTransport{world: w}
 		sender := w.newSender(c)
 		first := must(sender.fetch(t.Context(), query{ID: 1}, time.Minute))
-		require.ErrorIs(t, errorOf(sender.fetch(t.Context(), query{ID: 1, Source: first.Source, Skip: 1}, time.Second)), broker.ErrTimedOut, "no part begins there")
+		require.ErrorIs(t, errorOf(sender.fetch(t.Context(), query{ID: 1, Source: first.Source, Skip: 1}, time.Second)),
+			broker.ErrTimedOut, "no part begins there")
 		c.chosen.Store(1)
 		must(sender.fetch(t.Context(), query{ID: 1}, time.Minute))
-		require.ErrorIs(t, errorOf(sender.fetch(t.Context(), query{ID: 1, Source: first.Source, Skip: smallPart}, time.Minute)), errAnswerLost)
+		require.ErrorIs(t, errorOf(sender.fetch(t.Context(), query{ID: 1, Source: first.Source, Skip: smallPart},
+			time.Minute)), errAnswerLost)
 	})
 }
 
@@ -285,6 +291,7 @@ func TestQuery_AFailedWriteIsNoShortAnswer(t *testing.T) {
 			return func(w io.Writer) error { return errors.Join(errorOf(io.WriteString(w, "half")), io.ErrShortBuffer) }
 		})
 		r.mu.Unlock()
-		require.ErrorContains(t, errorOf(sender.fetch(t.Context(), query{ID: 1}, time.Second)), io.ErrShortBuffer.Error())
+		require.ErrorContains(t, errorOf(sender.fetch(t.Context(), query{ID: 1}, time.Second)),
+			io.ErrShortBuffer.Error())
 	})
 }

@@ -90,10 +90,22 @@ func NewReplica(log Log, o ReplicaOptions) *Replica {
 	o.SnapshotBytes = cmp.Or(o.SnapshotBytes, 16<<20)
 	o.Logger = cmp.Or(o.Logger, slog.Default())
 	stopped, stop := context.WithCancelCause(context.Background())
-	return &Replica{log: log, options: o, id: newID(), latest: codec.Latest, ready: make(chan struct{}), queued: newSignal(),
-		stopped: stopped, stop: stop, faults: throttledLog{logger: o.Logger, last: map[string]time.Time{}, mismatches: map[[2]uint64]int{}},
-		state: newState(), pendingBatches: map[uint64]*pendingBatch{}, watches: map[*watch]bool{}, answers: map[uint64]*longAnswer{},
-		tick: time.NewTimer(0)}
+	return &Replica{
+		log:            log,
+		options:        o,
+		id:             newID(),
+		latest:         codec.Latest,
+		ready:          make(chan struct{}),
+		queued:         newSignal(),
+		stopped:        stopped,
+		stop:           stop,
+		faults:         throttledLog{logger: o.Logger, last: map[string]time.Time{}, mismatches: map[[2]uint64]int{}},
+		state:          newState(),
+		pendingBatches: map[uint64]*pendingBatch{},
+		watches:        map[*watch]bool{},
+		answers:        map[uint64]*longAnswer{},
+		tick:           time.NewTimer(0),
+	}
 }
 
 // Run follows the log until ctx ends, and then returns nil. It waits for the end of outages. It
@@ -144,7 +156,8 @@ func (r *Replica) retry(ctx context.Context, task func(context.Context) error) e
 		err := task(ctx)
 		r.healthy.Store(false)
 		r.queued.raise()
-		if err == nil || ctx.Err() != nil || errors.Is(err, errGap) || errors.Is(err, ErrFormat) || errors.Is(err, broker.ErrDamaged) {
+		if err == nil || ctx.Err() != nil || errors.Is(err, errGap) || errors.Is(err, ErrFormat) ||
+			errors.Is(err, broker.ErrDamaged) {
 			return err
 		}
 		r.faults.outage("cannot read the log; trying again", err)
@@ -406,7 +419,8 @@ func (r *Replica) load(ctx context.Context) error {
 		defer r.mu.Unlock()
 		if loaded.Position > r.state.Position {
 			if r.state.Log != 0 && loaded.Log != r.state.Log {
-				return fmt.Errorf("%w: the snapshot belongs to another log than the entries that this replica has read", broker.ErrDamaged)
+				return fmt.Errorf("%w: the snapshot belongs to another log than the entries that this replica has read",
+					broker.ErrDamaged)
 			}
 			r.state = loaded
 			r.unsaved = 0

@@ -55,7 +55,8 @@ type requestSender struct {
 // open opens a session.
 func (s *requestSender) open(ctx context.Context) error {
 	client := newID()
-	a, err := s.repeat(ctx, request{Kind: openRequest, Client: client, Data: s.level.Append(nil, s.hello), Log: s.log}, false)
+	r := request{Kind: openRequest, Client: client, Data: s.level.Append(nil, s.hello), Log: s.log}
+	a, err := s.repeat(ctx, r, false)
 	if err != nil && ctx.Err() != nil {
 		return withCancel(ctx, s.timeoutError())
 	}

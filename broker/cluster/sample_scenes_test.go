@@ -17,7 +17,13 @@ import (
 
 // sampleRules has the rules of each group of [randomWork].
 var sampleRules = map[string]event.Rules{
-	"plain": {MaxAttempts: 2, Backoff: 100 * time.Millisecond, MaxBackoff: time.Second, Jitter: true, HandOver: 2 * time.Second},
+	"plain": {
+		MaxAttempts: 2,
+		Backoff:     100 * time.Millisecond,
+		MaxBackoff:  time.Second,
+		Jitter:      true,
+		HandOver:    2 * time.Second,
+	},
 	"keyed": {MaxAttempts: 2, Backoff: 100 * time.Millisecond, Order: event.ByKey},
 }
 
@@ -144,7 +150,8 @@ func (s *sampleWorker) send(ctx context.Context, n int) {
 	case 0:
 		_, _ = s.Send(ctx, "t", fmt.Sprint("delayed ", n), event.SendOptions{Key: key(), Delay: delay})
 	case 1:
-		_, _ = s.Send(ctx, "t", fmt.Sprint("timed ", n), event.SendOptions{Key: key(), NotBefore: time.Now().Add(delay)})
+		_, _ = s.Send(ctx, "t", fmt.Sprint("timed ", n),
+			event.SendOptions{Key: key(), NotBefore: time.Now().Add(delay)})
 	case 2:
 		if s.waiting != nil {
 			_, _ = s.waiting.StopMany()

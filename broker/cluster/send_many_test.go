@@ -38,7 +38,8 @@ func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
 				records[i] = event.ProducerRecord{Payload: strings.Repeat("x", bytes), Key: string(rune('a' + i%26))}
 			}
 			before := w.entryCount()
-			assert.Len(t, must(b.SendMany(t.Context(), "t", records, event.SendManyOptions{Timeout: event.Forever})), len(records))
+			assert.Len(t, must(b.SendMany(t.Context(), "t", records, event.SendManyOptions{Timeout: event.Forever})),
+				len(records))
 			assert.Equal(t, entries, w.entryCount()-before, "payloads of %d bytes", bytes)
 		}
 	})
@@ -97,7 +98,8 @@ func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
 				must(b.Publish("t", 0, ""))
 				startBatch(gone)
 				behind := later(func() event.Position {
-					return must(b.Send(t.Context(), "t", "", event.SendOptions{Partition: new(0), Timeout: 2 * retention}))
+					return must(b.Send(t.Context(), "t", "",
+						event.SendOptions{Partition: new(0), Timeout: 2 * retention}))
 				})
 				require.Empty(t, behind)
 				began := time.Now()

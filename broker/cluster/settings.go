@@ -33,8 +33,10 @@ func (s *state) admit(h hello) error {
 		return s.ensureMachine(h.System, h.Settings)
 	case exists:
 		return s.ensureMachine(h.System, settings{has.Limit, broker.Limits{
-			MaxPayload: cmp.Or(wanted.MaxPayload, has.Limits.MaxPayload), Binary: wanted.Binary || has.Limits.Binary,
-			KafkaLimits: wanted.KafkaLimits || has.Limits.KafkaLimits, MaxBytes: cmp.Or(wanted.MaxBytes, has.Limits.MaxBytes),
+			MaxPayload:  cmp.Or(wanted.MaxPayload, has.Limits.MaxPayload),
+			Binary:      wanted.Binary || has.Limits.Binary,
+			KafkaLimits: wanted.KafkaLimits || has.Limits.KafkaLimits,
+			MaxBytes:    cmp.Or(wanted.MaxBytes, has.Limits.MaxBytes),
 		}})
 	}
 	return &broker.ArgumentError{Argument: systems[h.System].limit,
@@ -71,7 +73,10 @@ func (s settings) compare(has settings, limit string) error {
 		{"max_bytes", s.Limits.MaxBytes, has.Limits.MaxBytes},
 	} {
 		if a.wanted != a.has {
-			return &broker.ArgumentError{Argument: a.name, Reason: fmt.Sprintf("is %v, but the broker in the cluster was created with %v", a.wanted, a.has)}
+			return &broker.ArgumentError{
+				Argument: a.name,
+				Reason:   fmt.Sprintf("is %v, but the broker in the cluster was created with %v", a.wanted, a.has),
+			}
 		}
 	}
 	return nil

@@ -59,7 +59,11 @@ type session struct {
 }
 
 func newState() *state {
-	return &state{metadata{Settings: map[string]settings{}, Sessions: map[uint64]*session{}}, map[string]remote.Machine{}, codec.First}
+	return &state{
+		metadata: metadata{Settings: map[string]settings{}, Sessions: map[uint64]*session{}},
+		machines: map[string]remote.Machine{},
+		level:    codec.First,
+	}
 }
 
 // apply applies an entry. It returns an answer for each request, or nil if the request is obsolete.

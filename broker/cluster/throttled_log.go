@@ -12,8 +12,8 @@ const (
 	maxKeys       = 10_000 // of each map, to bound its memory
 )
 
-// A throttledLog logs faults that can recur many times a second, but limits how often. It also logs the end of an outage.
-// Any number of goroutines may use it.
+// A throttledLog logs faults that can recur many times a second, but limits how often. It also logs the end of an
+// outage. Any number of goroutines may use it.
 type throttledLog struct {
 	logger *slog.Logger
 

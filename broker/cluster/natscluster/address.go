@@ -106,7 +106,8 @@ var (
 // punctuation. It returns "" if the value is empty or switches the setting off.
 func askedFor(setting string) (name string, hasValue bool) {
 	name, value, hasValue := strings.Cut(setting, "=")
-	if hasValue && slices.Contains([]string{"", "0", "false", "no", "off", "none", "disable", "disabled"}, strings.ToLower(value)) {
+	off := []string{"", "0", "false", "no", "off", "none", "disable", "disabled"}
+	if hasValue && slices.Contains(off, strings.ToLower(value)) {
 		return "", true
 	}
 	if decoded, err := url.QueryUnescape(name); err == nil {
@@ -118,7 +119,8 @@ func askedFor(setting string) (name string, hasValue bool) {
 // missingIdentity returns how to give the password or file that a setting names. It returns "" for
 // other settings, and if the connection gets such a password or file in another way.
 func missingIdentity(name string, u *url.URL, o *nats.Options) string {
-	logsIn := u.User != nil || o.UserJWT != nil || o.Nkey != "" || o.User != "" || o.UserInfo != nil || o.Token != "" || o.TokenHandler != nil
+	logsIn := u.User != nil || o.UserJWT != nil || o.Nkey != "" || o.User != "" || o.UserInfo != nil || o.Token != "" ||
+		o.TokenHandler != nil
 	switch {
 	case passwordName.MatchString(name) && !logsIn:
 		return "write tls://user:password@host or tls://token@host"

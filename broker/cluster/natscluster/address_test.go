@@ -27,7 +27,8 @@ func TestAddress_Lists(t *testing.T) {
 		assert.NoError(t, err, list)
 		assert.Equal(t, want, fmt.Sprint(addresses))
 	}
-	for _, list := range []string{"", " , ", ",a", "a,,b", "a,,", "a b", "http://host", "nats://secret/1@host", "nats://secret word@host"} {
+	for _, list := range []string{"", " , ", ",a", "a,,b", "a,,", "a b", "http://host", "nats://secret/1@host",
+		"nats://secret word@host"} {
 		_, err := parseAddresses(list)
 		require.ErrorIs(t, err, broker.ErrInvalidArgument, list)
 		assert.NotContains(t, err.Error(), "secret")
@@ -37,15 +38,18 @@ func TestAddress_Lists(t *testing.T) {
 // checkAddress returns what is logged about a URL, or the error. It does not connect.
 func checkAddress(url string, options ...nats.Option) (string, error) {
 	var logged strings.Builder
-	_, err := newDialer(url, "orders", clientInbox, Security{NATS: options}, slog.New(slog.NewTextHandler(&logged, nil)))
+	_, err := newDialer(url, "orders", clientInbox, Security{NATS: options},
+		slog.New(slog.NewTextHandler(&logged, nil)))
 	return logged.String(), err
 }
 
 func TestAddress_RefusesIgnoredSecurity(t *testing.T) {
 	for way, urls := range map[string][]string{
-		"tls://host": {"a?tls=true", "a?TLS", "a?x=secret&Use_SSL=1", "a?x=%;sslmode=require", "a/tls", "a#secure=yes", "a?%74ls=1",
+		"tls://host": {"a?tls=true", "a?TLS", "a?x=secret&Use_SSL=1", "a?x=%;sslmode=require", "a/tls",
+			"a#secure=yes", "a?%74ls=1",
 			"a,b?tls=true", "ws://a?tls=true", "u:secret@a?tls=false&tls=true"},
-		"tls://token@host":    {"a?token=secret", "tls://a?user=u&password=secret", "a/auth_token=secret", "wss://a#token=secret", "t@a,b?token=secret"},
+		"tls://token@host": {"a?token=secret", "tls://a?user=u&password=secret", "a/auth_token=secret",
+			"wss://a#token=secret", "t@a,b?token=secret"},
 		"option credentials":  {"tls://a?creds=/secret", "a?jwt=secret"},
 		"option ca":           {"tls://a?ca=/secret", "a?sslrootcert=secret"},
 		"certificate and key": {"tls://a?tls_cert=secret", "a?key-file=secret"},
@@ -80,7 +84,8 @@ func TestAddress_WarnsOnceOfOtherIgnoredParts(t *testing.T) {
 		{"secret@a?token=secret", "query of a", nil},
 		{"a?token=secret", "query of a", []nats.Option{nats.Token("secret")}},
 		{"a?tls=true&ca=secret&cert=secret&creds=secret", "query of a", []nats.Option{files}},
-		{"a?ca=secret&key=secret", "query of a", []nats.Option{nats.Secure(&tls.Config{RootCAs: x509.NewCertPool(), Certificates: []tls.Certificate{{}}})}},
+		{"a?ca=secret&key=secret", "query of a",
+			[]nats.Option{nats.Secure(&tls.Config{RootCAs: x509.NewCertPool(), Certificates: []tls.Certificate{{}}})}},
 		{"ws://a/secret#secret", "path of a, fragment of a", []nats.Option{nats.ProxyPath("other")}},
 		{"nats://a/,tls://u:secret@b?", "", nil},
 		{"ws://a/secure?token=secret", "", nil}, // a proxy gets these parts

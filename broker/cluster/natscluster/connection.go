@@ -122,7 +122,10 @@ func (d *dialer) dial(refused func(error)) (*nats.Conn, error) {
 			// A client needs only its first subscription.
 			errors.Is(err, nats.ErrMaxSubscriptionsExceeded) && o.InboxPrefix == replicaInbox.of(d.name):
 			d.denied.set(err)
-			refused(&broker.UnreachableError{Cause: broker.Denied, Err: fmt.Errorf("%w; check the name, and what the user is allowed", err)})
+			refused(&broker.UnreachableError{
+				Cause: broker.Denied,
+				Err:   fmt.Errorf("%w; check the name, and what the user is allowed", err),
+			})
 		}
 	}
 	o.ReconnectErrCB = func(conn *nats.Conn, err error) {
@@ -151,7 +154,10 @@ func (d *dialer) noServer(reason error) error {
 	if isDenial(reason) {
 		cause = broker.Denied
 	}
-	return &broker.UnreachableError{Cause: cause, Err: fmt.Errorf("cannot connect to a NATS server at %s: %w", strings.Join(d.hosts, ", "), reason)}
+	return &broker.UnreachableError{
+		Cause: cause,
+		Err:   fmt.Errorf("cannot connect to a NATS server at %s: %w", strings.Join(d.hosts, ", "), reason),
+	}
 }
 
 func (d *dialer) noReplica() error {

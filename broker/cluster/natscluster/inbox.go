@@ -28,7 +28,8 @@ type inbox struct {
 
 func newInbox(conn *nats.Conn, name string) (*inbox, error) {
 	in := &inbox{Conn: conn, prefix: conn.NewInbox() + "."}
-	foreignReply := fmt.Errorf("another program replies on %s, for example a stream, and may hide that no replica runs", callSubject.of(name))
+	foreignReply := fmt.Errorf("another program replies on %s, for example a stream, and may hide that no replica runs",
+		callSubject.of(name))
 	_, replies := conn.Subscribe(in.prefix+"*", func(m *nats.Msg) {
 		if !isAnswer(m) && !hasNoResponders(m) {
 			in.foreignReply.set(foreignReply)

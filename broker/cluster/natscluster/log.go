@@ -49,7 +49,12 @@ func (l *streamLog) Append(data []byte) error {
 	l.appended.Store(true)
 	receipts, _ := l.receipts.Load().(string)
 	refusal := l.refusal.Swap(nil)
-	err := l.conn.PublishMsg(&nats.Msg{Subject: logSubject.of(l.name), Reply: receipts, Header: entryHeader, Data: data})
+	err := l.conn.PublishMsg(&nats.Msg{
+		Subject: logSubject.of(l.name),
+		Reply:   receipts,
+		Header:  entryHeader,
+		Data:    data,
+	})
 	switch {
 	case refusal != nil:
 		return errors.New(describe(refusal))
@@ -185,7 +190,12 @@ func (t *tail) deliver(m *nats.Msg) error {
 	if t.delivered > 1 { // the replica reads the first entry for the second time
 		t.log.progressed.Store(true)
 	}
-	return t.each(cluster.Entry{Position: meta.Sequence.Stream, Time: meta.Timestamp, Data: m.Data, Unmarked: m.Header.Get(entryHeaderKey) == ""})
+	return t.each(cluster.Entry{
+		Position: meta.Sequence.Stream,
+		Time:     meta.Timestamp,
+		Data:     m.Data,
+		Unmarked: m.Header.Get(entryHeaderKey) == "",
+	})
 }
 
 // control handles flow control, heartbeats and the end of the consumer.

@@ -158,7 +158,9 @@ func TestSave_IsOvertaken(t *testing.T) {
 // chunks, even one that the right stream has lost.
 type outrun struct{ jetstream.JetStream }
 
-func (o outrun) Publish(ctx context.Context, subject string, data []byte, options ...jetstream.PublishOpt) (_ *jetstream.PubAck, err error) {
+func (o outrun) Publish(
+	ctx context.Context, subject string, data []byte, options ...jetstream.PublishOpt,
+) (_ *jetstream.PubAck, err error) {
 	if !strings.HasPrefix(string(data), "lost") {
 		_, err = o.JetStream.Publish(ctx, subject, data, options...)
 	}
@@ -207,7 +209,8 @@ func TestLoad_TellsDroppedChunksFromLostOnes(t *testing.T) {
 		save(t, l, 2, "b")
 		save(t, l, 3, "c")
 	}), jetstream.ErrMsgNotFound)
-	assert.ErrorIs(t, loadAfter(func() { _ = l.snapshots.Purge(t.Context(), jetstream.WithPurgeKeep(1)) }), broker.ErrDamaged)
+	assert.ErrorIs(t,
+		loadAfter(func() { _ = l.snapshots.Purge(t.Context(), jetstream.WithPurgeKeep(1)) }), broker.ErrDamaged)
 }
 
 func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {

@@ -50,7 +50,8 @@ type Security struct {
 type Options struct {
 	// MaxPayload is the largest payload in bytes. [broker.Options] has its range and default.
 	MaxPayload int
-	// Binary allows payloads that are not UTF-8. KafkaLimits chooses the limits of Kafka. [broker.Options] has the details.
+	// Binary allows payloads that are not UTF-8. KafkaLimits chooses the limits of Kafka. [broker.Options] has the
+	// details.
 	Binary, KafkaLimits bool
 	// MaxBytes limits the bytes that the event broker stores. The default is no limit.
 	MaxBytes int64
@@ -62,8 +63,16 @@ type Options struct {
 }
 
 func (o Options) cluster() cluster.Options {
-	return cluster.Options{Timeout: o.Timeout, Lease: o.Lease,
-		Options: broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits, MaxBytes: o.MaxBytes}}
+	return cluster.Options{
+		Timeout: o.Timeout,
+		Lease:   o.Lease,
+		Options: broker.Options{
+			MaxPayload:  o.MaxPayload,
+			Binary:      o.Binary,
+			KafkaLimits: o.KafkaLimits,
+			MaxBytes:    o.MaxBytes,
+		},
+	}
 }
 
 // Connect returns the event broker of a cluster. The first client chooses the capacity, MaxPayload,
@@ -115,7 +124,9 @@ func Reset(ctx context.Context, url, name string, s Security) error {
 
 // withTransport calls use with a transport that connects at its first request, so that invalid
 // arguments are reported without a server. If the servers refuse, it stops use and returns the reason.
-func withTransport(ctx context.Context, url, name string, o Options, use func(context.Context, cluster.Transport) error) error {
+func withTransport(
+	ctx context.Context, url, name string, o Options, use func(context.Context, cluster.Transport) error,
+) error {
 	d, err := newDialer(url, name, clientInbox, o.Security, o.Logger)
 	if err != nil {
 		return err
@@ -125,7 +136,8 @@ func withTransport(ctx context.Context, url, name string, o Options, use func(co
 	t := &transport{dialer: d, refuse: refuse}
 	err = use(ctx, t)
 	if err == nil && len(d.hosts) > 1 && runsAlone(t.conn.Load().Conn) {
-		d.logger.Warn("the URL has several addresses, but the server runs alone; other servers would have other records")
+		d.logger.Warn(
+			"the URL has several addresses, but the server runs alone; other servers would have other records")
 	}
 	if cause := context.Cause(ctx); err != nil && errors.Is(cause, broker.ErrUnreachable) {
 		return cause

@@ -103,7 +103,8 @@ func TestConnect_WithoutServer(t *testing.T) {
 	_, err := Connect(ctx, nowhere, "orders", 1, Options{Timeout: time.Hour})
 	assert.NoError(t, ctx.Err(), "it does not wait")
 	assert.ErrorIs(t, err, broker.ErrUnreachable)
-	assert.EqualError(t, err, "unreachable: cannot connect to a NATS server at 127.0.0.1:1: nats: no servers available for connection")
+	assert.EqualError(t, err,
+		"unreachable: cannot connect to a NATS server at 127.0.0.1:1: nats: no servers available for connection")
 }
 
 func TestReset_DeletesTheMessageBroker(t *testing.T) {

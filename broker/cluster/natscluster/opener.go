@@ -117,7 +117,9 @@ func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) 
 		o.missing = 0
 	}
 	if err == nil && len(silent) > 0 {
-		o.logger.Warn("the server runs alone, and other addresses do not answer; servers there would have other records", "addresses", silent)
+		o.logger.Warn(
+			"the server runs alone, and other addresses do not answer; servers there would have other records",
+			"addresses", silent)
 	}
 	return l, err
 }

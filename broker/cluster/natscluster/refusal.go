@@ -47,7 +47,8 @@ func (l *lastRefusal) get() error {
 // or certificate.
 func isOutage(err error) bool {
 	var failure *net.OpError
-	return errors.Is(err, nats.ErrNoServers) || errors.Is(err, io.EOF) || errors.As(err, &failure) && failure.Op != "remote error"
+	return errors.Is(err, nats.ErrNoServers) || errors.Is(err, io.EOF) ||
+		errors.As(err, &failure) && failure.Op != "remote error"
 }
 
 // isDenial reports whether connecting failed because of a password or certificate.
@@ -88,9 +89,15 @@ func describe(refusal *jetstream.APIError) string {
 func readRefusal(m *nats.Msg) error {
 	switch cause, reason, _ := strings.Cut(string(m.Data), " "); broker.Cause(cause) {
 	case broker.NoStorage:
-		return &broker.UnreachableError{Cause: broker.NoStorage, Err: fmt.Errorf("the servers refuse the replica: %.300q", reason)}
+		return &broker.UnreachableError{
+			Cause: broker.NoStorage,
+			Err:   fmt.Errorf("the servers refuse the replica: %.300q", reason),
+		}
 	case broker.NoReplica:
-		return &broker.UnreachableError{Cause: broker.NoReplica, Err: fmt.Errorf("no replica is ready; check that most servers run: %.300q", reason)}
+		return &broker.UnreachableError{
+			Cause: broker.NoReplica,
+			Err:   fmt.Errorf("no replica is ready; check that most servers run: %.300q", reason),
+		}
 	}
 	return nil
 }

@@ -81,7 +81,8 @@ func StartReplica(ctx context.Context, url, name string, o ReplicaOptions) (*Rep
 	case <-r.done:
 		return nil, r.err
 	case <-ctx.Done():
-		return nil, errors.Join(fmt.Errorf("%w: the replica is not ready: %w", broker.ErrTimedOut, ctx.Err()), r.Close())
+		return nil, errors.Join(fmt.Errorf("%w: the replica is not ready: %w", broker.ErrTimedOut, ctx.Err()),
+			r.Close())
 	}
 }
 

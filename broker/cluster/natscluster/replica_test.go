@@ -40,7 +40,8 @@ func TestReplica_WaitsForItsServer(t *testing.T) {
 	server := servers(t, 1, "").Servers[0]
 	server.Kill()
 	start := onWrite(sync.OnceFunc(func() { _ = server.Start() }))
-	r, err := StartReplica(patient(t), server.URL, "orders", ReplicaOptions{Logger: slog.New(slog.NewTextHandler(start, nil))})
+	r, err := StartReplica(patient(t), server.URL, "orders",
+		ReplicaOptions{Logger: slog.New(slog.NewTextHandler(start, nil))})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, r.Close()) }()
 	b := connect(t, server.URL, Security{})

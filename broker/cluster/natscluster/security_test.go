@@ -49,9 +49,14 @@ func TestSecurity_TLS(t *testing.T) {
 	key, err := x509.MarshalPKCS8PrivateKey(private)
 	require.NoError(t, err)
 	ca := writeFile(t, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}))
-	s := Security{CA: ca, Certificate: ca, Key: writeFile(t, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}))}
+	s := Security{
+		CA:          ca,
+		Certificate: ca,
+		Key:         writeFile(t, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})),
+	}
 
-	url := servers(t, 1, fmt.Sprintf("tls {ca_file: %q, cert_file: %[1]q, key_file: %q, verify: true}", ca, s.Key)).URL()
+	url := servers(t, 1,
+		fmt.Sprintf("tls {ca_file: %q, cert_file: %[1]q, key_file: %q, verify: true}", ca, s.Key)).URL()
 	startReplica(t, url, ReplicaOptions{Security: s})
 	connect(t, url, s)
 	assertRefused(t, url, Security{}, "unknown authority")
@@ -76,7 +81,8 @@ func issue(t *testing.T, issuer *identity, kind nkeys.PrefixByte, claims string)
 	}
 	encode := base64.RawURLEncoding.EncodeToString
 	signed := encode([]byte(`{"typ":"JWT","alg":"ed25519-nkey"}`)) + "." +
-		encode(fmt.Appendf(nil, `{"iss":%q,"sub":%q,"nats":{%s"type":%q,"version":2}}`, issuer.public, public, claims, kind))
+		encode(fmt.Appendf(nil, `{"iss":%q,"sub":%q,"nats":{%s"type":%q,"version":2}}`, issuer.public,
+			public, claims, kind))
 	signature, err := issuer.Sign([]byte(signed))
 	require.NoError(t, err)
 	made.jwt = signed + "." + encode(signature)
@@ -91,10 +97,12 @@ func TestSecurity_Credentials(t *testing.T) {
 	user := issue(t, account, nkeys.PrefixByteUser, unlimited)
 	seed, err := user.Seed()
 	require.NoError(t, err)
-	s := Security{Credentials: writeFile(t, fmt.Appendf(nil, "---BEGIN---\n%s\n---END---\n---BEGIN---\n%s\n---END---\n", user.jwt, seed))}
+	s := Security{Credentials: writeFile(t,
+		fmt.Appendf(nil, "---BEGIN---\n%s\n---END---\n---BEGIN---\n%s\n---END---\n", user.jwt, seed))}
 
-	url := servers(t, 1, fmt.Sprintf("operator: %q\nresolver: MEMORY\nsystem_account: %s\nresolver_preload {%[2]s: %q, %s: %q}",
-		operator.jwt, system.public, system.jwt, account.public, account.jwt)).URL()
+	url := servers(t, 1,
+		fmt.Sprintf("operator: %q\nresolver: MEMORY\nsystem_account: %s\nresolver_preload {%[2]s: %q, %s: %q}",
+			operator.jwt, system.public, system.jwt, account.public, account.jwt)).URL()
 	startReplica(t, url, ReplicaOptions{Security: s})
 	connect(t, url, s)
 	assertRefused(t, url, Security{}, "Authorization Violation")
@@ -117,7 +125,8 @@ const releasedUsers = `
 `
 
 func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
-	url := servers(t, 1, "CLIENT_PASSWORD: secret\nREPLICA_PASSWORD: secret\nauthorization {users: ["+releasedUsers+"]}").URL()
+	url := servers(t, 1,
+		"CLIENT_PASSWORD: secret\nREPLICA_PASSWORD: secret\nauthorization {users: ["+releasedUsers+"]}").URL()
 	guide, err := os.ReadFile("../../docs/cluster-operations.md")
 	require.NoError(t, err)
 	assert.Contains(t, string(guide), releasedUsers)

@@ -17,14 +17,16 @@ func checkServer(version string, jetStream bool, maxPayload int64) error {
 	case major < 2 || major == 2 && minor < 12:
 		return unsuitable("server: its version is %s; use 2.12 or later", version)
 	case !jetStream:
-		return unsuitable("server: JetStream is off; start nats-server with --jetstream, or for a leaf node, give the address of its hub")
+		return unsuitable("server: JetStream is off; start nats-server with --jetstream, " +
+			"or for a leaf node, give the address of its hub")
 	}
 	return checkPayload(maxPayload)
 }
 
 func checkPayload(maxPayload int64) error {
 	if maxPayload < cluster.MaxMessage {
-		return unsuitable("server: max_payload is %d; set it to at least %d, also for the account and the user", maxPayload, cluster.MaxMessage)
+		return unsuitable("server: max_payload is %d; set it to at least %d, also for the account and the user",
+			maxPayload, cluster.MaxMessage)
 	}
 	return nil
 }
@@ -71,7 +73,8 @@ func (d *dialer) checkAddresses(conn *nats.Conn) (silent []string, err error) {
 	case conn.ConnectedServerId() != own || conn.Flush() != nil: // a restart gives a server a new ID
 		return nil, nats.ErrDisconnected
 	case len(others) > 0:
-		return nil, unsuitable("server: %s runs alone, so %s would have other records; give the servers a cluster block with routes, or give only one address",
+		return nil, unsuitable("server: %s runs alone, so %s"+
+			" would have other records; give the servers a cluster block with routes, or give only one address",
 			conn.ConnectedAddr(), strings.Join(others, " and "))
 	}
 	return silent, nil

@@ -73,7 +73,8 @@ func (l *streamLog) readIndex(ctx context.Context) (index []snapshot, sequence u
 
 // parseIndex returns nil unless the data is an index.
 func (l *streamLog) parseIndex(data []byte) (index []snapshot) {
-	if json.Unmarshal(data, &index) != nil || len(index) == 0 || !strings.HasPrefix(index[0].Subject, snapshotSubject.of(l.name)) {
+	if json.Unmarshal(data, &index) != nil || len(index) == 0 ||
+		!strings.HasPrefix(index[0].Subject, snapshotSubject.of(l.name)) {
 		return nil
 	}
 	return index
@@ -85,7 +86,11 @@ func (l *streamLog) Save(ctx context.Context, through uint64, write func(io.Writ
 	if err != nil || len(index) > 0 && index[0].Through >= through {
 		return err
 	}
-	w := &chunkWriter{ctx: ctx, log: l, snapshot: snapshot{Through: through, Subject: snapshotSubject.of(l.name) + "." + rand.Text()}}
+	w := &chunkWriter{
+		ctx:      ctx,
+		log:      l,
+		snapshot: snapshot{Through: through, Subject: snapshotSubject.of(l.name) + "." + rand.Text()},
+	}
 	buffer := bufio.NewWriterSize(w, chunkSize)
 	if err = write(buffer); err == nil {
 		err = buffer.Flush()
@@ -99,7 +104,8 @@ func (l *streamLog) Save(ctx context.Context, through uint64, write func(io.Writ
 	}
 	if err != nil {
 		_ = purge(ctx, l.snapshots, jetstream.WithPurgeSubject(w.Subject)) // otherwise a later Save does it
-		if overtaken() {                                                   // the faster saver may have dropped the first chunks
+		// The faster saver may have dropped the first chunks.
+		if overtaken() {
 			return nil
 		}
 		return err
@@ -188,7 +194,9 @@ func (w *chunkWriter) locate() error {
 		return err
 	}
 	if stored := info.State.Subjects[w.Subject]; stored != w.chunks {
-		return fmt.Errorf("the stream has %d of %d chunks; if another stream stores the same subjects, delete that stream", stored, w.chunks)
+		return fmt.Errorf(
+			"the stream has %d of %d chunks; if another stream stores the same subjects, delete that stream", stored,
+			w.chunks)
 	}
 	first, err := s.GetMsg(ctx, 1, jetstream.WithGetMsgSubject(w.Subject))
 	if err != nil {
@@ -220,7 +228,8 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 		defer cancel()
 		m, err := r.log.snapshots.GetMsg(ctx, r.rest.First, jetstream.WithGetMsgSubject(r.rest.Subject))
 		if errors.Is(err, jetstream.ErrMsgNotFound) {
-			if _, index, _ := r.log.readIndex(r.ctx); index == r.index { // otherwise a saver may have dropped the snapshot
+			// Otherwise a saver may have dropped the snapshot.
+			if _, index, _ := r.log.readIndex(r.ctx); index == r.index {
 				return 0, fmt.Errorf("%w: chunks are missing", broker.ErrDamaged)
 			}
 		}

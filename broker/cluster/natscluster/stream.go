@@ -29,7 +29,9 @@ var remedies = map[jetstream.ErrorCode]string{
 	10120: "the account has no limits for this number of copies; see --copies",
 }
 
-func (o *opener) openStream(ctx context.Context, js jetstream.JetStream, name, subject string, copies int, creating *bool) (jetstream.Stream, error) {
+func (o *opener) openStream(
+	ctx context.Context, js jetstream.JetStream, name, subject string, copies int, creating *bool,
+) (jetstream.Stream, error) {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
 	s, err := js.Stream(ctx, name)
@@ -43,8 +45,9 @@ func (o *opener) openStream(ctx context.Context, js jetstream.JetStream, name, s
 		o.missing++
 		return nil, fmt.Errorf("stream %s: %w", name, err)
 	default:
-		return nil, unsuitable("stream %s: it does not exist; check the name, the address, the account and the servers' folders, "+
-			"restore a backup, or for a new name, run eventbroker-replica --create once", name)
+		return nil, unsuitable(
+			"stream %s: it does not exist; check the name, the address, the account and the servers' folders, "+
+				"restore a backup, or for a new name, run eventbroker-replica --create once", name)
 	}
 	if errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
 		return nil, unsuitable("account: JetStream is off for it")
@@ -58,7 +61,8 @@ func (o *opener) openStream(ctx context.Context, js jetstream.JetStream, name, s
 	if fault := streamFault(s.CachedInfo().Config, subject, copies); fault != "" {
 		return nil, unsuitable("stream %s: %s", name, fault)
 	}
-	// Otherwise nats.go would read directly, which a server that is behind may answer, and which needs another permission.
+	// Otherwise nats.go would read directly, which a server that is behind may answer, and which needs another
+	// permission.
 	s.CachedInfo().Config.AllowDirect = false
 	return s, nil
 }
@@ -69,7 +73,8 @@ func streamFault(c jetstream.StreamConfig, subject string, copies int) string {
 	case !slices.Equal(c.Subjects, []string{subject}) || len(c.Sources) > 0 || c.SubjectTransform != nil:
 		return "it must store the subject " + subject + " and nothing else"
 	case c.Replicas < copies:
-		return fmt.Sprintf("num_replicas is %d; raise it to %d (nats stream edit --replicas), or lower --copies", c.Replicas, copies)
+		return fmt.Sprintf("num_replicas is %d; raise it to %d (nats stream edit --replicas), or lower --copies",
+			c.Replicas, copies)
 	case c.Storage != jetstream.FileStorage:
 		return "storage must be file, otherwise a restart loses entries"
 	case c.PersistMode == jetstream.AsyncPersistMode:

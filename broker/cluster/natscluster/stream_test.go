@@ -10,7 +10,8 @@ import (
 )
 
 func TestCheck_Version(t *testing.T) {
-	assert.EqualError(t, checkServer("2.9.25", true, 1<<20), "unsuitable server: its version is 2.9.25; use 2.12 or later")
+	assert.EqualError(t, checkServer("2.9.25", true, 1<<20),
+		"unsuitable server: its version is 2.9.25; use 2.12 or later")
 	assert.NoError(t, checkServer("2.12.0-RC.1", true, 1<<20))
 	assert.NoError(t, checkServer("3.0.0", true, 1<<20))
 }

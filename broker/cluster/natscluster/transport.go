@@ -44,7 +44,8 @@ func (t *transport) Request(ctx context.Context, request []byte) ([]byte, error)
 		case errors.Is(err, nats.ErrReconnectBufExceeded):
 			return nil, t.dialer.disconnected()
 		case errors.Is(err, nats.ErrMaxPayload):
-			return nil, invalid("payload", "the call needs a message of %d bytes, but the server's max_payload for this user is %d; raise it to %d",
+			return nil, invalid("payload", "the call needs a message of %d bytes, "+
+				"but the server's max_payload for this user is %d; raise it to %d",
 				len(request), conn.MaxPayload(), cluster.MaxMessage)
 		}
 		return answer, err

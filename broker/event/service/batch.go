@@ -268,7 +268,8 @@ func (s *Service) sendSettlements(ctx context.Context, list []Settlement) ([]Res
 	return results, err
 }
 
-// finishBatch is [Service.Finish] for a batch. The caller has begun a call and holds the lock, which finishBatch releases.
+// finishBatch is [Service.Finish] for a batch. The caller has begun a call and holds the lock, which finishBatch
+// releases.
 func (s *Service) finishBatch(number int64, outcome Outcome, reason string) *notice.Entry {
 	batch := s.dropBatch(number)
 	s.mu.Unlock()

@@ -17,7 +17,8 @@ func TestWaits_AreRefusedOnlyInACycle(t *testing.T) {
 	assert.True(t, set.begin(c.newStop(Caller{Service: b, Delivery: 1})), "a chain")
 	assert.False(t, set.begin(a.newStop(Caller{Service: c, Delivery: 1})), "a cycle of three")
 	assert.False(t, set.begin(c.newStop(Caller{Service: c, Delivery: 0})), "a callback that waits for itself")
-	assert.True(t, set.begin(c.newStop(Caller{Service: c, Delivery: CallbackThread})), "a callback that waits for the handlers")
+	assert.True(t, set.begin(c.newStop(Caller{Service: c, Delivery: CallbackThread})),
+		"a callback that waits for the handlers")
 	set.end(first)
 	assert.True(t, set.begin(a.newStop(Caller{Service: c, Delivery: 1})))
 }

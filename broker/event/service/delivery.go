@@ -112,7 +112,9 @@ func (s *Service) check(ctx context.Context, d *Delivery) Result {
 }
 
 // settle ends the delivery. The first settlement counts.
-func (s *Service) settle(ctx context.Context, d *Delivery, outcome Outcome, backoff time.Duration, reason string) Result {
+func (s *Service) settle(
+	ctx context.Context, d *Delivery, outcome Outcome, backoff time.Duration, reason string,
+) Result {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.settled {
@@ -169,5 +171,6 @@ func (s *Service) checkRoom(d *Delivery, result Result) *notice.Entry {
 }
 
 func (d *Delivery) position() []slog.Attr {
-	return []slog.Attr{slog.Int("partition", d.Partition), slog.Int64("offset", d.Offset), slog.Int("attempt", d.Attempt)}
+	return []slog.Attr{slog.Int("partition", d.Partition), slog.Int64("offset", d.Offset),
+		slog.Int("attempt", d.Attempt)}
 }

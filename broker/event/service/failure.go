@@ -99,7 +99,8 @@ func (s *Service) consequence(d *Delivery, result Result) []slog.Attr {
 	case unanswered:
 		return []slog.Attr{slog.String("then", "unknown")}
 	}
-	return []slog.Attr{slog.String("then", "retry"), slog.Duration("backoff", s.member.BackoffAfter(d.Attempt, d.Delivery))}
+	return []slog.Attr{slog.String("then", "retry"),
+		slog.Duration("backoff", s.member.BackoffAfter(d.Attempt, d.Delivery))}
 }
 
 // settleReported settles a failure that the binding has reported itself.

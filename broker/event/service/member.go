@@ -14,12 +14,14 @@ type Member interface {
 	Join(ctx context.Context) (partitions int, err error)
 	// Settle carries out the settlement, if it has a delivery. It fails if the member is gone.
 	Settle(ctx context.Context, s Settlement) (Result, error)
-	// Next acknowledges done, unless it is nil, and then waits for a record, like event.Consumer.AppendNext. If it takes
-	// one, it sets taken. The records are pointers, because copies would be a large part of the call's time.
+	// Next acknowledges done, unless it is nil, and then waits for a record, like event.Consumer.AppendNext. If it
+	// takes one, it sets taken. The records are pointers, because copies would be a large part of the call's time.
 	Next(ctx context.Context, done, taken *Record, timeout time.Duration) error
-	// NextBatch is Next for any settlements that have the same Reason and Shared, and several records. A record that has
-	// failed comes alone, and not at all if the batch has begun; the call then fails with [ErrAlone].
-	NextBatch(ctx context.Context, done []Settlement, maxRecords int, begun bool, timeout time.Duration) ([]Result, []Record, error)
+	// NextBatch is Next for any settlements that have the same Reason and Shared, and several records. A record that
+	// has failed comes alone, and not at all if the batch has begun; the call then fails with [ErrAlone].
+	NextBatch(
+		ctx context.Context, done []Settlement, maxRecords int, begun bool, timeout time.Duration,
+	) ([]Result, []Record, error)
 	// Wait returns when Next need not wait.
 	Wait(ctx context.Context) error
 	// NextRebalance waits until the member's partitions change.

@@ -166,7 +166,8 @@ func (s *Service) endCall() {
 }
 
 // hold ends a call of Next that has taken a record. scans is the value of s.scans before that. It returns nil if
-// the record is revoked already. If the service has stopped, it gives the record back, and the caller must end the call.
+// the record is revoked already. If the service has stopped, it gives the record back, and the caller must end the
+// call.
 func (s *Service) hold(d *Delivery, scans int) (held *Delivery, stopped bool) {
 	if d.Handler != nil {
 		d.Handler.Prepare()
@@ -225,7 +226,8 @@ func (s *Service) drop(number int64) *Delivery {
 }
 
 // Finish finishes a delivery with this outcome, unless it is settled or has failed, and takes no other
-// record. For the first record of a batch, it finishes the whole batch. The reason is for a dead letter. It waits only briefly for a cluster.
+// record. For the first record of a batch, it finishes the whole batch. The reason is for a dead letter. It waits only
+// briefly for a cluster.
 func (s *Service) Finish(number int64, outcome Outcome, reason string) *notice.Entry {
 	s.mu.Lock()
 	s.calls++

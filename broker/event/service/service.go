@@ -74,7 +74,13 @@ const (
 
 // New returns a service that has not joined its group. The options must be valid.
 func New(member Member, group Group, options Options) *Service {
-	s := &Service{member: member, group: group, options: options, mayLeave: make(chan struct{}), limits: newLimits(&options)}
+	s := &Service{
+		member:   member,
+		group:    group,
+		options:  options,
+		mayLeave: make(chan struct{}),
+		limits:   newLimits(&options),
+	}
 	s.taking, s.stopTaking = context.WithCancel(context.Background())
 	s.membership, s.noteLeft = context.WithCancel(context.Background())
 	s.callback.done = !options.Callbacks
@@ -125,7 +131,8 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if s.options.Workers <= partitions || s.options.isByKey() {
 		return nil, nil
 	}
-	return s.warning("more workers than partitions", slog.Int("workers", s.options.Workers), slog.Int("partitions", partitions)), nil
+	return s.warning("more workers than partitions", slog.Int("workers", s.options.Workers),
+		slog.Int("partitions", partitions)), nil
 }
 
 // Running reports whether the service takes records.

@@ -55,23 +55,32 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 		run  func(t *testing.T, s *Service, m *slowMember)
 		want []string
 	}{
-		"an acknowledgement under way counts, and the record that it brings is given back": {func(t *testing.T, s *Service, _ *slowMember) {
-			go func() { assert.True(t, s.Next(1, 1, Forever, Forever).End) }()
-			synctest.Wait()
-			assert.False(t, s.StopAndWait(expired(), true, Caller{}).GaveUp)
-		}, []string{"next ack", "settle release", "leave"}},
-		"a handler that ends while the service leaves is late, and settles nothing": {func(t *testing.T, s *Service, _ *slowMember) {
-			go func() { assert.Len(t, s.StopAndWait(expired(), true, Caller{}).Late, 1) }()
-			synctest.Wait()
-			counts, _ := s.Settle(1, Ack, 0, "")
-			assert.False(t, counts)
-			assert.True(t, s.Next(1, 1, Forever, Forever).End)
-		}, []string{"leave"}},
-		"a stop with a limit waits until a cluster answers": {func(t *testing.T, s *Service, m *slowMember) {
-			m.leaveFails = broker.ErrUnknownOutcome
-			s.Finish(1, Release, "")
-			assert.Zero(t, s.StopAndWait(t.Context(), true, Caller{}))
-		}, []string{"settle release", "leave", "settle "}},
+		"an acknowledgement under way counts, and the record that it brings is given back": {
+			func(t *testing.T, s *Service, _ *slowMember) {
+				go func() { assert.True(t, s.Next(1, 1, Forever, Forever).End) }()
+				synctest.Wait()
+				assert.False(t, s.StopAndWait(expired(), true, Caller{}).GaveUp)
+			},
+			[]string{"next ack", "settle release", "leave"},
+		},
+		"a handler that ends while the service leaves is late, and settles nothing": {
+			func(t *testing.T, s *Service, _ *slowMember) {
+				go func() { assert.Len(t, s.StopAndWait(expired(), true, Caller{}).Late, 1) }()
+				synctest.Wait()
+				counts, _ := s.Settle(1, Ack, 0, "")
+				assert.False(t, counts)
+				assert.True(t, s.Next(1, 1, Forever, Forever).End)
+			},
+			[]string{"leave"},
+		},
+		"a stop with a limit waits until a cluster answers": {
+			func(t *testing.T, s *Service, m *slowMember) {
+				m.leaveFails = broker.ErrUnknownOutcome
+				s.Finish(1, Release, "")
+				assert.Zero(t, s.StopAndWait(t.Context(), true, Caller{}))
+			},
+			[]string{"settle release", "leave", "settle "},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {

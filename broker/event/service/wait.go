@@ -30,7 +30,8 @@ func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 	}
 	defer waits.end(w)
 	if !s.await(ctx, s.hasEnded) {
-		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx), s.group.Name, s.group.Topic)
+		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx),
+			s.group.Name, s.group.Topic)
 	}
 	s.AwaitNotices(ctx)
 	s.mu.Lock()

@@ -67,7 +67,8 @@ func exitStatus(err error) int {
 		return 0
 	case errors.Is(err, errUsage):
 		return 2
-	case errors.Is(err, natscluster.ErrUnsuitable), errors.Is(err, broker.ErrDamaged), errors.Is(err, cluster.ErrFormat):
+	case errors.Is(err, natscluster.ErrUnsuitable), errors.Is(err, broker.ErrDamaged),
+		errors.Is(err, cluster.ErrFormat):
 		return 3
 	}
 	return 1
@@ -78,7 +79,8 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	flags.SortFlags = false
 	name := flags.String("name", "", "the `NAME` that clients connect to (required)")
-	server := flags.String("server", "", "`URL` of a NATS server, or several with commas (default $NATS_URL, or nats://127.0.0.1:4222)")
+	server := flags.String("server", "",
+		"`URL` of a NATS server, or several with commas (default $NATS_URL, or nats://127.0.0.1:4222)")
 	status := flags.Bool("status", false, "list the replicas and exit")
 	create := flags.Bool("create", false, "create the log if it is missing, and exit")
 	flags.BoolVar(&o.NoCreate, "no-create", false, "fail if the log is missing, instead of creating an empty one")
@@ -168,7 +170,8 @@ func printStatus(ctx context.Context, url, name string, s natscluster.Security, 
 				state = "serving"
 			}
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d\t%d\t%.12s\n", r.ID, r.Host, r.Version, state, r.Clients, r.Position, r.Digest)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d\t%d\t%.12s\n", r.ID, r.Host, r.Version, state, r.Clients,
+			r.Position, r.Digest)
 	}
 	return cmp.Or(table.Flush(), err)
 }

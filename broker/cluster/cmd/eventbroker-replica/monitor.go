@@ -28,7 +28,8 @@ type monitor struct {
 // listen serves in the background until stop is called.
 func (m *monitor) listen(address string) (stop func(), err error) {
 	if _, err := net.ResolveTCPAddr("tcp", address); err != nil { // the text could be a misplaced URL with a password
-		return nil, fmt.Errorf("--listen: must be an address of this machine, such as 127.0.0.1:9464 or :9464; %w", errUsage)
+		return nil, fmt.Errorf("--listen: must be an address of this machine, such as 127.0.0.1:9464 or :9464; %w",
+			errUsage)
 	}
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
@@ -89,8 +90,11 @@ func (m *monitor) collectors() []prometheus.Collector {
 			func(v natscluster.Vitals) float64 { return float64(v.Clients) }),
 		gauge("snapshot_bytes", "Size of the last snapshot that the replica has saved or loaded.",
 			func(v natscluster.Vitals) float64 { return float64(v.SnapshotSize) }),
-		prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "eventbroker_replica_info", Help: "Always 1; the label has the version.",
-			ConstLabels: prometheus.Labels{"version": version.Number}}, func() float64 { return 1 }),
+		prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+			Name:        "eventbroker_replica_info",
+			Help:        "Always 1; the label has the version.",
+			ConstLabels: prometheus.Labels{"version": version.Number},
+		}, func() float64 { return 1 }),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	}
 }

@@ -25,7 +25,8 @@ func TestListen_AnAddressInUse(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer func() { _ = taken.Close() }()
-	err = run(t.Context(), []string{"--name=a", "--server=nats://" + taken.Addr().String(), "--listen=" + taken.Addr().String()}, io.Discard)
+	err = run(t.Context(), []string{"--name=a", "--server=nats://" + taken.Addr().String(),
+		"--listen=" + taken.Addr().String()}, io.Discard)
 	require.ErrorContains(t, err, "--listen: listen tcp "+taken.Addr().String())
 	assert.Equal(t, 1, exitStatus(err))
 }
@@ -52,8 +53,10 @@ func TestListen_FromTheStartThroughAnOutage(t *testing.T) {
 	await("# 503\nunhealthy\n", "eventbroker_up 0", "eventbroker_replica_healthy 0")
 
 	require.NoError(t, server.Start())
-	await("# 200\nok\n", "eventbroker_up 1", "eventbroker_replica_healthy 1", "eventbroker_replica_serving 1", "eventbroker_replica_clients 0")
-	b, err := natscluster.Connect(t.Context(), server.URL, "orders", 1, natscluster.Options{Timeout: 2 * time.Minute, Lease: time.Hour})
+	await("# 200\nok\n", "eventbroker_up 1", "eventbroker_replica_healthy 1", "eventbroker_replica_serving 1",
+		"eventbroker_replica_clients 0")
+	b, err := natscluster.Connect(t.Context(), server.URL, "orders", 1,
+		natscluster.Options{Timeout: 2 * time.Minute, Lease: time.Hour})
 	require.NoError(t, err)
 	defer func() { _ = b.Close() }()
 	_, err = b.Create("t", 3)
@@ -73,7 +76,8 @@ func startListening(t *testing.T, url string) (address string) {
 	output, err := os.Create(t.TempDir() + "/output")
 	require.NoError(t, err)
 	ctx, kill := context.WithCancel(t.Context())
-	replica := exec.CommandContext(ctx, os.Getenv("EVENTBROKER_REPLICA"), "--name=orders", "--server="+url, "--listen=127.0.0.1:0")
+	replica := exec.CommandContext(ctx, os.Getenv("EVENTBROKER_REPLICA"), "--name=orders", "--server="+url,
+		"--listen=127.0.0.1:0")
 	replica.Stderr = output
 	require.NoError(t, replica.Start())
 	t.Cleanup(func() {
