@@ -1,0 +1,52 @@
+"""What a release has pickled still loads. write_pickles.py has written the files in testdata."""
+
+from __future__ import annotations
+
+import pickle
+import pkgutil
+import traceback
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pytest
+
+import eventbroker
+
+if TYPE_CHECKING:
+    import subprocess
+    from collections.abc import Callable
+
+TESTDATA = Path(__file__).with_name("testdata")
+RELEASES = ["cb97c13", "377815b", "a94940af"]
+
+# DeadLetter and Letter have more fields than in this release.
+LONGER_REPRS = {("cb97c13", "eventbroker.DeadLetter"), ("cb97c13", "eventbroker.Letter")}
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_values_of_a_release_load(release: str) -> None:
+    samples = pickle.loads((TESTDATA / f"{release}.pickle").read_bytes())
+    assert samples
+    for name, shown, attributes, data in samples:
+        value = pickle.loads(data)
+        assert type(value) is pkgutil.resolve_name(name)
+        assert f"{type(value).__module__}.{type(value).__qualname__}" == name
+        assert {field: repr(getattr(value, field)) for field in attributes} == attributes
+        assert repr(value) == shown or (release, name) in LONGER_REPRS
+
+
+def test_a_value_loads_before_the_package_is_imported(
+    run_python: Callable[..., subprocess.CompletedProcess[str]],
+) -> None:
+    value = eventbroker.Position(1, 2)
+    done = run_python(f"import pickle; print(pickle.loads({pickle.dumps(value)!r}))")
+    assert (done.stdout, done.stderr) == (f"{value}\n", "")
+
+
+def test_a_traceback_shows_the_public_name() -> None:
+    with eventbroker.EventBroker(1) as broker:
+        pass
+    with pytest.raises(eventbroker.ClosedError) as raised:
+        broker.topics()
+    shown = traceback.format_exception_only(raised.value)
+    assert shown == ["eventbroker.ClosedError: broker is closed\n"]
