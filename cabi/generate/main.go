@@ -53,7 +53,7 @@ func generate(dir string) (map[string]string, error) {
 	return map[string]string{
 		"shim_gen.c":  shims(functions, handwritten),
 		"symbols.txt": symbols(functions),
-		"../bindings/python/src/eventbroker/_abi.py":                    pythonSignatures(currentFunctions),
+		"../bindings/python/src/eventbroker/_native/abi.py":             pythonSignatures(currentFunctions),
 		"../bindings/java/src/main/java/io/github/eventbroker/Abi.java": javaClass(current, currentFunctions),
 	}, nil
 }

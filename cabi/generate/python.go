@@ -15,11 +15,11 @@ from ctypes import c_int64 as int64
 from ctypes import c_uint64 as handle
 from ctypes import c_void_p as pointer
 
-from ._ffi import function
+from .ffi import function
 
 `
 
-// declaredInFFI are the functions that _ffi.py declares itself. It needs them to load the
+// declaredInFFI are the functions that ffi.py declares itself. It needs them to load the
 // library, before the generated module can be imported.
 var declaredInFFI = []string{"eb_abi_version", "eb_last_cause", "eb_last_error", "eb_strerror"}
 

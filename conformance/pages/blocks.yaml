@@ -144,8 +144,7 @@ broker/docs/troubleshooting.md:
       LD_LIBRARY_PATH=$PWD ./app
   - starts: 'ImportError: cannot load the eventbroker library: …/eventbroker/libevent'
     fails: |
-      mkdir eventbroker
-      cp "$ROOT"/bindings/python/src/eventbroker/*.py eventbroker
+      cp -r "$ROOT"/bindings/python/src/eventbroker .
       EVENTBROKER_LIBRARY='' PYTHONPATH=. py 'import eventbroker'
     also:
     - |

@@ -1,4 +1,4 @@
-/* held.c - Held, the base class of HeldRecord, which has its fields. See _held_record.py. */
+/* held.c - Held, the base class of HeldRecord, which has its fields. See _service/held_record.py. */
 #include "accel.h"
 
 #include <structmember.h> // after Python.h

@@ -3,8 +3,8 @@
 
 #include "accel.h"
 
-#define MAX_TIME 253402300799.999 /* seconds, as in _argument.py */
-#define MAX_DELAY 315360000       /* seconds, as in _send.py */
+#define MAX_TIME 253402300799.999 /* seconds, as in _values/argument.py */
+#define MAX_DELAY 315360000       /* seconds, as in _event/send.py */
 
 enum { KEY, HEADERS, TIME, PARTITION, TIMEOUT, DELAY, NOT_BEFORE, OPTIONS };
 static const char *const option_names[] = {"key", "headers", "time", "partition", "timeout", "delay", "not_before"};
@@ -67,7 +67,7 @@ static int64_t to_milliseconds(double seconds) {
     return (int64_t)(exact + 0x1p52) - (INT64_C(1) << 52);
 }
 
-/* Reads delay or not_before like _round_up in _send.py. */
+/* Reads delay or not_before like _round_up in _event/send.py. */
 static int get_due(PyObject *object, double limit, int64_t *milliseconds) {
     double seconds;
     *milliseconds = 0;

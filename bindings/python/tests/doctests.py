@@ -9,11 +9,15 @@ import sys
 
 import eventbroker
 
+# The first repeats the docstrings of other modules, and the second needs PyInstaller.
+LEFT_OUT = ("eventbroker._accel", "eventbroker.__pyinstaller")
+
 
 def main() -> int:
     """Return the number of failed examples, or 1 if there are no examples."""
     _ = eventbroker.EventBroker  # doctest finds the classes only after their first use
-    names = [module.name for module in pkgutil.iter_modules(eventbroker.__path__, "eventbroker.")]
+    found = pkgutil.walk_packages(eventbroker.__path__, "eventbroker.")
+    names = [module.name for module in found if not module.name.startswith(LEFT_OUT)]
     results = [doctest.testmod(importlib.import_module(name)) for name in ["eventbroker", *names]]
     return sum(result.failed for result in results) if any(r.attempted for r in results) else 1
 

@@ -8,7 +8,7 @@ import time
 from traceback import walk_stack
 from typing import TYPE_CHECKING, Any
 
-from eventbroker import _abi
+from eventbroker._native import abi
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -72,10 +72,10 @@ class Slow:
 
 def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
     """Make the library report this status for the first result of a handler."""
-    settle, first = _abi.pubsub_settle, threading.Lock()
+    settle, first = abi.pubsub_settle, threading.Lock()
 
     def fail_once(*arguments: Any) -> int:
         settled: int = settle(*arguments)
         return status if first.acquire(blocking=False) else settled
 
-    monkeypatch.setattr(_abi, "pubsub_settle", fail_once)
+    monkeypatch.setattr(abi, "pubsub_settle", fail_once)

@@ -11,7 +11,7 @@ set -euo pipefail
 # The tests that an installation may break.
 tests=(accelerator library public fork lifetime calls pubsub)
 
-use='import eventbroker; assert eventbroker.EventBroker(1).create("t", 1); print(eventbroker._ffi.load()._name)'
+use='import eventbroker; assert eventbroker.EventBroker(1).create("t", 1); print(eventbroker._native.ffi.load()._name)'
 
 die() {
     echo "installed.sh: $*" >&2

@@ -57,7 +57,7 @@ def test_a_broken_file_is_ignored(tmp_path: Path, run_python: RunPython) -> None
     ignored = shutil.ignore_patterns("__pycache__", "*.so")
     package = shutil.copytree(PACKAGE, tmp_path / "eventbroker", ignore=ignored)
     (package / "_accel.abi3.so").write_bytes(b"no library")
-    library = eventbroker._ffi._find_file()
+    library = eventbroker._native.ffi._find_file()
     shown = run_python(
         SHOW, PYTHONPATH=str(tmp_path), EVENTBROKER_LIBRARY=library, EVENTBROKER_PURE=""
     )

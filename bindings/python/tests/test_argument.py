@@ -19,7 +19,9 @@ import pytest
 from calls import CALLS, make
 from handlers import Collector
 
-from eventbroker import EventBroker, MessageBroker, PubSub, _argument, _broker, assign
+from eventbroker import EventBroker, MessageBroker, PubSub, assign
+from eventbroker._calls.broker import _encode_options
+from eventbroker._values.argument import to_milliseconds
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterator
@@ -220,7 +222,7 @@ def test_none_is_no_limit_of_bytes() -> None:
         messages.create_topic("t")
         assert [events.publish("t", 0, "x") for _ in range(2)] == [0, 1]
         assert messages.publish("t", "x") < messages.publish("t", "x")
-    assert _broker._encode_options(binary=False, left={"max_bytes": None}).max_bytes == 0  # connect
+    assert _encode_options(binary=False, left={"max_bytes": None}).max_bytes == 0  # connect
 
 
 def test_what_follows_a_text_that_is_too_long_is_not_copied(broker: EventBroker) -> None:
@@ -281,8 +283,8 @@ def test_a_time_out_of_range(value: float) -> None:
 
 def test_seconds_are_rounded_to_milliseconds() -> None:
     for count in (*range(1, 3000), 86_399_999, 86_400_000):
-        assert _argument.to_milliseconds("t", count / 1000) == count
-    assert _argument.to_milliseconds("t", 0.0017) == 2
+        assert to_milliseconds("t", count / 1000) == count
+    assert to_milliseconds("t", 0.0017) == 2
 
 
 def test_a_path_that_is_not_utf8() -> None:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually
 
-from eventbroker import Batch, EventBroker, Records, _batches
+from eventbroker import Batch, EventBroker, Records
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -78,7 +78,7 @@ def test_an_exception_while_a_batch_is_read_gives_it_back(
     def fail(*_: object) -> None:
         raise MemoryError
 
-    monkeypatch.setattr(_batches, "HeldRecord", fail)
+    monkeypatch.setattr("eventbroker._service.batches.HeldRecord", fail)
     with broker.consume("t", "g", order="key") as records:
         with pytest.raises(MemoryError):
             next(iter(records.batches(9)))

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from eventbroker import _ffi
+from eventbroker._native import ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -75,7 +75,7 @@ def test_a_wheel_contains_the_library(tmp_path: Path, run_python: RunPython) -> 
     zipfile.ZipFile(wheel).extractall(tmp_path / "site")
     shown = run_python(
         "import eventbroker as e\n"
-        "print(e.accelerated, e.EventBroker(1).create('t', 1), e._ffi.load()._name)",
+        "print(e.accelerated, e.EventBroker(1).create('t', 1), e._native.ffi.load()._name)",
         PYTHONPATH=str(tmp_path / "site"),
         EVENTBROKER_LIBRARY="",
         EVENTBROKER_PURE="",
@@ -134,7 +134,7 @@ def test_python_m_becomes_the_program(tmp_path: Path) -> None:
             output, errors = child.communicate("input")
         return child.returncode, output.replace(str(child.pid), "PID"), errors
 
-    environment = {"EVENTBROKER_LIBRARY": _ffi.load()._name, "PATH": os.environ["PATH"]}
+    environment = {"EVENTBROKER_LIBRARY": ffi.load()._name, "PATH": os.environ["PATH"]}
     shutil.copytree(PROJECT / "src" / "eventbroker", tmp_path / "eventbroker")
     code, _, errors = start()
     assert (code, errors.split(". ")[0]) == (
@@ -232,10 +232,11 @@ def test_a_defect_of_the_library_is_an_internal_error(
     subprocess.run([builder, tmp_path, "-tags", "ebtest"], check=True, timeout=300)
     done = run_python(
         "from ctypes import c_uint64\n"
-        "from eventbroker import EventBroker, InternalError, _ffi\n"
+        "from eventbroker import EventBroker, InternalError\n"
+        "from eventbroker._native import ffi\n"
         "broken, other = EventBroker(1), EventBroker(1)\n"
-        "panic = _ffi.function('eb_test_panic', c_uint64)\n"
-        "assert type(_ffi.error_of(panic(broken.handle))) is InternalError\n"
+        "panic = ffi.function('eb_test_panic', c_uint64)\n"
+        "assert type(ffi.error_of(panic(broken.handle))) is InternalError\n"
         "try: broken.create('t', 1)\n"
         "except InternalError as error: print(str(error).splitlines()[0])\n"
         "broken.close()\n"

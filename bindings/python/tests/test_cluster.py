@@ -33,10 +33,10 @@ from eventbroker import (
     MessageBroker,
     UnknownOutcomeError,
     UnreachableError,
-    _errand,
 )
-from eventbroker._error import OUTAGE
-from eventbroker._poller import Poller
+from eventbroker._calls import errand
+from eventbroker._calls.poller import Poller
+from eventbroker._native.error import OUTAGE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -260,7 +260,7 @@ def test_a_nested_loop_counts_as_the_main_thread(broker: EventBroker) -> None:
     with broker.consume("t", "g", member="c") as outer:
         held = next(iter(outer))
         with broker.consume("t", "g", member="b", timeout=SOON) as other:
-            assert _errand.run(lambda: next(iter(other), None)) is None  # on a helper
+            assert errand.run(lambda: next(iter(other), None)) is None  # on a helper
         with broker.consume("t", "g", member="a", timeout=HANG) as inner:
             assert (next(iter(inner)).payload, held.revoked) == ("a", True)
 
@@ -347,7 +347,7 @@ def test_tasks_run_while_a_record_is_settled(
         async with broker.consume("t", "g", max_attempts=1) as records:
             with ExitStack() as silence:
                 await asyncio.create_task(settle(records, silence))
-                waiting = [not errand.done for errand in records._member._finishing]
+                waiting = [not call.done for call in records._member._finishing]
         assert waiting == [True] or how == "aack"
 
     asyncio.run(main())

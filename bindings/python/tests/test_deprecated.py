@@ -1,4 +1,4 @@
-"""The names in _deprecated.py. They must not warn: pytest turns warnings into errors."""
+"""The names in _event/deprecated.py. They must not warn: pytest turns warnings into errors."""
 
 from __future__ import annotations
 

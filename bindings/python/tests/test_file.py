@@ -25,10 +25,10 @@ from eventbroker import (
     StorageError,
     TimedOutError,
     UnknownOutcomeError,
-    _abi,
-    _errand,
     accelerated,
 )
+from eventbroker._calls import errand
+from eventbroker._native import abi
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -199,7 +199,7 @@ def test_a_backup_whose_name_is_not_utf8(broker: EventBroker, tmp_path: Path) ->
 
 
 def test_the_main_thread_needs_no_helper(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delattr(_errand, "_find_helper")
+    monkeypatch.delattr(errand, "_find_helper")
     with EventBroker.open(path) as broker:
         broker.create("t", 1)
         broker.send("t", "a", time=0)
@@ -243,7 +243,7 @@ def test_the_accelerator_does_not_repeat_a_call_that_has_waited(
         consumer = hasty.topic("t").consumer("g", "m")
         with locked(path):
             for name in ("event_publish", "event_consumer_next"):
-                monkeypatch.delattr(_abi, name)  # which the Python methods need
+                monkeypatch.delattr(abi, name)  # which the Python methods need
             with pytest.raises(TimedOutError, match="holds the lock"):
                 hasty.publish("t", 0, "b")
             with pytest.raises(UnknownOutcomeError):

@@ -12,7 +12,9 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually
 
-from eventbroker import EventBroker, HeldRecord, _coroutines, _worker
+from eventbroker import EventBroker, HeldRecord
+from eventbroker._calls import coroutines
+from eventbroker._calls.worker import threads as worker_threads
 
 if TYPE_CHECKING:
     import subprocess
@@ -31,7 +33,7 @@ def broker(caplog: pytest.LogCaptureFixture) -> Iterator[EventBroker]:
         broker.create("t", 1)
         broker.publish("t", 0, "x")
         yield broker
-    eventually(lambda: not _worker.threads)
+    eventually(lambda: not worker_threads)
 
 
 async def hang(_: object) -> None:
@@ -86,7 +88,7 @@ def test_an_async_on_error_is_cancelled(broker: EventBroker) -> None:
 
 @pytest.mark.parametrize("blocked", ["before its task exists", "before its first step"])
 def test_an_overdue_async_handler_never_starts(broker: EventBroker, blocked: str) -> None:
-    loop, go = _coroutines._find_loop(), threading.Event()
+    loop, go = coroutines._find_loop(), threading.Event()
     began: list[HeldRecord] = []
 
     async def handle(record: HeldRecord) -> None:
@@ -106,7 +108,7 @@ def test_an_overdue_async_handler_never_starts(broker: EventBroker, blocked: str
         finally:
             loop.set_task_factory(None)
             go.set()
-    eventually(lambda: not _worker.threads)
+    eventually(lambda: not worker_threads)
     assert not began
 
 
@@ -117,19 +119,20 @@ def test_a_stopped_service_replaces_its_worker_except_at_the_exit(
     """The supervisor learns of the overdue handler only after the stop."""
     done = run_python(f"""
 import logging, threading, time
-from eventbroker import EventBroker, _exit, _service
+from eventbroker import EventBroker, _exit
+from eventbroker._service import service as module
 logging.disable()
 _exit._GRACE *= 60
-def supervise(handle, real=_service.supervise):
+def supervise(handle, real=module.supervise):
     delivery = real(handle)
     overdue.set()
     while service.running: time.sleep(0.001)
     if not delivery: ended.set()
     return delivery
-def start(self, work, real=_service.Service._start):
+def start(self, work, real=module.Service._start):
     print(work.__name__)
     real(self, work)
-_service.supervise, _service.Service._start = supervise, start
+module.supervise, module.Service._start = supervise, start
 overdue, ended = threading.Event(), threading.Event()
 b = EventBroker(1); b.create("t", 1)
 service = b.serve("t", "g", lambda _: threading.Event().wait(), handler_timeout=0.001)
@@ -144,11 +147,11 @@ def test_replaced_workers_are_freed(broker: EventBroker) -> None:
     service = broker.serve("t", "g", hang, **LIMIT)
     for _ in range(20):
         broker.wait_idle("t", "g", HANG)
-        eventually(lambda: len(_worker.threads) == 2)  # the supervisor and a worker
+        eventually(lambda: len(worker_threads) == 2)  # the supervisor and a worker
         broker.publish("t", 0, "x")
     broker.wait_idle("t", "g", HANG)
     service.stop()
-    eventually(lambda: not _worker.threads)
+    eventually(lambda: not worker_threads)
     assert len(service._workers) < 10
     assert len(service._overdue) < 10
 
@@ -174,10 +177,10 @@ def test_a_worker_that_cannot_be_replaced_ends_the_service(
 def test_the_supervisor_of_a_loop_ends_with_it(broker: EventBroker) -> None:
     """Also if the loop is only collected."""
     with broker.consume("t", "g", **LIMIT):
-        assert _worker.threads
-    eventually(lambda: not _worker.threads)
+        assert worker_threads
+    eventually(lambda: not worker_threads)
     forgotten = weakref.ref(broker.consume("t", "g", **LIMIT).__enter__()._member)
-    eventually(lambda: gc.collect() < 0 or (forgotten() is None and not _worker.threads))
+    eventually(lambda: gc.collect() < 0 or (forgotten() is None and not worker_threads))
 
 
 def test_the_exit_does_not_wait_for_overdue_handlers(run_python: RunPython) -> None:

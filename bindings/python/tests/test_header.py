@@ -21,20 +21,20 @@ from eventbroker import (
     TimedOutError,
     UnknownOutcomeError,
     UnreachableError,
-    _argument,
-    _base_service,
-    _batch,
-    _broker,
-    _buffer,
-    _ffi,
-    _handlers,
-    _log,
-    _member,
-    _pubsub,
-    _receiver,
-    _topic,
-    _wait,
 )
+from eventbroker._calls import broker as _broker
+from eventbroker._calls import buffer as _buffer
+from eventbroker._calls import wait as _wait
+from eventbroker._event import topic as _topic
+from eventbroker._native import ffi
+from eventbroker._native import log as _log
+from eventbroker._pubsub import handlers as _handlers
+from eventbroker._pubsub import pubsub as _pubsub
+from eventbroker._pubsub import receiver as _receiver
+from eventbroker._service import base_service as _base_service
+from eventbroker._service import member as _member
+from eventbroker._values import argument as _argument
+from eventbroker._values import batch as _batch
 
 if TYPE_CHECKING:
     from struct import Struct
@@ -64,7 +64,7 @@ def test_statuses() -> None:
         "FULL",
         "OFF",
     ):
-        assert value(f"EB_{name}") == getattr(_ffi, name)
+        assert value(f"EB_{name}") == getattr(ffi, name)
     assert {
         value("EB_INVALID_ARGUMENT"): ValueError,
         value("EB_CLOSED"): ClosedError,
@@ -77,13 +77,13 @@ def test_statuses() -> None:
         value("EB_UNKNOWN_OUTCOME"): UnknownOutcomeError,
         value("EB_STORAGE"): StorageError,
         value("EB_FULL"): FullError,
-    } == _ffi._EXCEPTIONS
+    } == ffi._EXCEPTIONS
     causes = {int(n): name.lower() for name, n in re.findall(r"EB_CAUSE_(\w+) = (\d+)", HEADER)}
-    assert causes == {0: UnreachableError().cause, **_ffi._CAUSES}
+    assert causes == {0: UnreachableError().cause, **ffi._CAUSES}
 
 
 def test_version_and_limits() -> None:
-    assert (value("EB_ABI_MAJOR"), value("EB_ABI_MINOR")) == _ffi._ABI
+    assert (value("EB_ABI_MAJOR"), value("EB_ABI_MINOR")) == ffi._ABI
     assert value("EB_EVENT_MAX_PARTITIONS") == _topic.MAX_PARTITIONS
     assert value("EB_EVENT_MAX_BATCH") == _batch.MAX_BATCH
     assert value("EB_EVENT_MAX_RECORDS") == _buffer.MAX_RECORDS
@@ -108,7 +108,7 @@ def test_choices() -> None:
 
 def test_the_numbers_of_services() -> None:
     others = ["TYPE_CHECKING", "CALLBACK_THREAD", "_NO_RECORD", "ORDERS"]
-    others += [*dir(_ffi), *dir(_batch), *dir(_buffer), *dir(_wait)]
+    others += [*dir(ffi), *dir(_batch), *dir(_buffer), *dir(_wait)]
     for module in (_member, _base_service):
         for name in filter(str.isupper, vars(module)):
             if name not in others:
@@ -125,14 +125,14 @@ def members_of(name: str) -> list[tuple[str, str]]:
 
 
 OPTIONS = [
-    ("eb_event_options", _ffi.Options),
-    ("eb_message_options", _ffi.Options),
-    ("eb_connect_options", _ffi.ConnectOptions),
-    ("eb_file_options", _ffi.FileOptions),
-    ("eb_event_rules", _ffi.Rules),
-    ("eb_event_service_options", _ffi.ServiceOptions),
-    ("eb_pubsub_options", _ffi.PubSubOptions),
-    ("eb_pubsub_subscription", _ffi.PubSubSubscription),
+    ("eb_event_options", ffi.Options),
+    ("eb_message_options", ffi.Options),
+    ("eb_connect_options", ffi.ConnectOptions),
+    ("eb_file_options", ffi.FileOptions),
+    ("eb_event_rules", ffi.Rules),
+    ("eb_event_service_options", ffi.ServiceOptions),
+    ("eb_pubsub_options", ffi.PubSubOptions),
+    ("eb_pubsub_subscription", ffi.PubSubSubscription),
 ]
 
 

@@ -13,15 +13,15 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import PROGRAM_HANG
 
-from eventbroker import _abi, _ffi
+from eventbroker._native import abi, ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
-LIBRARY = Path(_ffi.load()._name)
-SHOW = "import eventbroker; print(eventbroker._ffi.load()._name)"
+LIBRARY = Path(ffi.load()._name)
+SHOW = "import eventbroker; print(eventbroker._native.ffi.load()._name)"
 USE = "from eventbroker import *; print(EventBroker(1).create('t', 1))"
 
 
@@ -43,7 +43,7 @@ def import_error(run_python: RunPython, file: Path | str) -> str:
 
 
 def test_calls_release_the_interpreters_lock_and_run_no_python_code() -> None:
-    kind: Any = type(_abi.event_close)
+    kind: Any = type(abi.event_close)
     assert kind._flags_ == ctypes.CDLL(None)._FuncPtr._flags_
     assert kind.__call__ is ctypes.CDLL(None)._FuncPtr.__call__
 
@@ -203,7 +203,7 @@ def test_a_program_that_links_the_library_shares_its_broker(tmp_path: Path) -> N
     )
     done = subprocess.run(
         [tmp_path / "host"],
-        env={"PYTHONPATH": str(Path(_ffi.__file__).parents[1]), "EVENTBROKER_LIBRARY": "/nowhere"},
+        env={"PYTHONPATH": str(Path(ffi.__file__).parents[2]), "EVENTBROKER_LIBRARY": "/nowhere"},
         capture_output=True,
         text=True,
         timeout=PROGRAM_HANG,
@@ -258,18 +258,20 @@ def test_the_message_of_the_loader_is_kept(run_python: RunPython, tmp_path: Path
 
 
 def test_under_musl(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    monkeypatch.setattr("eventbroker._ffi.EXTENSION_SUFFIXES", [".cpython-311-linux-musl.so"])
+    monkeypatch.setattr(
+        "eventbroker._native.ffi.EXTENSION_SUFFIXES", [".cpython-311-linux-musl.so"]
+    )
     with pytest.raises(ImportError, match="under musl libc"):
-        _ffi._open(str(compiled(tmp_path, UNRESOLVED)))
+        ffi._open(str(compiled(tmp_path, UNRESOLVED)))
 
 
 def test_a_package_near_the_root_is_in_no_checkout(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(_ffi, "_PACKAGE", "/app/eventbroker")
+    monkeypatch.setattr(ffi, "_PACKAGE", "/app/eventbroker")
     monkeypatch.setenv("EVENTBROKER_LIBRARY", "")
     with pytest.raises(ImportError, match=r"^cannot load .* /app/eventbroker/lib.* does not exist"):
-        _ffi._find_file()
+        ffi._find_file()
 
 
 def test_an_error_has_its_whole_message(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -282,5 +284,5 @@ def test_an_error_has_its_whole_message(monkeypatch: pytest.MonkeyPatch) -> None
             ctypes.memmove(buffer, text, min(len(text), size))
         return len(text)
 
-    monkeypatch.setattr(_ffi, "_last_error", changing)
-    assert str(_ffi.error_of(-2)) == "a long message"
+    monkeypatch.setattr(ffi, "_last_error", changing)
+    assert str(ffi.error_of(-2)) == "a long message"

@@ -23,9 +23,8 @@ from eventbroker import (
     MessageBroker,
     PubSub,
     Topic,
-    _abi,
-    _ffi,
 )
+from eventbroker._native import abi, ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -117,14 +116,14 @@ def test_an_interrupted_constructor_closes_the_broker(
 ) -> None:
     [good] = [good for k, method, good in CALLS if k is kind and method == "publish"]
     handles: list[int] = []
-    original = getattr(_abi, new)
+    original = getattr(abi, new)
 
     def remember(*arguments: Any) -> int:
         status: int = original(*arguments)
         handles.append(arguments[-1]._obj.value)
         return status
 
-    monkeypatch.setattr(_abi, new, remember)
+    monkeypatch.setattr(abi, new, remember)
     broker: Any = None
     for line in count(1):
         before = sys.gettrace()
@@ -200,9 +199,9 @@ def test_wrong_handles() -> None:
 
 def test_other_statuses_are_internal_errors() -> None:
     for status in (-5, -6, -99):
-        assert type(_ffi.error_of(status)) is InternalError
+        assert type(ffi.error_of(status)) is InternalError
     with ThreadPoolExecutor(1) as fresh:  # a thread without a last error
-        assert str(fresh.submit(_ffi.error_of, -5).result()) == "internal error"
+        assert str(fresh.submit(ffi.error_of, -5).result()) == "internal error"
 
 
 # Topics and consumers
@@ -275,7 +274,7 @@ def test_a_broker_does_not_keep_its_topics_open(broker: EventBroker) -> None:
     del topic
     gc.collect()
     assert gone() is None
-    assert _abi.event_topic_publish(handle, 0, b"", 0) == _ffi.CLOSED
+    assert abi.event_topic_publish(handle, 0, b"", 0) == ffi.CLOSED
     assert list(broker._children()) == []
 
 

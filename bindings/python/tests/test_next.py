@@ -21,8 +21,8 @@ from eventbroker import (
     EventBroker,
     Settlement,
     Taken,
-    _abi,
 )
+from eventbroker._native import abi
 
 if TYPE_CHECKING:
     import subprocess
@@ -177,13 +177,13 @@ def test_what_else_ends_a_wait(
 def test_only_the_main_thread_waits_in_slices(
     consumer: Consumer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    call, times = _abi.event_consumer_next, []
+    call, times = abi.event_consumer_next, []
 
     def remember(*arguments: Any) -> Any:
         times.append(arguments[4])
         return call(*arguments)
 
-    monkeypatch.setattr(_abi, "event_consumer_next", remember)
+    monkeypatch.setattr(abi, "event_consumer_next", remember)
     assert consumer.next(timeout=0.25) == Taken([], [])
     assert max(times) == 100
     times.clear()

@@ -23,9 +23,8 @@ from eventbroker import (
     Message,
     PubSub,
     StorageError,
-    _abi,
-    _ffi,
 )
+from eventbroker._native import abi, ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -160,9 +159,9 @@ def test_0_attempts_mean_no_limit() -> None:
 
 
 UNSAVED = {
-    _ffi.DISK_FULL: DiskFullError,
-    _ffi.STORAGE: StorageError,
-    _ffi.DAMAGED: DamagedError,
+    ffi.DISK_FULL: DiskFullError,
+    ffi.STORAGE: StorageError,
+    ffi.DAMAGED: DamagedError,
 }
 
 
@@ -174,8 +173,8 @@ def test_drain_serves_the_others_if_something_cannot_be_saved(
     broker.subscribe("t", "a", given)
     broker.subscribe("t", "b", others)
     publish(broker, "x")
-    receive, statuses = _abi.pubsub_next, [status]
-    monkeypatch.setattr(_abi, "pubsub_next", lambda *a: statuses.pop() if statuses else receive(*a))
+    receive, statuses = abi.pubsub_next, [status]
+    monkeypatch.setattr(abi, "pubsub_next", lambda *a: statuses.pop() if statuses else receive(*a))
     with pytest.raises(UNSAVED[status]):
         broker.drain()
     assert (given.payloads, others.payloads) == (["x"], ["x"])
@@ -188,7 +187,7 @@ def test_drain_serves_the_others_if_something_cannot_be_saved(
 
 
 def test_drain_ends_if_the_library_fails(broker: PubSub, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(_abi, "pubsub_next", lambda *_: -5)
+    monkeypatch.setattr(abi, "pubsub_next", lambda *_: -5)
     with pytest.raises(InternalError):
         broker.drain()
 
@@ -250,14 +249,14 @@ def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
     given = Collector()
     broker.subscribe("t", "a", given)
     publish(broker, "x", "y")
-    receive = _abi.pubsub_next
+    receive = abi.pubsub_next
 
     def receive_and_unsubscribe(*arguments: Any) -> int:
         status: int = receive(*arguments)
         assert broker.unsubscribe("t", "a") is (status == 1)
         return status
 
-    monkeypatch.setattr(_abi, "pubsub_next", receive_and_unsubscribe)
+    monkeypatch.setattr(abi, "pubsub_next", receive_and_unsubscribe)
     assert broker.drain() == 1
     assert given.payloads == ["x"]
     assert broker._handlers is not None

@@ -144,9 +144,9 @@ def test_ctrl_c_while_publish_waits(run_python: RunPython) -> None:
 b = PubSub(dispatcher="lanes", block_timeout=3600)
 b.create_topic("t", retain=1); b.subscribe("t", "a", hang, policy="block"); b.publish("t", "x")
 entered.wait(60)
-from eventbroker import _abi
-waits, publish_wait = threading.Event(), _abi.pubsub_publish_wait
-_abi.pubsub_publish_wait = lambda *what: waits.set() or publish_wait(*what)
+from eventbroker._native import abi
+waits, publish_wait = threading.Event(), abi.pubsub_publish_wait
+abi.pubsub_publish_wait = lambda *what: waits.set() or publish_wait(*what)
 interrupt_once(waits.is_set)
 try: b.publish("t", "y")
 except KeyboardInterrupt: print("interrupted")
@@ -162,9 +162,9 @@ def test_ctrl_c_while_wait_idle_waits(run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 b = PubSub(dispatcher="lanes")
 b.create_topic("t"); b.subscribe("t", "a", hang); b.publish("t", "x")
-from eventbroker import _abi
-waits, wait_idle = threading.Event(), _abi.pubsub_wait_idle
-_abi.pubsub_wait_idle = lambda *what: waits.set() or wait_idle(*what)
+from eventbroker._native import abi
+waits, wait_idle = threading.Event(), abi.pubsub_wait_idle
+abi.pubsub_wait_idle = lambda *what: waits.set() or wait_idle(*what)
 interrupt_once(waits.is_set)
 try: b.wait_idle(3600)
 except KeyboardInterrupt: print("interrupted")

@@ -14,21 +14,13 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, Collector, Slow, eventually, fail_first_settle
 
-from eventbroker import (
-    ClosedError,
-    DiskFullError,
-    InternalError,
-    Message,
-    PubSub,
-    TimedOutError,
-    _abi,
-    _ffi,
-)
+from eventbroker import ClosedError, DiskFullError, InternalError, Message, PubSub, TimedOutError
+from eventbroker._native import abi, ffi
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-    from eventbroker._pubsub import Dispatcher
+    from eventbroker._pubsub.pubsub import Dispatcher
 
 
 @pytest.fixture(params=["lanes", "pool"])
@@ -185,7 +177,7 @@ def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
 ) -> None:
     """The call has begun. Without its handler it would fail, which counts in a group (PS-08)."""
     given = Collector()
-    wait = _abi.pubsub_wait
+    wait = abi.pubsub_wait
 
     def wait_and_unsubscribe(*arguments: Any) -> int:
         status: int = wait(*arguments)
@@ -193,7 +185,7 @@ def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
             assert made.unsubscribe("t", "a") is True
         return status
 
-    monkeypatch.setattr(_abi, "pubsub_wait", wait_and_unsubscribe)
+    monkeypatch.setattr(abi, "pubsub_wait", wait_and_unsubscribe)
     with PubSub(dispatcher=dispatcher) as made:
         made.create_topic("t")
         made.subscribe("t", "a", given, group="g")
@@ -208,7 +200,7 @@ def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
 def test_a_finalizer_may_close_the_broker_on_a_thread_of_its_own(
     dispatcher: Dispatcher, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    wait, closed = _abi.pubsub_wait, threading.Event()
+    wait, closed = abi.pubsub_wait, threading.Event()
     made: list[PubSub] = []
 
     def close_and_wait(*arguments: Any) -> int:
@@ -217,7 +209,7 @@ def test_a_finalizer_may_close_the_broker_on_a_thread_of_its_own(
         closed.set()
         return int(wait(*arguments))
 
-    monkeypatch.setattr(_abi, "pubsub_wait", close_and_wait)
+    monkeypatch.setattr(abi, "pubsub_wait", close_and_wait)
     with PubSub(dispatcher=dispatcher) as broker, contextlib.suppress(ClosedError):
         made.append(broker)
         broker.create_topic("t")
@@ -291,7 +283,7 @@ def test_a_full_disk_is_reported_and_the_thread_continues(
 ) -> None:
     reported: list[threading.ExceptHookArgs] = []
     monkeypatch.setattr(threading, "excepthook", reported.append)
-    fail_first_settle(monkeypatch, _ffi.DISK_FULL)
+    fail_first_settle(monkeypatch, ffi.DISK_FULL)
     with PubSub(dispatcher=dispatcher) as broker:
         broker.create_topic("t")
         given = Collector()
@@ -309,7 +301,7 @@ def test_another_failure_ends_the_thread_with_a_report(
 ) -> None:
     reported: list[threading.ExceptHookArgs] = []
     monkeypatch.setattr(threading, "excepthook", reported.append)
-    monkeypatch.setattr(_abi, "pubsub_wait", lambda *_: -5)
+    monkeypatch.setattr(abi, "pubsub_wait", lambda *_: -5)
     with PubSub(dispatcher=dispatcher) as broker:
         broker.create_topic("t")
         broker.subscribe("t", "a", Collector())
@@ -572,13 +564,13 @@ def test_publish_times_out() -> None:
 def test_inside_a_handler_publish_does_not_wait(monkeypatch: pytest.MonkeyPatch) -> None:
     """A publish that waits for its own handler would take a day. drain uses the main thread."""
     asked: list[int] = []
-    publish_wait = _abi.pubsub_publish_wait
+    publish_wait = abi.pubsub_publish_wait
 
     def ask(*arguments: Any) -> int:
         asked.append(arguments[-1])
         return int(publish_wait(*arguments))
 
-    monkeypatch.setattr(_abi, "pubsub_publish_wait", ask)
+    monkeypatch.setattr(abi, "pubsub_publish_wait", ask)
     refused: list[BaseException] = []
     with PubSub(dispatcher="lanes", block_timeout=86_400) as broker, PubSub() as other:
         broker.create_topic("last", retain=1)

@@ -15,17 +15,9 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually
 
-from eventbroker import (
-    DELAYED,
-    ClosedError,
-    ConsumerRecord,
-    EventBroker,
-    FullError,
-    Position,
-    _abi,
-    _wait,
-)
-from eventbroker._turn import here
+from eventbroker import DELAYED, ClosedError, ConsumerRecord, EventBroker, FullError, Position
+from eventbroker._calls.turn import here
+from eventbroker._native import abi
 
 if TYPE_CHECKING:
     import subprocess
@@ -279,7 +271,7 @@ def test_the_main_thread_keeps_its_place(
 ) -> None:
     """It calls the library several times during its wait, so that Ctrl-C works."""
     calls: list[int] = []
-    wait = _abi.event_sender_wait
+    wait = abi.event_sender_wait
 
     def count(sender: int, milliseconds: int) -> int:
         calls.append(sender)
@@ -299,8 +291,8 @@ def test_the_main_thread_keeps_its_place(
         second.join(HANG)
         return payloads
 
-    monkeypatch.setattr(_wait, "SLICE", 1)
-    monkeypatch.setattr(_abi, "event_sender_wait", count)
+    monkeypatch.setattr("eventbroker._calls.wait.SLICE", 1)
+    monkeypatch.setattr(abi, "event_sender_wait", count)
     with ThreadPoolExecutor(1) as pool:
         payloads = pool.submit(make_room, threading.current_thread())
         full.send("t", "main", timeout=HANG)

@@ -17,15 +17,8 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from handlers import HANG, eventually, waits
 
-from eventbroker import (
-    EventBroker,
-    HeldRecord,
-    PubSub,
-    Service,
-    TimedOutError,
-    _worker,
-    accelerated,
-)
+from eventbroker import EventBroker, HeldRecord, PubSub, Service, TimedOutError, accelerated
+from eventbroker._calls.worker import threads as worker_threads
 
 if TYPE_CHECKING:
     import subprocess
@@ -41,7 +34,7 @@ def broker() -> Iterator[EventBroker]:
         broker.create("t", 4)
         broker.publish_many("t", [(n, str(n)) for n in range(4)])
         yield broker
-        eventually(lambda: not _worker.threads)  # closing the broker has ended them
+        eventually(lambda: not worker_threads)  # closing the broker has ended them
 
 
 class Gate:
@@ -194,7 +187,7 @@ def test_threads_that_cannot_be_started(
     start = threading.Thread.start
 
     def start_one(thread: threading.Thread) -> None:
-        if len(_worker.threads) > 1:
+        if len(worker_threads) > 1:
             raise RuntimeError("can't start new thread")
         start(thread)
 
@@ -202,7 +195,7 @@ def test_threads_that_cannot_be_started(
     with pytest.raises(RuntimeError, match="new thread"):
         broker.serve("t", "g", id, workers=3)
     assert broker.describe("t").groups[0].members == []
-    eventually(lambda: not _worker.threads)
+    eventually(lambda: not worker_threads)
 
 
 def test_a_service_that_has_ended_is_freed(
@@ -612,5 +605,5 @@ def test_an_overdue_async_handler_ends_its_worker(broker: EventBroker, has_to_wa
 
     with broker.serve("t", "g", handle, handler_timeout=0.05, max_attempts=100, backoff=0):
         broker.wait_idle("t", "g", HANG)
-        eventually(lambda: len(_worker.threads) == 2)  # the supervisor and one worker
+        eventually(lambda: len(worker_threads) == 2)  # the supervisor and one worker
     assert overdue

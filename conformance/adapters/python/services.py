@@ -15,7 +15,8 @@ import payload
 from forms import ASYNC, AsyncFunction, result_of
 from threads import attempt
 
-from eventbroker import Batch, EventBroker, HeldRecord, Records, _worker
+from eventbroker import Batch, EventBroker, HeldRecord, Records
+from eventbroker._calls.worker import threads as worker_threads
 
 Step = list[Any]
 Rule = dict[str, Any]
@@ -59,7 +60,7 @@ class Case:
                 await result_of(service.stop())
             await require(lambda: all(has_ended() for has_ended in self.started))
         # Overdue handlers and supervisors may still log.
-        await require(lambda: not _worker.threads and not (ASYNC and len(asyncio.all_tasks()) > 1))
+        await require(lambda: not worker_threads and not (ASYNC and len(asyncio.all_tasks()) > 1))
 
 
 class Steps:

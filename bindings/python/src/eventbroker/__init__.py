@@ -23,9 +23,9 @@ True
 True
 """
 
-from . import _ffi
-from ._accelerate import accelerated
-from ._error import (
+from ._native import ffi
+from ._native.accelerate import accelerated
+from ._native.error import (
     ClosedError,
     DamagedError,
     DiskFullError,
@@ -111,7 +111,7 @@ def _import(name: str) -> object:
     """Import assign or the classes at their first use, so that importing the package is fast."""
     if name not in __all__ and name != "Payload":
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    with _ffi.loading:
+    with ffi.loading:
         if name == "assign":
             import eventbroker.assign  # noqa: PLC0415 - with "from", it would come here again
 

@@ -1,30 +1,37 @@
 """The classes of the package. The first use of a class imports this module."""
 
 from . import _exit  # noqa: F401 - importing _exit registers it
-from ._async_service import AsyncService
-from ._batches import Batch
-from ._consumer_record import ConsumerRecord, Failure, PendingRecord, Rebalance, Settlement, Taken
-from ._deprecated import Letter
-from ._description import (
+from ._event.deprecated import Letter
+from ._event.event_broker import EventBroker
+from ._event.send import Position
+from ._event.send_many import ProducerRecord
+from ._event.topic import Consumer, Topic
+from ._message_broker import Delivery, MessageBroker
+from ._pubsub.handlers import Message
+from ._pubsub.pubsub import PubSub, Status
+from ._service.async_service import AsyncService
+from ._service.batches import Batch
+from ._service.held_record import HeldRecord
+from ._service.records import Batches, Records
+from ._service.service import Service
+from ._values.consumer_record import (
+    ConsumerRecord,
+    Failure,
+    PendingRecord,
+    Rebalance,
+    Settlement,
+    Taken,
+)
+from ._values.description import (
     GroupDescription,
     GroupPartition,
     PartitionDescription,
     TopicDescription,
 )
-from ._details import GroupDetails, TopicDetails
-from ._event_broker import EventBroker
-from ._handlers import Message
-from ._held_record import HeldRecord
-from ._message_broker import Delivery, MessageBroker
-from ._payload import Payload  # typing.get_type_hints looks for it in the package
-from ._pubsub import PubSub, Status
-from ._record import BrokerRecord, DeadLetter
-from ._records import Batches, Records
-from ._send import Position
-from ._send_many import ProducerRecord
-from ._service import Service
-from ._topic import Consumer, Topic
-from ._topic_status import GroupStatus, TopicStatus
+from ._values.details import GroupDetails, TopicDetails
+from ._values.payload import Payload  # typing.get_type_hints looks for it in the package
+from ._values.record import BrokerRecord, DeadLetter
+from ._values.topic_status import GroupStatus, TopicStatus
 
 __all__ = [
     "AsyncService",

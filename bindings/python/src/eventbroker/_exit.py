@@ -7,38 +7,41 @@ import threading
 import time
 from itertools import chain
 
-from . import _abi, _coroutines, _pubsub_thread, _worker
-from ._broker import open_brokers
-from ._ffi import when_loaded
-from ._owner import Owner
+from ._calls import coroutines
+from ._calls.broker import open_brokers
+from ._calls.worker import exiting, threads
+from ._native import abi
+from ._native.ffi import when_loaded
+from ._native.owner import Owner
+from ._pubsub import pubsub_thread
 
 _GRACE = 1.0  # s: how long the exit waits for handlers
 
 
 def _close_all() -> None:
     """Close all brokers, because no thread may return from the library after the exit."""
-    _worker.exiting.set()
+    exiting.set()
     end = time.monotonic() + _GRACE
-    brokers, threads = _pubsub_thread.open_pubsubs.copy(), _worker.threads.copy()
+    brokers, workers = pubsub_thread.open_pubsubs.copy(), threads.copy()
     running = threading.enumerate()
 
     def left() -> float:
         return max(0.0, end - time.monotonic())
 
-    for worker in threads.values():
-        _abi.event_service_stop(worker.service)
+    for worker in workers.values():
+        abi.event_service_stop(worker.service)
     for broker in brokers:
-        _pubsub_thread.close_now(broker)
+        pubsub_thread.close_now(broker)
     for broker in brokers:
-        _abi.pubsub_close(broker, int(1000 * left()))
-    for stop in {worker.stop for worker in threads.values()}:
+        abi.pubsub_close(broker, int(1000 * left()))
+    for stop in {worker.stop for worker in workers.values()}:
         stop(left())
     # Lazy, because a supervisor comes before its workers and may still mark them as overdue.
-    awaited = (t for t, worker in threads.items() if worker.delivery not in worker.overdue)
-    for thread in chain(awaited, _pubsub_thread.find_ending(*running)):
+    awaited = (t for t, worker in workers.items() if worker.delivery not in worker.overdue)
+    for thread in chain(awaited, pubsub_thread.find_ending(*running)):
         if thread.is_alive():
             thread.join(left())
-    _coroutines.end(left())
+    coroutines.end(left())
     for reference in open_brokers.valuerefs():  # last, because running handlers can use them
         if owner := reference():
             Owner.close(owner)

@@ -1,0 +1,69 @@
+"""Makes the forms of methods that can be awaited, such as acreate for create."""
+
+from __future__ import annotations
+
+from contextvars import copy_context
+from functools import partial, wraps
+from time import monotonic
+from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Protocol, TypeVar
+
+from eventbroker._native.error import TimedOutError
+
+from .errand import arun
+from .poller import Poller
+from .turn import here
+from .wait import find_end
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Coroutine
+
+
+class _Target(Protocol):
+    def _may_wait(self) -> bool: ...
+
+
+_Self = TypeVar("_Self", bound=_Target)
+_T = TypeVar("_T")
+_P = ParamSpec("_P")
+
+
+def awaitable(
+    method: Callable[Concatenate[_Self, _P], _T],
+) -> Callable[Concatenate[_Self, _P], Coroutine[Any, Any, _T]]:
+    """Return the form for asyncio of a method that takes no records."""
+    name = method.__name__
+
+    @wraps(method)
+    async def call(self: _Self, /, *arguments: _P.args, **options: _P.kwargs) -> _T:
+        return await acall(self, partial(getattr(self, name), *arguments, **options))
+
+    call.__name__ = f"a{name}"
+    call.__qualname__ = f"{method.__qualname__.removesuffix(name)}a{name}"
+    call.__doc__ = f"Do the same as {name} for asyncio: other tasks run while this one waits."
+    return call
+
+
+async def acall(
+    target: _Target, work: Callable[[], _T], undo: Callable[[_T], object] | None = None
+) -> _T:
+    """Return work(). If the task is cancelled, undo gives back the records that it has taken."""
+    if target._may_wait():
+        in_context: Callable[[], _T] = partial(copy_context().run, work)
+        return await arun(in_context, undo, Poller.of_running_loop().calls)
+    await here.turn.before_call()
+    return work()
+
+
+async def wait_in_slices(wait: Callable[[float], _T], timeout: float | None, longest: int) -> _T:
+    """Return wait(timeout), which may raise TimedOutError.
+
+    A helper thread waits at most longest ms at a time, so that it ends soon after a cancellation.
+    """
+    end = find_end(timeout)
+    while True:
+        left = max(0, end - monotonic())
+        try:
+            return await arun(partial(wait, min(left, longest / 1000)))
+        except TimedOutError:
+            if left <= longest / 1000 or monotonic() > end:
+                raise

@@ -1,0 +1,210 @@
+"""Broker: base class of the three brokers."""
+
+from __future__ import annotations
+
+from ctypes import addressof, byref, sizeof
+from functools import partial
+from typing import TYPE_CHECKING, Any, NoReturn, TypedDict
+from weakref import WeakValueDictionary
+
+from eventbroker._native import ffi, log
+from eventbroker._native.error import ClosedError
+from eventbroker._native.owner import Owner
+from eventbroker._values.argument import (
+    UINT64_MAX,
+    check_bool,
+    check_int,
+    encode,
+    encode_path,
+    to_milliseconds,
+    value_error,
+)
+from eventbroker._values.payload import Generic, Payload
+
+from .errand import arun, run
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from os import PathLike
+
+    from typing_extensions import Self
+
+DEFAULT_PAYLOAD = 1024
+MAX_PAYLOAD = 1024 * 1024
+
+
+open_brokers: WeakValueDictionary[int, Broker[Any]] = WeakValueDictionary()  # by handle; no PubSubs
+
+
+class ConnectOptions(TypedDict, total=False):
+    """The options that EventBroker.connect describes."""
+
+    max_payload: int
+    kafka_limits: bool
+    max_bytes: int | None
+    timeout: float
+    lease: float
+    credentials: str | PathLike[str] | None
+    ca: str | PathLike[str] | None
+    certificate: str | PathLike[str] | None
+    key: str | PathLike[str] | None
+
+
+class Broker(Owner, Generic[Payload]):
+    """Owns or borrows a broker of the library.
+
+    Methods begin with `self._handle or raise_closed()`, because ClosedError comes
+    before any other error.
+    """
+
+    _max_payload = 0  # unknown if the broker is borrowed
+
+    def _create_broker(
+        self,
+        close: Callable[[int], int],
+        new: Callable[..., int],
+        limit: int,
+        max_payload: int,
+        binary: bool,
+        kafka_limits: bool,
+        max_bytes: int | None,
+    ) -> None:
+        """Create the library's broker with the function new. The function close will free it."""
+        options = ffi.Options(
+            size=sizeof(ffi.Options),
+            max_payload=check_int("max_payload", max_payload),
+            binary=check_bool("binary", binary),
+            kafka_limits=check_bool("kafka_limits", kafka_limits),
+            max_bytes=_check_max_bytes(max_bytes),
+        )
+        self._binary, self._max_payload = binary, options.max_payload or DEFAULT_PAYLOAD
+        self._own_new(close, new, limit, byref(options))
+        open_brokers[self._handle] = self
+
+    @classmethod
+    def _connect(
+        cls,
+        close: Callable[[int], int],
+        connect: Callable[..., int],
+        limit: int | None,
+        url: str,
+        name: str,
+        binary: bool,
+        given: ConnectOptions,
+    ) -> Self:
+        """Return a broker in a cluster. The functions are like those of _create_broker.
+
+        If limit is None, connect must be a function that adopts the options of the cluster.
+        """
+        u, n, options = encode("url", url), encode("name", name), _encode_options(binary, {**given})
+        limits = ffi.Options(sizeof(ffi.Options), options.max_payload, options.binary)
+        rest = (byref(options), byref(limits)) if limit is None else (limit, byref(options))
+        work = partial(cls._attach, close, connect, (u, len(u), n, len(n), *rest), options, limits)
+        return run(work, cls.close)
+
+    @classmethod
+    def _attach(
+        cls,
+        close: Callable[[int], int],
+        new: Callable[..., int],
+        arguments: tuple[object, ...],
+        options: ffi.ConnectOptions | ffi.FileOptions,
+        limits: ffi.Options,
+    ) -> Self:
+        """Return the broker in a cluster or a file that new(*arguments) opens, and log warnings.
+
+        The arguments refer to the options. limits has the broker's options after the call.
+        """
+        broker, entry = cls.__new__(cls), log.Entry()
+        options.log = addressof(entry)
+        try:
+            broker._own_new(close, new, *arguments)
+        finally:
+            if entry.level:
+                log.write(entry.level, entry.text)
+        broker._binary = limits.binary == 1
+        broker._max_payload = limits.max_payload or DEFAULT_PAYLOAD
+        open_brokers[broker._handle] = broker
+        return broker
+
+    @classmethod
+    def from_handle(cls, handle: int, *, binary: bool = False) -> Self:
+        """Return an object for a broker that is already open in this process.
+
+        The handle is the value of the handle property, or comes from another
+        language in the same process. The new object borrows the broker: closing
+        it leaves the broker open, and the owner must keep the broker open. If the
+        owner has closed it, or the handle belongs to another kind of broker, the
+        calls raise ClosedError.
+
+        binary must be what the owner has chosen. Type checkers then need
+        EventBroker[bytes].from_handle(handle, binary=True).
+
+        >>> from eventbroker import EventBroker
+        >>> with EventBroker(1) as owner:
+        ...     EventBroker.from_handle(owner.handle).create("orders", 1)
+        True
+
+        Raises:
+            ValueError: handle is below 1 or outside 64 bits.
+            TypeError: an argument has the wrong type.
+        """
+        broker = cls.__new__(cls)
+        broker._binary = check_bool("binary", binary) == 1
+        broker._handle = check_int("handle", handle, 1, UINT64_MAX)
+        return broker
+
+    @property
+    def handle(self) -> int:
+        """The number that identifies the broker in every language of this process."""
+        return self._handle or raise_closed()
+
+    async def aclose(self) -> None:
+        """Do the same as close for asyncio: other tasks run while this one waits."""
+        if self._may_wait():
+            await arun(self.close)
+        else:
+            self.close()
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        if kind is GeneratorExit:  # which may forbid awaiting
+            self.close()
+        else:
+            await self.aclose()
+
+    def __repr__(self) -> str:
+        state = f"handle={self._handle:#x}" if self._handle else "closed"
+        return f"<{type(self).__name__} {state}>"
+
+
+def _check_max_bytes(value: int | None) -> int:
+    return 0 if value is None else check_int("max_bytes", value)
+
+
+def _encode_options(binary: bool, left: dict[str, Any]) -> ffi.ConnectOptions:
+    options = ffi.ConnectOptions(
+        size=sizeof(ffi.ConnectOptions),
+        max_payload=check_int("max_payload", left.pop("max_payload", 0)),
+        binary=check_bool("binary", binary),
+        kafka_limits=check_bool("kafka_limits", left.pop("kafka_limits", False)),
+        max_bytes=_check_max_bytes(left.pop("max_bytes", None)),
+        timeout=to_milliseconds("timeout", left.pop("timeout", 30)),
+        lease=to_milliseconds("lease", left.pop("lease", 10), 2, 3600),
+    )
+    if 0 in (options.timeout, options.lease):  # the library would take the default
+        raise value_error("lease" if options.timeout else "timeout", "must be more than 0")
+    for name, path in left.items():
+        if name not in ConnectOptions.__annotations__:
+            raise TypeError(f"connect() got an unexpected keyword argument {name!r}")
+        data = b"" if path is None else encode_path(name, path)
+        setattr(options, name, data)
+        setattr(options, f"{name}_len", len(data))
+    return options
+
+
+def raise_closed() -> NoReturn:
+    """Raise the ClosedError of a broker."""
+    raise ClosedError("broker is closed")

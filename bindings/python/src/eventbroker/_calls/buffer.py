@@ -1,0 +1,182 @@
+"""Buffers into which the library writes results that are more than a number.
+
+A result with several items has a header for each item, then the texts of all
+items without gaps.
+"""
+
+from __future__ import annotations
+
+import mmap
+from ctypes import addressof, c_char
+from functools import partial
+from itertools import accumulate
+from struct import Struct, unpack_from
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+
+from eventbroker._native.abi import needed
+from eventbroker._native.ffi import BUFFER_TOO_SMALL, CONNECTED, check
+from eventbroker._values.consumer_record import ConsumerRecord, Failure, PendingRecord
+
+from .broker import DEFAULT_PAYLOAD
+from .errand import needs_helper, run
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Sequence
+
+_T = TypeVar("_T")
+Buffer: TypeAlias = Any  # an array of c_char; its type does not say that slices are bytes
+
+RECORD = Struct("<qii")  # offset, partition or attempts, length of the payload in bytes
+# Offset, delivery, partition, attempt, and the lengths of the payload and the attributes.
+CONSUMER_RECORD = Struct("<qqiiii")
+FAILURE = Struct(CONSUMER_RECORD.format + "qii")  # time, lengths of the reason and the member
+PENDING = Struct(CONSUMER_RECORD.format + "qqq")  # since, rests until, length of the member
+DEAD_LETTER = Struct("<qqii")  # offset, attempts, lengths of the payload and the error
+STATUS = Struct("<qqqq")  # offset, attempts, lost messages, length of the reason
+
+MAX_RECORDS = 64  # of one EventBroker.poll
+_SIZE = MAX_RECORDS * (RECORD.size + DEFAULT_PAYLOAD)
+_RECORDS = [Struct("<" + "qii" * count) for count in range(MAX_RECORDS + 1)]
+
+# Unused buffers with their addresses. Each call takes one out, so that a signal
+# handler or another thread that calls meanwhile uses another one. pop and append
+# are atomic.
+_spare: list[tuple[Buffer, int]] = []
+
+
+def make_buffer(size: int) -> Buffer:
+    """Return a new buffer. A large one takes time and memory only for the pages that are used."""
+    if size <= 2 * _SIZE:
+        return (c_char * size)()
+    return (c_char * size).from_buffer(mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE))
+
+
+def call_with_buffer(
+    call: Callable[..., int], arguments: tuple[object, ...], read: Callable[..., _T], *how: object
+) -> _T:
+    """Make a call that also takes a buffer, and return read(buffer, result of the call, *how)."""
+    if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_helper(handle):
+        again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *how)
+        return run(again)
+    try:
+        spare = _spare.pop()
+    except IndexError:
+        buffer = (c_char * _SIZE)()
+        spare = buffer, addressof(buffer)
+    try:
+        buffer, address = spare
+        size = _SIZE
+        while (count := call(*arguments, address, size)) == BUFFER_TOO_SMALL:
+            size = needed() * 5 // 4  # other threads may add records before the next call
+            buffer = (c_char * size)()  # used only once, because it may be very large
+            address = addressof(buffer)
+        return read(buffer, check(count), *how)
+    finally:
+        _spare.append(spare)
+
+
+def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, int, Any]]:
+    """Return the offset, the partition (or the attempts) and the payload of each record."""
+    if count == 1:  # the most frequent case, in half the time
+        offset, partition, length = RECORD.unpack_from(buffer)
+        payload = buffer[RECORD.size : RECORD.size + length]
+        return [(offset, partition, payload if binary else payload.decode())]
+    if count == 0:
+        return []
+    if count <= MAX_RECORDS:
+        heads = _RECORDS[count].unpack_from(buffer)
+    else:  # dead letters
+        heads = unpack_from("<" + "qii" * count, buffer)
+    payloads = _read_payloads(buffer, count * RECORD.size, heads[2::3], binary)
+    return [*zip(heads[::3], heads[1::3], payloads, strict=True)]
+
+
+def _read_payloads(buffer: Buffer, start: int, lengths: Sequence[int], binary: bool) -> list[Any]:
+    """Return consecutive payloads. The lengths are in bytes."""
+    ends = [*accumulate(lengths)]
+    data = buffer[start : start + ends[-1]]
+    decode_once = not binary and data.isascii()  # which is faster
+    if decode_once:
+        data = data.decode()
+    payloads = [data[end - length : end] for end, length in zip(ends, lengths, strict=True)]
+    return payloads if binary or decode_once else [payload.decode() for payload in payloads]
+
+
+def read_consumer_records(
+    buffer: Buffer, count: int, topic: str, binary: bool
+) -> list[ConsumerRecord[Any]]:
+    """Return the records that Consumer.next takes, or the dead letters of an EventBroker."""
+    found = []
+    start = count * CONSUMER_RECORD.size
+    heads: Iterable[Any] = (
+        [CONSUMER_RECORD.unpack_from(buffer)]  # the most frequent case, in less time
+        if count == 1
+        else CONSUMER_RECORD.iter_unpack(buffer[:start])
+    )
+    for offset, delivery, partition, attempt, length, attributes in heads:
+        end = start + length
+        payload = buffer[start:end] if binary else buffer[start:end].decode()
+        record = ConsumerRecord(topic, partition, offset, payload, attempt, delivery)
+        start = end + attributes
+        if attributes:
+            record.__dict__["_attributes"] = buffer[end:start]
+        found.append(record)
+    return found
+
+
+def read_failures(buffer: Buffer, count: int, topic: str, binary: bool) -> list[Failure[Any]]:
+    """Return the dead letters of an EventBroker with their causes."""
+    found = []
+    start = count * FAILURE.size
+    for *head, time, reason_len, member_len in FAILURE.iter_unpack(buffer[:start]):
+        record, reason = _read_record(head, buffer, start, topic, binary)
+        member = reason + reason_len
+        start = member + member_len
+        texts = buffer[reason:member].decode(), buffer[member:start].decode()
+        found.append(Failure(record, *texts, time / 1000))
+    return found
+
+
+def read_pending(buffer: Buffer, count: int, topic: str, binary: bool) -> list[PendingRecord[Any]]:
+    """Return the records that a group is working on."""
+    found = []
+    start = count * PENDING.size
+    for *head, since, rests_until, member_len in PENDING.iter_unpack(buffer[:start]):
+        record, member = _read_record(head, buffer, start, topic, binary)
+        start = member + member_len
+        times = since / 1000 or None, rests_until / 1000 or None
+        found.append(PendingRecord(record, buffer[member:start].decode(), *times))
+    return found
+
+
+def _read_record(
+    head: list[int], buffer: Buffer, start: int, topic: str, binary: bool
+) -> tuple[ConsumerRecord[Any], int]:
+    """Return the record with this header and its payload at start, and where its attributes end."""
+    end = start + sum(head[-2:])
+    alone = CONSUMER_RECORD.pack(*head) + buffer[start:end]
+    return read_consumer_records(alone, 1, topic, binary)[0], end
+
+
+def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, Any, int, str]]:
+    """Return the offset, the payload, the attempts and the error of each dead letter."""
+    found = []
+    start = count * DEAD_LETTER.size
+    for offset, attempts, length, rest in DEAD_LETTER.iter_unpack(buffer[:start]):
+        middle, end = start + length, start + length + rest
+        payload = buffer[start:middle] if binary else buffer[start:middle].decode()
+        found.append((offset, payload, attempts, buffer[middle:end].decode()))
+        start = end
+    return found
+
+
+def read_status(buffer: Buffer, subscribed: int) -> tuple[bool, int, int, int, str]:
+    """Return the fields of a Status."""
+    offset, attempts, lost, length = STATUS.unpack_from(buffer)
+    reason = buffer[STATUS.size : STATUS.size + length].decode()
+    return subscribed == 1, offset, attempts, lost, reason
+
+
+def read_bytes(buffer: Buffer, size: int) -> bytes:
+    """Return the first size bytes."""
+    return bytes(buffer[:size])

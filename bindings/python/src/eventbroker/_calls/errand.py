@@ -1,0 +1,170 @@
+"""Errand: a call to a cluster or a file that a helper thread makes.
+
+A call to a cluster lasts until the cluster answers, and nothing interrupts it. So the main thread,
+which must react to Ctrl-C, and event loops leave it to a helper. If they stop waiting, the call
+goes on, and an undo function gives back what it has taken.
+
+Only event loops need a helper for a file, because there the library reacts to Ctrl-C.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+import threading
+from contextlib import suppress
+from functools import partial
+from queue import Empty, SimpleQueue
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+from eventbroker._native.ffi import CONNECTED, FILE, error_of
+from eventbroker._native.greenlets import find_greenlet_package
+from eventbroker._native.lazy import asyncio
+
+from .wait import SLICE
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+_T = TypeVar("_T")
+
+_GRACE = 1.0  # s: how long cleaning up waits for a cluster
+_MAX_IDLE = 64  # helpers
+
+_idle: list[SimpleQueue[Errand[Any]]] = []  # their inboxes; pop and append are atomic
+os.register_at_fork(after_in_child=_idle.clear)
+
+
+class Errand(Generic[_T]):
+    """A function that runs on a helper thread.
+
+    concurrent.futures does not fit: the interpreter's exit waits for its threads, and Ctrl-C can
+    leave its locks locked.
+    """
+
+    def __init__(self, work: Callable[[], _T], on_done: Callable[[], None] | None = None) -> None:
+        """Store the work; start runs it."""
+        self._work, self._on_done = work, on_done
+        self._errors: list[BaseException] = []
+        self._wake: SimpleQueue[None] = SimpleQueue()
+        self.done = False
+
+    def start(self) -> Errand[_T]:
+        """Hand the work to a helper. If there can be no helper, do it now."""
+        if inbox := _find_helper():
+            inbox.put(self)
+        else:
+            self._run()
+        return self
+
+    def _run(self) -> None:
+        before, _thread.has_errand = _thread.has_errand, True
+        try:
+            self._result = self._work()
+        except BaseException as error:
+            self._errors.append(error)
+        del self._work  # it may refer to the owner of this errand
+        _thread.has_errand, self.done = before, True
+        self._wake.put(None)
+        if self._on_done:
+            self._on_done()
+
+    def wait_briefly(self) -> None:
+        """Wait until the work is done, but not for the end of an outage."""
+        with suppress(Empty):
+            self._wake.get(timeout=_GRACE)
+
+    def result(self) -> _T:
+        """Wait for the result, or raise the exception of the work. Call it only once."""
+        while not self.done:
+            with suppress(Empty):  # in slices, because another thread may receive the signal
+                self._wake.get(timeout=SLICE / 1000)
+        if self._errors:
+            raise self._errors.pop()  # if it stayed, its traceback would form a cycle
+        return self._result
+
+    def abandon(self, undo: Callable[[_T], object] | None) -> None:
+        """Let a helper call undo with the result, unless the work fails."""
+        if undo and (not self.done or hasattr(self, "_result")):
+            Errand(lambda: undo(self.result())).start()
+
+
+class _Thread(threading.local):
+    has_errand = False
+
+
+_thread = _Thread()
+
+
+def _find_helper() -> SimpleQueue[Errand[Any]] | None:
+    """Return the inbox of a helper that has nothing to do, or None if no thread can run."""
+    if sys.is_finalizing() or find_greenlet_package():
+        return None
+    with suppress(IndexError):
+        return _idle.pop()
+    inbox: SimpleQueue[Errand[Any]] = SimpleQueue()
+    try:
+        threading.Thread(target=_help, args=[inbox], name="eventbroker-call", daemon=True).start()
+    except RuntimeError:
+        return None
+    return inbox
+
+
+def _help(inbox: SimpleQueue[Errand[Any]]) -> None:
+    inbox.get()._run()
+    while len(_idle) < _MAX_IDLE:
+        _idle.append(inbox)
+        inbox.get()._run()
+
+
+def needs_helper(handle: int = CONNECTED) -> bool:
+    """Return whether this thread must leave calls with a connected handle to a helper."""
+    if handle & FILE:
+        return False
+    return threading.get_ident() == threading.main_thread().ident and not _thread.has_errand
+
+
+def run(work: Callable[[], _T], undo: Callable[[_T], object] | None = None) -> _T:
+    """Return work(), which calls a cluster. Ctrl-C ends the wait."""
+    if not needs_helper():
+        return work()
+    errand = Errand(work)
+    try:
+        return errand.start().result()
+    except BaseException:
+        errand.abandon(undo)
+        raise
+
+
+async def arun(
+    work: Callable[[], _T],
+    undo: Callable[[_T], object] | None = None,
+    limit: asyncio.Semaphore | None = None,
+) -> _T:
+    """Do the same as run for asyncio. The work holds the semaphore, also after a cancellation."""
+    loop, done = asyncio.get_running_loop(), asyncio.Event()
+
+    def wake() -> None:
+        with suppress(RuntimeError):  # the loop is closed
+            loop.call_soon_threadsafe(done.set)
+            if limit:
+                loop.call_soon_threadsafe(limit.release)
+
+    if limit:
+        await limit.acquire()
+    errand = Errand(work, wake).start()
+    try:
+        await done.wait()
+    except BaseException:
+        errand.abandon(undo)
+        raise
+    return errand.result()
+
+
+def call(function: Callable[..., int], *arguments: Any) -> int:
+    """Return the result of a function of the library that takes a handle, or raise its error."""
+    if arguments[0] >= CONNECTED and needs_helper(arguments[0]):
+        return run(partial(call, function, *arguments))
+    if (result := function(*arguments)) < -1:
+        raise error_of(result)
+    return result

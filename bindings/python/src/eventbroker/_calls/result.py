@@ -1,0 +1,110 @@
+"""What a handler returns: work that is still to be done, and warnings about it."""
+
+from __future__ import annotations
+
+import sys
+import warnings
+from functools import partial
+from types import AsyncGeneratorType, CoroutineType, GeneratorType, coroutine
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._native.error import report
+from eventbroker._native.lazy import asyncio, inspect
+
+from . import coroutines
+
+if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable, Coroutine, Generator
+    from contextvars import Context
+
+    from .coroutines import Admit, Follow
+
+_warned: set[object] = set()  # code or names of handlers
+
+
+@coroutine
+def call_in_task(
+    context: Context, on_wait: Callable[[], object], function: Callable[..., object], *given: object
+) -> Generator[Any, Any, None]:
+    """Call a handler of aserve, and await the work that it returns, all in the context.
+
+    A task has a context of its own, too, but costs more than a record. on_wait is called before
+    each wait.
+
+    Raises:
+        TypeError: the handler has returned a generator.
+    """
+    result: Any = context.run(function, *given)
+    while result is not None:
+        if type(result) is not CoroutineType and (result := _find_work(result)) is None:
+            return
+        work, step, sent = result, result.send, None
+        while True:
+            try:
+                awaited = context.run(step, sent)
+            except StopIteration as done:
+                result = done.value
+                break
+            finally:
+                sent = None  # an exception would form a cycle with its traceback
+            on_wait()
+            try:
+                step, sent = work.send, (yield awaited)
+            except BaseException as error:
+                step, sent = work.throw, error
+
+
+def _find_work(result: Any) -> Coroutine[Any, Any, object] | None:
+    if _is_future_of_thread(result):
+        return _await(asyncio.wrap_future(result))
+    if inspect.isawaitable(result):
+        return _await(result)
+    if isinstance(result, GeneratorType | AsyncGeneratorType):
+        raise TypeError("the handler returned a generator, whose body has not run")
+    return None
+
+
+async def _await(work: Awaitable[object]) -> object:
+    result = await work
+    return result if asyncio.isfuture(work) else None  # pools and clients return themselves
+
+
+def finish_in_thread(
+    handler: object, result: object, admit: Admit, follow: Follow | None = None
+) -> None:
+    """Await what a handler of serve has returned, and warn of work that is left after that."""
+    if inspect.isawaitable(result):
+        result = coroutines.run(result, admit, follow)
+    if work := _name_work(result):
+        text = f"returned {work}, but serve does not wait for it, and counts the call as a success"
+        try:
+            warn_about(handler, f"{text}: finish the work in the handler")
+        except RuntimeWarning as error:  # the user has turned warnings into exceptions
+            report(error)
+
+
+def _name_work(result: object) -> str:
+    """Return what kind of unfinished work the result is, or ""."""
+    if isinstance(result, GeneratorType | AsyncGeneratorType):
+        return "a generator"
+    if _is_future_of_thread(result):
+        return "a future"
+    return "an awaitable" if inspect.isawaitable(result) else ""
+
+
+def _is_future_of_thread(result: object) -> bool:
+    return isinstance(result, getattr(sys.modules.get("concurrent.futures"), "Future", ()))
+
+
+def warn_about(handler: Any, text: str) -> None:
+    """Warn once for each function, at its definition, because no caller of it is the user's."""
+    while isinstance(handler, partial):
+        handler = handler.func
+    code = getattr(handler, "__code__", None) or getattr(type(handler).__call__, "__code__", None)
+    name = getattr(handler, "__qualname__", type(handler).__qualname__)
+    key = (code.co_filename, code) if code else name
+    if key in _warned:
+        return
+    _warned.add(key)
+    file, line = (code.co_filename, code.co_firstlineno) if code else ("eventbroker", 0)
+    warnings.warn_explicit(f"the handler {name} {text}", RuntimeWarning, file, line)

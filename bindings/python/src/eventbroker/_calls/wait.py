@@ -1,0 +1,129 @@
+"""Calls that wait in the library."""
+
+from __future__ import annotations
+
+import sys
+import threading
+import time
+import warnings
+from math import ceil, inf
+from typing import TYPE_CHECKING, TypeVar
+from weakref import WeakSet
+
+from eventbroker._native.ffi import CONNECTED, FILE
+from eventbroker._native.greenlets import find_greenlet_package
+from eventbroker._native.lazy import find_running_loop
+from eventbroker._values.argument import check_timeout
+
+if TYPE_CHECKING:
+    from asyncio import Task
+    from collections.abc import Callable, Iterator
+    from types import FrameType
+
+_T = TypeVar("_T")
+
+AGAIN = 2  # EB_EVENT_AGAIN
+SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
+
+_FILE_SLICE = 250  # ms: longer, because the slices are most of what an idle worker costs
+_CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
+_LONGEST = 3_600_000  # ms: of one call of the library
+_PAUSE = 0.02  # s: how often a greenlet looks again
+_BLOCKS = (
+    "this call blocks the event loop, so the handlers of aserve cannot run while it waits: "
+    "await its form for asyncio, such as asend or await_idle"
+)
+
+
+class _Thread(threading.local):
+    def __init__(self) -> None:
+        self.supervisors: WeakSet[Task[None]] = WeakSet()  # of the services of aserve
+
+
+this_thread = _Thread()
+
+
+def find_end(timeout: float | None) -> float:
+    """Return when the timeout is over, on the clock of time.monotonic.
+
+    Raises the same exceptions as check_timeout().
+    """
+    seconds = check_timeout(timeout)
+    return inf if seconds is None else time.monotonic() + seconds
+
+
+def find_left(end: float) -> int:
+    """Return how many milliseconds are left until a result of find_end, or -1 for no limit."""
+    return -1 if end == inf else max(0, ceil(1000 * (end - time.monotonic())))
+
+
+def find_slice(handle: int) -> int:
+    """Return how many milliseconds a call with this handle may wait if its caller must react."""
+    return SLICE if handle < CONNECTED else _FILE_SLICE if handle & FILE else _CLUSTER_SLICE
+
+
+def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
+    """Return how many milliseconds each call of the library may wait, until the time is over.
+
+    The main thread gets short times, so that Ctrl-C works. This is no generator, because Python
+    ignores a Ctrl-C that comes while it closes a generator.
+
+    With greenlets each call gets 0 ms, because a call that waits would stop them all. They run
+    between the calls.
+    """
+    end = find_end(timeout)
+    if find_greenlet_package():
+        return iter(lambda: _pause(end - time.monotonic()), -1)
+    longest = short if threading.get_ident() == threading.main_thread().ident else _LONGEST
+    return iter(lambda: max(0, ceil(min(1000 * (end - time.monotonic()), longest))), 0)
+
+
+def _pause(left: float) -> int:
+    """Let other greenlets run. Return 0, or -1 if no time is left."""
+    if left <= 0:
+        return -1
+    time.sleep(min(left, _PAUSE))  # gevent and eventlet have replaced it
+    return 0
+
+
+def repeat(call: Callable[[int], _T], short: int = SLICE) -> _T:
+    """Call the library with the time that it may wait, until the result is not AGAIN."""
+    waits = slices(None, short)
+    while (result := call(next(waits))) == AGAIN:
+        pass
+    return result
+
+
+def call_and_wait(
+    call: Callable[..., int], arguments: tuple[object, ...], timeout: float | None, over: int
+) -> int:
+    """Call the library until it returns something else than over, or the timeout is over.
+
+    The call gets the arguments, and the time that it may wait.
+    """
+    waits = slices(timeout)  # first, because it checks the timeout
+    status = call(*arguments, 0)
+    for wait in waits:
+        if status != over:
+            break
+        if this_thread.supervisors:
+            _warn_if_blocking()
+        end = time.monotonic() + wait / 1000
+        status = call(*arguments, wait)
+        if time.monotonic() < end:  # this thread may not wait, because it is in a handler
+            break
+    return status
+
+
+def _warn_if_blocking() -> None:
+    """Warn if the caller is about to block the event loop of a service that it may wait for."""
+    loop = find_running_loop()
+    if any(task.get_loop() is loop and not task.done() for task in this_thread.supervisors):
+        level, frame = 1, sys._getframe()
+        while frame.f_back and _is_in_package(frame):
+            level, frame = level + 1, frame.f_back
+        warnings.warn(_BLOCKS, RuntimeWarning, stacklevel=level)
+
+
+def _is_in_package(frame: FrameType) -> bool:
+    return str(frame.f_globals.get("__package__")).partition(".")[0] == "eventbroker"

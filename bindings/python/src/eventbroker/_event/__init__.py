@@ -1,0 +1,1 @@
+"""EventBroker, with its handles Topic and Consumer."""

@@ -1,0 +1,1468 @@
+"""EventBroker: topics of bounded partitions that consumer groups read."""
+
+from __future__ import annotations
+
+import warnings
+from ctypes import byref, c_int64, c_uint8, c_uint64, sizeof
+from functools import partial
+from time import monotonic
+from typing import TYPE_CHECKING, Any, Literal, overload
+from weakref import WeakValueDictionary
+
+from eventbroker._calls import coroutines
+from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
+from eventbroker._calls.broker import DEFAULT_PAYLOAD, MAX_PAYLOAD, Broker, raise_closed
+from eventbroker._calls.buffer import (
+    call_with_buffer,
+    read_bytes,
+    read_consumer_records,
+    read_failures,
+    read_pending,
+    read_records,
+)
+from eventbroker._calls.errand import arun, call, needs_helper, run
+from eventbroker._calls.turn import here
+from eventbroker._calls.wait import call_and_wait, find_slice
+from eventbroker._native import abi
+from eventbroker._native.accelerate import accelerate
+from eventbroker._native.ffi import CONNECTED, TIMED_OUT, Options, Rules, check
+from eventbroker._native.lazy import find_running_loop
+from eventbroker._native.log import report_unhandled
+from eventbroker._service.async_service import AsyncService
+from eventbroker._service.member import (
+    FORGET_LATE,
+    WAIT_FOR_OTHERS,
+    Member,
+    encode_order,
+    encode_rules,
+    to_flags,
+)
+from eventbroker._service.records import Records
+from eventbroker._service.service import Service
+from eventbroker._values.argument import (
+    MAX_TIME,
+    check_int,
+    check_timeout,
+    encode,
+    encode_reason,
+    is_async,
+    to_milliseconds,
+)
+from eventbroker._values.batch import (
+    encode_deliveries,
+    encode_messages,
+    encode_positions,
+    encode_settlement,
+)
+from eventbroker._values.description import read_description, read_names
+from eventbroker._values.details import read_details
+from eventbroker._values.file import encode_file_options, encode_file_path
+from eventbroker._values.payload import Payload
+from eventbroker._values.record import BrokerRecord
+from eventbroker._values.topic_status import read_topic_status
+
+from .send import Position, RecordSending, wait_for_room
+from .send_many import BatchSending, ProducerRecord, encode_records
+from .topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from typing_extensions import Unpack
+
+    from eventbroker._calls.broker import ConnectOptions
+    from eventbroker._service.base_service import OnError, OnPartitions, RecordHandler
+    from eventbroker._service.member import Order
+    from eventbroker._values.batch import Deliveries
+    from eventbroker._values.consumer_record import (
+        ConsumerRecord,
+        Failure,
+        PendingRecord,
+        Settlement,
+    )
+    from eventbroker._values.description import TopicDescription
+    from eventbroker._values.details import TopicDetails
+    from eventbroker._values.file import FileOptions, FilePath
+    from eventbroker._values.topic_status import TopicStatus
+
+    from .send import Headers
+    from .send_many import ProducerRecords
+    from .topic import Child
+
+_FOREIGN_LOOP = (
+    "serve runs async functions in another event loop, where the pools, clients and locks of the "
+    "running loop do not work: use `async with broker.aserve(...)`"
+)
+
+
+@accelerate(BrokerRecord, Position, ProducerRecord)
+class EventBroker(Broker[Payload]):
+    """An event broker in this process. For a broker that processes share, see open and connect.
+
+    A topic consists of partitions, which are bounded logs. The members of a
+    consumer group divide the partitions among them, poll records in order, and
+    acknowledge them or have them delivered again. A group keeps its progress when
+    members join or leave.
+
+    To handle records, pass a function to serve, or loop over consume. Both wait for
+    records, retry those that fail, and give up after some attempts.
+
+    Any number of threads may use the same broker. Each call is atomic. Only wait_idle,
+    the loops over consume, the calls of Consumer that begin with next, and send and send_many
+    with a timeout wait. Close the broker when you are done, or use it as a context manager;
+    otherwise it is closed when it is garbage-collected or when the interpreter exits.
+
+    In asyncio, use aserve and `async for`. Each method that can wait has a form with an a in front
+    that you await, such as acreate and await_idle. In a file or on a cluster, all can wait.
+
+    If you use the same names many times, look them up once with topic(). The
+    methods of Topic and Consumer do the same as those of EventBroker, in less
+    time. send_many, publish_many and ack_many handle many records in one call.
+
+    The names of topics, groups and members have 1 to 64 characters: letters A-Z
+    and a-z, digits, _ and -. The option kafka_limits allows more.
+
+    A call that fails has changed nothing. Every method raises:
+
+        ValueError: an argument is malformed or out of range, or None instead of a
+            str; the message names the argument.
+        TypeError: an argument has the wrong type. Nothing is converted: a bool is
+            not accepted as an int, nor bytes as a str. With the option binary, payloads,
+            keys and the values of headers must be bytes instead.
+        ClosedError: the broker is closed.
+        ForkedError: this process is a forked child of a process that has used the library.
+        InternalError: the library has a bug.
+
+    >>> with EventBroker(1, max_payload=4096) as broker:
+    ...     broker.create("orders", 1)
+    ...     broker.publish("orders", 0, "a")
+    ...     broker.publish("orders", 0, "b")
+    True
+    0
+    -1
+    """
+
+    @overload
+    def __init__(
+        self: EventBroker[str],
+        capacity_per_partition: int,
+        *,
+        max_payload: int = DEFAULT_PAYLOAD,
+        binary: Literal[False] = False,
+        kafka_limits: bool = False,
+        max_bytes: int | None = 0,
+    ) -> None: ...
+    @overload
+    def __init__(
+        self: EventBroker[bytes],
+        capacity_per_partition: int,
+        *,
+        max_payload: int = DEFAULT_PAYLOAD,
+        binary: Literal[True],
+        kafka_limits: bool = False,
+        max_bytes: int | None = 0,
+    ) -> None: ...
+    def __init__(
+        self,
+        capacity_per_partition: int,
+        *,
+        max_payload: int = DEFAULT_PAYLOAD,
+        binary: bool = False,
+        kafka_limits: bool = False,
+        max_bytes: int | None = 0,
+    ) -> None:
+        """Create a broker without topics.
+
+        Args:
+            capacity_per_partition: how many records a partition can hold, from 1
+                through 1,000.
+            max_payload: maximum length of a payload in UTF-8 bytes, from 1 through
+                1,048,576. 0 means the default.
+            binary: whether payloads, keys and the values of headers are bytes instead of
+                str. They may then have any content.
+            kafka_limits: whether a partition can hold up to 2,147,483,647 records, and
+                names can have 249 characters, also dots, like those of Kafka's topics.
+            max_bytes: while the records and dead letters of all topics have at least this many
+                bytes, the broker is full. 0 and None mean no limit.
+
+        Raises:
+            ValueError: an argument is out of range.
+            TypeError: an argument has the wrong type.
+        """
+        capacity = check_int("capacity_per_partition", capacity_per_partition)
+        create = (_close, abi.event_new, capacity)
+        self._create_broker(*create, max_payload, binary, kafka_limits, max_bytes)
+
+    @overload
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[False],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[True],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    def open(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        max_payload: int | None = None,
+        binary: bool | None = None,
+        kafka_limits: bool | None = None,
+        max_bytes: int | None = None,
+        create: bool = True,
+        sync: bool = False,
+        timeout: float = 30,
+    ) -> EventBroker[Any]:
+        """Open the broker in a file. If the file is missing or empty, create the broker.
+
+        Any number of processes of this machine can open the same file, in any language, and share
+        its topics and groups. A call that has returned survives the death of any process. close
+        makes the members of this connection leave, and so does the death of this process.
+
+        The file keeps the options from capacity_per_partition through max_bytes, which
+        EventBroker() describes. An option that is None is taken from the file, and so is a
+        max_payload or max_bytes of 0. The other options must match the file. If the file is binary,
+        its payloads are bytes, also without binary=True.
+
+        Args:
+            path: the file. Beside it, open creates PATH-lock, which holds no data.
+            capacity_per_partition: a new file has 1,000,000, or 1,000 with kafka_limits=False.
+            max_payload: a new file has 1,048,576.
+            binary: a new file has False.
+            kafka_limits: a new file has True.
+            max_bytes: a new file has no limit.
+            create: with False, a missing or empty file is an error.
+            sync: whether calls wait for the disk, so that they also survive a loss of power.
+                Otherwise the disk gets them about a second later.
+            timeout: how many seconds a call waits for the lock of the file, from 0.001 through
+                86,400.
+
+        Raises:
+            ValueError: an option is out of range or differs from that of the file, no file can be
+                opened at path, it is on a network file system, or a newer version has written it.
+            TypeError: an argument has the wrong type.
+            InUseError: another process uses the file with another lock file.
+            DamagedError: the file is damaged or belongs to another program. Every method can raise
+                this error and the next three.
+            DiskFullError: nothing has changed. Workers can still take and acknowledge records.
+            StorageError: the system fails to read or write, or the file was deleted or replaced.
+            TimedOutError: a stopped process holds the lock. Nothing has changed. A leave or a
+                settlement raises UnknownOutcomeError instead, and is carried out later.
+        """
+        data, limits = encode_file_path(path), Options(sizeof(Options))
+        kept = (capacity_per_partition, max_payload, binary, kafka_limits, max_bytes)
+        options = encode_file_options(*kept, create, sync, timeout)
+        arguments = (data, len(data), byref(options), byref(limits))
+        return cls._attach(abi.event_close, abi.event_open, arguments, options, limits)
+
+    @overload
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[False],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: Literal[True],
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    async def aopen(
+        cls,
+        path: FilePath,
+        capacity_per_partition: int | None = None,
+        *,
+        binary: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> EventBroker[Any]:
+        """Do the same as open for asyncio: `async with await EventBroker.aopen(...)`."""
+        work = partial(cls.open, path, capacity_per_partition, binary=binary, **options)
+        return await arun(work, cls.close)
+
+    @overload
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: Literal[False] = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int | None = None,
+        binary: Literal[True],
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    def connect(
+        cls, url: str, *, name: str, capacity: int | None = None, **options: Unpack[ConnectOptions]
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int | None = None,
+        binary: bool = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[Any]:
+        """Connect to the broker with this name in a cluster.
+
+        The first client creates the broker; later ones must give the same capacity, max_payload,
+        binary, kafka_limits and max_bytes. All methods work, but each call waits for the cluster.
+        Services, and loops without a timeout, wait until an outage is over. close makes the
+        members of this connection leave.
+
+        Without a capacity, the broker must exist, and the connection takes the capacity and these
+        options from the cluster; only options that are neither 0 nor False must match. If the
+        broker is binary, its payloads are then bytes, also without binary=True.
+
+        Args:
+            url: a NATS server, for example "nats://localhost:4222", or several with commas.
+            name: the name that the replicas were started with.
+            capacity: how many records a partition can hold; see EventBroker().
+            binary: see EventBroker().
+            **options: max_payload, kafka_limits and max_bytes of EventBroker(), and these:
+                timeout: how many seconds a call waits for the cluster, from 0.001 through
+                    86,400. The default is 30.
+                lease: how many seconds members stay in their groups after this process has
+                    died, from 2 through 3,600. The default is 10.
+                credentials: path of a NATS credentials file.
+                ca: path of the certificates that TLS trusts.
+                certificate, key: paths of this client's TLS certificate and its private key.
+
+        Raises:
+            ValueError: an argument is malformed, out of range, or differs from the first client's;
+                or capacity is missing, and no client has created the broker yet.
+            TypeError: an argument has the wrong type.
+            UnreachableError: no server or no replica can be reached; see its attribute cause. Every
+                method can raise this error and the next three.
+            TimedOutError: the cluster is silent. Nothing has changed.
+            UnknownOutcomeError: the cluster has not answered, and the call may still take effect.
+            DamagedError: the cluster's log was replaced or has lost its end. The connection has
+                ended, and so have its services and loops.
+        """
+        limit = None if capacity is None else check_int("capacity", capacity)
+        connect = abi.event_connect_existing if limit is None else abi.event_connect
+        return cls._connect(abi.event_close, connect, limit, url, name, binary, options)
+
+    @overload
+    @classmethod
+    async def aconnect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int,
+        binary: Literal[False] = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[str]: ...
+    @overload
+    @classmethod
+    async def aconnect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int | None = None,
+        binary: Literal[True],
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[bytes]: ...
+    @overload
+    @classmethod
+    async def aconnect(
+        cls, url: str, *, name: str, capacity: int | None = None, **options: Unpack[ConnectOptions]
+    ) -> EventBroker[Any]: ...
+    @classmethod
+    async def aconnect(
+        cls,
+        url: str,
+        *,
+        name: str,
+        capacity: int | None = None,
+        binary: bool = False,
+        **options: Unpack[ConnectOptions],
+    ) -> EventBroker[Any]:
+        """Do the same as connect for asyncio: `async with await EventBroker.aconnect(...)`."""
+        connect: Callable[..., EventBroker[Any]] = cls.connect
+        given = {"name": name, "capacity": capacity, "binary": binary, **options}
+        return await arun(partial(connect, url, **given), cls.close)
+
+    def create(self, topic: str, partition_count: int) -> bool:
+        """Add a topic with partition_count empty partitions, from 1 through 64.
+
+        Returns:
+            True, or False if the topic exists; then nothing changes.
+
+        Raises:
+            ValueError: the name is malformed, or partition_count is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        names, count = self._encode(topic), check_int("partition_count", partition_count)
+        return call(abi.event_create, *names, count) == 1
+
+    def topic(self, name: str) -> Topic[Payload]:
+        """Look up a topic once, for many calls.
+
+        Raises:
+            ValueError: the topic does not exist.
+            TypeError: name is not a str.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        t = encode("topic", name)
+        return Topic._of(self, t.decode(), abi.event_topic, handle, t, len(t))
+
+    def create_group(self, topic: str, group: str, order: Order = "partition") -> bool:
+        """Create a consumer group without members, so that the topic keeps its records for it.
+
+        Call it before you send. A group that starts later misses the records that all other groups
+        have acknowledged.
+
+        Args:
+            topic: the name of the topic.
+            group: the name of the group.
+            order: which records the group handles one after the other: those of a "partition", or
+                only those with the same "key". By key, a record that is slow or fails holds back
+                only its key, and any member takes any record; poll then returns nothing. The call
+                that creates a group fixes its order, and each new member must name the same.
+
+        Returns:
+            True, or False if the group exists; then nothing changes.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, or the group has another
+                order.
+            TypeError: an argument is not a str.
+            ClosedError: the broker is closed.
+        """
+        return call(abi.event_create_group, *self._encode(topic, group), encode_order(order)) == 1
+
+    def join(self, topic: str, group: str, member: str) -> list[int]:
+        """Add a member to a consumer group and return the partitions that it now owns.
+
+        If the group does not exist, join creates it, and it starts at the earliest
+        record of each partition.
+
+        The partitions are divided anew: with n members sorted by name, partition p
+        belongs to member p mod n. If a partition changes its owner, its record in
+        flight is delivered again, to the new owner. Joining again changes nothing.
+
+        Returns:
+            Partition numbers in ascending order; the list may be empty.
+
+        Raises:
+            ValueError: the topic does not exist, or a name is malformed.
+            TypeError: an argument is not a str.
+            ClosedError: the broker is closed.
+        """
+        names, owned = self._encode(topic, group, member), Partitions()
+        return owned[: call(abi.event_join, *names, owned, MAX_PARTITIONS)]
+
+    def join_with(
+        self,
+        topic: str,
+        group: str,
+        member: str,
+        *,
+        max_attempts: int = 0,
+        backoff: float = 0,
+        max_backoff: float = 0,
+        jitter: bool = False,
+        hand_over: float = 0,
+        order: Order = "partition",
+    ) -> list[int]:
+        """Do the same as join for a new member, with the rules that ConsumerRecord.fail follows.
+
+        If a partition moves to another member with rules, the delivery of a record that
+        Consumer.next has returned goes on, and the new owner waits for it.
+
+        Args:
+            topic: the name of the topic.
+            group: the name of the group.
+            member: the name of the new member.
+            max_attempts: see consume. A retry in the last attempt also makes a dead letter.
+            backoff: see consume.
+            max_backoff: see consume.
+            jitter: see consume.
+            hand_over: for how many seconds after its beginning a delivery may hold up a new owner,
+                up to 86,400. 0 means 300.
+            order: see create_group. By key, partitions have no owners, so the result is empty.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, a rule is out of range, the
+                group has another order, or the member is already in the group.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        names, owned = self._encode(topic, group, member), c_uint64()
+        shared = encode_rules(max_attempts, backoff, max_backoff, jitter, order)
+        rules = Rules(sizeof(Rules), **shared)
+        rules.hand_over_ms = to_milliseconds("hand_over", hand_over)
+        call(abi.event_join_with, *names, byref(rules), byref(owned))
+        return to_partitions(owned.value)
+
+    def leave(self, topic: str, group: str, member: str) -> bool:
+        """Remove a member from a consumer group.
+
+        The partitions are divided among the remaining members, as join does. The
+        group keeps its progress, even without members.
+
+        Returns:
+            True, or False if the group or the member does not exist.
+
+        Raises:
+            ValueError: the topic does not exist, or a name is malformed.
+            TypeError: an argument is not a str.
+            ClosedError: the broker is closed.
+        """
+        return call(abi.event_leave, *self._encode(topic, group, member)) == 1
+
+    def delete_group(self, topic: str, group: str) -> bool:
+        """Delete a consumer group with its members and its progress.
+
+        Records that all other groups have acknowledged are removed at once, so a
+        group that nobody uses any more no longer keeps partitions full. If no other
+        group is left, the topic keeps its records.
+
+        Returns:
+            True, or False if the group does not exist.
+
+        Raises:
+            ValueError: the topic does not exist, or a name is malformed.
+            TypeError: an argument is not a str.
+            ClosedError: the broker is closed.
+        """
+        return call(abi.event_delete_group, *self._encode(topic, group)) == 1
+
+    def delete_topic(self, topic: str) -> bool:
+        """Delete a topic with its records and groups.
+
+        Topic and Consumer objects stand for the names, so they work again when a topic
+        with the same name is created.
+
+        Returns:
+            True, or False if the topic does not exist.
+
+        Raises:
+            ValueError: the name is malformed.
+            TypeError: topic is not a str.
+            ClosedError: the broker is closed.
+        """
+        return call(abi.event_delete_topic, *self._encode(topic)) == 1
+
+    def publish(self, topic: str, partition: int, payload: Payload) -> int:
+        """Append a payload to a partition and return its offset.
+
+        Returns:
+            The offset, counted from 0 in each partition, or -1 if the partition is
+            full; then nothing is appended. There is room again when every group has
+            acknowledged the earliest record. To wait for room or to get an error, use send.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, or the payload is
+                longer than max_payload.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        t, p = encode("topic", topic), check_int("partition", partition)
+        data = encode("payload", payload, self._binary)
+        return call(abi.event_publish, handle, t, len(t), p, data, len(data))
+
+    def send(
+        self,
+        topic: str,
+        payload: Payload,
+        *,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: float | None = None,
+        partition: int | None = None,
+        timeout: float | None = 0,
+        delay: float | None = None,
+        not_before: float | None = None,
+    ) -> Position:
+        """Publish a record with a key, headers and a time, and return its position.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 4)
+        ...     broker.send("orders", "paid", key="order 7", headers={"currency": "EUR"})
+        ...     with broker.consume("orders", "billing") as records:
+        ...         for record in records:
+        ...             print(record.payload, record.key, record.headers)
+        ...             records.stop()
+        True
+        Position(partition=2, offset=0)
+        paid order 7 (('currency', 'EUR'),)
+
+        The key, the headers and the payload share the limit max_payload. poll does not return
+        keys, headers and times; everything else that returns records does.
+
+        Args:
+            topic: name of the topic.
+            payload: the payload.
+            key: what the record is about. Records with the same key are in the same partition:
+                the partition that Kafka's Java producer chooses. Without a key, the partitions
+                take turns. An empty key is the same as None.
+            headers: pairs of name and value, or a mapping. A name may come more than once.
+            time: the time of the record, in seconds since 1970. The default is time.time().
+            partition: the partition, if the key should not decide.
+            timeout: how many seconds to wait for room if the partition is full, up to 86,400.
+                None means without limit. A delayed record never waits for room.
+            delay: deliver the record only after this many seconds, up to 3,650 days. Until then it
+                holds back no other record, and has no offset: the position has the offset DELAYED.
+                None or 0 means no delay.
+            not_before: the same with a time, in seconds since 1970. Pass at most one of the two.
+
+        Raises:
+            FullError: there is no room. The message says which group is behind.
+            ValueError: the topic or the partition does not exist, or an argument is too long
+                or out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        record = (topic, payload, key, headers, time, partition, delay, not_before)
+        return self._sending(*record).send(timeout)
+
+    async def asend(
+        self,
+        topic: str,
+        payload: Payload,
+        *,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: float | None = None,
+        partition: int | None = None,
+        timeout: float | None = 0,
+        delay: float | None = None,
+        not_before: float | None = None,
+    ) -> Position:
+        """Do the same as send for asyncio: other tasks run while this one waits for room.
+
+        If you cancel a task that waits, its record is not published, unless there was room just
+        before. In a file or on a cluster, a record that is on its way may be published, too.
+        """
+        turn = here.turn
+        if monotonic() > turn.end or turn.callers:
+            await turn.before_call()
+        if position := self._try_send(
+            topic, payload, key, headers, time, partition, timeout, delay, not_before
+        ):
+            return position
+        record = (topic, payload, key, headers, time, partition, delay, not_before)
+        return await self._sending(*record).asend(timeout)
+
+    def _try_send(self, *_: object) -> Position | None:
+        """Publish a usual record if there is room, or return None. Only the accelerator does it."""
+        return None
+
+    _wait_for_room = staticmethod(wait_for_room)  # for the accelerator
+
+    def _sending(self, *record: Any) -> RecordSending:
+        return RecordSending(self._handle or raise_closed(), self._binary, *record)
+
+    def send_many(
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
+    ) -> list[Position]:
+        """Publish up to 1,024 records, all or none, and return their positions.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.send_many("orders", ["a pen", ProducerRecord("a book", key="ann")])
+        True
+        [Position(partition=0, offset=0), Position(partition=0, offset=1)]
+
+        Args:
+            topic: name of the topic.
+            records: payloads, or ProducerRecords for keys, headers, times and partitions.
+            timeout: how many seconds to wait until there is room for all records, as in send.
+
+        Raises:
+            FullError: there is no room for all records. The message says which group is behind.
+            ValueError: the topic does not exist, a record is wrong, or the batch can never fit,
+                because it exceeds the capacity or max_bytes. The error names the wrong record.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        frame, count = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, timeout):
+            return positions
+        return BatchSending(self._handle or raise_closed(), topic, frame, count).send(timeout)
+
+    async def asend_many(
+        self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
+    ) -> list[Position]:
+        """Do the same as send_many for asyncio: other tasks run while this one waits for room.
+
+        A cancellation has the same effect as in asend, for all records alike.
+        """
+        await here.turn.before_call()
+        frame, count = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, timeout):
+            return positions
+        sending = BatchSending(self._handle or raise_closed(), topic, frame, count)
+        return await sending.asend(timeout)
+
+    def _encode_records(self, records: ProducerRecords[Payload]) -> tuple[bytes, int]:
+        if not self._handle:
+            raise_closed()
+        return encode_records(records, self._binary, self._max_payload or MAX_PAYLOAD)
+
+    def _try_send_many(self, *_: object) -> list[Position] | None:
+        """Do the same as _try_send for a batch."""
+        return None
+
+    def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
+        """Publish up to 1,024 payloads atomically.
+
+        Args:
+            topic: the topic of all messages.
+            messages: pairs of partition and payload.
+
+        Returns:
+            For each message what publish returns: its offset, or -1 if the partition
+            was full.
+
+        Raises:
+            ValueError: the topic does not exist, there are too many messages, or one
+                is wrong; then none is published. The error names the index of the
+                wrong message.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        t = encode("topic", topic)
+        data, count = encode_messages(messages, self._binary, self._max_payload or MAX_PAYLOAD)
+        offsets = (c_int64 * count)()
+        call(abi.event_publish_many, handle, t, len(t), data, len(data), count, offsets)
+        return offsets[:]
+
+    def poll(
+        self, topic: str, group: str, member: str, max_records: int
+    ) -> list[BrokerRecord[Payload]]:
+        """Return the next records for a member of a consumer group.
+
+        These are at most one record from each partition that the member owns, and at
+        most max_records, from 1 through 64. Each record is then in flight: its
+        partition delivers nothing more to the group until the member calls ack or
+        retry, or the partition changes its owner.
+
+        Returns:
+            The records in the order of their partitions. The list is empty if no
+            record is available, or if the group or the member does not exist; poll
+            does not wait for records.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, or max_records
+                is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        if handle >= CONNECTED and needs_helper(handle):
+            undo = partial(give_back, partial(self.retry, topic, group, member))
+            return run(partial(EventBroker.poll, self, topic, group, member, max_records), undo)
+        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
+        limit = check_int("max_records", max_records)
+        arguments = (handle, t, len(t), g, len(g), m, len(m), limit)
+        found = call_with_buffer(abi.event_poll, arguments, read_records, self._binary)
+        name = t.decode()
+        return [BrokerRecord(name, p, offset, payload) for offset, p, payload in found]
+
+    async def apoll(
+        self, topic: str, group: str, member: str, max_records: int
+    ) -> list[BrokerRecord[Payload]]:
+        """Do the same as poll for asyncio. If you cancel it, its records are retried."""
+        undo = partial(give_back, partial(self.retry, topic, group, member))
+        return await acall(self, partial(self.poll, topic, group, member, max_records), undo)
+
+    def ack(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
+        """Acknowledge a record that poll returned to the member.
+
+        The group continues with the next record of the partition. A record that every
+        group has acknowledged is deleted.
+
+        Returns:
+            True, or False if the record is not in flight or the member does not own
+            the partition; then nothing changes.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, a name is malformed,
+                or the offset is negative.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        return self._settle(abi.event_ack, topic, group, member, partition, offset)
+
+    def ack_many(
+        self, topic: str, group: str, member: str, positions: Iterable[tuple[int, int]]
+    ) -> list[bool]:
+        """Acknowledge up to 1,024 records atomically.
+
+        Args:
+            topic: the topic of all records.
+            group: the consumer group.
+            member: the member to which poll returned the records.
+            positions: pairs of partition and offset.
+
+        Returns:
+            For each record what ack returns.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, there are too
+                many positions, or one is wrong; then none is acknowledged. The error
+                names the index of the wrong position.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
+        data, count = encode_positions(positions)
+        acked = (c_uint8 * count)()
+        names = (t, len(t), g, len(g), m, len(m))
+        call(abi.event_ack_many, handle, *names, data, count, acked)
+        return [one == 1 for one in acked]
+
+    def retry(self, topic: str, group: str, member: str, partition: int, offset: int) -> bool:
+        """Give back a record that poll returned to the member; the next poll delivers it again.
+
+        Returns:
+            True, or False if the record is not in flight or the member does not own
+            the partition; then nothing changes.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, a name is malformed,
+                or the offset is negative.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        return self._settle(abi.event_retry, topic, group, member, partition, offset)
+
+    def _settle(
+        self,
+        function: Callable[..., int],
+        topic: str,
+        group: str,
+        member: str,
+        partition: int,
+        offset: int,
+    ) -> bool:
+        handle = self._handle or raise_closed()
+        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
+        p, o = check_int("partition", partition), check_int("offset", offset)
+        return call(function, handle, t, len(t), g, len(g), m, len(m), p, o) == 1
+
+    def settle_with(
+        self,
+        topic: str,
+        group: str,
+        member: str,
+        settlement: Settlement | ConsumerRecord[Payload],
+        reason: str,
+        now: float | None = None,
+    ) -> int:
+        """Settle one delivery like Consumer.next, with a reason that a dead letter keeps.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            member: the member that has taken the record.
+            settlement: for example record.reject().
+            reason: what failures returns. Only its first 512 bytes are kept.
+            now: see Consumer.next_at. None means the current time.
+
+        Returns:
+            The result of the settlement; see Taken.settled.
+
+        Raises:
+            ValueError: the topic does not exist, the member is not in the group, or the settlement
+                or now is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        names = self._encode(topic, group, member)
+        fields = (c_int64 * 5)(*encode_settlement(settlement))
+        text = encode_reason(reason)
+        at = -1 if now is None else to_milliseconds("now", now, 0, MAX_TIME)
+        call(abi.event_settle_with, *names, fields, text, len(text), at)
+        return int(fields[-1])
+
+    def wait_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
+        """Wait until a group has settled every record: each is acknowledged or a dead letter.
+
+        Use it in tests, after you have published something and before you check what your
+        workers did with it.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            timeout: how many seconds to wait, up to 86,400. None means without limit.
+
+        Raises:
+            TimedOutError: the time is over. The message says what is left.
+            ValueError: the topic or the group does not exist, or timeout is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        check(call_and_wait(abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
+
+    async def await_idle(self, topic: str, group: str, timeout: float | None = 10.0) -> None:
+        """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        longest = find_slice(self._handle)
+        await wait_in_slices(partial(self.wait_idle, topic, group), timeout, longest)
+
+    def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
+        """Return the records that the group has rejected, in the order of the rejections.
+
+        Returns:
+            Each record as Consumer.next returned it the last time. The list is empty if
+            the group does not exist.
+
+        Raises:
+            ValueError: the topic does not exist, or the group's name is malformed.
+            TypeError: an argument is not a str.
+            ClosedError: the broker is closed.
+        """
+        return self._call_for_list(abi.event_dead_letters, read_consumer_records, topic, group)
+
+    def failures(self, topic: str, group: str) -> list[Failure[Payload]]:
+        """Return the dead letters, each with its reason, member and time. See dead_letters.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     with broker.serve("orders", "billing", lambda r: r.reject("no credit")) as service:
+        ...         offset = broker.publish("orders", 0, "a")
+        ...         service.wait_idle()
+        ...     failures = broker.failures("orders", "billing")
+        ...     [(failure.record.payload, failure.reason) for failure in failures]
+        ...     broker.discard("orders", "billing", failures)
+        True
+        [('a', 'no credit')]
+        1
+        """
+        return self._call_for_list(abi.event_failures, read_failures, topic, group)
+
+    def failures_after(
+        self, topic: str, group: str, after: int = 0, max_records: int = 100
+    ) -> list[Failure[Payload]]:
+        """Return one page of failures, in the order of their delivery numbers.
+
+            after = 0
+            while page := broker.failures_after("orders", "billing", after):
+                print(page)
+                after = page[-1].record.delivery
+
+        Args:
+            topic: the topic.
+            group: the consumer group. If it does not exist, the list is empty.
+            after: only failures with a higher delivery number are returned.
+            max_records: see peek.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, after is
+                negative, or max_records is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        numbers = {"after": after, "max_records": max_records}
+        return self._call_for_list(abi.event_failures_after, read_failures, topic, group, **numbers)
+
+    def _call_for_list(
+        self,
+        function: Callable[..., int],
+        read: Callable[..., list[Any]],
+        topic: str,
+        group: str,
+        **numbers: int,
+    ) -> list[Any]:
+        names = self._encode(topic, group)
+        arguments = (*names, *map(check_int, numbers, numbers.values()))
+        return call_with_buffer(function, arguments, read, names[1].decode(), self._binary)
+
+    def redeliver(self, topic: str, group: str, deliveries: Deliveries) -> int:
+        """Deliver dead letters again, before other records of their partitions.
+
+        Only Consumer.next returns them. Their attempts are counted from 1 again.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            deliveries: what failures or dead_letters has returned, a part of it, or the delivery
+                numbers; at most 65,536.
+
+        Returns:
+            The number of dead letters found; other numbers are ignored.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, a number
+                is below 1, or there are too many.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        return self._call_with_deliveries(abi.event_redeliver, topic, group, deliveries)
+
+    def discard(self, topic: str, group: str, deliveries: Deliveries) -> int:
+        """Delete dead letters, and return how many it has found. See redeliver."""
+        return self._call_with_deliveries(abi.event_discard, topic, group, deliveries)
+
+    def _call_with_deliveries(
+        self, function: Callable[..., int], topic: str, group: str, deliveries: Deliveries
+    ) -> int:
+        names, numbers = self._encode(topic, group), encode_deliveries(deliveries)
+        return call(function, *names, numbers, len(numbers))
+
+    def seek(self, topic: str, group: str, partition: int, offset: int) -> bool:
+        """Make a group continue at an offset of a partition.
+
+        If the group's current record is in flight, its delivery ends. Records that
+        every group has passed are deleted.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            partition: the partition.
+            offset: the offset of a retained record, or of the next record that will be
+                published.
+
+        Returns:
+            True, or False if the group does not exist.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, the group's name is
+                malformed, or the partition has no such offset.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        names = self._encode(topic, group)
+        p, o = check_int("partition", partition), check_int("offset", offset)
+        return call(abi.event_seek, *names, p, o) == 1
+
+    def consume(
+        self,
+        topic: str,
+        group: str,
+        *,
+        member: str | None = None,
+        max_attempts: int = 3,
+        backoff: float = 0.1,
+        timeout: float | None = None,
+        max_backoff: float = 0,
+        jitter: bool = False,
+        handler_timeout: float | None = None,
+        order: Order = "partition",
+    ) -> Records[Payload]:
+        """Return a loop over the records of a topic, which waits for new ones.
+
+        The `with` joins the group as a new member, and leaves it at the end. Loop over the
+        records inside it; in asyncio, use `async with` and `async for`:
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
+        ...     with broker.consume("orders", "billing") as records:
+        ...         for record in records:
+        ...             print(record.payload)
+        ...             if record.payload == "b":
+        ...                 records.stop()
+        True
+        [0, 1]
+        a
+        b
+
+        A record is acknowledged when the body of the loop has finished, that is, when the loop
+        asks for the next record. If an exception leaves the `with`, that was a failed attempt,
+        and the record is delivered again. After `break`, `return`, Ctrl-C or the end of a
+        cancelled task it is also delivered again, but no failed attempt counts; call
+        record.ack() before the `break` if the record is done. If you begin another loop in the
+        same `with`, a record that the last loop has not finished counts as failed.
+
+        Several threads or tasks can loop over the same records. If one of them does not finish
+        a record, that was a failed attempt, unless its task is being cancelled.
+
+        To handle several records at once, loop over records.batches(size).
+
+        Args:
+            topic: name of the topic.
+            group: name of the consumer group. If it does not exist, it starts at the earliest
+                record.
+            member: name of the member, which must be new in the group. The default has the
+                name of the host, the process id and a random part.
+            max_attempts: how many attempts may fail before the record becomes a dead letter.
+                0 means no limit.
+            backoff: how many seconds a record rests after the first failed attempt. The time
+                doubles with each failure, up to max_backoff. Other partitions go on.
+            timeout: end the loop if no record comes for this many seconds. None means never.
+            max_backoff: where the doubling ends, from backoff through 86,400 seconds. 0 means 10,
+                or backoff if that is longer.
+            jitter: whether each back-off is shortened by up to a half, which spreads the retries.
+            handler_timeout: how many seconds the body may take for a record, from 0.001 through
+                86,400. After that, the attempt has failed and the record is revoked, but the body
+                is neither interrupted nor cancelled. None or 0 means no limit.
+            order: "partition" or "key"; see create_group.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, an option is out of range, or
+                the group has another order.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
+        joining = Member(self, topic, group, member, rules, handler_timeout)
+        return Records(joining, check_timeout(timeout))
+
+    def serve(
+        self,
+        topic: str,
+        group: str,
+        handler: RecordHandler[Payload],
+        *,
+        workers: int = 1,
+        member: str | None = None,
+        max_attempts: int = 3,
+        backoff: float = 0.1,
+        on_assigned: OnPartitions | None = None,
+        on_revoked: OnPartitions | None = None,
+        on_error: OnError[Payload] | None = None,
+        max_backoff: float = 0,
+        jitter: bool = False,
+        handler_timeout: float | None = None,
+        order: Order = "partition",
+    ) -> Service[Payload]:
+        """Call a handler with each record of a topic, on background threads.
+
+        serve joins the group as a new member and returns. A record is acknowledged when the
+        handler returns; what it returns does not matter, but a future or a generator gets a
+        warning. If it raises an exception, the record is delivered again, as consume describes, and
+        the exception is logged as a warning of the logger "eventbroker". Each call begins with the
+        context variables that the caller of serve had.
+
+        The workers share the partitions of the member. A partition delivers one record at a
+        time, so create more partitions than workers, or pass order="key". When a partition moves to
+        another service or loop, the running handler finishes, and the new owner waits for it.
+
+        Args:
+            topic: name of the topic.
+            group: name of the consumer group.
+            handler: function that takes a HeldRecord. An `async def` runs in an event loop of
+                the package, which all its async handlers share, on a background thread. For your
+                own event loop, use aserve.
+            workers: how many records to handle at the same time, from 1 through 1,024.
+            member: see consume.
+            max_attempts: see consume.
+            backoff: see consume.
+            on_assigned: function that is called with a list of partitions when the member has
+                got them, on a thread of the service. Not with order="key".
+            on_revoked: the same when it has lost them, also at the end of the service.
+            on_error: function that gets the record and the BaseException of a failed handler, in
+                place of the log. It may settle the record, which otherwise counts a failed attempt.
+            max_backoff: see consume.
+            jitter: see consume.
+            handler_timeout: how many seconds a handler may take, from 0.001 through 86,400. After
+                that, the attempt has failed, and another worker takes its place. An async handler
+                is cancelled; any other runs on, and can ask record.revoked. The service fails if
+                workers + 64 such handlers are still running. None or 0 means no limit.
+            order: "partition" or "key"; see create_group.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, an option is out of range, or
+                the group has another order.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+            RuntimeError: the threads cannot be started.
+        """
+        functions = (handler, on_assigned, on_revoked, on_error)
+        if find_running_loop() and not coroutines.inside.get() and any(map(is_async, functions)):
+            warnings.warn(_FOREIGN_LOOP, RuntimeWarning, stacklevel=2)
+        flags = to_flags(on_assigned, on_revoked, on_error) | WAIT_FOR_OTHERS | FORGET_LATE
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
+        joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
+        return Service(joining, handler, workers, on_assigned, on_revoked, on_error)
+
+    def aserve(
+        self,
+        topic: str,
+        group: str,
+        handler: RecordHandler[Payload],
+        *,
+        workers: int = 1,
+        member: str | None = None,
+        max_attempts: int = 3,
+        backoff: float = 0.1,
+        on_assigned: OnPartitions | None = None,
+        on_revoked: OnPartitions | None = None,
+        on_error: OnError[Payload] | None = None,
+        max_backoff: float = 0,
+        jitter: bool = False,
+        handler_timeout: float | None = None,
+        order: Order = "partition",
+    ) -> AsyncService[Payload]:
+        """Call an async handler with each record of a topic, in tasks of the running event loop.
+
+            async with broker.aserve("orders", "billing", bill, workers=20) as service:
+                await service.wait()
+
+        The service starts with `async with`, or when you await it. Arguments and errors are those
+        of serve. The handler and the callbacks run in your event loop, so they can use your pools
+        and clients, and must not block. For a broker in memory, there is no thread.
+
+        A record is acknowledged when the handler has finished, and so has a coroutine, task or
+        future that it returns. If it returns a generator, the attempt fails. A handler is cancelled
+        when handler_timeout or the timeout of stop takes its record away.
+        """
+        flags = to_flags(on_assigned, on_revoked, on_error)
+        rules = (max_attempts, backoff, max_backoff, jitter, order)
+        joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
+        return AsyncService(joining, handler, workers, on_assigned, on_revoked, on_error)
+
+    def topics(self) -> list[str]:
+        """Return the names of all topics, sorted."""
+        handle = self._handle or raise_closed()
+        return read_names(call_with_buffer(abi.event_topics, (handle,), read_bytes))
+
+    def groups(self, topic: str) -> list[str]:
+        """Return the names of the topic's consumer groups, sorted.
+
+        Raises:
+            ValueError: the topic does not exist.
+            TypeError: topic is not a str.
+            ClosedError: the broker is closed.
+        """
+        return read_names(call_with_buffer(abi.event_groups, self._encode(topic), read_bytes))
+
+    def describe(self, topic: str) -> TopicDescription:
+        """Return the state of a topic and its groups at one instant. Raises like groups()."""
+        frame = call_with_buffer(abi.event_describe, self._encode(topic), read_bytes)
+        return read_description(frame)
+
+    def details(self, topic: str) -> TopicDetails:
+        """Return what describe does not show, at one instant. Raises like groups().
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.create_group("orders", "billing", order="key")
+        ...     broker.send("orders", "remind", not_before=4_000_000_000)
+        ...     details = broker.details("orders")
+        True
+        True
+        Position(partition=0, offset=-2)
+        >>> details.delayed, details.next_due
+        (1, 4000000000.0)
+        >>> details.groups
+        [GroupDetails(name='billing', order='key', in_flight=0, retrying=0, held_back=0)]
+        """
+        return read_details(call_with_buffer(abi.event_details, self._encode(topic), read_bytes))
+
+    def inspect(self, topic: str) -> TopicStatus:
+        """Return the totals of a topic and of each group, at one instant. Raises like groups().
+
+        Like pending, peek and failures_after, it changes nothing and adds no group. On a cluster,
+        these calls add nothing to the log, so they may miss the latest calls of other connections.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.create_group("orders", "billing")
+        ...     position = broker.send("orders", "a book", time=1_800_000_000)
+        ...     status = broker.inspect("orders")
+        True
+        True
+        >>> [(group.name, group.lag, group.oldest, group.since) for group in status.groups]
+        [('billing', 1, 1800000000.0, None)]
+        """
+        frame = call_with_buffer(abi.event_inspect, self._encode(topic), read_bytes)
+        return read_topic_status(frame)
+
+    def pending(
+        self, topic: str, group: str, max_records: int = 100
+    ) -> list[PendingRecord[Payload]]:
+        """Return the records that a group is working on, for example to find a handler that hangs.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     consumer = broker.topic("orders").join("billing", "m1")
+        ...     position = broker.send("orders", "a book")
+        ...     taken = consumer.next_at(1_800_000_000)
+        ...     [stuck] = broker.pending("orders", "billing")
+        True
+        >>> stuck.record.payload, stuck.member, stuck.since, stuck.rests_until
+        ('a book', 'm1', 1800000000.0, None)
+
+        Args:
+            topic: the topic.
+            group: the consumer group. If it does not exist, the list is empty.
+            max_records: limits each of the two parts of the result; see peek.
+
+        Returns:
+            First the records that have been in flight longest. Then, of the other unsettled records
+            that have a failed attempt, those with the highest attempt.
+
+        Raises:
+            ValueError: the topic does not exist, the group's name is malformed, or max_records is
+                out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        numbers = {"max_records": max_records}
+        return self._call_for_list(abi.event_pending, read_pending, topic, group, **numbers)
+
+    def peek(
+        self, topic: str, group: str, partition: int, offset: int = 0, max_records: int = 100
+    ) -> list[ConsumerRecord[Payload]]:
+        """Return records of a partition without taking them. Their attempt and delivery are 0.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b")])
+        ...     [record.payload for record in broker.peek("orders", "", 0)]
+        True
+        [0, 1]
+        ['a', 'b']
+
+        Args:
+            topic: the topic.
+            group: "" for all retained records, or a consumer group for the records that it has not
+                settled, without dead letters. If the group does not exist, the list is empty.
+            partition: the partition.
+            offset: the lowest offset to return.
+            max_records: from 1 through 1,000. The list also ends when its payloads, keys and
+                headers reach 4 MiB, so only an empty list means that there are no more records.
+
+        Raises:
+            ValueError: the topic or the partition does not exist, the group's name is malformed,
+                offset is negative, or max_records is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        numbers = {"partition": partition, "offset": offset, "max_records": max_records}
+        return self._call_for_list(abi.event_peek, read_consumer_records, topic, group, **numbers)
+
+    def backup(self, path: FilePath) -> None:
+        """Write the state of a broker in a file to another file, which open can open.
+
+        Other threads and processes may use the broker meanwhile. The backup has the state of one
+        instant, without members and deliveries in flight. An earlier backup at path is replaced
+        when the new one is complete and on the disk.
+
+        Raises:
+            ValueError: the broker is not in a file, no file can be created at path, or the file
+                there is no unchanged backup.
+            TypeError: path has the wrong type.
+            ClosedError: the broker is closed.
+            InUseError: the file at path is open.
+            DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
+        """
+        handle = self._handle or raise_closed()
+        data = encode_file_path(path)
+        call(abi.event_backup, handle, data, len(data))
+
+    def close(self) -> None:
+        """Close the broker and its Topic and Consumer objects; later calls raise ClosedError.
+
+        Calls in progress on other threads finish. Closing twice is allowed. In a
+        forked child it does nothing. Lost records of services and loops are counted in a warning.
+        """
+        super().close()
+        for reference in self._children().valuerefs():  # a copy, as other threads may add some
+            if (child := reference()) is not None:
+                child.close()
+
+    acreate = awaitable(create)
+    atopic = awaitable(topic)
+    acreate_group = awaitable(create_group)
+    ajoin = awaitable(join)
+    ajoin_with = awaitable(join_with)
+    aleave = awaitable(leave)
+    adelete_group = awaitable(delete_group)
+    adelete_topic = awaitable(delete_topic)
+    apublish = awaitable(publish)
+    apublish_many = awaitable(publish_many)
+    aack = awaitable(ack)
+    aack_many = awaitable(ack_many)
+    aretry = awaitable(retry)
+    asettle_with = awaitable(settle_with)
+    adead_letters = awaitable(dead_letters)
+    afailures = awaitable(failures)
+    afailures_after = awaitable(failures_after)
+    aredeliver = awaitable(redeliver)
+    adiscard = awaitable(discard)
+    aseek = awaitable(seek)
+    atopics = awaitable(topics)
+    agroups = awaitable(groups)
+    adescribe = awaitable(describe)
+    adetails = awaitable(details)
+    ainspect = awaitable(inspect)
+    apending = awaitable(pending)
+    apeek = awaitable(peek)
+    abackup = awaitable(backup)
+
+    def _encode(self, *names: str) -> tuple[Any, ...]:
+        """Return the handle, and then topic, group and member, each in UTF-8 with its length."""
+        arguments: tuple[Any, ...] = (self._handle or raise_closed(),)
+        for data in map(encode, ("topic", "group", "member"), names):
+            arguments += (data, len(data))
+        return arguments
+
+    def _children(self) -> WeakValueDictionary[int, Child[Any]]:
+        """Return the open Topic and Consumer objects by their handles."""
+        children: WeakValueDictionary[int, Child[Any]]
+        children = self.__dict__.setdefault("_open_children", WeakValueDictionary())
+        return children
+
+
+def _close(broker: int) -> int:
+    report_unhandled(broker)
+    return int(abi.event_close(broker))

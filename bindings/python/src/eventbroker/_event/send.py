@@ -1,0 +1,245 @@
+"""Sending: a call of send or send_many, which may wait for room."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from ctypes import byref, c_int64, c_uint64
+from functools import partial
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
+
+from eventbroker._calls.broker import MAX_PAYLOAD
+from eventbroker._calls.errand import Errand, arun, needs_helper, run
+from eventbroker._calls.poller import Poller
+from eventbroker._calls.wait import call_and_wait, find_end
+from eventbroker._native import abi
+from eventbroker._native.ffi import CONNECTED, FULL, check
+from eventbroker._native.lazy import asyncio
+from eventbroker._values.argument import (
+    INT64_MIN,
+    MAX_TIME,
+    check_int,
+    check_iterable,
+    check_timeout,
+    encode,
+    to_milliseconds,
+    value_error,
+)
+from eventbroker._values.batch import copy_pair
+from eventbroker._values.words import WordWriter
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from eventbroker._values.payload import Payload
+
+Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | None"
+
+_T = TypeVar("_T")
+
+ANY_PARTITION = -1
+NOW = INT64_MIN
+_PLAIN = NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
+_MAX_DELAY = 3650 * 86_400  # seconds
+_HEADER = 16  # bytes that a header counts besides its name and value
+
+
+class Position(NamedTuple):
+    """Where a record is, returned by EventBroker.send: a named tuple."""
+
+    partition: int
+    offset: int
+    """The offset in the partition, or DELAYED."""
+
+
+class Sending(Generic[_T]):
+    """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
+
+    _is_delayed = False
+
+    def __init__(
+        self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
+    ) -> None:
+        """Publish nothing yet. arguments begin with the broker; stop gets the sender and output."""
+        self._arguments = arguments
+        self._sender = c_uint64()
+        # Not a method, because a signal handler can raise at the start of a Python function.
+        # The record would then stay in the queue.
+        self._stop = partial(stop, self._sender, *output)
+
+    def send(self, timeout: float | None) -> _T:
+        """Publish the record, and wait for room if there is none."""
+        check_timeout(timeout)
+        if self._arguments[0] >= CONNECTED:
+            return self._send_connected(timeout)
+        status = self._try()
+        if self._must_wait(status, timeout):
+            try:
+                self._enqueue()
+                wait_for_room(self._sender.value, timeout)
+            finally:
+                status = self._stop()
+        return self._result(status)
+
+    async def asend(self, timeout: float | None) -> _T:
+        """Do the same as send for asyncio."""
+        if self._arguments[0] >= CONNECTED:
+            return await self._asend_connected(timeout)
+        end = find_end(timeout)
+        status = self._try()
+        if self._must_wait(status, timeout):
+            poller = Poller.of_running_loop()
+            try:
+                self._enqueue()
+                await poller.wait(self._sender.value, end - time.monotonic(), self._stop)
+            finally:
+                status = self._stop()
+        return self._result(status)
+
+    def _send_connected(self, timeout: float | None) -> _T:
+        """Do the work of send in a cluster or in a file, where each step may wait."""
+        begin, is_direct = partial(self._begin, timeout), not needs_helper(self._arguments[0])
+        try:
+            result = begin() if is_direct else run(begin, lambda _: self._stop())
+            if result is not None:
+                return result
+            wait_for_room(self._sender.value, timeout)
+            if is_direct:
+                return self._end()
+        except BaseException:
+            if self._sender or not is_direct:
+                self._cancel()
+            raise
+        return run(self._end)
+
+    async def _asend_connected(self, timeout: float | None) -> _T:
+        """Do the same as _send_connected for asyncio."""
+        end, poller = find_end(timeout), Poller.of_running_loop()
+        begin = partial(self._begin, timeout)
+        if (result := await arun(begin, lambda _: self._stop(), poller.calls)) is not None:
+            return result
+        try:
+            await poller.wait(self._sender.value, end - time.monotonic())
+            return await arun(self._end, limit=poller.calls)
+        except asyncio.CancelledError:
+            await arun(self._cancel)
+            raise
+
+    def _begin(self, timeout: float | None) -> _T | None:
+        """Publish the record, or put it into the queue and return None."""
+        status = self._try()
+        if not self._must_wait(status, timeout):
+            return self._result(status)
+        self._enqueue()
+        return None
+
+    def _end(self) -> _T:
+        return self._result(self._stop())
+
+    def _cancel(self) -> None:
+        Errand(self._stop).start().wait_briefly()
+
+    def _must_wait(self, status: int, timeout: float | None) -> bool:
+        """Return whether the result of _try leads to a wait. A delayed record never waits."""
+        return status == FULL and timeout != 0 and not self._is_delayed
+
+    def _try(self) -> int:
+        """Publish without waiting for room, and return the result of the library."""
+        raise NotImplementedError
+
+    def _enqueue(self) -> None:
+        """Start the sender."""
+        raise NotImplementedError
+
+    def _result(self, status: int) -> _T:
+        """Convert the result of _try or _stop, or raise its error."""
+        raise NotImplementedError
+
+
+class RecordSending(Sending[Position]):
+    """A record with the arguments of send, checked and converted for the library."""
+
+    def __init__(
+        self,
+        broker: int,
+        binary: bool,
+        topic: str,
+        payload: Payload,
+        key: Payload | None,
+        headers: Headers[Payload],
+        at: float | None,
+        partition: int | None,
+        delay: float | None,
+        not_before: float | None,
+    ) -> None:
+        """Publish nothing yet."""
+        t = encode("topic", topic)
+        number = encode_partition(partition)
+        data = encode("payload", payload, binary)
+        attributes = encode_attributes(binary, key, headers, at)
+        self._due = (
+            _round_up("delay", delay, _MAX_DELAY),
+            _round_up("not_before", not_before, MAX_TIME),
+        )
+        self._is_delayed = any(self._due)
+        self._offset = c_int64()
+        super().__init__(
+            (broker, t, len(t), number, data, len(data), attributes, len(attributes)),
+            abi.event_sender_stop,
+            byref(self._offset),
+        )
+
+    def _try(self) -> int:
+        return int(abi.event_send_later(*self._arguments, *self._due, 0, byref(self._offset)))
+
+    def _enqueue(self) -> None:
+        check(abi.event_sender(*self._arguments, byref(self._sender)))
+
+    def _result(self, status: int) -> Position:
+        return Position(check(status), self._offset.value)
+
+
+def wait_for_room(sender: int, timeout: float | None) -> None:
+    """Wait until the record of a sender is published or refused, or the time is over."""
+    call_and_wait(abi.event_sender_wait, (sender,), timeout, 0)
+
+
+def _round_up(name: str, seconds: float | None, high: float) -> int:
+    """Return milliseconds, rounded up, so that no record comes early. None is 0."""
+    if seconds is None:
+        return 0
+    milliseconds = to_milliseconds(name, seconds, 0, high)
+    return milliseconds + (milliseconds / 1000 < seconds)
+
+
+def encode_partition(partition: int | None) -> int:
+    """Return the argument partition of the library."""
+    if partition is None:
+        return ANY_PARTITION
+    if (number := check_int("partition", partition)) < 0:
+        raise value_error("partition", f"{number} is negative; None lets the broker choose")
+    return number
+
+
+def encode_attributes(
+    binary: bool, key: Payload | None, headers: Headers[Payload], at: float | None
+) -> bytes:
+    """Return the frame "attributes" of eventbroker.h."""
+    if key is None and headers is None and at is None:
+        return _PLAIN
+    words = WordWriter("headers")
+    words.count(NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
+    words.octets(b"" if key is None else encode("key", key, binary))
+    given = headers.items() if isinstance(headers, Mapping) else headers
+    texts, size = [], 0
+    for i, pair in enumerate(() if given is None else check_iterable("headers", given)):
+        name, value = copy_pair("headers", f"header {i}", pair)
+        texts.append(encode(f"headers: name of header {i}:", name))
+        texts.append(encode(f"headers: value of header {i}:", value, binary))
+        size += _HEADER + len(texts[-2]) + len(texts[-1])
+        if size > MAX_PAYLOAD:  # the library will refuse them; do not copy the rest
+            break
+    words.count(len(texts) // 2)
+    for text in texts:
+        words.octets(text)
+    return words.frame()

@@ -1,0 +1,559 @@
+"""Topic and Consumer: names of an EventBroker that were looked up once."""
+
+from __future__ import annotations
+
+import time
+from array import array
+from contextlib import suppress
+from ctypes import byref, c_int32, c_uint64
+from functools import partial
+from itertools import starmap
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from eventbroker._calls.awaitable import acall, awaitable
+from eventbroker._calls.broker import raise_closed
+from eventbroker._calls.buffer import (
+    MAX_RECORDS,
+    call_with_buffer,
+    make_buffer,
+    read_consumer_records,
+    read_records,
+)
+from eventbroker._calls.errand import arun, call, needs_helper, run
+from eventbroker._calls.poller import Poller
+from eventbroker._calls.turn import here
+from eventbroker._calls.wait import call_and_wait, find_end, find_slice, slices
+from eventbroker._native import abi
+from eventbroker._native.accelerate import accelerate
+from eventbroker._native.error import OUTAGE, ClosedError, DamagedError, DiskFullError, StorageError
+from eventbroker._native.ffi import BUFFER_TOO_SMALL, CONNECTED, check
+from eventbroker._native.lazy import asyncio
+from eventbroker._native.owner import Owner
+from eventbroker._values.argument import (
+    MAX_TIME,
+    check_int,
+    check_timeout,
+    encode,
+    take_items,
+    to_milliseconds,
+)
+from eventbroker._values.batch import MAX_BATCH, encode_settlements
+from eventbroker._values.consumer_record import ConsumerRecord, Rebalance, Taken
+from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.record import BrokerRecord
+
+from .deprecated import DeprecatedConsumer, DeprecatedTopic
+from .send import Position, RecordSending
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from typing_extensions import Self
+
+    from eventbroker._values.consumer_record import Settlement
+
+    from .event_broker import EventBroker
+    from .send import Headers
+    from .send_many import ProducerRecords
+
+MAX_PARTITIONS = 64
+Partitions = c_int32 * MAX_PARTITIONS
+
+
+# Errors that end a wait without an exception, because the next call raises them.
+_LASTING = (ClosedError, DamagedError, DiskFullError, StorageError, ValueError)
+
+
+class Child(Owner, Generic[Payload]):
+    """Base class of Topic and Consumer, which are closed together with their broker."""
+
+    _broker: EventBroker[Payload]  # keeps the broker open
+    _name: str  # of the topic
+    _free: Callable[[int], int]
+
+    def __init__(self) -> None:
+        """Raise TypeError: only a broker makes them."""
+        name = type(self).__name__
+        raise TypeError(f"a {name} is made by EventBroker.topic and the methods of Topic")
+
+    @classmethod
+    def _of(
+        cls, broker: EventBroker[Payload], topic: str, new: Callable[..., int], *arguments: Any
+    ) -> Self:
+        """Return a new object that owns the handle which new(*arguments, address) makes."""
+        if broker._handle >= CONNECTED and needs_helper(broker._handle):
+            return run(partial(cls._of, broker, topic, new, *arguments), cls.close)
+        child = cls.__new__(cls)
+        child._broker = broker
+        child._name = topic
+        child._binary = broker._binary
+        child._own_new(cls._free, new, *arguments)
+        broker._children()[child._handle] = child
+        if not broker._handle:  # its close may have missed this child
+            child.close()
+        return child
+
+    def _raise_closed(self) -> NoReturn:
+        if "_broker" in self.__dict__ and not self._broker._handle:
+            raise_closed()
+        raise ClosedError(f"{type(self).__name__.lower()} is closed")
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {self._name if self._handle else 'closed'}>"
+
+
+@accelerate(BrokerRecord, Position)
+class Topic(Child[Payload], DeprecatedTopic[Payload]):
+    """A handle to a topic, returned by EventBroker.topic.
+
+    Its methods do the same as those of EventBroker and raise the same errors, but
+    do not look up the topic again. Any number of threads may use it.
+
+    Closing it, for example by using it as a context manager, frees the handle and
+    leaves the topic as it is. It is also closed when the broker is closed and when
+    it is garbage-collected.
+
+    >>> from eventbroker import EventBroker
+    >>> with EventBroker(2) as broker:
+    ...     broker.create("orders", 1)
+    ...     topic = broker.topic("orders")
+    ...     topic.publish(0, "a")
+    ...     consumer = topic.join("billing", "m1")
+    ...     consumer.poll(10)
+    ...     consumer.ack(0, 0)
+    True
+    0
+    [BrokerRecord(topic='orders', partition=0, offset=0, payload='a')]
+    True
+    """
+
+    _free = staticmethod(abi.event_topic_close)
+
+    @property
+    def name(self) -> str:
+        """The name of the topic."""
+        return self._name
+
+    def publish(self, partition: int, payload: Payload) -> int:
+        """Append a payload to a partition and return its offset, or -1 if the partition is full.
+
+        See EventBroker.publish.
+        """
+        handle = self._handle or self._raise_closed()
+        p, data = check_int("partition", partition), encode("payload", payload, self._binary)
+        return call(abi.event_topic_publish, handle, p, data, len(data))
+
+    def send(
+        self,
+        payload: Payload,
+        *,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: float | None = None,
+        partition: int | None = None,
+        timeout: float | None = 0,
+        delay: float | None = None,
+        not_before: float | None = None,
+    ) -> Position:
+        """Publish a record with a key, headers and a time, and return its position.
+
+        See EventBroker.send.
+        """
+        return self._sending(payload, key, headers, time, partition, delay, not_before).send(
+            timeout
+        )
+
+    async def asend(
+        self,
+        payload: Payload,
+        *,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: float | None = None,
+        partition: int | None = None,
+        timeout: float | None = 0,
+        delay: float | None = None,
+        not_before: float | None = None,
+    ) -> Position:
+        """Do the same as send for asyncio. See EventBroker.asend."""
+        if not self._handle:
+            self._raise_closed()
+        return await self._broker.asend(
+            self._name,
+            payload,
+            key=key,
+            headers=headers,
+            time=time,
+            partition=partition,
+            timeout=timeout,
+            delay=delay,
+            not_before=not_before,
+        )
+
+    def send_many(
+        self, records: ProducerRecords[Payload], *, timeout: float | None = 0
+    ) -> list[Position]:
+        """Publish all records or none, and return their positions. See EventBroker.send_many."""
+        if not self._handle:
+            self._raise_closed()
+        return self._broker.send_many(self._name, records, timeout=timeout)
+
+    async def asend_many(
+        self, records: ProducerRecords[Payload], *, timeout: float | None = 0
+    ) -> list[Position]:
+        """Do the same as send_many for asyncio. See EventBroker.asend_many."""
+        if not self._handle:
+            self._raise_closed()
+        return await self._broker.asend_many(self._name, records, timeout=timeout)
+
+    def _sending(self, *record: Any) -> RecordSending:
+        if not self._handle:
+            self._raise_closed()
+        return self._broker._sending(self._name, *record)
+
+    def consumer(self, group: str, member: str) -> Consumer[Payload]:
+        """Return a handle to a member of a consumer group, without joining the group.
+
+        Raises:
+            ValueError: a name is malformed.
+            TypeError: a name is not a str.
+            ClosedError: the topic or the broker is closed.
+        """
+        handle = self._handle or self._raise_closed()
+        g, m = encode("group", group), encode("member", member)
+        arguments = (handle, g, len(g), m, len(m))
+        consumer = Consumer._of(self._broker, self._name, abi.event_consumer, *arguments)
+        consumer._names = (group, member)
+        return consumer
+
+    def join(self, group: str, member: str) -> Consumer[Payload]:
+        """Add a member to a consumer group, as EventBroker.join does, and return a handle to it.
+
+        Raises the same exceptions as consumer().
+        """
+        consumer = self.consumer(group, member)
+        consumer.join()
+        return consumer
+
+    apublish = awaitable(publish)
+    aconsumer = awaitable(consumer)
+    ajoin = awaitable(join)
+
+
+@accelerate(BrokerRecord, ConsumerRecord, Taken)
+class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
+    """A handle to a member of a consumer group, returned by Topic.join and Topic.consumer.
+
+    Its methods do the same as those of EventBroker and raise the same errors, but
+    do not look up the names again. Any number of threads may use it.
+
+    next is for workers that handle records, retry them and give up. It settles the
+    records that the worker has handled, takes the next ones, and waits if there is none:
+
+    >>> from eventbroker import EventBroker
+    >>> broker = EventBroker(10)
+    >>> broker.create("orders", 1)
+    True
+    >>> orders = broker.topic("orders")
+    >>> orders.publish(0, "a")
+    0
+    >>> worker = orders.join("billing", "m1")
+    >>> [record], _ = worker.next()
+    >>> record
+    ConsumerRecord(topic='orders', partition=0, offset=0, payload='a', attempt=1, delivery=1)
+    >>> [record], _ = worker.next([record.retry()])  # it has failed
+    >>> record.attempt
+    2
+    >>> worker.next([record], timeout=0)  # it is done
+    Taken(records=[], settled=[1])
+
+    The member may leave and join again; the handle remains valid. Closing the
+    handle does not make the member leave. Like a Topic, it is also closed when the
+    broker is closed and when it is garbage-collected.
+    """
+
+    _free = staticmethod(abi.event_consumer_close)
+    _room = 0  # size of the longest record in bytes, or 0 until the library has said it
+    _cloned: Consumer[Payload] | None = None
+    _rebalancing: asyncio.Task[Rebalance] | None = None  # until anext_rebalance has its result
+
+    def join(self) -> list[int]:
+        """Add the member to the group and return the partitions that it now owns.
+
+        See EventBroker.join.
+        """
+        handle = self._handle or self._raise_closed()
+        owned = Partitions()
+        return owned[: call(abi.event_consumer_join, handle, owned, MAX_PARTITIONS)]
+
+    def leave(self) -> bool:
+        """Remove the member from the group. See EventBroker.leave."""
+        handle = self._handle or self._raise_closed()
+        return call(abi.event_consumer_leave, handle) == 1
+
+    def poll(self, max_records: int) -> list[BrokerRecord[Payload]]:
+        """Return the next records for the member. See EventBroker.poll."""
+        if self._handle >= CONNECTED and needs_helper(self._handle):
+            return run(partial(self.poll, max_records), partial(give_back, self._spare().retry))
+        arguments = (self._handle or self._raise_closed(), check_int("max_records", max_records))
+        found = call_with_buffer(abi.event_consumer_poll, arguments, read_records, self._binary)
+        return [BrokerRecord(self._name, p, offset, payload) for offset, p, payload in found]
+
+    def ack(self, partition: int, offset: int) -> bool:
+        """Acknowledge a record that poll returned. See EventBroker.ack."""
+        return self._settle(abi.event_consumer_ack, partition, offset)
+
+    def retry(self, partition: int, offset: int) -> bool:
+        """Give back a record, so that the next poll delivers it again. See EventBroker.retry."""
+        return self._settle(abi.event_consumer_retry, partition, offset)
+
+    async def apoll(self, max_records: int) -> list[BrokerRecord[Payload]]:
+        """Do the same as poll for asyncio. If you cancel it, its records are retried."""
+        retry = (self._spare() if self._may_wait() else self).retry
+        return await acall(self, partial(self.poll, max_records), partial(give_back, retry))
+
+    ajoin = awaitable(join)
+    aleave = awaitable(leave)
+    aack = awaitable(ack)
+    aretry = awaitable(retry)
+
+    def _settle(self, function: Callable[..., int], partition: int, offset: int) -> bool:
+        handle = self._handle or self._raise_closed()
+        p, o = check_int("partition", partition), check_int("offset", offset)
+        return call(function, handle, p, o) == 1
+
+    def next(
+        self,
+        settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
+        max_records: int = 1,
+        timeout: float | None = None,
+    ) -> Taken[Payload]:
+        """Settle the records that were handled, and take the next ones; wait if there are none.
+
+        This takes at most one record from each partition that the member owns. Several
+        threads can use the same Consumer; they share the partitions of the member.
+
+        Args:
+            settlements: up to 1,024 settlements of earlier records, for example
+                [record.retry()]. A record itself stands for record.ack().
+            max_records: how many records to take, from 0 through 64.
+            timeout: how many seconds to wait for a record, up to 86,400. None means
+                without limit.
+
+        Returns:
+            The records, and a result for each settlement. There are no records if the
+            time is over, or if the member leaves, the topic is deleted, or the consumer
+            or the broker is closed during the wait.
+
+        Raises:
+            ValueError: the member is not in the group, the topic does not exist, or an
+                argument is out of range. Then nothing is settled.
+            TypeError: an argument has the wrong type.
+            ClosedError: the consumer or the broker is closed.
+        """
+        if not self._handle:
+            self._raise_closed()
+        settled = encode_settlements(settlements)
+        limit = check_int("max_records", max_records)
+        timeout = check_timeout(timeout)
+        taken = self._take(abi.event_consumer_next, settled, limit, 0)
+        if taken.records or limit == 0:
+            return taken
+        return self._wait(limit, timeout, taken.settled)
+
+    async def anext(
+        self,
+        settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
+        max_records: int = 1,
+        timeout: float | None = None,
+    ) -> Taken[Payload]:
+        """Do the same as next for asyncio: other tasks run while this one waits.
+
+        You can cancel the wait at any time: no record gets lost, because a call that waits
+        has taken none. Its settlements were carried out before it began to wait. In a file or on
+        a cluster, a call that is on its way still settles, and gives back the records it takes.
+        """
+        limit = check_int("max_records", max_records)
+        end = find_end(timeout)
+        poller = Poller.of_running_loop()  # may fail, so it comes before the settlements
+        connected, turn = self._handle >= CONNECTED, here.turn
+        if connected:
+            copied = [*take_items("settlements", settlements, MAX_BATCH)]
+            first = partial(self.next, copied, limit, 0)
+            taken = await arun(first, self._spare()._release)
+        elif time.monotonic() > turn.end and turn.is_over() and 0 <= limit <= MAX_RECORDS:
+            settled = self.next(settlements, 0, 0).settled
+            await turn.await_next()  # in between, so that a cancellation loses nothing
+            taken = Taken([], settled)
+            with suppress(ClosedError, ValueError):  # the next call raises it
+                taken = self._take_more(limit, 0, settled)
+        else:
+            taken = self.next(settlements, limit, 0)
+        if limit == 0:
+            return taken
+        with suppress(*_LASTING):
+            while not taken.records and (left := end - time.monotonic()) > 0:
+                await poller.wait(self._handle, left)
+                # Await nothing after this: a task that is cancelled would lose its records.
+                more = partial(self._take_more, limit, 0, taken.settled)
+                taken = await arun(more, self._spare()._release) if connected else more()
+        return taken
+
+    def next_rebalance(self, timeout: float | None = None) -> Rebalance:
+        """Wait until the partitions of the member change, and return the changes.
+
+        These are all changes since the last call. The first call returns the partitions that
+        the member owns. If the member leaves, the topic is deleted or the broker is closed,
+        the remaining partitions are revoked. Only one thread should call this for a member.
+
+        Args:
+            timeout: how many seconds to wait, up to 86,400. None means without limit.
+
+        Returns:
+            The changes. They are empty if the time is over, or if the consumer was closed
+            during the wait.
+
+        Raises:
+            ValueError: the member is not in the group, the topic does not exist, or timeout
+                is out of range.
+            TypeError: timeout has the wrong type.
+            ClosedError: the consumer or the broker is closed.
+        """
+        handle = self._handle or self._raise_closed()
+        revoked, assigned = c_uint64(), c_uint64()
+
+        def wait(milliseconds: int) -> int:
+            arguments = (handle, milliseconds, byref(revoked), byref(assigned))
+            return check(abi.event_consumer_next_rebalance(*arguments))
+
+        call_and_wait(wait, (), timeout, 0)
+        return Rebalance(to_partitions(revoked.value), to_partitions(assigned.value))
+
+    async def anext_rebalance(self, timeout: float | None = None) -> Rebalance:
+        """Do the same as next_rebalance for asyncio.
+
+        If you cancel it, the next call of anext_rebalance returns the changes that it has missed.
+        """
+        end, longest = find_end(timeout), find_slice(self._handle)
+        while True:
+            is_own = (task := self._rebalancing) is None or task.cancelled()
+            if task is None or is_own:
+                seconds = max(0, min(end - time.monotonic(), longest / 1000))
+                task = asyncio.create_task(arun(partial(self.next_rebalance, seconds)))
+                task.add_done_callback(lambda done: done.cancelled() or done.exception())
+                self._rebalancing = task
+            elif time.monotonic() > end + longest / 1000:  # another caller begins every slice
+                return Rebalance([], [])
+            await asyncio.wait([task])
+            if self._rebalancing is task:  # otherwise another caller has the result
+                self._rebalancing = None
+                changes = task.result()
+                if any(changes) or (is_own and (time.monotonic() >= end or not self._handle)):
+                    return changes
+
+    async def anext_at(
+        self,
+        now: float,
+        settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
+        max_records: int = 1,
+    ) -> Taken[Payload]:
+        """Do the same as next_at for asyncio. If you cancel it, its records are given back."""
+        undo = (self._spare() if self._may_wait() else self)._release
+        return await acall(self, partial(self.next_at, now, settlements, max_records), undo)
+
+    def next_at(
+        self,
+        now: float,
+        settlements: Iterable[Settlement | ConsumerRecord[Payload]] = (),
+        max_records: int = 1,
+    ) -> Taken[Payload]:
+        """Do the same as next, but without waiting, and at the given time.
+
+        Use it in tests, or to replay calls. now is in seconds since 1970, like time.time().
+        """
+        if not self._handle:
+            self._raise_closed()
+        settled = encode_settlements(settlements)
+        limit = check_int("max_records", max_records)
+        milliseconds = to_milliseconds("now", now, 0, MAX_TIME)
+        return self._take(abi.event_consumer_next_at, settled, limit, milliseconds)
+
+    def _wait(self, limit: int, timeout: float | None, settled: list[int]) -> Taken[Payload]:
+        """Wait for records, and return them with the results of earlier settlements.
+
+        The following call raises the error. This one must return what it has settled.
+        """
+        for wait in slices(timeout, find_slice(self._handle)):
+            try:
+                taken = self._take_more(limit, wait, settled)
+            except _LASTING:
+                break
+            if taken.records:
+                return taken
+        return Taken([], settled)
+
+    def _take_more(self, limit: int, milliseconds: int, settled: list[int]) -> Taken[Payload]:
+        """Take records for a call that waits. An outage does not end the wait."""
+        try:
+            return self._take(abi.event_consumer_next, array("q"), limit, milliseconds, settled)
+        except OUTAGE:
+            return Taken([], settled)
+
+    def _spare(self) -> Consumer[Payload]:
+        """Return a handle that can give records back, also when this one is closed."""
+        if self._cloned is None:
+            handle = self._handle or self._raise_closed()
+            self._cloned = Consumer._of(self._broker, self._name, abi.event_consumer_clone, handle)
+        return self._cloned
+
+    def _release(self, taken: Taken[Payload]) -> None:
+        """Give back the records of a call whose caller is gone."""
+        if taken.records:
+            self.next([record.release() for record in taken.records], 0)
+
+    def _take(
+        self,
+        function: Callable[..., int],
+        settled: array[int],
+        limit: int,
+        milliseconds: int,
+        earlier: Iterable[int] = (),
+    ) -> Taken[Payload]:
+        """Settle and take records. The results of earlier settlements come first.
+
+        If Ctrl-C prevents the return of the records, they are delivered again. So a caller must
+        return the result as it is: Ctrl-C can interrupt every other call, also that of Taken.
+        """
+        handle = self._handle or self._raise_closed()
+        if handle >= CONNECTED and needs_helper(handle):
+            again = partial(self._take, function, settled, limit, milliseconds, earlier)
+            return run(again, self._spare()._release)
+        size = min(max(limit, 1), MAX_RECORDS) * self._room
+        buffer = make_buffer(size)
+        address, numbers = settled.buffer_info()
+        arguments = (handle, address, numbers // 5, limit, milliseconds, buffer, size)
+        counts: list[int] = []
+        try:
+            counts.extend(starmap(function, [arguments]))  # in C, so Ctrl-C cannot lose the count
+            if counts[0] == BUFFER_TOO_SMALL:
+                self._room = abi.needed()
+                return self._take(function, settled, limit, milliseconds, earlier)
+            records = read_consumer_records(buffer, check(counts[0]), self._name, self._binary)
+            return Taken(records, [*earlier, *settled[4::5]])
+        except BaseException:
+            if counts and counts[0] > 0:
+                records = read_consumer_records(buffer, counts[0], "", binary=True)  # cannot fail
+                back = encode_settlements([record.release() for record in records])
+                function(handle, back.buffer_info()[0], len(records), 0, milliseconds, buffer, size)
+            raise
+
+
+def give_back(retry: Callable[[int, int], bool], records: list[BrokerRecord[Any]]) -> None:
+    """Give back the records of a poll whose caller is gone."""
+    for record in records:
+        retry(record.partition, record.offset)
+
+
+def to_partitions(numbers: int) -> list[int]:
+    """Return the partitions whose bits are set."""
+    return [p for p in range(MAX_PARTITIONS) if numbers >> p & 1]

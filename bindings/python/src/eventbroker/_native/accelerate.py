@@ -1,0 +1,92 @@
+"""Loads the accelerator, an optional C extension that makes the frequent calls faster.
+
+The extension has fast methods for some classes of the package. A fast method
+handles correct arguments; in all other cases it calls the method written in
+Python, so that results and errors are the same. EVENTBROKER_PURE=1 turns the
+accelerator off. A free-threaded Python never uses it.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+
+from .ffi import address, when_loaded
+
+TYPE_CHECKING = False  # importing typing takes long
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from types import FunctionType, ModuleType
+    from typing import TypeVar
+
+    _T = TypeVar("_T")
+
+_VERSION = 2  # as in accel/module.c
+
+
+def _load() -> ModuleType | None:
+    is_free_threaded = "t" in sys.abiflags  # its objects have another layout, even with the GIL
+    if is_free_threaded or os.environ.get("EVENTBROKER_PURE", "0") not in ("", "0"):
+        return None
+    try:
+        from eventbroker import _accel  # noqa: PLC0415 - it may be missing
+    except ImportError:
+        return None
+    if getattr(_accel, "VERSION", None) != _VERSION:
+        raise ImportError(
+            f"{_accel.__file__} does not match this version of the package: build it again "
+            "with accel/build.sh, or set EVENTBROKER_PURE=1 to run without it"
+        )
+    when_loaded(lambda: _accel.connect([*map(address, _accel.FUNCTIONS)]))
+    return _accel
+
+
+_module = _load()
+accelerated = _module is not None
+"""Whether the accelerator is in use."""
+
+
+def accelerate(*made: type) -> Callable[[type[_T]], type[_T]]:
+    """Decorate a class that has fast methods.
+
+    made are the types of the named tuples that these methods make: first the items that poll
+    returns; then the result of send and the items of send_many, or for a Consumer the items and the
+    result of next. A Member makes only a HeldRecord.
+    """
+
+    def decorate(kind: type[_T]) -> type[_T]:
+        return kind if _module is None else _accelerated(_module, kind, made)
+
+    return decorate
+
+
+def replace(kind: type[_T]) -> type[_T]:
+    """Decorate a class that has only slots. The accelerator has a class with the same name."""
+    return kind if _module is None else getattr(_module, kind.__name__)
+
+
+def _accelerated(module: ModuleType, kind: type[_T], made: tuple[type, ...]) -> type[_T]:
+    """Return a subclass of kind in which the fast methods come first."""
+    calls = getattr(module, kind.__name__)
+    for name in vars(calls):
+        if not name.startswith("_"):
+            module.describe(kind.__name__, name, _doc(getattr(kind, name)))
+    named = {name: getattr(kind, name) for name in ("__doc__", "__module__", "__qualname__")}
+    named |= {"_slow": kind, "_made": made}
+    fast: type[_T] = type(kind.__name__, (calls, kind), named)
+    return fast
+
+
+def _doc(method: FunctionType) -> str:
+    """Return signature and docstring in the form that help() expects of a C method."""
+    code = method.__code__  # importing inspect takes long
+    positional = code.co_argcount
+    names = code.co_varnames[: positional + code.co_kwonlyargcount]
+    defaults = dict(zip(names[:positional][::-1], (method.__defaults__ or ())[::-1], strict=False))
+    defaults |= method.__kwdefaults__ or {}
+    parts = [f"{name}={defaults[name]!r}" if name in defaults else name for name in names]
+    if code.co_kwonlyargcount:
+        parts.insert(positional, "*")
+    if code.co_posonlyargcount:
+        parts.insert(code.co_posonlyargcount, "/")
+    return f"{method.__name__}(${', '.join(parts)})\n--\n\n{method.__doc__}"

@@ -1,0 +1,409 @@
+"""Finds and loads libeventbroker, and turns its statuses into exceptions.
+
+The import finds and checks the file. The first call loads it, so that a process can fork until
+then. ctypes releases the interpreter's lock during each call.
+"""
+
+from __future__ import annotations
+
+import mmap
+import os
+import sys
+from _ctypes import CFuncPtr
+from _thread import RLock
+
+# Only names: if the module ctypes outlives the others, the end of a subinterpreter crashes 3.12.1.
+from ctypes import (
+    CDLL,
+    Structure,
+    addressof,
+    c_char_p,
+    c_int64,
+    c_void_p,
+    cast,
+    create_string_buffer,
+)
+from importlib.machinery import EXTENSION_SUFFIXES
+
+from .error import (
+    ClosedError,
+    DamagedError,
+    DiskFullError,
+    ForkedError,
+    FullError,
+    InternalError,
+    InUseError,
+    StorageError,
+    TimedOutError,
+    UnknownOutcomeError,
+    UnreachableError,
+)
+from .inspection import PROGRAM, is_truncated, read_machine, read_version
+
+TYPE_CHECKING = False  # importing typing or pathlib would take longer than all of this module
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+CLOSED = -3
+BUFFER_TOO_SMALL = -6
+TIMED_OUT = -7
+DAMAGED = -9
+DISK_FULL = -10
+STORAGE = -13
+FULL = -14
+
+OFF = -1
+
+CONNECTED = 1 << 62  # the handles from here on belong to brokers in a cluster or in a file
+FILE = 1 << 61  # also set in the handles of a broker in a file
+
+_ABI = (1, 1)  # major, minor
+_FILE = "libeventbroker.so.1"
+_ADDRESS_SPACE = 2  # GB that the Go runtime and a few threads need, most of them only reserved
+_MAX_MESSAGE = 4096  # bytes; the library cuts longer messages
+_PACKAGE = os.path.dirname(os.path.dirname(__file__))  # the folder eventbroker
+_FORKED = (
+    "used in a forked child: the parent created a broker or made another call before the fork, "
+    "and the library does not survive fork. Create brokers only in the children. "
+    "gunicorn: in the application's startup or in post_fork, or run without --preload. "
+    "Celery: in a task or in a handler of worker_process_init. "
+    'multiprocessing: in the function that the child runs, or use the start method "spawn"'
+)
+
+# Any other status is an InternalError.
+_EXCEPTIONS: dict[int, type[Exception]] = {
+    -2: ValueError,
+    CLOSED: ClosedError,
+    -4: ForkedError,
+    TIMED_OUT: TimedOutError,
+    -8: InUseError,
+    DAMAGED: DamagedError,
+    DISK_FULL: DiskFullError,
+    -11: UnreachableError,
+    -12: UnknownOutcomeError,
+    STORAGE: StorageError,
+    FULL: FullError,
+}
+_CAUSES = {1: "no_server", 2: "denied", 3: "no_replica", 4: "old_replica", 5: "no_storage"}
+
+
+def _check() -> tuple[str, CDLL | None]:
+    """Return the library's file, and the library if it is loaded. Raise ImportError if it is wrong.
+
+    A doubtful file is loaded at once, because only the loader can say what is wrong with it.
+    """
+    if library := _find_loaded():
+        return library._name, library
+    file = _find_file()
+    if not (version := read_version(file)):
+        return file, _open(file)
+    _check_address_space()
+    _check_version(*version, file)
+    return file, None
+
+
+def _find_loaded() -> CDLL | None:
+    """Return the library if the program or another package has loaded it.
+
+    Two copies in one process would be two Go runtimes with separate brokers.
+    """
+    try:
+        library = CDLL(_FILE, mode=os.RTLD_NOLOAD)
+    except OSError:
+        library = CDLL(None)
+        if not hasattr(library, "eb_abi_version"):
+            return None
+    _check_library(library, "the library that this process has loaded already")
+    return library
+
+
+def _find_file() -> str:
+    """Return the file that EVENTBROKER_LIBRARY names, the package's own or the checkout's."""
+    if named := os.environ.get("EVENTBROKER_LIBRARY"):
+        return named if os.path.isabs(named) else os.path.join(os.getcwd(), named)
+    own = os.path.join(_PACKAGE, _FILE)
+    if os.path.exists(own):
+        return own
+    checkout = _PACKAGE.rsplit(os.sep, 4)[0]
+    built = f"{checkout}/build/lib/{_FILE}"
+    if os.path.exists(built) and os.path.exists(f"{checkout}/cabi/eventbroker.h"):
+        return built
+    raise _import_error(
+        f"{own} does not exist, and there is no build/lib/{_FILE} in a checkout around it. "
+        "Run 'pip install ./bindings/python' in a checkout, or 'cabi/build.sh build/lib' to use "
+        "the package in place (which needs Go), or name the file in EVENTBROKER_LIBRARY"
+    )
+
+
+def _open(file: str) -> CDLL:
+    _check_address_space()
+    if is_truncated(file):  # the loader would end the process with SIGBUS
+        raise _import_error(f"{file} is truncated")
+    try:
+        library = CDLL(file)
+    except OSError as error:
+        try:
+            reason = _explain(file)
+        except OSError:  # for example, no descriptor is free
+            reason = ""
+        raise _import_error(reason or str(error)) from error
+    _check_library(library, file)
+    return library
+
+
+def _check_address_space() -> None:
+    """Reserve address space for a moment, because the Go runtime ends the process if it cannot."""
+    flags = mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS
+    try:
+        mmap.mmap(-1, _ADDRESS_SPACE * 2**30, flags=flags, prot=0).close()
+    except OSError:
+        raise _import_error(
+            f"it needs {_ADDRESS_SPACE} GB of address space, and a limit leaves less to this "
+            "process: start it after 'ulimit -v unlimited'"
+        ) from None
+
+
+def _explain(file: str) -> str:
+    """Return why the file cannot be loaded, or "" if the loader's message is clear."""
+    if not os.path.isfile(file):
+        is_named = os.environ.get("EVENTBROKER_LIBRARY")
+        return f"EVENTBROKER_LIBRARY names {file}, which is not a file" if is_named else ""
+    if sys.platform == "darwin" or not os.access(file, os.R_OK):  # what follows reads ELF
+        return ""
+    if not (machine := read_machine(file)):
+        return f"{file} is not a shared library"
+    if machine != read_machine(PROGRAM):
+        return f"{file} is built for another processor than this Python"
+    if "musl" in EXTENSION_SUFFIXES[0]:
+        return "a Go library cannot be loaded under musl libc; use a Python built for glibc"
+    return ""
+
+
+def _check_library(library: CDLL, name: str) -> None:
+    try:
+        function = library["eb_abi_version"]
+    except AttributeError:
+        raise _import_error(f"{name} is not libeventbroker") from None
+    function.restype = c_int64
+    major, minor = divmod(function(), 65536)
+    _check_version(major, minor, name)
+
+
+def _check_version(major: int, minor: int, name: str) -> None:
+    if major != _ABI[0] or minor < _ABI[1]:
+        wanted = f"{_ABI[0]}.{_ABI[1]} or a later {_ABI[0]}.x"
+        raise _import_error(f"{name} has interface version {major}.{minor}, and {wanted} is needed")
+
+
+def _import_error(reason: str) -> ImportError:
+    return ImportError(f"cannot load the eventbroker library: {reason}", name="eventbroker")
+
+
+_file, _library = _check()
+_hooks: list[Callable[[], object]] = []
+_functions: list[tuple[str, _Function]] = []  # with their names in the library
+
+# A fork waits for this lock, so that no child inherits a half-loaded library or module.
+# It is reentrant, because a signal handler may make a call.
+loading = RLock()
+os.register_at_fork(
+    before=loading.acquire,
+    after_in_parent=loading.release,
+    # Not release, because a server that is written in C may run only the hooks of the child.
+    after_in_child=loading._at_fork_reinit,  # type: ignore[attr-defined]
+)
+
+
+def load() -> CDLL:
+    """Load the library, and bind all functions to it.
+
+    Every step can be repeated, because Ctrl-C, a signal handler or another thread may come between.
+    """
+    global _library  # noqa: PLW0603 - there is only one
+    with loading:
+        _library = _library or _find_loaded() or _open(_file)
+    found = [(function, address(name)) for name, function in _functions]
+    for hook in _hooks:  # first, because a bound function does not come here again
+        hook()
+    for function, start in found:
+        _bind(function, start)
+    return _library
+
+
+def when_loaded(hook: Callable[[], object]) -> None:
+    """Call hook, perhaps more than once, as soon as the library is loaded."""
+    _hooks.append(hook)
+    if _library:
+        hook()
+
+
+def address(name: str) -> int:
+    """Return the address of a function of the loaded library."""
+    try:
+        return cast((_library or load())[name], c_void_p).value or 0
+    except AttributeError:
+        raise _import_error(f"{_file} lacks the function {name}: build it again") from None
+
+
+class _Function(CFuncPtr):
+    """A function of the library, as ctypes.CDLL makes it."""
+
+    _flags_ = CDLL._func_flags_
+
+
+class _Unbound(_Function):
+    """A function whose library is not loaded yet."""
+
+    _flags_ = _Function._flags_  # ctypes does not inherit it
+
+    def __call__(self, *arguments: Any) -> Any:
+        load()
+        return _Function.__call__(self, *arguments)
+
+
+def _bind(function: _Function, start: int) -> None:
+    """Change the function in place, so that no reference to it runs Python code any more.
+
+    That is faster, and Ctrl-C cannot come between the call and the library.
+    """
+    c_void_p.from_address(addressof(function)).value = start
+    function.__class__ = _Function
+
+
+def function(name: str, *argtypes: Any, restype: Any = c_int64) -> Callable[..., Any]:
+    """Return a function of the library. abi.py declares the functions that other modules use."""
+    function = _Unbound()
+    function.argtypes = argtypes
+    function.restype = restype
+    _functions.append((name, function))
+    if _library:
+        _bind(function, address(name))
+    return function
+
+
+class Options(Structure):
+    """struct eb_event_options, and eb_message_options, which has the same members."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("max_payload", c_int64),
+        ("binary", c_int64),
+        ("kafka_limits", c_int64),
+        ("max_bytes", c_int64),
+    )
+
+
+class ConnectOptions(Structure):
+    """struct eb_connect_options."""
+
+    _fields_ = (
+        *Options._fields_[:-1],
+        ("timeout", c_int64),
+        ("lease", c_int64),
+        ("credentials", c_char_p),
+        ("credentials_len", c_int64),
+        ("ca", c_char_p),
+        ("ca_len", c_int64),
+        ("certificate", c_char_p),
+        ("certificate_len", c_int64),
+        ("key", c_char_p),
+        ("key_len", c_int64),
+        ("max_bytes", c_int64),
+        ("log", c_void_p),
+    )
+
+
+class FileOptions(Structure):
+    """struct eb_file_options."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("capacity_per_partition", c_int64),
+        *Options._fields_[1:],
+        ("no_create", c_int64),
+        ("sync", c_int64),
+        ("timeout", c_int64),
+        ("log", c_void_p),
+    )
+
+
+class Rules(Structure):
+    """struct eb_event_rules."""
+
+    _fields_ = (
+        *((name, c_int64) for name in ("size", "max_attempts", "backoff_ms", "max_backoff_ms")),
+        *((name, c_int64) for name in ("jitter", "hand_over_ms", "order")),
+    )
+
+
+class ServiceOptions(Structure):
+    """struct eb_event_service_options."""
+
+    _fields_ = (
+        *((name, c_int64) for name in ("size", "workers", "max_attempts", "backoff_ms", "flags")),
+        ("member", c_char_p),
+        ("member_len", c_int64),
+        *((name, c_int64) for name in ("max_backoff_ms", "jitter", "handler_timeout_ms")),
+        ("order", c_int64),
+    )
+
+
+class PubSubOptions(Structure):
+    """struct eb_pubsub_options."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("dispatcher", c_int64),
+        ("workers", c_int64),
+        ("handler_timeout", c_int64),
+        ("max_attempts", c_int64),
+        ("block_timeout", c_int64),
+        ("max_payload", c_int64),
+        ("path", c_char_p),
+        ("path_len", c_int64),
+        ("sync", c_int64),
+        ("binary", c_int64),
+        ("kafka_limits", c_int64),
+    )
+
+
+class PubSubSubscription(Structure):
+    """struct eb_pubsub_subscription."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("group", c_char_p),
+        ("group_len", c_int64),
+        ("policy", c_int64),
+        ("filtered", c_int64),
+    )
+
+
+_last_cause = function("eb_last_cause")
+_last_error = function("eb_last_error", c_char_p, c_int64)
+_strerror = function("eb_strerror", c_int64, restype=c_char_p)
+
+
+def check(result: int) -> int:
+    """Return the result of a call that this thread just made, or raise its error."""
+    if result < -1:  # -1 is a result: full, or absent
+        raise error_of(result)
+    return result
+
+
+def error_of(status: int) -> Exception:
+    """Return the exception for the status of a call that this thread just made."""
+    kind = _EXCEPTIONS.get(status, InternalError)
+    error = kind(_FORKED if kind is ForkedError else _last_message() or _strerror(status).decode())
+    if isinstance(error, UnreachableError):
+        error.cause = _CAUSES.get(_last_cause(), error.cause)
+    return error
+
+
+def _last_message() -> str:
+    # Asking for the length first would be a race with signal handlers, whose
+    # failures replace the message.
+    text = create_string_buffer(_MAX_MESSAGE)
+    length = _last_error(text, _MAX_MESSAGE)
+    return text.raw[: max(length, 0)].decode(errors="replace")

@@ -1,0 +1,63 @@
+"""Passes the log entries of the library to the logger "eventbroker"."""
+
+from __future__ import annotations
+
+import threading
+from ctypes import Structure, byref, c_char, c_int64
+from functools import cache
+from typing import TYPE_CHECKING
+
+from . import abi
+from .error import report
+from .ffi import check
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from logging import Logger
+
+_LEVELS = {1: 30, 2: 40}  # logging.WARNING and logging.ERROR
+
+
+class Entry(Structure):
+    """struct eb_log."""
+
+    _fields_ = (("level", c_int64), ("len", c_int64), ("text", c_char * 2048))
+
+
+@cache  # also because Ctrl-C in getLogger can leave the lock of logging locked
+def find_logger() -> Logger:
+    """Return the logger. Importing logging takes long, so that waits until entries can come.
+
+    Call it before threads start: a fork during their import would leave the module locked.
+    """
+    import logging  # noqa: PLC0415
+
+    return logging.getLogger("eventbroker")
+
+
+def write(level: int, text: bytes, error: BaseException | None = None) -> None:
+    """Log an entry, with the exception that it is about."""
+    try:
+        find_logger().log(_LEVELS[level], text.decode(errors="replace"), exc_info=error)
+    except BaseException as broken:  # of a log handler or filter; it must not end a worker
+        is_main = threading.current_thread() is threading.main_thread()
+        if is_main and not isinstance(broken, Exception):  # Ctrl-C
+            raise
+        report(broken)
+
+
+def call(function: Callable[..., int], *given: object, error: BaseException | None = None) -> int:
+    """Make a call that also takes a log entry, and log it. Return the result or raise the error."""
+    entry = Entry()
+    try:
+        return check(function(*given, byref(entry)))
+    finally:
+        if entry.level:
+            write(entry.level, entry.text, error)
+
+
+def report_unhandled(broker: int, warn: Callable[[int, bytes], object] = write) -> None:
+    """Warn if closing the broker loses records that should have been handled."""
+    entry = Entry()
+    if broker and abi.report_unhandled(broker, byref(entry)) == 0 and entry.level:  # 0 means all
+        warn(entry.level, entry.text)

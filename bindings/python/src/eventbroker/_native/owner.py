@@ -1,0 +1,73 @@
+"""Owner: base class of everything that has a handle of the library."""
+
+from __future__ import annotations
+
+import weakref
+from ctypes import byref, c_uint64
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from .ffi import CONNECTED, check
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from types import TracebackType
+
+    from typing_extensions import Self
+
+
+class Owner:
+    """Owns or borrows a handle of the library. The handle is 0 once it is closed."""
+
+    # Defaults for an object whose __init__ failed.
+    _handle = 0
+    _binary = False  # whether the payloads are bytes
+    _finalizer: weakref.finalize[[int], Any] | None = None
+
+    _check = staticmethod(check)  # for the accelerator
+
+    def _own_new(
+        self, close: Callable[[int], int], new: Callable[..., int], *arguments: Any
+    ) -> int:
+        """Own the handle that new(*arguments, address) writes to the address; return the result.
+
+        close(handle) frees it, at the latest when self is collected.
+        """
+        handle = c_uint64()
+        try:
+            result = check(new(*arguments, byref(handle)))
+            self._handle = handle.value
+            self._finalizer = weakref.finalize(self, close, handle.value)
+            self._finalizer.atexit = False  # _exit closes the brokers at exit
+        except BaseException:  # Ctrl-C may come as soon as new has returned
+            close(handle.value)
+            raise
+        return result
+
+    def close(self) -> None:
+        """Close this object; later calls raise ClosedError. Closing twice is allowed.
+
+        Calls in progress on other threads finish. In a forked child it does nothing.
+        """
+        if self._finalizer is not None and (alive := self._finalizer.peek()):
+            _, close, arguments, _ = alive
+            close(*arguments)
+            self._finalizer.detach()  # not earlier: Ctrl-C may have interrupted close
+        self._handle = 0  # not earlier: a closed object must not have an open broker
+
+    def _may_wait(self) -> bool:
+        """Return whether every call may wait, so that an event loop must leave it to a helper."""
+        return self._handle >= CONNECTED
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        self.close()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError(f"{type(self).__name__} cannot be copied or pickled")

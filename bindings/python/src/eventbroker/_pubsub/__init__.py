@@ -1,0 +1,1 @@
+"""PubSub, and the threads that call its handlers."""

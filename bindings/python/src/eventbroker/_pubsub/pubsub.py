@@ -1,0 +1,688 @@
+"""PubSub: topics whose messages are passed to handlers."""
+
+from __future__ import annotations
+
+import sys
+import warnings
+import weakref
+from ctypes import byref, c_uint64, sizeof
+from functools import partial
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, TypeVar, overload
+
+from eventbroker._calls import coroutines
+from eventbroker._calls.awaitable import awaitable, wait_in_slices
+from eventbroker._calls.broker import DEFAULT_PAYLOAD, Broker, raise_closed
+from eventbroker._calls.buffer import call_with_buffer, read_dead_letters, read_status
+from eventbroker._calls.errand import arun
+from eventbroker._calls.poller import Poller
+from eventbroker._calls.turn import here
+from eventbroker._calls.wait import SLICE, call_and_wait
+from eventbroker._calls.worker import copy_for_thread
+from eventbroker._native import abi, ffi
+from eventbroker._native.ffi import check
+from eventbroker._native.log import find_logger, report_unhandled
+from eventbroker._native.owner import Owner
+from eventbroker._values.argument import (
+    check_bool,
+    check_function,
+    check_handler,
+    check_int,
+    encode,
+    encode_path,
+    to_index,
+    to_milliseconds,
+)
+from eventbroker._values.payload import Payload
+from eventbroker._values.record import DeadLetter
+
+from . import pubsub_thread
+from .handlers import Filter, Handler, Handlers, Subscriber
+from .receiver import INTERRUPTED, Receiver, drain
+
+if TYPE_CHECKING:
+    import os
+    from collections.abc import Callable
+
+Dispatcher: TypeAlias = Literal["synchronous", "lanes", "pool"]
+Policy: TypeAlias = Literal["drop", "disconnect", "block"]
+
+_DISPATCHERS = ("synchronous", "lanes", "pool")
+_POLICIES = ("drop", "disconnect", "block")
+_LANES = _DISPATCHERS.index("lanes")
+_NO_LIMIT = 2**31 - 1
+_DEFAULT_BLOCK_TIMEOUT = 1000  # ms
+
+_AnyHandler = TypeVar("_AnyHandler", bound="Handler[Any]")
+
+
+class Status(NamedTuple):
+    """The state of a subscription, returned by PubSub.status: a named tuple."""
+
+    subscribed: bool
+    """Whether the subscription has a handler."""
+    offset: int
+    """Offset of the next message, or -1 if the subscription does not exist."""
+    attempts: int
+    """Failed attempts of that message."""
+    lost: int
+    """Messages that the topic removed before the subscription got them."""
+    reason: str
+    """Why the policy "disconnect" ended the subscription; otherwise empty."""
+
+
+class PubSub(Broker[Payload]):
+    """An in-process pub-sub broker that calls your handlers.
+
+    A subscription gets every message published to its topic since it subscribed,
+    in order and at least once. A handler is a function that takes a Message and
+    returns True to confirm it. If it returns anything else or raises an exception,
+    the attempt has failed and the message is offered again. After max_attempts it
+    becomes a dead letter of the subscription. The other subscriptions are not
+    affected.
+
+    The dispatcher decides which threads call the handlers:
+
+        "synchronous": the thread that calls drain, and no other.
+        "lanes": one thread for each subscription.
+        "pool": a fixed number of threads for all subscriptions.
+
+    A handler may be an `async def`. All async handlers of the process run in one event loop, on a
+    thread of the package, so they can share connections that one of them has opened. The thread
+    that calls the handler waits for it.
+
+    In asyncio, await the forms with an a in front, such as apublish and await_idle, which let other
+    tasks run. If you cancel one, it may still take effect.
+
+    With lanes and a pool, each call of a handler begins with the context variables that the caller
+    of subscribe had. Publishing a message starts its delivery. A failed message
+    is offered again after 100 ms, then after twice as long each time, up to 10 s. Call
+    wait_idle before close, otherwise messages that are still waiting are not handled.
+
+    Any number of threads may use the same broker, and handlers may call it, too. Each
+    call except drain is atomic. Four calls may wait: drain, wait_idle, close, and publish
+    if the topic is full and a subscription has the policy "block". In a handler,
+    wait_idle, close and publish do not wait.
+
+    A KeyboardInterrupt or SystemExit in a handler is a failed attempt. drain raises it
+    again; lanes and pools pass it to threading.excepthook and continue.
+
+    Close the broker when you are done, or use it as a context manager; otherwise it
+    is closed when it is garbage-collected or when the interpreter exits. The exit
+    waits up to one second for running handlers.
+
+    The names of topics, subscriptions and groups have 1 to 64 characters: letters A-Z
+    and a-z, digits, _ and -. The option kafka_limits allows more.
+
+    A call that fails has changed nothing. Every method raises the errors that
+    help(EventBroker) lists. If the broker has a path, methods that change something
+    also raise DiskFullError, StorageError or DamagedError if the change cannot be
+    saved.
+
+    >>> with PubSub() as broker:
+    ...     broker.create_topic("orders")
+    ...     broker.subscribe("orders", "billing", lambda message: message.payload == "a")
+    ...     broker.publish("orders", "a"), broker.publish("orders", "b")
+    ...     broker.drain(), broker.offset("orders", "billing")
+    ...     broker.drain(), broker.drain()
+    ...     broker.dead_letters("orders", "billing")[0].error
+    True
+    (0, 1)
+    (1, 1)
+    (0, 0)
+    'the handler returned False, not True'
+    """
+
+    # Defaults for a borrower, which calls no handlers, and for an object whose __init__ failed.
+    _owned = 0
+    _handlers: Handlers | None = None
+    _lanes = False
+    _has_threads = False
+    _may_have_file = True
+    _block_timeout: float | None = None  # s; None means the block_timeout of the broker's owner
+
+    @overload
+    def __init__(
+        self: PubSub[str],
+        *,
+        dispatcher: Dispatcher = "synchronous",
+        workers: int | None = None,
+        handler_timeout: float | None = None,
+        max_attempts: int = 3,
+        block_timeout: float = 1.0,
+        max_payload: int = DEFAULT_PAYLOAD,
+        path: str | os.PathLike[str] | None = None,
+        sync: bool = False,
+        binary: Literal[False] = False,
+        kafka_limits: bool = False,
+    ) -> None: ...
+    @overload
+    def __init__(
+        self: PubSub[bytes],
+        *,
+        dispatcher: Dispatcher = "synchronous",
+        workers: int | None = None,
+        handler_timeout: float | None = None,
+        max_attempts: int = 3,
+        block_timeout: float = 1.0,
+        max_payload: int = DEFAULT_PAYLOAD,
+        path: str | os.PathLike[str] | None = None,
+        sync: bool = False,
+        binary: Literal[True],
+        kafka_limits: bool = False,
+    ) -> None: ...
+    def __init__(
+        self,
+        *,
+        dispatcher: Dispatcher = "synchronous",
+        workers: int | None = None,
+        handler_timeout: float | None = None,
+        max_attempts: int = 3,
+        block_timeout: float = 1.0,
+        max_payload: int = DEFAULT_PAYLOAD,
+        path: str | os.PathLike[str] | None = None,
+        sync: bool = False,
+        binary: bool = False,
+        kafka_limits: bool = False,
+    ) -> None:
+        """Create a broker, with the topics and subscriptions that the file at path has.
+
+        Args:
+            dispatcher: which threads call the handlers: "synchronous", "lanes" or
+                "pool".
+            workers: number of threads of a pool, from 1 through 1,024. The default,
+                None or 0, means 4. Only allowed for a pool.
+            handler_timeout: how many seconds a call of a handler in a pool may take,
+                from 0.001 through 86,400. After that, the attempt has failed; the
+                handler runs on, but another thread takes its place and close does not
+                wait for it. The default, None or 0, means no limit. Only allowed for a
+                pool.
+            max_attempts: how often a message is offered to a subscription before it
+                becomes a dead letter, from 1 through 2,147,483,647. 0 means no limit.
+            block_timeout: how many seconds publish waits for a subscription with the
+                policy "block", from 0.001 through 86,400. 0 means the default.
+            max_payload: maximum length of a payload in UTF-8 bytes, from 1 through
+                1,048,576. 0 means the default.
+            path: a file that keeps topics, messages and offsets, so that they survive a
+                restart. A message is in the file before publish returns. By default the
+                state is only in memory. Create topics with retain, or else the file keeps
+                growing. Copy it only with backup.
+            sync: whether the file also survives a loss of power, which may otherwise cost the
+                last messages or the whole file. Then each message costs a write to the disk.
+            binary: whether payloads are bytes instead of str. They may then have any content.
+            kafka_limits: whether names can have 249 characters, also dots, like those of
+                Kafka's topics.
+
+        Raises:
+            ValueError: an option is out of range, the file cannot be opened, or it needs
+                binary or kafka_limits.
+            TypeError: an option has the wrong type.
+            InUseError: another broker has the file open, in this process or in another.
+            DamagedError: the file is damaged or does not belong to a broker.
+            DiskFullError, StorageError: the file cannot be created.
+            RuntimeError: the threads of the pool cannot be started.
+        """
+        encoded = None if path is None else encode_path("path", path)
+        options = ffi.PubSubOptions(
+            size=sizeof(ffi.PubSubOptions),
+            dispatcher=to_index("dispatcher", dispatcher, _DISPATCHERS),
+            workers=0 if workers is None else check_int("workers", workers),
+            handler_timeout=0
+            if handler_timeout is None
+            else to_milliseconds("handler_timeout", handler_timeout),
+            max_attempts=check_int("max_attempts", max_attempts) or _NO_LIMIT,
+            block_timeout=to_milliseconds("block_timeout", block_timeout) or _DEFAULT_BLOCK_TIMEOUT,
+            max_payload=check_int("max_payload", max_payload),
+            path=encoded,
+            path_len=len(encoded or b""),
+            sync=check_bool("sync", sync),
+            binary=check_bool("binary", binary),
+            kafka_limits=check_bool("kafka_limits", kafka_limits),
+        )
+        find_logger()
+        self._binary = binary
+        self._lanes = options.dispatcher == _LANES
+        self._has_threads, self._may_have_file = dispatcher != "synchronous", path is not None
+        self._block_timeout = options.block_timeout / 1000
+        handle = c_uint64()
+        try:
+            check(abi.pubsub_new(byref(options), byref(handle)))
+            self._handle = self._owned = handle.value
+            self._handlers = Handlers()
+            pubsub_thread.open_pubsubs.add(self._owned)
+            self._finalizer = weakref.finalize(self, pubsub_thread.close_now, self._owned)
+            self._finalizer.atexit = False  # _exit closes it at exit
+            self._start_pool(weakref.ref(self._handlers))
+        except BaseException:  # Ctrl-C may come as soon as pubsub_new has returned
+            abi.pubsub_close(handle.value, 0)
+            self.close()
+            raise
+
+    def _start_pool(self, handlers: weakref.ref[Handlers]) -> None:
+        worker = c_uint64()
+        threads = check(abi.pubsub_pool(self._owned, byref(worker)))
+        pool = pubsub_thread.Pool(self._owned, handlers, worker.value)
+        for _ in range(threads):
+            pool.start_thread()
+
+    def close(self) -> None:
+        """Close the broker and wait until all running handlers have returned.
+
+        No other handler starts. With lanes and a pool, call wait_idle first, otherwise messages
+        that are still waiting are not handled.
+
+        Calls that wait on other threads, and later calls, raise ClosedError. Closing twice is
+        allowed; if Ctrl-C interrupted the first call, the second one waits again. In a forked
+        child it does nothing.
+
+        close does not wait for handlers that have exceeded handler_timeout. In a handler,
+        also of another PubSub, it does not wait at all.
+
+        Raises:
+            DiskFullError, StorageError, DamagedError: the broker is closed, but its file may lack
+                changes.
+        """
+        lost: list[str] = []
+        if pubsub_thread.is_in_handler() or sys.exc_info()[1]:  # where a warning must not raise
+            report_unhandled(self._owned)
+        report_unhandled(self._owned, lambda _, entry: lost.append(entry.decode()))
+        abi.pubsub_close(self._owned, 0)  # first: a closed object must not have an open broker
+        self._handle = 0
+        if self._handlers is not None:
+            error = pubsub_thread.close_and_wait(self._owned)
+            self._handlers.clear()
+            if error is not None:
+                self._owned = 0  # so that only the first close raises it
+                raise error
+        if lost:  # at the end, because the user may have turned warnings into exceptions
+            text = f"closed before handlers got all messages ({lost[0]}): call wait_idle(timeout)"
+            in_with = sys._getframe(1).f_code is Owner.__exit__.__code__
+            warnings.warn(f"{text} before close()", RuntimeWarning, stacklevel=2 + in_with)
+
+    def create_topic(self, topic: str, *, retain: int | None = None) -> bool:
+        """Add an empty topic.
+
+        Args:
+            topic: name of the topic.
+            retain: keep only the last messages, up to this number, from 1 through
+                2,147,483,647. The default, None or 0, keeps all.
+
+        Returns:
+            True, or False if the topic exists; then nothing changes.
+
+        Raises:
+            ValueError: the name is malformed, or retain is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        t = encode("topic", topic)
+        limit = 0 if retain is None else check_int("retain", retain)
+        return check(abi.pubsub_create_topic(handle, t, len(t), limit)) == 1
+
+    def subscribe(
+        self,
+        topic: str,
+        name: str,
+        handler: Handler[Payload],
+        *,
+        group: str | None = None,
+        filter: Filter[Payload] | None = None,  # noqa: A002 - the name in every language
+        policy: Policy = "drop",
+    ) -> None:
+        """Add a subscription: the handler gets every message that is published from now on.
+
+        A member of a group continues where the group is, and a subscription that the
+        broker's file has kept continues where it was.
+
+        Args:
+            topic: name of the topic.
+            name: name of the subscription, which must be unique in the topic.
+            handler: function that takes a Message and returns True to confirm it. It is
+                called for one message at a time.
+            group: name of a group. Each message goes to one member of the group, in turn.
+                The group has one offset, which it keeps without members.
+            filter: function that takes a Message and returns whether the handler should
+                get it. If it raises an exception, the attempt has failed. Not allowed in
+                a group.
+            policy: what happens if the topic has removed messages that the subscription
+                has not processed yet. "drop" skips them, "disconnect" ends the
+                subscription. "block" keeps the messages: publish waits for the
+                subscription. "block" needs lanes or a pool. All members of a group must have
+                the same policy.
+
+        Raises:
+            ValueError: the topic does not exist, a name is malformed, name is in use, or
+                an option is invalid.
+            TypeError: an argument has the wrong type, or the filter is async.
+            ClosedError: the broker is closed.
+            RuntimeError: the broker is borrowed (see from_handle), or the thread of the
+                lane cannot be started.
+        """
+        handle, t, n = self._encode(topic, name)
+        handlers = self._require_handlers()
+        subscriber = Subscriber(
+            t.decode(),
+            check_handler("handler", handler),
+            None if filter is None else check_function("filter", filter),
+            self._binary,
+            copy_for_thread() if self._has_threads else None,
+        )
+        g = None if group is None else encode("group", group)
+        options = ffi.PubSubSubscription(
+            size=sizeof(ffi.PubSubSubscription),
+            group=g,
+            group_len=len(g or b""),
+            policy=to_index("policy", policy, _POLICIES),
+            filtered=filter is not None,
+        )
+
+        def subscribe(cookie: int) -> None:
+            arguments = (handle, t, len(t), n, len(n), cookie, byref(options))
+            if not self._lanes:
+                check(abi.pubsub_subscribe(*arguments, None))
+                return
+            worker = c_uint64()
+            lane = pubsub_thread.Lane(handle, weakref.ref(handlers), cookie)
+            try:
+                lane.start()  # first, so that every subscription has a thread
+                check(abi.pubsub_subscribe(*arguments, byref(worker)))
+            finally:
+                lane.worker.put(worker.value)  # implemented in C, so Ctrl-C cannot prevent it
+
+        handlers.add(subscriber, subscribe, None if self._lanes else (t, n))
+
+    def subscriber(
+        self,
+        topic: str,
+        name: str,
+        *,
+        group: str | None = None,
+        filter: Filter[Payload] | None = None,  # noqa: A002 - the name in every language
+        policy: Policy = "drop",
+    ) -> Callable[[_AnyHandler], _AnyHandler]:
+        """Return a decorator that subscribes a function and returns it unchanged.
+
+        The arguments and errors are those of subscribe.
+
+        >>> with PubSub() as broker:
+        ...     broker.create_topic("orders")
+        ...     @broker.subscriber("orders", "billing")
+        ...     def bill(message):
+        ...         return print(message.payload) is None
+        ...     broker.publish("orders", "a")
+        ...     broker.drain()
+        True
+        0
+        a
+        1
+        """
+
+        def subscribe(handler: _AnyHandler) -> _AnyHandler:
+            self.subscribe(topic, name, handler, group=group, filter=filter, policy=policy)
+            return handler
+
+        return subscribe
+
+    def unsubscribe(self, topic: str, name: str) -> bool:
+        """Remove a subscription.
+
+        Its offset and dead letters are deleted, but not those of a group. If a call of the
+        handler is in progress, it finishes and its confirmation counts; no other call
+        begins.
+
+        Returns:
+            True, or False if the subscription does not exist.
+
+        Raises:
+            ValueError: a name is malformed.
+            TypeError: a name is not a str.
+            ClosedError: the broker is closed.
+        """
+        handle, t, n = self._encode(topic, name)
+
+        def end() -> bool:
+            return check(abi.pubsub_unsubscribe(handle, t, len(t), n, len(n))) == 1
+
+        return end() if self._handlers is None else self._handlers.remove((t, n), end)
+
+    def publish(self, topic: str, payload: Payload) -> int:
+        """Append a payload to the topic's log and return its offset. It does not call handlers.
+
+        publish waits only if the topic is full (see retain) and a subscription with the
+        policy "block" has not processed the earliest message. It waits up to
+        block_timeout, and not at all in a handler.
+
+        Returns:
+            The offset, counted from 0, or -1 if the topic does not exist.
+
+        Raises:
+            ValueError: the topic's name is malformed, or the payload is longer than
+                max_payload.
+            TypeError: an argument is not a str.
+            ClosedError: the broker is closed.
+            TimedOutError: the topic is still full.
+        """
+        handle = self._handle or raise_closed()
+        t, data = encode("topic", topic), encode("payload", payload, self._binary)
+        arguments = (handle, t, len(t), data, len(data))
+        status: int = abi.pubsub_publish(*arguments)
+        if status == ffi.TIMED_OUT and not coroutines.inside.get():
+            if self._block_timeout is None:
+                status = abi.pubsub_publish_wait(*arguments, -1)
+            else:
+                wait = abi.pubsub_publish_wait
+                status = call_and_wait(wait, arguments, self._block_timeout, ffi.TIMED_OUT)
+        return check(status)
+
+    def drain(self) -> int:
+        """Call the handlers with all waiting messages, on this thread.
+
+        Topics come in the order of their creation, and their subscriptions in the order in
+        which they subscribed. Each subscription gets its messages until none waits or the
+        handler fails; the next drain offers the failed message again. Subscriptions that
+        another thread or a surrounding drain is serving are skipped.
+
+        With lanes and a pool, drain returns 0 at once. It makes all subscriptions continue,
+        including those that wait after a failure. To wait for the handlers, call wait_idle.
+
+        Returns:
+            How many messages were confirmed.
+
+        Raises:
+            ClosedError: the broker is closed.
+            DiskFullError, StorageError, DamagedError: the result of a handler could not be
+                saved, so its message will be offered again. The other subscriptions were
+                served.
+            RuntimeError: the broker is borrowed (see from_handle).
+        """
+        handle = self._handle or raise_closed()
+        handlers = self._require_handlers()
+        walk = c_uint64()
+        receiver = Receiver(weakref.ref(handlers), partial(abi.pubsub_next, walk))
+        try:
+            check(abi.pubsub_drain(handle, byref(walk)))
+            return drain(receiver) if walk.value else 0
+        finally:
+            # Another Ctrl-C may come here. Python raises KeyboardInterrupt when a Python function
+            # starts or after a C function has returned. Here are only calls of C functions, so each
+            # of them is made.
+            try:
+                abi.pubsub_settle(receiver.token, *INTERRUPTED)
+            finally:
+                try:
+                    abi.pubsub_end(walk)
+                finally:
+                    handlers.receiving.discard(receiver)
+
+    def wait_idle(self, timeout: float | None = 10.0) -> None:
+        """Wait until no subscription has a message left.
+
+        Each message was then confirmed, was skipped by a filter, or is a dead letter. With
+        lanes and a pool, call this before close. The synchronous dispatcher calls handlers only
+        in drain, so there this waits for other threads to drain.
+
+        Subscriptions that come from the broker's file and have no handler yet do not count.
+
+        >>> with PubSub(dispatcher="lanes") as broker:
+        ...     broker.create_topic("orders")
+        ...     broker.subscribe("orders", "billing", lambda message: True)
+        ...     broker.publish("orders", "a")
+        ...     broker.wait_idle()
+        ...     broker.offset("orders", "billing")
+        True
+        0
+        1
+
+        Args:
+            timeout: how many seconds to wait, up to 86,400. None means without limit. In a
+                handler, this never waits.
+
+        Raises:
+            TimedOutError: messages are left; the text says how many.
+            ValueError: timeout is out of range.
+            TypeError: timeout has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle = self._handle or raise_closed()
+        if coroutines.inside.get():  # the library only knows handlers on their own threads
+            timeout = 0
+        check(call_and_wait(abi.pubsub_wait_idle, (handle,), timeout, ffi.TIMED_OUT))
+
+    def seek(self, topic: str, name: str, offset: int) -> bool:
+        """Make a subscription, or its group, continue at another offset.
+
+        The attempts are counted from 1 again. If a call of the handler is in progress, its
+        result does not change the offset.
+
+        Args:
+            topic: name of the topic.
+            name: name of the subscription.
+            offset: offset of the next message, from the earliest message that the topic has
+                through the end of its log.
+
+        Returns:
+            True, or False if the subscription does not exist.
+
+        Raises:
+            ValueError: a name is malformed, or the offset is out of range.
+            TypeError: an argument has the wrong type.
+            ClosedError: the broker is closed.
+        """
+        handle, t, n = self._encode(topic, name)
+        o = check_int("offset", offset)
+        return check(abi.pubsub_seek(handle, t, len(t), n, len(n), o)) == 1
+
+    def offset(self, topic: str, name: str) -> int:
+        """Return the offset of the next message for a subscription, or -1 if it does not exist.
+
+        Raises:
+            ValueError: a name is malformed.
+            TypeError: a name is not a str.
+            ClosedError: the broker is closed.
+        """
+        handle, t, n = self._encode(topic, name)
+        return check(abi.pubsub_offset(handle, t, len(t), n, len(n)))
+
+    def dead_letters(self, topic: str, name: str) -> list[DeadLetter[Payload]]:
+        """Return all dead letters of a subscription, or of its group, oldest first.
+
+        A subscription that does not exist has none. Raises the same exceptions as
+        offset().
+        """
+        handle, t, n = self._encode(topic, name)
+        arguments = (handle, t, len(t), n, len(n))
+        read = read_dead_letters
+        found = call_with_buffer(abi.pubsub_dead_letters, arguments, read, self._binary)
+        return [DeadLetter(t.decode(), *letter) for letter in found]
+
+    def redeliver(self, topic: str, name: str) -> int:
+        """Offer all dead letters of a subscription, or of its group, again.
+
+        They come before any other message, and their attempts are counted from 1 again.
+        Returns how many there are. Raises the same exceptions as offset().
+        """
+        handle, t, n = self._encode(topic, name)
+        return check(abi.pubsub_redeliver(handle, t, len(t), n, len(n)))
+
+    def backup(self, path: str | os.PathLike[str]) -> None:
+        """Write the state of the broker to a new file, which PubSub(path=...) can open.
+
+        The broker itself needs no path. Other threads may use it meanwhile: the file has the
+        state of one instant. A file of a broker at path, for example an earlier backup, is
+        replaced when the new one is complete and on the disk.
+
+        You do not need a backup after a crash: open the broker again. If the file is lost or
+        damaged, copy the backup to the broker's path and open the broker.
+
+        Raises:
+            ValueError: no file can be made at path, or the file there is damaged or not a
+                broker's.
+            TypeError: path has the wrong type.
+            ClosedError: the broker is closed.
+            InUseError: a broker has the file at path open.
+            DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
+        """
+        handle = self._handle or raise_closed()
+        encoded = encode_path("path", path)
+        check(abi.pubsub_backup(handle, encoded, len(encoded)))
+
+    def status(self, topic: str, name: str) -> Status:
+        """Return the state of a subscription. Raises the same exceptions as offset()."""
+        handle, t, n = self._encode(topic, name)
+        arguments = (handle, t, len(t), n, len(n))
+        return Status(*call_with_buffer(abi.pubsub_status, arguments, read_status))
+
+    async def apublish(self, topic: str, payload: Payload) -> int:
+        """Do the same as publish for asyncio: other tasks run while this one waits."""
+        if pubsub_thread.is_in_handler():
+            return self.publish(topic, payload)
+        if not self._may_have_file:
+            await here.turn.before_call()
+            handle = self._handle or raise_closed()
+            t, data = encode("topic", topic), encode("payload", payload, self._binary)
+            status = abi.pubsub_publish(handle, t, len(t), data, len(data))
+            if status != ffi.TIMED_OUT:
+                return check(status)
+        return await arun(
+            partial(self.publish, topic, payload), limit=Poller.of_running_loop().calls
+        )
+
+    async def adrain(self) -> int:
+        """Do the same as drain for asyncio: a helper thread calls the handlers."""
+        if pubsub_thread.is_in_handler():
+            return self.drain()
+        return await arun(partial(copy_for_thread().run, self.drain))
+
+    async def await_idle(self, timeout: float | None = 10.0) -> None:
+        """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        if pubsub_thread.is_in_handler():
+            return self.wait_idle(timeout)
+        return await wait_in_slices(self.wait_idle, timeout, SLICE)
+
+    async def aclose(self) -> None:
+        """Do the same as close for asyncio: other tasks run while this one waits."""
+        return self.close() if pubsub_thread.is_in_handler() else await arun(self.close)
+
+    acreate_topic = awaitable(create_topic)
+    asubscribe = awaitable(subscribe)
+    aunsubscribe = awaitable(unsubscribe)
+    aseek = awaitable(seek)
+    aoffset = awaitable(offset)
+    adead_letters = awaitable(dead_letters)
+    aredeliver = awaitable(redeliver)
+    abackup = awaitable(backup)
+    astatus = awaitable(status)
+
+    def _may_wait(self) -> bool:
+        return self._may_have_file and not pubsub_thread.is_in_handler()
+
+    def _encode(self, topic: str, name: str) -> tuple[int, bytes, bytes]:
+        """Return the broker's handle and both names in UTF-8."""
+        handle = self._handle or raise_closed()
+        return handle, encode("topic", topic), encode("name", name)
+
+    def _require_handlers(self) -> Handlers:
+        """Return the handlers, which only the owner of a broker has."""
+        if self._handlers is None:
+            raise RuntimeError("a borrowed broker calls no handlers; subscribe and drain its owner")
+        return self._handlers

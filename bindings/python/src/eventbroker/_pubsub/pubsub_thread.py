@@ -1,0 +1,226 @@
+"""The threads on which a PubSub with lanes or a pool calls its handlers (PS-11).
+
+Each thread waits for deliveries in the library. While it waits it holds no
+reference to its PubSub, so that a forgotten broker can be collected. The threads
+are daemons, so that a handler that hangs does not keep the process alive.
+"""
+
+from __future__ import annotations
+
+import threading
+from functools import partial
+from queue import SimpleQueue
+from typing import TYPE_CHECKING
+
+from eventbroker._calls import coroutines
+from eventbroker._calls.wait import SLICE
+from eventbroker._native import abi, ffi
+from eventbroker._native.error import report
+from eventbroker._native.greenlets import require_threads
+from eventbroker._native.log import report_unhandled
+
+from .receiver import Receiver
+
+if TYPE_CHECKING:
+    import weakref
+    from collections.abc import Callable
+
+    from eventbroker._calls.buffer import Buffer
+
+    from .handlers import Handlers
+
+_LANE_WAIT = 3_600_000  # ms: the library wakes a lane when there is something to do
+_POOL_WAIT = 1_000  # ms: how soon an idle pool frees the handlers of ended subscriptions
+
+open_pubsubs: set[int] = set()  # handles that the interpreter's exit closes
+
+
+class WorkerThread(threading.Thread):
+    """A thread that receives deliveries and calls their handlers."""
+
+    busy = False  # running the user's code, which may take forever
+
+    def __init__(self, broker: int, handlers: weakref.ref[Handlers]) -> None:
+        """Create a thread without starting it.
+
+        Raises:
+            RuntimeError: the thread would be a greenlet.
+        """
+        require_threads(
+            "lanes and pools need threads",
+            'use dispatcher="synchronous" and call drain, or use EventBroker.serve',
+        )
+        super().__init__(name="eventbroker-pubsub", daemon=True)
+        self.broker = broker
+        self._handlers = handlers
+
+    def _serve(self, wait: Callable[[Buffer, int], int]) -> None:
+        """Deliver until the thread has to end. The function wait receives the next delivery."""
+        receiver = Receiver(self._handlers, wait)
+        try:
+            while self._receive(receiver):
+                pass
+        finally:
+            receiver.close()
+
+    def _receive(self, receiver: Receiver) -> bool:
+        """Receive and deliver one message. Return False if the thread has to end."""
+        status = receiver.receive()
+        if status == 1:
+            return self._deliver(receiver)
+        if status != ffi.CLOSED:
+            ffi.check(status)
+        return status != ffi.CLOSED
+
+    def _deliver(self, receiver: Receiver) -> bool:
+        """Call the handler. Return False if the pool does not need this thread any more."""
+        self.busy = True
+        if receiver.needs_thread:
+            self._start_another()
+        result = receiver.call_handler()
+        if result.interrupt is not None:
+            self._report(result.interrupt)
+        self.busy = False
+        status = receiver.settle(result)
+        if status < ffi.CLOSED:
+            self._report(ffi.error_of(status))
+        return status != 0
+
+    def _start_another(self) -> None:
+        """Start another thread for the pool."""
+
+    def _report(self, error: BaseException) -> None:
+        self.busy = True
+        report(error)
+        self.busy = False
+
+
+class Lane(WorkerThread):
+    """The thread of one subscription."""
+
+    def __init__(self, broker: int, handlers: weakref.ref[Handlers], cookie: int) -> None:
+        """Create a thread that waits until its worker is put into self.worker."""
+        super().__init__(broker, handlers)
+        self._cookie = cookie
+        self.worker: SimpleQueue[int] = SimpleQueue()  # gets one handle, or 0 if subscribing failed
+
+    def run(self) -> None:
+        """Deliver until the subscription ends or the broker is closed."""
+        worker = self.worker.get()
+        try:
+            if worker:
+                self._serve(partial(abi.pubsub_wait, worker, _LANE_WAIT))
+        finally:
+            abi.pubsub_end(worker)
+            if handlers := self._handlers():
+                handlers.drop(self._cookie)
+
+
+class Pool:
+    """The threads of a pool. They share one worker, which the last thread closes."""
+
+    def __init__(self, broker: int, handlers: weakref.ref[Handlers], worker: int) -> None:
+        """Begin without threads."""
+        self.worker = worker
+        self._broker = broker
+        self._handlers = handlers
+        self._lock = threading.Lock()  # guards the counters
+        self._threads = 0
+        self._missing = 0  # threads that the library asked for and that could not be started
+
+    def start_thread(self) -> None:
+        """Start a thread.
+
+        Raises:
+            RuntimeError: the operating system refuses another thread.
+        """
+        with self._lock:
+            self._threads += 1
+        try:
+            _PoolThread(self._broker, self._handlers, self).start()
+        except BaseException:
+            self.remove_thread()
+            raise
+
+    def remove_thread(self) -> None:
+        """Note that a thread ends."""
+        with self._lock:
+            self._threads -= 1
+            if self._threads == 0:
+                abi.pubsub_end(self.worker)
+
+    def add_missing(self) -> None:
+        """Note that a thread could not be started."""
+        with self._lock:
+            self._missing += 1
+
+    def replace_missing(self) -> bool:
+        """Return True if a thread that is not needed any more can replace a missing one."""
+        with self._lock:
+            replaces = self._missing > 0
+            self._missing -= replaces
+        return replaces
+
+
+class _PoolThread(WorkerThread):
+    def __init__(self, broker: int, handlers: weakref.ref[Handlers], pool: Pool) -> None:
+        super().__init__(broker, handlers)
+        self._pool = pool
+
+    def run(self) -> None:
+        """Deliver until the broker is closed or the pool does not need this thread any more."""
+        try:
+            self._serve(partial(abi.pubsub_wait, self._pool.worker, _POOL_WAIT))
+        finally:
+            self._pool.remove_thread()
+
+    def _deliver(self, receiver: Receiver) -> bool:
+        return super()._deliver(receiver) or self._pool.replace_missing()
+
+    def _start_another(self) -> None:
+        try:
+            self._pool.start_thread()
+        except RuntimeError as error:
+            self._pool.add_missing()
+            if "at interpreter shutdown" not in str(error):  # at the exit, no thread is needed
+                self._report(error)
+        self.busy = True
+
+
+def close_now(broker: int) -> None:
+    """Close a broker without waiting, because it is garbage or the interpreter exits."""
+    open_pubsubs.discard(broker)
+    report_unhandled(broker)
+    abi.pubsub_close(broker, 0)
+
+
+def is_in_handler() -> bool:
+    """Return whether the caller is in a handler that a thread of a PubSub has called."""
+    return coroutines.inside.get() or isinstance(threading.current_thread(), WorkerThread)
+
+
+def close_and_wait(broker: int) -> Exception | None:
+    """Close a broker and, unless in a handler, wait for running handlers and for its threads.
+
+    Return the error that the broker's file had at the end.
+    """
+    status = abi.pubsub_close(broker, 0)
+    while status == ffi.TIMED_OUT and not coroutines.inside.get():
+        status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
+    error = None if status in (0, ffi.TIMED_OUT) else ffi.error_of(status)
+    if not is_in_handler():
+        while ending := [thread for thread in find_ending() if thread.broker == broker]:
+            ending[0].join(SLICE / 1000)
+    return error
+
+
+def find_ending(*earlier: threading.Thread) -> list[WorkerThread]:
+    """Return the threads that will end soon once their broker is closed.
+
+    This leaves out busy threads, whose handler has exceeded its time-out or is closing
+    the broker (PS-08, PS-11). It also leaves out threads that are just starting: they
+    cannot be joined yet, and will find the broker closed. Pass the threads that ran
+    earlier, because threading.enumerate forgets a thread shortly before it has ended.
+    """
+    threads = [t for t in {*earlier, *threading.enumerate()} if isinstance(t, WorkerThread)]
+    return [thread for thread in threads if thread.is_alive() and not thread.busy]

@@ -1,0 +1,152 @@
+"""AsyncService: the service that aserve returns."""
+
+from __future__ import annotations
+
+import sys
+import warnings
+from contextlib import AbstractContextManager, nullcontext
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from eventbroker._calls.poller import Poller
+from eventbroker._native.lazy import asyncio
+from eventbroker._values.payload import Payload
+
+from .base_service import UNTIL_DRAINED, UNTIL_ENDED, UNTIL_IDLE, UNTIL_STOPPED, find_caller
+from .task_service import TaskService
+
+if TYPE_CHECKING:
+    from collections.abc import Generator
+
+    from typing_extensions import Self
+
+    from .held_record import HeldRecord
+
+
+class AsyncService(TaskService[Payload]):
+    """Tasks that call a handler with the records of a topic, returned by EventBroker.aserve.
+
+    Start it with `async with`, or await it. It runs until you stop it, or close the broker. The
+    end of the `async with` stops it, when all running handlers have finished. If that block is
+    cancelled, so are the handlers; their records are given back, and no failed attempt counts.
+
+    >>> import asyncio
+    >>> from eventbroker import EventBroker
+    >>> async def bill(record):
+    ...     print(record.payload)
+    >>> async def main():
+    ...     async with EventBroker(10) as broker:
+    ...         broker.create("orders", 1)
+    ...         async with broker.aserve("orders", "billing", bill) as service:
+    ...             await broker.asend("orders", "a")
+    ...             await service.wait_idle()
+    >>> asyncio.run(main())
+    a
+    """
+
+    async def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Take no more records, let the running handlers finish, and leave the group.
+
+        The records that wait remain in the group; see drain. You can call it more than once. In a
+        handler of the service it does not wait; the service leaves the group when its last handler
+        has finished. If you cancel it, the service still stops.
+
+        Args:
+            timeout: how many seconds to wait for the handlers, and for a cluster that does not
+                answer, up to 86,400. None means without limit for the handlers, and a few
+                seconds for the cluster.
+
+        Returns:
+            The records whose handlers did not finish in time. These handlers are cancelled. Other
+            members of the group get the records again, and no failed attempt counts.
+
+        Raises:
+            ValueError: timeout is out of range.
+            TypeError: timeout is not a float.
+            RuntimeError: the service was not started, or its event loop is not running.
+        """
+        return await self._wait(UNTIL_STOPPED, timeout)
+
+    async def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Wait until the group has settled every record, and then stop. See Service.drain."""
+        return await self._wait(UNTIL_DRAINED, timeout)
+
+    async def aclose(self) -> None:
+        """Stop without a time limit."""
+        await self.stop()
+
+    async def wait(self, timeout: float | None = None) -> None:
+        """Wait until the service has ended, and its handlers have finished. See Service.wait."""
+        await self._wait(UNTIL_ENDED, timeout)
+
+    async def wait_idle(self, timeout: float | None = 10.0) -> None:
+        """Wait until the group has settled every record, or raise the first failure of a handler.
+
+        See Service.wait_idle.
+        """
+        await self._wait(UNTIL_IDLE, timeout)
+
+    def __await__(self) -> Generator[Any, None, Self]:
+        return self.__aenter__().__await__()
+
+    async def __aenter__(self) -> Self:
+        if not self.running:  # otherwise it is `async with await broker.aserve(...)`
+            if not self._is_new:
+                raise RuntimeError("a service starts only once: call aserve again")
+            self._is_new = False
+            Poller.of_running_loop()  # may fail, so it comes before the join
+            await self._member.ajoin()
+            self._start_tasks()
+        return self
+
+    async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        if kind is GeneratorExit:  # which may forbid awaiting
+            self._abort()
+            return
+        if kind is not None and not issubclass(kind, Exception):
+            self._abort()
+        stop, cancelled = asyncio.create_task(self.stop()), None
+        while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
+            try:
+                with nullcontext() if cancelled is None else _shield():
+                    await asyncio.wait([stop])
+            except asyncio.CancelledError as error:  # noqa: PERF203
+                cancelled = error
+                self._abort()
+        stop.result()
+        if cancelled is not None:
+            raise cancelled
+
+    if not TYPE_CHECKING:  # type checkers report a `with` themselves
+
+        def __enter__(self) -> NoReturn:
+            self._is_new = False
+            raise TypeError("aserve needs `async with`; outside asyncio, use serve")
+
+        def __exit__(self, *_: object) -> None: ...
+
+    def __del__(self) -> None:
+        if self._is_new:
+            text = f"{self!r} was never started: use `async with`, or await it"
+            warnings.warn(text, RuntimeWarning, stacklevel=2)
+
+    async def _wait(self, until: int, timeout: float | None) -> list[HeldRecord[Payload]]:
+        if self._supervisor is None:
+            raise RuntimeError("the service was not started: use `async with`, or await it")
+        if self._loop.is_closed() and until in (UNTIL_STOPPED, UNTIL_ENDED):
+            self._shut_down()
+        elif not self._loop.is_running():
+            raise RuntimeError(
+                "the service belongs to another event loop, which is not running: start it in this "
+                "loop; in pytest, give the fixture and the test the same loop scope"
+            )
+        caller = find_caller(until)
+        late = await self._await(until, timeout, caller)
+        if until != UNTIL_IDLE and caller == (0, 0) and not late:
+            await self._join_tasks(timeout)
+        return late
+
+
+def _shield() -> AbstractContextManager[object]:
+    """Keep a cancelled scope of anyio from cancelling the task again in each turn of the loop."""
+    scope = getattr(sys.modules.get("anyio"), "CancelScope", None)
+    return nullcontext() if scope is None else scope(shield=True)

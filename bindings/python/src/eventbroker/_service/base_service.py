@@ -1,0 +1,165 @@
+"""BaseService: what the services of serve and aserve have in common."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager, suppress
+from contextvars import copy_context
+from ctypes import byref, c_uint64
+from math import inf
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
+from eventbroker._calls.poller import Poller
+from eventbroker._calls.wait import AGAIN
+from eventbroker._calls.worker import ThreadWorker, find_worker
+from eventbroker._native import abi, log
+from eventbroker._native.error import ClosedError, ForkedError
+from eventbroker._native.ffi import check
+from eventbroker._pubsub.handlers import describe
+from eventbroker._values.argument import check_handler, to_milliseconds
+from eventbroker._values.payload import Generic, Payload
+
+from .held_record import HeldRecord
+from .records import find_thread
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Iterator
+
+    from eventbroker._calls.worker import Worker
+    from eventbroker._values.consumer_record import ConsumerRecord
+
+    from .member import Member
+
+RecordHandler: TypeAlias = "Callable[[HeldRecord[Payload]], object]"
+OnPartitions: TypeAlias = "Callable[[list[int]], object]"
+OnError: TypeAlias = "Callable[[HeldRecord[Payload], BaseException], object]"
+
+ASSIGNED = 3
+IN_HANDLER, IN_ON_ERROR, IN_CALLBACK, IN_WORKER = range(4)
+IGNORED, COUNTED_FIRST = 0, 2
+UNTIL_STOPPED, UNTIL_DRAINED, UNTIL_IDLE, UNTIL_ENDED, UNTIL_NOTICE, UNTIL_CALLBACK = range(6)
+FAILED, CRASHED = 8, 16
+CALLBACK_THREAD = -1  # in place of a delivery
+
+
+class BaseService(Generic[Payload]):
+    """Waits for the library's service, and tells it of failures. Subclasses run the workers."""
+
+    def __init__(
+        self,
+        member: Member,
+        handler: RecordHandler[Payload],
+        on_assigned: OnPartitions | None,
+        on_revoked: OnPartitions | None,
+        on_error: OnError[Payload] | None,
+    ) -> None:
+        """Check the functions."""
+        self._member, self._handle = member, member._handle  # the member owns the handle
+        self._handler = check_handler("handler", handler)
+        given: dict[str, Any]
+        given = {"on_assigned": on_assigned, "on_revoked": on_revoked, "on_error": on_error}
+        self._callbacks = {n: check_handler(n, f) for n, f in given.items() if f is not None}
+        self._watches = on_assigned is not None or on_revoked is not None
+        self._context = copy_context()  # each call of these functions begins in a copy
+        self._late: set[int] = set()  # deliveries that a stop has taken from their handlers
+        self._failure: BaseException | None = None  # for FAILED
+        self._crash: BaseException | None = None  # for CRASHED
+
+    @property
+    def running(self) -> bool:
+        """Whether the service takes records: until it stops or fails, or its broker is closed."""
+        with suppress(ClosedError):
+            return check(abi.event_service_running(self._handle)) == 1
+        return False
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} of {self._member._name} for {self._member._group}>"
+
+    def _list_workers(self) -> Iterable[Worker]:
+        """Return the workers that may hold a record. Any thread may call it."""
+        raise NotImplementedError
+
+    @contextmanager
+    def _waiter(
+        self, until: int, timeout: float | None, caller: tuple[int, int], late: list[Any]
+    ) -> Iterator[int]:
+        """Begin what eb_event_service_wait does. At the end, add the late records to late."""
+        waiter = c_uint64()
+        limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
+        arguments = (self._handle, find_thread(self._member), until, limit, *caller)
+        try:
+            check(abi.event_service_waiter(*arguments, byref(waiter)))
+            yield waiter.value
+        finally:
+            try:
+                if waiter.value and timeout is not None and until <= UNTIL_DRAINED:
+                    late += self._take_late(waiter)  # also if the caller is gone
+            finally:
+                abi.event_waiter_close(waiter)
+
+    async def _await(
+        self, until: int, timeout: float | None, caller: tuple[int, int] = (0, 0)
+    ) -> list[HeldRecord[Payload]]:
+        """Do what eb_event_service_wait does in an event loop, and return the late records."""
+        late: list[HeldRecord[Payload]] = []
+        poller = Poller.of_running_loop()
+        with suppress(*find_harmless(until)), self._waiter(until, timeout, caller, late) as waiter:
+            while (result := log.call(abi.event_waiter_wait, waiter, 0)) == AGAIN:
+                await poller.wait(waiter, inf)
+            self._raise_failure(result)
+        return late
+
+    def _take_late(self, waiter: c_uint64) -> list[HeldRecord[Payload]]:
+        """Cancel the late handlers, and return their objects, or new ones if they have none yet."""
+        how = (read_consumer_records, self._member._name, self._member._binary)
+        late: list[ConsumerRecord[Payload]]
+        late = call_with_buffer(abi.event_waiter_late, (waiter,), *how)
+        self._late.update(record.delivery for record in late)
+        held = {}
+        for worker in self._list_workers():
+            if (delivery := worker.delivery) in self._late:
+                held[delivery] = worker.record
+                worker.cancel()
+        return [held.get(record.delivery) or HeldRecord(record, self._member) for record in late]
+
+    def _raise_failure(self, result: int) -> None:
+        """Raise the exception for which the result of a waiter stands."""
+        error = self._failure if result & FAILED else self._crash if result & CRASHED else None
+        if isinstance(error, Exception):
+            raise error
+        if error is not None:  # SystemExit would end the caller
+            raise RuntimeError(f"a handler raised {error!r}") from error
+
+    def _end_by(self, error: BaseException, delivery: int) -> None:
+        """End the service, because a worker cannot go on."""
+        if self._crash is None:
+            self._crash = error
+        self._fail(IN_WORKER, delivery, error)
+
+    def _fail(self, source: int, delivery: int, error: BaseException) -> bool:
+        """Tell the library of a failure, and return whether it counts."""
+        text = b"an exception without a text"
+        with suppress(BaseException):
+            text = describe(error)
+        arguments = (source, delivery, text, len(text))
+        result = self._member.call(abi.event_service_fail, *arguments, error=error)
+        if result == COUNTED_FIRST:
+            self._failure = error
+        return result != IGNORED
+
+
+def find_caller(until: int) -> tuple[int, int]:
+    """Return caller and caller_delivery for eb_event_service_waiter."""
+    if (worker := find_worker()) is None:
+        return 0, 0
+    is_thread = isinstance(worker, ThreadWorker)
+    if worker.delivery == CALLBACK_THREAD and not (is_thread and until == UNTIL_STOPPED):
+        return worker.service, 0  # only a callback of serve waits for the handlers, in stop
+    return worker.service, worker.delivery
+
+
+def find_harmless(until: int) -> tuple[type[Exception], ...]:
+    """Return the exceptions after which this kind of wait has nothing to do."""
+    if until == UNTIL_ENDED:
+        return (ClosedError,)  # the end of its event loop has closed the service
+    return () if until == UNTIL_IDLE else (ForkedError, ClosedError)

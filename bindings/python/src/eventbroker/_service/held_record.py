@@ -1,0 +1,193 @@
+"""HeldRecord: a record that the user's code is handling."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._calls.awaitable import awaitable
+from eventbroker._native import abi
+from eventbroker._native.accelerate import replace
+from eventbroker._values.argument import encode_reason, to_milliseconds
+from eventbroker._values.attributes import read_headers, read_key, read_time
+from eventbroker._values.batch import OUTCOMES
+from eventbroker._values.consumer_record import ConsumerRecord
+from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.record import show
+
+if TYPE_CHECKING:
+    from .member import Member
+
+
+@replace
+class Held:
+    """The fields of a HeldRecord. The accelerator fills them without running Python code."""
+
+    __slots__ = (
+        "_attempt",
+        "_attributes",
+        "_delivery",
+        "_member",
+        "_offset",
+        "_partition",
+        "_payload",
+        "_topic",
+    )
+
+    _member: Member
+    _topic: str
+    _partition: int
+    _offset: int
+    _attempt: int
+    _delivery: int
+    _attributes: bytes
+
+
+class HeldRecord(Held, Generic[Payload]):
+    """A record that your code is handling, in a loop over consume or in a handler of a service.
+
+    You rarely need its methods, because the loop or the service settles the record when
+    your code has finished. Each method settles it at once. What your code does with the
+    record afterwards has no effect. The methods return whether the record was still yours;
+    False means that it was already settled, or that another member has it now. They also return
+    False if a cluster does not answer in time; the record is then settled if the cluster comes
+    back before the broker is closed. In a file or on a cluster they may wait, so in asyncio,
+    await aack, aretry, areject, arelease or arevoked().
+
+    >>> from eventbroker import EventBroker
+    >>> with EventBroker(10) as broker:
+    ...     broker.create("orders", 1)
+    ...     broker.publish("orders", 0, "a")
+    ...     with broker.consume("orders", "billing") as records:
+    ...         for record in records:
+    ...             print(record)
+    ...             record.ack()  # because break gives the record back
+    ...             break
+    True
+    0
+    HeldRecord(topic='orders', partition=0, offset=0, payload='a', attempt=1)
+    True
+    """
+
+    __slots__ = ()
+    __match_args__ = ("topic", "partition", "offset", "payload", "attempt")
+
+    def __init__(self, record: ConsumerRecord[Payload], member: Member) -> None:
+        """Hold a record that the member has taken."""
+        self._payload: Payload
+        self._topic, self._partition, self._offset, self._payload, self._attempt = record[:5]
+        self._delivery, self._attributes, self._member = record.delivery, record._attributes, member
+
+    @property
+    def topic(self) -> str:
+        """The name of the topic."""
+        return self._topic
+
+    @property
+    def partition(self) -> int:
+        """The partition, from 0."""
+        return self._partition
+
+    @property
+    def offset(self) -> int:
+        """The offset in the partition, from 0."""
+        return self._offset
+
+    @property
+    def payload(self) -> Payload:
+        """What was published."""
+        return self._payload
+
+    @property
+    def key(self) -> Payload | None:
+        """The key that EventBroker.send got, or None."""
+        key: Payload | None = read_key(self._attributes, self._member._binary)
+        return key
+
+    @property
+    def headers(self) -> tuple[tuple[str, Payload], ...]:
+        """The headers that EventBroker.send got, as pairs of name and value."""
+        return read_headers(self._attributes, self._member._binary)
+
+    def header(self, name: str) -> Payload | None:
+        """Return the value of the first header with this name, or None."""
+        return next((value for known, value in self.headers if known == name), None)
+
+    @property
+    def time(self) -> float | None:
+        """When the record was sent, like time.time(). None for a record from publish."""
+        return read_time(self._attributes)
+
+    @property
+    def attempt(self) -> int:
+        """1 plus the number of failed attempts."""
+        return self._attempt
+
+    @property
+    def revoked(self) -> bool:
+        """Whether the record is no longer yours, for example because of handler_timeout.
+
+        Then your result has no effect, so a long computation can stop early. A record remains
+        yours when its partition moves to another service or loop.
+        """
+        return not self._settle("keep")
+
+    def ack(self) -> bool:
+        """Acknowledge the record: it is done."""
+        return self._settle("ack")
+
+    def retry(self, rest: float | None = None, reason: str = "") -> bool:
+        """Count a failed attempt: deliver the record again, or keep it as a dead letter.
+
+        Args:
+            rest: after how many seconds to deliver it again, up to 86,400. None means the
+                back-off of the loop or service. The record becomes a dead letter if this was
+                the last of max_attempts.
+            reason: see reject. Only a dead letter keeps it.
+
+        Raises:
+            ValueError: rest is out of range.
+            TypeError: rest is not a float, or reason is not a str.
+        """
+        if rest is None:
+            return self._settle("fail", 0, reason)
+        return self._settle("retry", rest, reason)
+
+    def reject(self, reason: str = "") -> bool:
+        """Keep the record as a dead letter now. EventBroker.failures returns it with the reason.
+
+        Only the first 512 bytes of the reason are kept.
+        """
+        return self._settle("reject", 0, reason)
+
+    def release(self, rest: float = 0) -> bool:
+        """Give the record back without counting an attempt. See retry for rest."""
+        return self._settle("release", rest)
+
+    aack = awaitable(ack)
+    aretry = awaitable(retry)
+    areject = awaitable(reject)
+    arelease = awaitable(release)
+
+    async def arevoked(self) -> bool:
+        """Return revoked, for asyncio: other tasks run while this one waits."""
+        return not await self._asettle("keep")
+
+    def __repr__(self) -> str:
+        return show(self)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Allow a shallow copy. The member refuses deep copies and pickles."""
+        where = (self._topic, self._partition, self._offset)
+        record = ConsumerRecord(*where, self._payload, self._attempt, self._delivery)
+        record.__dict__["_attributes"] = self._attributes
+        return HeldRecord, (record, self._member)
+
+    def _settle(self, outcome: str, rest: float = 0, reason: str = "") -> bool:
+        text = encode_reason(reason)
+        how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
+        return self._member.call(abi.event_service_settle, self._delivery, *how) == 1
+
+    _asettle = awaitable(_settle)
+
+    def _may_wait(self) -> bool:
+        return bool(self._member._connected)

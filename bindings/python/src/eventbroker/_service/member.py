@@ -1,0 +1,230 @@
+"""Member: the library's side of a service or of a loop over consume."""
+
+from __future__ import annotations
+
+import threading
+import time
+from contextlib import suppress
+from ctypes import byref, c_char, c_int64, sizeof
+from functools import partial
+from typing import TYPE_CHECKING, Any, Literal, NoReturn, TypeAlias
+
+from eventbroker._calls.buffer import CONSUMER_RECORD, Buffer, read_consumer_records
+from eventbroker._calls.errand import Errand, arun, needs_helper, run
+from eventbroker._calls.poller import Poller
+from eventbroker._calls.wait import AGAIN, find_end, find_left, find_slice, repeat
+from eventbroker._calls.worker import ThreadWorker
+from eventbroker._native import abi, log
+from eventbroker._native.accelerate import accelerate
+from eventbroker._native.error import ClosedError, ForkedError
+from eventbroker._native.ffi import CONNECTED, ServiceOptions
+from eventbroker._native.lazy import find_running_loop
+from eventbroker._native.owner import Owner
+from eventbroker._values.argument import check_bool, check_int, encode, to_index, to_milliseconds
+from eventbroker._values.batch import OUTCOMES
+
+from .held_record import HeldRecord
+
+if TYPE_CHECKING:
+    from eventbroker._event.event_broker import EventBroker
+
+END, RECORD, OVERDUE = 0, 1, 5
+LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
+SUPERVISED = 64
+
+Order: TypeAlias = Literal["partition", "key"]
+ORDERS: tuple[Order, ...] = ("partition", "key")
+
+_NO_RECORD = bytes(CONSUMER_RECORD.size)
+
+
+@accelerate(HeldRecord)
+class Member(Owner):
+    """Owns the handle of a service or loop, which stays open when the broker is closed."""
+
+    _write = staticmethod(log.write)  # for the accelerator
+
+    def __init__(
+        self,
+        broker: EventBroker[Any],
+        topic: str,
+        group: str,
+        name: str | None,
+        rules: tuple[int, float, float, bool, Order],
+        handler_timeout: float | None,
+        workers: int = 1,
+        flags: int = LOOP,
+    ) -> None:
+        """Check the arguments of consume and serve, without joining the group."""
+        handle, t, _, g, _ = names = broker._encode(topic, group)
+        m = None if name is None else encode("member", name)
+        limit = 0 if handler_timeout is None else handler_timeout
+        options = ServiceOptions(
+            size=sizeof(ServiceOptions),
+            workers=check_int("workers", workers),
+            **encode_rules(*rules),
+            handler_timeout_ms=to_milliseconds("handler_timeout", limit),
+            flags=flags | NO_DEFAULTS,
+            member=m,
+            member_len=len(m or b""),
+        )
+        self._is_timed_loop = flags == LOOP and options.handler_timeout_ms != 0
+        options.flags |= SUPERVISED if self._is_timed_loop else 0
+        log.find_logger()
+        self._broker = broker  # keeps it open
+        self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
+        self._connected = handle >= CONNECTED
+        self._spare: list[Buffer] = []  # each step takes one out; pop and append are atomic
+        self._finishing: list[Errand[int]] = []  # calls of finish that may be on their way
+        arguments = (*names, byref(options))
+        self._room = self._own_new(abi.event_service_close, abi.event_service, *arguments)
+
+    def join(self) -> None:
+        """Join the group. After an error or Ctrl-C, the member is closed."""
+        handle = self._handle  # a supervisor that referred to the member would keep it open
+        join = partial(log.call, abi.event_service_join, handle)
+        try:
+            _ = run(join) if self._connected and needs_helper(handle) else join()
+            if self._is_timed_loop:
+                supervisor = ThreadWorker(handle, lambda _: abi.event_service_close(handle), set())
+                supervisor.start(lambda _: supervise(handle))
+        except BaseException:
+            self.close()
+            raise
+
+    async def ajoin(self) -> None:
+        """Do the same as join for asyncio."""
+        if self._connected:
+            await arun(self.join, lambda _: self.close())
+        else:
+            self.join()
+
+    def close(self) -> None:
+        """Leave the group, after the calls of finish."""
+        for errand in self._finishing:
+            if not errand.done:
+                errand.wait_briefly()
+        super().close()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("a HeldRecord or a loop cannot be copied or pickled: pass record.payload")
+
+    def take(self, thread: int, last: int, timeout: float | None = None) -> HeldRecord[Any] | None:
+        """Finish the delivery last, and wait for a record. Return None if the loop is over."""
+        taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
+        if isinstance(taken, HeldRecord):
+            return taken
+        if taken == AGAIN:
+            taken = self._wait(thread, last, timeout)
+        return None if isinstance(taken, int) else taken
+
+    def _wait(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | int:
+        """Repeat step until it has a result. In take, the closure would slow down every record."""
+        end, short = find_end(timeout), find_slice(self._handle)
+        return repeat(lambda wait: self.step(thread, last, find_left(end), wait), short)
+
+    async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
+        """Do the same as take for asyncio."""
+        end = find_end(timeout)
+        while True:
+            taken = await self.astep(thread, last, find_left(end))
+            if taken != AGAIN:  # await nothing now: a cancelled task would lose the record
+                return None if isinstance(taken, int) else taken
+            await self.await_record(end - time.monotonic())
+
+    async def astep(self, thread: int, last: int, timeout: int) -> HeldRecord[Any] | int:
+        """Do the same as step for asyncio, without waiting for a record."""
+        if self._connected:
+            return await arun(partial(self.step, thread, last, timeout, 0), self._release)
+        return self.step(thread, last, timeout, 0)
+
+    async def await_record(self, timeout: float) -> None:
+        """Wait until step need not wait, or the time is over."""
+        with suppress(ClosedError):
+            await Poller.of_running_loop().wait(self._handle, timeout)
+
+    def step(self, thread: int, last: int, timeout: int, wait: int) -> HeldRecord[Any] | int:
+        """Return the record or the status of eb_event_service_next. An exception gives it back."""
+        if self._connected:
+            thread = thread or threading.get_ident()  # 0 could mean a helper
+            if needs_helper(self._handle):
+                return run(partial(self.step, thread, last, timeout, wait), self._release)
+        try:
+            buffer = self._spare.pop()
+        except IndexError:
+            buffer = (c_char * self._room)()
+        buffer[: len(_NO_RECORD)] = _NO_RECORD  # another loop may hold the previous record
+        arguments = (thread, last, timeout, wait, buffer, self._room)
+        try:
+            if (status := self.call(abi.event_service_next, *arguments)) != RECORD:
+                return status
+            return HeldRecord(read_consumer_records(buffer, 1, self._name, self._binary)[0], self)
+        except BaseException:
+            self.finish(CONSUMER_RECORD.unpack_from(buffer)[1], "release")
+            raise
+        finally:
+            self._spare.append(buffer)
+
+    def _release(self, taken: HeldRecord[Any] | int) -> None:
+        """Give back the record of a call whose caller is gone."""
+        if not isinstance(taken, int):
+            self.finish(taken._delivery, "release")
+
+    def finish(self, delivery: int, outcome: str, reason: bytes = b"") -> None:
+        """Finish a delivery, unless it is 0. An event loop leaves a wait to a helper."""
+        if not delivery:
+            return
+        how = (OUTCOMES.index(outcome), reason, len(reason))
+        finish = partial(self.call, abi.event_service_finish, delivery, *how)
+        with suppress(ForkedError):  # in a forked child, it remains the parent's record
+            if self._connected and find_running_loop():
+                self._finishing[:] = [errand for errand in self._finishing if not errand.done]
+                self._finishing.append(Errand(finish).start())
+            else:
+                finish()
+
+    def succeed(self, delivery: int) -> None:
+        """Finish a delivery whose code has succeeded. The accelerator has this method."""
+        self.finish(delivery, "ack")
+
+    def call(self, function: Any, *arguments: object, error: BaseException | None = None) -> int:
+        """Call the library with the handle, and log. Return 0 if the handle is closed."""
+        logged = partial(log.call, function, self._handle, *arguments, error=error)
+        try:
+            return run(logged) if self._connected and needs_helper(self._handle) else logged()
+        except ClosedError:
+            return 0
+
+
+def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
+    """Return the flags of a service with these callbacks."""
+    flags = SUPERVISED | (0 if on_assigned is None and on_revoked is None else CALLBACKS)
+    return flags | (0 if on_error is None else ON_ERROR)
+
+
+def encode_rules(
+    max_attempts: int, backoff: float, max_backoff: float, jitter: bool, order: Order
+) -> dict[str, int]:
+    """Return the fields that Rules and ServiceOptions share."""
+    return {
+        "max_attempts": check_int("max_attempts", max_attempts),
+        "backoff_ms": to_milliseconds("backoff", backoff),
+        "max_backoff_ms": to_milliseconds("max_backoff", max_backoff),
+        "jitter": check_bool("jitter", jitter),
+        "order": encode_order(order),
+    }
+
+
+def encode_order(order: Order) -> int:
+    """Return the number of an order in enum eb_event_order. An empty order is the default."""
+    return to_index("order", order, ORDERS) if encode("order", order) else 0
+
+
+def supervise(handle: int) -> int:
+    """Log entries until a worker is overdue, and return its delivery. Return 0 at the end."""
+    delivery = c_int64()
+    call = partial(log.call, abi.event_service_supervise, handle)
+    with suppress(ClosedError, ForkedError):
+        if repeat(lambda wait: call(wait, byref(delivery))) == OVERDUE:
+            return delivery.value
+    return 0

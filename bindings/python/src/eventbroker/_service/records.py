@@ -1,0 +1,355 @@
+"""Records and Batches: the loops over EventBroker.consume."""
+
+from __future__ import annotations
+
+import sys
+import threading
+from functools import partial
+from time import monotonic
+from typing import TYPE_CHECKING, Any, TypeAlias
+from weakref import WeakKeyDictionary, WeakSet
+
+from eventbroker._calls.errand import Errand, arun
+from eventbroker._calls.turn import here
+from eventbroker._calls.worker import find_worker
+from eventbroker._native import abi
+from eventbroker._native.greenlets import find_greenlet_package
+from eventbroker._native.lazy import asyncio, find_running_loop
+from eventbroker._pubsub.handlers import describe
+from eventbroker._values.payload import Generic, Payload
+
+from .batches import BatchTaker
+from .held_record import HeldRecord
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator, Iterable, Iterator
+    from types import TracebackType
+
+    from typing_extensions import Self
+
+    from .batches import Batch
+    from .member import Member
+
+    Task: TypeAlias = asyncio.Task[Any]
+
+
+class Records(Generic[Payload]):
+    """The records of a topic for a new member of a group, returned by EventBroker.consume.
+
+    Loop over it inside its `with` or `async with`. Several threads or tasks may do so at the
+    same time; they share the partitions of the member.
+    """
+
+    def __init__(self, member: Member, timeout: float | None) -> None:
+        """Begin outside the group."""
+        self._member = member
+        self._timeout = timeout
+        self._home: object = None  # the thread or task that has entered the `with`
+        self._hands: set[_Hand] = set()  # of the loops there
+        self._is_async = False  # whether an `async with` has entered it
+
+    def stop(self) -> None:
+        """End all loops: a loop that waits at once, the others when their bodies have finished.
+
+        The records of these bodies are acknowledged. You can call it from any thread, from any
+        task and from a signal handler.
+        """
+        abi.event_service_stop(self._member._handle)
+
+    def batches(self, size: int, wait: float = 0) -> Batches[Payload]:
+        """Return the records in batches, for `for` and `async for`.
+
+        >>> from eventbroker import EventBroker
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.publish_many("orders", [(0, "a"), (0, "b"), (0, "c")])
+        ...     with broker.consume("orders", "billing", order="key", timeout=0) as records:
+        ...         for batch in records.batches(2):
+        ...             print([record.payload for record in batch])
+        True
+        [0, 1, 2]
+        ['a', 'b']
+        ['c']
+
+        A batch has at most one record of each partition, or with order="key" of each key. The end
+        of the body, `break`, an exception and handler_timeout do to its unsettled records what they
+        do to a single record. But if a batch of several records fails, none becomes a dead letter:
+        each comes again in a batch of its own.
+
+        Args:
+            size: the maximum number of records, from 1 through 64.
+            wait: how many seconds a batch may wait for more records after its first, up to 86,400.
+                The timeout of consume also ends this wait.
+
+        Raises:
+            ValueError: an argument is out of range. For size, the loop raises it.
+            TypeError: an argument has the wrong type.
+        """
+        return Batches(self, BatchTaker(self._member, size, wait))
+
+    def _set_home(self) -> None:
+        if self._home is not None:
+            raise RuntimeError("each `with` needs its own call of consume")
+        self._home = _find_task() or threading.get_ident()
+
+    def __enter__(self) -> Self:
+        self._set_home()
+        self._member.join()
+        return self
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        try:
+            self.stop()
+            reason = describe(error) if isinstance(error, Exception) else b""
+            for hand in self._hands:
+                hand.settle(failed=bool(reason), reason=reason)
+        finally:
+            self._member.close()
+            self._home = False  # not the task, which refers to this object
+
+    async def __aenter__(self) -> Self:
+        self._is_async = True
+        self._set_home()
+        await self._member.ajoin()
+        return self
+
+    async def __aexit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        leave = partial(self.__exit__, kind, error, traceback)
+        if not self._member._connected:
+            leave()
+        elif kind is GeneratorExit:  # which may forbid awaiting
+            Errand(leave).start()
+        else:
+            await arun(leave)
+
+    def __iter__(self) -> Iterator[HeldRecord[Payload]]:
+        self._check_blocking()
+        return _RecordLoop(self._timeout, *self._make_hand())
+
+    def __aiter__(self) -> AsyncIterator[HeldRecord[Payload]]:
+        return _RecordLoop(self._timeout, *self._make_hand())
+
+    def _check_blocking(self) -> None:
+        if self._is_async:
+            raise RuntimeError("use `async for` here: `for` would block the event loop")
+
+    def _make_hand(self) -> tuple[_Hand, bool]:
+        """Return a hand for a new loop, and whether the end of the `with` settles its record."""
+        if self._home is None:
+            topic, group = self._member._name, self._member._group
+            raise RuntimeError(
+                "a loop over consume needs a `with`, or an `async with` and `async for`:\n\n"
+                f"    with broker.consume({topic!r}, {group!r}) as records:\n"
+                "        for record in records:"
+            )
+        hand, task = _Hand(self._member), _find_task()
+        if task is None:
+            _thread.blocking.add(hand)
+        if self._home != (task or threading.get_ident()):
+            (_thread.hands if task is None else _hands_of(task)).add(hand)
+            return hand, False
+        for old in [old for old in self._hands if old.dropped]:
+            old.settle(failed=True)  # otherwise a record that always fails would come for ever
+            self._hands.discard(old)
+        self._hands.add(hand)
+        return hand, True
+
+    def __repr__(self) -> str:
+        return f"<Records of {self._member._name} for {self._member._group}>"
+
+
+class Batches(Generic[Payload]):
+    """The records of a loop in batches, returned by Records.batches. Each item is a Batch."""
+
+    def __init__(self, records: Records[Payload], taker: BatchTaker) -> None:
+        """Take nothing yet."""
+        self._records, self._taker = records, taker
+
+    def __iter__(self) -> Iterator[Batch[Payload]]:
+        self._records._check_blocking()
+        return self._make_loop()
+
+    def __aiter__(self) -> AsyncIterator[Batch[Payload]]:
+        return self._make_loop()
+
+    def _make_loop(self) -> _BatchLoop:
+        return _BatchLoop(self._records._timeout, *self._records._make_hand(), self._taker)
+
+
+class _Hand:
+    """Has the record or the batch of one loop.
+
+    A loop is abandoned when its iterator is dropped. But a kept traceback can keep an iterator,
+    so a hand is also settled at the end of the `with`, of the thread and of the task.
+    """
+
+    __slots__ = ("__weakref__", "done", "dropped", "held", "member", "thread")
+
+    def __init__(self, member: Member) -> None:
+        self.member = member
+        self.thread = _find_holder(member)
+        self.held = 0  # the delivery of the record, or the number of the batch
+        self.done = 0  # the same if the body has finished
+        self.dropped = False  # whether the loop is abandoned
+
+    def settle(self, *, failed: bool, reason: bytes = b"") -> None:
+        """Settle the record, if there is one, because the loop has ended."""
+        held, self.held = self.held, 0
+        outcome = "ack" if held == self.done else "fail" if failed else "release"
+        self.member.finish(held, outcome, reason)
+
+
+class _Loop:
+    """The iterator of one loop. Dropping it abandons the loop."""
+
+    __slots__ = ("_hand", "_is_home", "_timeout")
+
+    def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
+        self._timeout = timeout
+        self._hand = hand
+        self._is_home = is_home
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __aiter__(self) -> Self:
+        return self
+
+    def __del__(self) -> None:
+        if self._is_home:
+            self._hand.dropped = True
+        elif (task := _find_task()) is None:
+            self._hand.settle(failed=True)
+        elif sys.version_info >= (3, 11):
+            self._hand.settle(failed=not task.cancelling())
+        else:  # only the end of the task shows whether it was cancelled
+            task.get_loop().call_soon(_settle_all, (self._hand,), task)
+
+
+class _RecordLoop(_Loop):
+    __slots__ = ("_step",)
+
+    def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
+        super().__init__(timeout, hand, is_home)
+        self._step = None if hand.member._connected else hand.member.step
+
+    def __next__(self) -> HeldRecord[Any]:
+        hand = self._hand
+        hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
+        if (record := hand.member.take(hand.thread, hand.done, self._timeout)) is None:
+            raise StopIteration
+        hand.held = record._delivery
+        return record
+
+    async def __anext__(self) -> HeldRecord[Any]:
+        hand = self._hand
+        hand.done = hand.held
+        member, thread = hand.member, hand.thread or find_thread(hand.member)
+        if (step := self._step) is not None:  # a record that waits in memory, faster than atake
+            turn = here.turn
+            if monotonic() > turn.end and turn.is_over():
+                member.succeed(hand.done)  # now, because other tasks may exceed its time limit
+                await turn.await_next()
+            if isinstance(taken := step(thread, hand.done, -1, 0), HeldRecord):
+                hand.held = taken._delivery
+                return taken
+        if (record := await member.atake(thread, hand.done, self._timeout)) is None:
+            raise StopAsyncIteration
+        hand.held = record._delivery
+        return record
+
+
+class _BatchLoop(_Loop):
+    __slots__ = ("_taker",)
+
+    def __init__(
+        self, timeout: float | None, hand: _Hand, is_home: bool, taker: BatchTaker
+    ) -> None:
+        super().__init__(timeout, hand, is_home)
+        self._taker = taker
+
+    def __next__(self) -> Batch[Any]:
+        hand = self._hand
+        hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
+        if (batch := self._taker.take(hand.thread, hand.done, self._timeout)) is None:
+            raise StopIteration
+        hand.held = batch._number
+        return batch
+
+    async def __anext__(self) -> Batch[Any]:
+        hand, turn = self._hand, here.turn
+        hand.done = hand.held
+        thread = hand.thread or find_thread(hand.member)
+        if not hand.member._connected and monotonic() > turn.end and turn.is_over():
+            hand.member.succeed(hand.done)  # now, because other tasks may exceed its time limit
+            await turn.await_next()
+        if (batch := await self._taker.atake(thread, hand.done, self._timeout)) is None:
+            raise StopAsyncIteration
+        hand.held = batch._number
+        return batch
+
+
+class _Hands(WeakSet[_Hand]):
+    """The hands of a thread. They are settled when the thread ends, which drops this object."""
+
+    def __del__(self) -> None:
+        for hand in self:
+            hand.settle(failed=True)
+
+
+class _Thread(threading.local):
+    def __init__(self) -> None:
+        self.hands = _Hands()
+        self.blocking: WeakSet[_Hand] = WeakSet()  # of its loops outside tasks
+
+
+_thread = _Thread()
+_tasks: WeakKeyDictionary[Task, WeakSet[_Hand]] = WeakKeyDictionary()
+
+
+def _find_task() -> Task | None:
+    """Return the task that is running, if any."""
+    return asyncio.current_task() if find_running_loop() else None
+
+
+def find_thread(member: Member) -> int:
+    """Return the number by which the library knows which records the caller holds (SV-14)."""
+    return _find_holder(member) or (threading.get_ident() if member._connected else 0)
+
+
+def _find_holder(member: Member) -> int:
+    """Return the number of the caller's worker, task or greenlet, or 0 if its thread counts."""
+    group = (member._name, member._group)
+    if (worker := find_worker()) and worker.record:  # in other groups, its tasks are distinct
+        owner = worker.record._member
+        if (owner._name, owner._group) == group:
+            return worker.ident
+    if (task := _find_task()) is None:
+        return threading.get_ident() if find_greenlet_package() else 0
+    for hand in _thread.blocking:  # the body of its loop may have called asyncio.run
+        if hand.held not in (0, hand.done) and (hand.member._name, hand.member._group) == group:
+            return hand.thread
+    return id(task)
+
+
+def _hands_of(task: Task) -> WeakSet[_Hand]:
+    """Return the hands of a task. They are settled when the task ends."""
+    if task not in _tasks:
+        _tasks[task] = WeakSet()
+        task.add_done_callback(partial(_settle_all, _tasks[task]))
+    return _tasks[task]
+
+
+def _settle_all(hands: Iterable[_Hand], task: Task) -> None:
+    for hand in hands:
+        hand.settle(failed=not task.cancelled())

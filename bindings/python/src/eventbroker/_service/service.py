@@ -1,0 +1,281 @@
+"""Service: threads that call a handler with the records of a topic."""
+
+from __future__ import annotations
+
+import itertools
+from contextlib import suppress
+from contextvars import copy_context
+from ctypes import byref, c_uint64
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._calls import coroutines
+from eventbroker._calls.result import finish_in_thread
+from eventbroker._calls.wait import AGAIN, repeat, slices
+from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
+from eventbroker._event.topic import to_partitions
+from eventbroker._native import abi, log
+from eventbroker._native.greenlets import find_greenlet_package
+from eventbroker._native.owner import Owner
+from eventbroker._values.payload import Payload
+
+from .async_worker import AsyncWorker, is_async_def
+from .base_service import (
+    ASSIGNED,
+    CALLBACK_THREAD,
+    IN_CALLBACK,
+    IN_HANDLER,
+    IN_ON_ERROR,
+    UNTIL_DRAINED,
+    UNTIL_ENDED,
+    UNTIL_IDLE,
+    UNTIL_STOPPED,
+    BaseService,
+    find_caller,
+    find_harmless,
+)
+from .held_record import HeldRecord
+from .member import supervise
+
+if TYPE_CHECKING:
+    from asyncio import Task
+    from collections.abc import Callable, Iterable
+
+    from typing_extensions import Self
+
+    from eventbroker._calls.worker import Worker
+
+    from .base_service import OnError, OnPartitions, RecordHandler
+    from .member import Member
+
+
+class Service(BaseService[Payload], Owner):
+    """Threads that call a handler with the records of a topic, returned by EventBroker.serve.
+
+    The service runs until you call stop, or close the broker. As a context manager it stops at
+    the end of the `with`, when all running handlers have finished. In asyncio, use `async with`,
+    astop, adrain, await_end and await_idle.
+
+    >>> from eventbroker import EventBroker
+    >>> with EventBroker(10) as broker:
+    ...     broker.create("orders", 1)
+    ...     with broker.serve("orders", "billing", lambda record: print(record.payload)) as service:
+    ...         offset = broker.publish("orders", 0, "a")
+    ...         service.wait_idle()
+    True
+    a
+    """
+
+    def __init__(
+        self,
+        member: Member,
+        handler: RecordHandler[Payload],
+        workers: int,
+        on_assigned: OnPartitions | None,
+        on_revoked: OnPartitions | None,
+        on_error: OnError[Payload] | None = None,
+    ) -> None:
+        """Join the group and start the threads."""
+        super().__init__(member, handler, on_assigned, on_revoked, on_error)
+        self._workers: set[Worker] = set()
+        self._overdue: set[int] = set()  # deliveries
+        member.join()
+        try:
+            self._start(self._supervise)
+            for _ in range(workers):
+                self._start(self._work)
+            if self._watches:
+                self._start(self._watch)
+        except BaseException:
+            member.close()  # ends the threads that have started
+            raise
+
+    def stop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Take no more records, let the running handlers finish, and leave the group.
+
+        The records that wait remain in the group; see drain. It does not wait for handlers that
+        have exceeded handler_timeout.
+
+        You can call it from any thread, from a signal handler, and more than once. In a handler
+        it does not wait for that handler, and in one that is `async def` it does not wait at
+        all; then the service leaves the group when its last handler has finished. In a forked
+        child it does nothing.
+
+        Args:
+            timeout: how many seconds to wait for the handlers, and for a cluster that does not
+                answer, up to 86,400. None means without limit for the handlers, and a few
+                seconds for the cluster.
+
+        Returns:
+            The records whose handlers did not finish in time. Other members of the group get
+            them again, and no failed attempt counts. Handlers that are `async def` are cancelled.
+
+        Raises:
+            ValueError: timeout is out of range.
+            TypeError: timeout is not a float.
+        """
+        return self._wait(UNTIL_STOPPED, timeout, at_once=coroutines.inside.get())
+
+    def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Wait until the group has settled every record of the topic, and then stop.
+
+        Use it at the end of a program, because the records that still wait would be lost with
+        the process. Stop publishing first. If the time is over before, the service has stopped,
+        or full dead letters block the records, it logs how many are left. In a handler it only
+        stops. In a file or on a cluster, use stop: the records remain, and other processes may go
+        on publishing.
+
+        The argument, the result and the errors are those of stop.
+        """
+        if coroutines.inside.get() or find_worker() is not None:
+            self._wait(UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
+            return self.stop(timeout)
+        return self._wait(UNTIL_DRAINED, timeout, at_once=False)
+
+    def close(self) -> None:
+        """Stop without a time limit."""
+        self.stop()
+
+    def wait(self, timeout: float | None = None) -> None:
+        """Wait until the service has ended, for example by stop, and its handlers have finished.
+
+        A failed handler or a closed broker is no error. In a handler of the service, or an async
+        one, it times out at once.
+
+        Args:
+            timeout: how many seconds to wait, up to 86,400. None means without limit.
+
+        Raises:
+            TimedOutError: the time is over, or the service has ended because too many handlers
+                have exceeded handler_timeout and are still running.
+            ValueError: timeout is out of range, or the topic, group or member was removed.
+            TypeError: timeout is not a float.
+        """
+        self._wait(UNTIL_ENDED, timeout, at_once=coroutines.inside.get())
+
+    def wait_idle(self, timeout: float | None = 10.0) -> None:
+        """Wait until the group has settled every record of the topic.
+
+        If a handler, on_assigned or on_revoked has failed since the last call, this raises its
+        exception at once. So a test that waits for its handlers fails early.
+
+        Args:
+            timeout: how many seconds to wait, up to 86,400. None means without limit.
+
+        Raises:
+            TimedOutError: the time is over, and the message says what is left; or a handler has
+                exceeded handler_timeout.
+            ValueError: timeout is out of range, or the topic, group or member was removed.
+            TypeError: timeout is not a float.
+            ClosedError: the broker is closed.
+        """
+        self._wait(UNTIL_IDLE, timeout, at_once=False)
+
+    async def astop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Do the same as stop for asyncio: other tasks run while this one waits."""
+        return await self._await(UNTIL_STOPPED, timeout, find_caller(UNTIL_STOPPED))
+
+    async def adrain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
+        """Do the same as drain for asyncio: other tasks run while this one waits."""
+        return await self._await(UNTIL_DRAINED, timeout, find_caller(UNTIL_DRAINED))
+
+    async def await_end(self, timeout: float | None = None) -> None:
+        """Do the same as wait for asyncio: other tasks run while this one waits."""
+        await self._await(UNTIL_ENDED, timeout, find_caller(UNTIL_ENDED))
+
+    async def await_idle(self, timeout: float | None = 10.0) -> None:
+        """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
+        await self._await(UNTIL_IDLE, timeout, find_caller(UNTIL_IDLE))
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.astop()
+
+    def _list_workers(self) -> Iterable[Worker]:
+        return self._workers.copy()
+
+    def _wait(self, until: int, timeout: float | None, at_once: bool) -> list[HeldRecord[Payload]]:
+        """Do what eb_event_service_wait does, in slices, and return the late records."""
+        late: list[HeldRecord[Payload]] = []
+        caller = (self._handle, 0) if at_once else find_caller(until)
+        with suppress(*find_harmless(until)), self._waiter(until, timeout, caller, late) as waiter:
+            self._raise_failure(repeat(partial(log.call, abi.event_waiter_wait, waiter)))
+        return late
+
+    def _start(self, work: Callable[[ThreadWorker], None]) -> None:
+        """Start a thread. If its work fails, the library gets the error."""
+
+        def run(worker: ThreadWorker) -> None:
+            try:
+                copy_for_thread(self._context, worker).run(work, worker)
+            except BaseException as error:
+                self._end_by(error, worker.delivery)
+
+        self._workers.add(worker := ThreadWorker(self._handle, self.stop, self._overdue))
+        worker.start(run)
+
+    def _work(self, worker: ThreadWorker) -> None:
+        """Handle records until the service ends, or until a handler was overdue."""
+        handler, started, step = self._handler, copy_context(), self._member.step
+        thread = worker.ident
+        waits = slices(None) if find_greenlet_package() else itertools.repeat(-1)
+        # In memory, a first step that does not wait keeps the interpreter's lock.
+        first = -1 if self._member._connected and not find_greenlet_package() else 0
+        admit, in_loop = partial(self._admit, worker), None
+        if is_async_def(handler) and not self._member._connected:
+            in_loop = AsyncWorker(self._member, worker, handler)
+        while in_loop is None or not in_loop.has_ended:
+            record = step(thread, worker.delivery, -1, first)
+            while not isinstance(record, HeldRecord):
+                if record != AGAIN:
+                    return
+                record = step(thread, worker.delivery, -1, next(waits))
+            worker.record = record
+            worker.delivery = record._delivery
+            run = started.copy().run
+            try:
+                if in_loop is not None:
+                    run(finish_in_thread, handler, in_loop.handle(), admit, in_loop.follow)
+                elif (returned := run(handler, record)) is not None:
+                    run(finish_in_thread, handler, returned, admit)
+            except BaseException as error:  # SystemExit, too
+                if run(self._fail, IN_HANDLER, worker.delivery, error):
+                    run(self._call, worker, IN_ON_ERROR, "on_error", worker.record, error)
+
+    def _admit(self, worker: Worker, task: Task[Any]) -> bool:
+        """Remember the task of an async handler, and return False if its record was taken."""
+        worker.tasks[:] = [task]
+        return worker.delivery not in self._overdue and worker.delivery not in self._late
+
+    def _supervise(self, _: Worker) -> None:
+        """Replace the workers of overdue handlers until the service has ended."""
+        while delivery := supervise(self._handle):
+            self._overdue.add(delivery)  # its worker may not have noted it yet, or may have ended
+            for worker in self._workers.copy():
+                if worker.delivery in self._overdue:
+                    worker.cancel()
+                    if worker.has_ended:
+                        self._workers.remove(worker)
+                        self._overdue.remove(worker.delivery)
+            try:
+                if not exiting.is_set():
+                    self._start(self._work)
+            except RuntimeError as error:
+                self._end_by(error, 0)
+
+    def _watch(self, worker: ThreadWorker) -> None:
+        """Report changes of the partitions until the member has left."""
+        worker.delivery, bits = CALLBACK_THREAD, c_uint64()
+        next_callback = partial(abi.event_service_next_callback, self._handle)
+        while (step := repeat(lambda wait: next_callback(wait, byref(bits)))) > 0:
+            name = "on_assigned" if step == ASSIGNED else "on_revoked"
+            copy_context().run(self._call, worker, IN_CALLBACK, name, to_partitions(bits.value))
+
+    def _call(self, worker: Worker, source: int, name: str, *arguments: object) -> None:
+        try:
+            if (callback := self._callbacks.get(name)) is not None:
+                finish_in_thread(callback, callback(*arguments), partial(self._admit, worker))
+        except BaseException as error:
+            self._fail(source, worker.delivery, error)

@@ -1,0 +1,318 @@
+"""TaskService: the tasks behind an AsyncService.
+
+Workers are started on demand, and only one of them waits for a record. Each record has a task of
+its own, so that nothing that belongs to the task reaches the next record. But a task costs more
+than a record in memory, so handlers share a task until the first of them has had to wait.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from contextvars import copy_context
+from ctypes import byref, c_int64, c_uint64
+from functools import partial
+from math import inf
+from time import monotonic
+from typing import TYPE_CHECKING, Any
+
+from eventbroker._calls.errand import Errand, arun
+from eventbroker._calls.poller import with_on_cancel
+from eventbroker._calls.result import call_in_task
+from eventbroker._calls.turn import here
+from eventbroker._calls.wait import AGAIN, this_thread
+from eventbroker._calls.worker import Worker, current
+from eventbroker._event.topic import to_partitions
+from eventbroker._native import abi, log
+from eventbroker._native.lazy import asyncio
+from eventbroker._values.payload import Payload
+
+from .base_service import (
+    ASSIGNED,
+    CALLBACK_THREAD,
+    IN_CALLBACK,
+    IN_HANDLER,
+    IN_ON_ERROR,
+    UNTIL_CALLBACK,
+    UNTIL_NOTICE,
+    BaseService,
+)
+from .member import OVERDUE
+
+if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable, Iterable
+    from contextvars import Context
+
+    from .base_service import OnError, OnPartitions, RecordHandler
+    from .held_record import HeldRecord
+    from .member import Member
+
+
+class _TaskWorker(Worker):
+    """A worker that is a task. It has a delivery only while the user's code runs or has failed."""
+
+    takes_records = False
+    succeeded = 0  # the delivery that it has yet to acknowledge
+    has_waited = False  # in the user's code
+    was_idle = False
+
+
+class TaskService(BaseService[Payload]):
+    """Runs the workers, the supervisor and the callbacks of a service in one event loop."""
+
+    _is_new = False  # whether the user has yet to start it; also if __init__ fails
+
+    def __init__(
+        self,
+        member: Member,
+        handler: RecordHandler[Payload],
+        workers: int,
+        on_assigned: OnPartitions | None,
+        on_revoked: OnPartitions | None,
+        on_error: OnError[Payload] | None,
+    ) -> None:
+        """Begin outside the group."""
+        super().__init__(member, handler, on_assigned, on_revoked, on_error)
+        self._limit = workers
+        self._tasks: dict[asyncio.Task[None], _TaskWorker] = {}  # until they are done
+        self._workers: set[_TaskWorker] = set()  # that take records, and are not overdue
+        self._overdue: deque[int] = deque(maxlen=workers)  # a cluster's may not have arrived yet
+        self._supervisor: asyncio.Task[None] | None = None
+        self._has_idle_worker = False
+        self._has_ended = False  # no more records will come
+        self._is_aborted = False
+        self._shares_tasks = not member._connected  # until a handler has waited
+        self._is_new = True
+
+    def _list_workers(self) -> Iterable[Worker]:
+        return self._tasks.copy().values()
+
+    def _start_tasks(self) -> None:
+        self._loop, self._context = asyncio.get_running_loop(), copy_context()
+        kind = partial(with_on_cancel(asyncio.Task), self._shut_down)
+        self._supervisor = self._start(self._supervise, _TaskWorker(self._handle), kind)
+        this_thread.supervisors.add(self._supervisor)
+        self._start_watcher()
+        self._add_worker()
+
+    async def _join_tasks(self, timeout: float | None) -> None:
+        """After a stop, let all but overdue tasks end, so that the loop can be closed."""
+        if self._loop is not asyncio.get_running_loop():
+            return
+        ending = {t: w for t, w in self._tasks.items() if w.delivery <= 0 or w in self._workers}
+        if ending and (self._is_aborted or not any(one.delivery for one in ending.values())):
+            await asyncio.wait(ending, timeout=timeout)
+
+    def _abort(self) -> None:
+        """Stop, and cancel the user's code. However a handler then ends, its record is released."""
+        if not self._is_aborted:
+            self._is_aborted = self._has_ended = True
+            abi.event_service_stop(self._handle)
+            for task, worker in self._tasks.items():
+                if worker.delivery and not self._loop.is_closed():
+                    task.cancel()
+
+    def _shut_down(self) -> None:
+        """Leave the group now, because all tasks are being cancelled, or the loop is closed."""
+        self._is_aborted, self._has_ended, self._watches = True, True, False
+        self._take_notices()  # otherwise close would wait for the supervisor
+        for worker in self._tasks.values():
+            self._member.succeed(worker.succeeded)
+        if self._member._connected:
+            Errand(self._member.close).start()
+        else:
+            self._member.close()
+
+    def _start(
+        self,
+        work: Callable[[_TaskWorker], Awaitable[None]],
+        worker: _TaskWorker,
+        kind: Callable[..., asyncio.Task[None]],
+    ) -> asyncio.Task[None]:
+        # Not create_task: with an eager task factory, each worker would run inside the one before.
+        run = self._run(work, worker)
+        task = self._context.run(kind, run, loop=self._loop, name="eventbroker-service")
+        self._tasks[task], worker.tasks = worker, [task]
+        task.add_done_callback(self._note_done)
+        return task
+
+    async def _run(
+        self, work: Callable[[_TaskWorker], Awaitable[None]], worker: _TaskWorker
+    ) -> None:
+        try:
+            await work(worker)
+        except (KeyboardInterrupt, SystemExit):
+            self._abort()
+            raise
+        except Exception as error:
+            self._end_by(error, CALLBACK_THREAD if work == self._watch else worker.delivery)
+
+    def _note_done(self, task: asyncio.Task[None]) -> None:
+        """Clean up after a task that was cancelled, perhaps before its first step."""
+        worker = self._tasks.pop(task)
+        if not task.cancelled():
+            task.exception()  # the loop has raised it, so it must not be logged, too
+        if worker.takes_records and not worker.has_ended:
+            self._replace(worker)
+        elif task.cancelled() and task is not self._supervisor and not worker.takes_records:
+            self._start_watcher()  # otherwise the service would never end
+
+    def _start_watcher(self) -> None:
+        if self._watches:
+            self._start(self._watch, _TaskWorker(self._handle), asyncio.Task)
+
+    def _add_worker(self, succeeded: int = 0) -> bool:
+        """Start a worker, and return False if there must not be another one."""
+        if self._has_ended or len(self._workers) >= self._limit:
+            return False
+        self._workers.add(worker := _TaskWorker(self._handle))
+        worker.takes_records, worker.succeeded = True, succeeded
+        self._start(self._work, worker, asyncio.Task)
+        return True
+
+    def _add_workers(self, busy: _TaskWorker) -> None:
+        """Start workers for the next records, because this one has a record."""
+        if not self._has_idle_worker and self._add_worker() and not busy.was_idle:
+            self._add_worker()  # under a backlog, their number doubles with each turn of the loop
+        busy.was_idle = False
+
+    def _note_wait(self, worker: _TaskWorker) -> None:
+        if worker.takes_records and not worker.has_waited:
+            worker.has_waited, self._shares_tasks = True, False
+            if not self._member._connected:  # otherwise _note_arrival has added them
+                self._add_workers(worker)
+
+    def _replace(self, worker: _TaskWorker) -> None:
+        """Finish the delivery of a worker whose task ends, and start another worker."""
+        member, succeeded = self._member, worker.succeeded
+        self._remove(worker)
+        member.finish(worker.delivery, "release" if self._is_aborted else "fail")
+        worker.delivery = worker.succeeded = 0
+        if not (member._connected and self._add_worker(succeeded)):  # with one call to the cluster
+            member.succeed(succeeded)
+            self._add_worker()
+
+    def _remove(self, worker: _TaskWorker) -> None:
+        worker.has_ended = True
+        self._workers.discard(worker)
+
+    async def _work(self, worker: _TaskWorker) -> None:
+        """Handle records until the task must not be used again, or the worker is not needed."""
+        member, handler, on_wait = self._member, self._handler, partial(self._note_wait, worker)
+        task: Any = asyncio.current_task()
+        cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
+        step, turn = None if member._connected else member.step, here.turn
+        taken: HeldRecord[Payload] | int | None
+        while True:
+            taken = AGAIN
+            if step is not None and monotonic() <= turn.end:
+                taken = step(worker.ident, worker.succeeded, -1, 0)
+            if isinstance(taken, int):
+                taken = await self._take(worker)
+            if taken is None:
+                return self._remove(worker)
+            worker.record = record = taken
+            worker.succeeded, worker.delivery = 0, taken._delivery
+            context = self._context.copy()
+            context.run(current.set, (worker, worker.delivery))
+            try:
+                await call_in_task(context, on_wait, handler, record)
+            except BaseException as error:
+                if await self._report(context, IN_HANDLER, worker, error):
+                    await self._call(context, worker, IN_ON_ERROR, "on_error", record, error)
+                break
+            if self._is_aborted:
+                break
+            worker.succeeded, worker.delivery = worker.delivery, 0
+            if not self._shares_tasks or cancelling():
+                break
+        return self._replace(worker)
+
+    async def _take(self, worker: _TaskWorker) -> HeldRecord[Payload] | None:
+        """Wait for a record. Return None at the end, or if another worker waits already."""
+        member, turn = self._member, here.turn
+        if not member._connected and monotonic() > turn.end and turn.is_over():
+            member.succeed(worker.succeeded)  # now, because other tasks may exceed its time limit
+            await turn.await_next()
+        while True:
+            taken = await member.astep(worker.ident, worker.succeeded, -1)
+            last, worker.succeeded = worker.succeeded, 0
+            if not isinstance(taken, int):
+                if member._connected:
+                    self._note_arrival(worker, taken._delivery)
+                return taken
+            if taken == AGAIN:
+                if self._has_idle_worker:
+                    return None
+                self._has_idle_worker = worker.was_idle = True
+                try:
+                    await member.await_record(inf)
+                finally:
+                    self._has_idle_worker = False
+            elif not last:  # otherwise the end may only mean that it was overdue
+                self._has_ended = True
+                return None
+
+    def _note_arrival(self, worker: _TaskWorker, delivery: int) -> None:
+        """Prepare for a record from a cluster, which may have been taken away on its way."""
+        if delivery in self._overdue or delivery in self._late or self._is_aborted:
+            worker.cancel()
+        if delivery in self._overdue:
+            self._workers.discard(worker)
+        self._add_workers(worker)
+
+    async def _supervise(self, _: _TaskWorker) -> None:
+        while self._take_notices():
+            await self._await(UNTIL_NOTICE, None)
+
+    def _take_notices(self) -> bool:
+        """Log the notices, and replace overdue workers. Return False if the service has ended."""
+        entry, delivery = log.Entry(), c_int64()
+        while True:
+            status = abi.event_service_supervise(self._handle, 0, byref(delivery), byref(entry))
+            if status == OVERDUE:
+                self._overdue.append(delivery.value)
+                for worker in [one for one in self._workers if one.delivery == delivery.value]:
+                    self._workers.remove(worker)
+                    worker.cancel()
+                    self._add_worker()
+            if entry.level:
+                log.write(entry.level, entry.text)
+            elif status != OVERDUE:
+                return bool(status == AGAIN)
+
+    async def _watch(self, worker: _TaskWorker) -> None:
+        """Report changes of the partitions until the member has left."""
+        bits = c_uint64()
+        look = partial(abi.event_service_next_callback, self._handle, 0, byref(bits))
+        while (step := await arun(look) if self._member._connected else look()) > 0:
+            if step == AGAIN:
+                await self._await(UNTIL_CALLBACK, None)
+                continue
+            name = "on_assigned" if step == ASSIGNED else "on_revoked"
+            context, caller = self._context.copy(), _TaskWorker(self._handle)
+            worker.delivery = caller.delivery = CALLBACK_THREAD
+            context.run(current.set, (caller, CALLBACK_THREAD))
+            await self._call(context, worker, IN_CALLBACK, name, to_partitions(bits.value))
+            worker.delivery = caller.delivery = 0
+
+    async def _call(
+        self, context: Context, worker: _TaskWorker, source: int, name: str, *arguments: Any
+    ) -> None:
+        try:
+            if (callback := self._callbacks.get(name)) is not None:
+                await call_in_task(context, partial(self._note_wait, worker), callback, *arguments)
+        except BaseException as error:
+            await self._report(context, source, worker, error)
+
+    async def _report(
+        self, context: Context, source: int, worker: _TaskWorker, error: BaseException
+    ) -> bool:
+        """Tell the library of a failure, and return whether it counts. An exit is raised again."""
+        if isinstance(error, KeyboardInterrupt | SystemExit) or not self._loop.is_running():
+            raise error  # without a running loop, it is the GeneratorExit of the garbage collector
+        if self._is_aborted and (source != IN_CALLBACK or not isinstance(error, Exception)):
+            return False
+        fail = partial(self._fail, source, worker.delivery, error)
+        if self._member._connected:
+            return await arun(lambda: context.copy().run(fail))
+        return context.run(fail)

@@ -1,0 +1,272 @@
+"""Checks the types of arguments and converts them for the library.
+
+ctypes silently cuts integers to 64 bits and turns None into a null pointer, so
+every argument is checked here first. Ranges and names are left to the library.
+
+Errors read like the library's: "invalid argument: NAME: REASON". If a part of an
+argument is wrong, NAME is "ARGUMENT: PART", for example
+"invalid argument: members: id of member 2 is null".
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterable, Mapping
+from itertools import islice
+from typing import Any, TypeVar
+
+from eventbroker._native.lazy import inspect
+
+_T = TypeVar("_T")
+_F = TypeVar("_F", bound=Callable[..., object])
+
+INT32_MIN = -(2**31)
+INT32_MAX = 2**31 - 1
+INT64_MIN = -(2**63)
+INT64_MAX = 2**63 - 1
+UINT64_MAX = 2**64 - 1
+
+_MIN_SECONDS = 0.001
+_MAX_SECONDS = 86_400
+MAX_TIME = 253_402_300_799.999  # the end of the year 9999, in seconds since 1970
+
+_MAX_ITEMS = 10_000_000  # of an iterable in a call that has no limit of its own
+_READABLE_BITS = 128  # longer integers are not written out in messages
+
+
+def check_int(name: str, value: int, low: int = INT64_MIN, high: int = INT64_MAX) -> int:
+    """Return value as a plain int from low to high.
+
+    Subclasses of int, such as IntEnum, are accepted, but not bool and not other
+    types with an __index__ method.
+
+    Raises:
+        TypeError: value is not an int.
+        ValueError: value is out of range.
+    """
+    if type(value) is not int:
+        if type(value) is bool or not _is(value, int):
+            raise TypeError(_message(name, f"must be int, not {_type_name(value)}"))
+        value = int.__index__(value)
+    if not low <= value <= high:
+        raise ValueError(_message(name, f"{_shorten(value)} is outside {low} through {high}"))
+    return value
+
+
+def check_bool(name: str, value: bool) -> int:
+    """Return 1 for True and 0 for False.
+
+    Raises:
+        TypeError: value is not a bool.
+        ValueError: value is None.
+    """
+    if type(value) is not bool:
+        raise type_error(name, value, "bool")
+    return int(value)
+
+
+def check_function(name: str, value: _F) -> _F:
+    """Return value.
+
+    Raises:
+        TypeError: value is not callable, or is an async function or a generator function.
+        ValueError: value is None.
+    """
+    check_handler(name, value)
+    if is_async(value):
+        raise TypeError(_message(name, "must not be an async function: it would not be awaited"))
+    return value
+
+
+def check_handler(name: str, value: _F) -> _F:
+    """Return value, which may be an async function.
+
+    Raises:
+        TypeError: value is not callable, or is a generator function.
+        ValueError: value is None.
+    """
+    if not callable(value):
+        raise type_error(name, value, "callable")
+    if any(map(_is_generator, (value, type(value).__call__))):
+        raise TypeError(_message(name, "must not be a generator function: its body would not run"))
+    return value
+
+
+def check_instance(name: str, value: _T, kind: type[Any]) -> _T:
+    """Return value.
+
+    Raises:
+        TypeError: value is not an instance of kind.
+        ValueError: value is None.
+    """
+    if not isinstance(value, kind):
+        raise type_error(name, value, kind.__qualname__)
+    return value
+
+
+def check_iterable(name: str, value: Iterable[_T]) -> Iterable[_T]:
+    """Return value, without iterating over it.
+
+    Raises:
+        TypeError: value is a string, a mapping or not iterable.
+        ValueError: value is None.
+    """
+    if isinstance(value, (str, bytes, bytearray, memoryview, Mapping)) or not isinstance(
+        value, Iterable
+    ):
+        raise type_error(name, value, "a list or another iterable")
+    return value
+
+
+def take_items(name: str, value: Iterable[_T], limit: int) -> list[_T]:
+    """Return the items of value without checking their types.
+
+    Raises like check_iterable(), and ValueError if there are more items than the limit.
+    """
+    if type(value) is list and len(value) <= limit:
+        return value
+    items = [*islice(check_iterable(name, value), limit + 1)]  # it may be endless
+    if len(items) > limit:
+        known = type(value) is list or type(value) is tuple
+        size = len(value) if known else f"{len(items)} or more"  # type: ignore[arg-type]
+        raise value_error(name, f"has {size} elements; at most {limit} are allowed")
+    return items
+
+
+def copy_items(name: str, value: Iterable[_T]) -> tuple[_T, ...]:
+    """Do the same as take_items() for a list or tuple of any length, or another iterable."""
+    return tuple(value if type(value) in (list, tuple) else take_items(name, value, _MAX_ITEMS))
+
+
+def copy_bytes(name: str, value: bytes | bytearray | memoryview) -> bytes:
+    """Return the content of value.
+
+    Raises:
+        TypeError: value is not bytes, bytearray or memoryview.
+        ValueError: value is None.
+    """
+    if type(value) is bytes:
+        return value
+    if not _is(value, (bytes, bytearray, memoryview)):
+        raise type_error(name, value, "bytes")
+    return memoryview(value).tobytes()
+
+
+def encode(name: str, value: str | bytes, binary: bool | None = None) -> bytes:
+    """Return value in UTF-8, or the bytes of a value that is binary.
+
+    binary is None if the value cannot be bytes with any option.
+
+    Raises:
+        TypeError: value is not a str, or not bytes if it is binary.
+        ValueError: value is None or has a lone surrogate.
+    """
+    if binary:
+        return copy_bytes(name, value)  # type: ignore[arg-type]
+    if not issubclass(type(value), str):
+        raise type_error(name, value, "str" if binary is None else "str (bytes with binary=True)")
+    try:
+        return str.encode(value)  # type: ignore[arg-type]
+    except UnicodeEncodeError as error:
+        raise value_error(name, f"has a lone surrogate at index {error.start}") from None
+
+
+def encode_reason(reason: str) -> bytes:
+    """Return the reason for a failure in UTF-8, with ? for a lone surrogate.
+
+    Raises:
+        TypeError: reason is not a str.
+        ValueError: reason is None.
+    """
+    if not _is(reason, str):
+        raise type_error("reason", reason, "str")
+    return str.encode(reason, errors="replace")
+
+
+def encode_path(name: str, value: str | os.PathLike[str]) -> bytes:
+    """Return a path in UTF-8. Raises the same exceptions as encode()."""
+    return encode(name, os.fspath(value) if isinstance(value, os.PathLike) else value)
+
+
+def to_index(name: str, value: str, options: tuple[str, ...]) -> int:
+    """Return the index of value in options.
+
+    Raises:
+        TypeError: value is not a str.
+        ValueError: value is None or not one of the options.
+    """
+    chosen = encode(name, value).decode()
+    if chosen not in options:
+        raise value_error(name, f"{chosen[:64]!a} is none of {', '.join(options)}")
+    return options.index(chosen)
+
+
+def to_milliseconds(
+    name: str, seconds: float, low: float = _MIN_SECONDS, high: float = _MAX_SECONDS
+) -> int:
+    """Return 0, or a time from low through high, in milliseconds, rounded.
+
+    Raises:
+        TypeError: seconds is neither an int nor a float.
+        ValueError: seconds is None, NaN or out of range.
+    """
+    if type(seconds) is bool or not _is(seconds, (int, float)):
+        raise type_error(name, seconds, "float")
+    if seconds != 0 and not low <= seconds <= high:
+        shown = _shorten(seconds) if isinstance(seconds, int) else float.__repr__(seconds)
+        zero = ", and is not 0" if low else ""
+        raise value_error(name, f"{shown} is outside {low} through {high} seconds{zero}")
+    return round(float(seconds) * 1000)
+
+
+def check_timeout(timeout: float | None) -> float | None:
+    """Return a time to wait as a plain float, or None, which means without limit.
+
+    Raises the same exceptions as to_milliseconds().
+    """
+    if timeout is None:
+        return None
+    to_milliseconds("timeout", timeout, 0)
+    return float(timeout)
+
+
+def value_error(name: str, reason: str) -> ValueError:
+    """Return the error for an argument with a wrong value."""
+    return ValueError(_message(name, reason))
+
+
+def type_error(name: str, value: object, wanted: str) -> Exception:
+    """Return the error for an argument of a wrong type: a ValueError for None, or a TypeError."""
+    if value is None:
+        return value_error(name, "is null")
+    return TypeError(_message(name, f"must be {wanted}, not {_type_name(value)}"))
+
+
+def _is(value: object, kind: type | tuple[type, ...]) -> bool:
+    """Like isinstance, but ignores __class__, which mocks set to another type."""
+    return issubclass(type(value), kind)
+
+
+def is_async(function: object) -> bool:
+    """Return whether the function is an `async def`, or an object that is called like one."""
+    return any(map(inspect.iscoroutinefunction, (function, type(function).__call__)))
+
+
+def _is_generator(function: object) -> bool:
+    return inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
+
+
+def _message(name: str, reason: str) -> str:
+    separator = " " if ":" in name else ": "
+    return f"invalid argument: {name}{separator}{reason}"
+
+
+def _shorten(value: int) -> str:
+    """Return value in decimal, or its size if it is too long to read."""
+    if value.bit_length() <= _READABLE_BITS:
+        return str(value)
+    return f"an integer of more than {_READABLE_BITS} bits"
+
+
+def _type_name(value: object) -> str:
+    return type(value).__qualname__

@@ -1,0 +1,116 @@
+"""Encodes lists of messages, positions, settlements and deliveries."""
+
+from __future__ import annotations
+
+from array import array
+from ctypes import c_int64
+from struct import pack
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from .argument import (
+    check_int,
+    encode,
+    take_items,
+    to_index,
+    to_milliseconds,
+    type_error,
+    value_error,
+)
+from .consumer_record import ConsumerRecord, Failure, Settlement
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from .payload import Payload
+
+Deliveries: TypeAlias = "Iterable[int | ConsumerRecord[Any] | Failure[Any]]"
+
+MAX_BATCH = 1024
+_MAX_DELIVERIES = 65_536
+OUTCOMES = ("ack", "retry", "reject", "release", "keep", "fail")
+
+
+def encode_messages(
+    messages: Iterable[tuple[int, Payload]], binary: bool, max_payload: int
+) -> tuple[bytes, int]:
+    """Return the buffer for a batch of messages, and their number."""
+    pairs = _copy_pairs("messages", "message", messages)
+    payloads = []
+    heads = []
+    for i, (partition, payload) in enumerate(pairs):
+        heads.append(check_int(f"messages: partition of message {i}:", partition))
+        payloads.append(encode(f"messages: payload of message {i}:", payload, binary))
+        heads.append(len(payloads[-1]))
+        if len(payloads[-1]) > max_payload:  # the library will refuse it; do not copy the rest
+            pairs = pairs[: i + 1]
+            break
+    return pack(f"<{len(heads)}q", *heads) + b"".join(payloads), len(pairs)
+
+
+def encode_positions(positions: Iterable[tuple[int, int]]) -> tuple[bytes, int]:
+    """Return the buffer for a batch of positions, and their number."""
+    pairs = _copy_pairs("positions", "position", positions)
+    numbers = []
+    for i, (partition, offset) in enumerate(pairs):
+        numbers.append(check_int(f"positions: partition of position {i}:", partition))
+        numbers.append(check_int(f"positions: offset of position {i}:", offset))
+    return pack(f"<{len(numbers)}q", *numbers), len(pairs)
+
+
+def encode_settlements(settlements: Iterable[Settlement | ConsumerRecord[Any]]) -> array[int]:
+    """Return an array with the five fields of each eb_event_settlement. The last is the result."""
+    numbers: list[int] = []
+    for i, item in enumerate(take_items("settlements", settlements, MAX_BATCH)):
+        if issubclass(type(item), ConsumerRecord):  # the frequent case, without the costly names
+            numbers.append(check_int("settlements: partition of a record:", item.partition))
+            numbers.append(check_int("settlements: delivery of a record:", item.delivery))
+            numbers += (0, 0, 0)
+        else:
+            numbers += encode_settlement(item, i)
+    return array("q", numbers)
+
+
+def encode_settlement(
+    value: Settlement | ConsumerRecord[Any], index: int | None = None
+) -> tuple[int, int, int, int, int]:
+    """Return the fields of an eb_event_settlement. index is its place in a list, if it has one."""
+    value = value.ack() if isinstance(value, ConsumerRecord) else value
+    name, of = ("settlement", "") if index is None else ("settlements", f" of settlement {index}")
+    if not issubclass(type(value), Settlement):
+        whole = name if index is None else f"{name}: settlement {index}:"
+        raise type_error(whole, value, "Settlement or ConsumerRecord")
+    return (
+        check_int(f"{name}: partition{of}:", value.partition),
+        check_int(f"{name}: delivery{of}:", value.delivery),
+        to_index(f"{name}: outcome{of}:", value.outcome, OUTCOMES),
+        to_milliseconds(f"{name}: rest{of}:", value.rest, 0),
+        0,
+    )
+
+
+def encode_deliveries(deliveries: Deliveries) -> Any:
+    """Return an array of delivery numbers."""
+    if isinstance(deliveries, (Failure, ConsumerRecord)):  # named tuples are iterable
+        raise type_error("deliveries", deliveries, "a list or another iterable")
+    numbers = []
+    for i, one in enumerate(take_items("deliveries", deliveries, _MAX_DELIVERIES)):
+        record = one.record if isinstance(one, Failure) else one
+        number = record.delivery if isinstance(record, ConsumerRecord) else record
+        numbers.append(check_int(f"deliveries: delivery {i}:", number))
+    return (c_int64 * len(numbers))(*numbers)
+
+
+def _copy_pairs(name: str, element: str, value: Iterable[Any]) -> list[tuple[Any, ...]]:
+    """Return up to MAX_BATCH pairs as tuples."""
+    items = take_items(name, value, MAX_BATCH)
+    return [copy_pair(name, f"{element} {i}", pair) for i, pair in enumerate(items)]
+
+
+def copy_pair(name: str, element: str, value: Any) -> tuple[Any, ...]:
+    """Return a pair as a tuple. name is the argument, and element the part of it."""
+    if not issubclass(type(value), (tuple, list)):
+        raise type_error(f"{name}: {element}:", value, "a pair")
+    pair = value if type(value) is tuple else tuple(value)
+    if len(pair) != 2:  # noqa: PLR2004 - a pair has two
+        raise value_error(name, f"{element}: has {len(pair)} elements; 2 are needed")
+    return pair

@@ -1,0 +1,161 @@
+"""ConsumerRecord and Settlement: what a worker takes, and what it gives back."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from .attributes import read_headers, read_key, read_time
+from .payload import Generic, NamedTuple, Payload
+from .record import show
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+
+
+class Settlement(NamedTuple):
+    """Settles a delivery in Consumer.next: a named tuple, made by a ConsumerRecord."""
+
+    partition: int
+    delivery: int
+    outcome: str = "ack"
+    """"ack", "retry", "reject", "release", "keep" or "fail", like ConsumerRecord's methods."""
+    rest: float = 0
+    """For how many seconds next then takes nothing from the partition for this group, up to
+    86,400. With "keep" and "fail" it must be 0."""
+
+
+class _Fields(NamedTuple, Generic[Payload]):
+    topic: str
+    partition: int
+    offset: int
+    payload: Payload
+    attempt: int
+    """1 plus the number of failed attempts."""
+    delivery: int
+    """Number of this delivery. The broker never uses it again."""
+
+
+class ConsumerRecord(_Fields[Payload]):
+    """A record returned by Consumer.next, or a dead letter: a named tuple.
+
+    Its methods return the Settlement for the following call of next. Instead of
+    record.ack(), you can also pass the record itself.
+
+    >>> record = ConsumerRecord("orders", 0, 7, "a", attempt=1, delivery=12)
+    >>> record.retry(rest=2.5)
+    Settlement(partition=0, delivery=12, outcome='retry', rest=2.5)
+
+    A record that was published with send also has a time, and may have a key and headers. They
+    are not fields of the tuple.
+    """
+
+    _attributes = b""  # frame with the time, the key and the headers; empty without send
+    _binary: bool | None = None  # set by _replace, because the new payload may have another type
+
+    @property
+    def key(self) -> Payload | None:
+        """The key, or None if the record has none."""
+        key: Payload | None = read_key(self._attributes, self._is_binary())
+        return key
+
+    @property
+    def headers(self) -> tuple[tuple[str, Payload], ...]:
+        """Pairs of name and value, in the order in which they were given."""
+        return read_headers(self._attributes, self._is_binary())
+
+    def header(self, name: str) -> Payload | None:
+        """Return the value of the first header with this name, or None."""
+        return next((value for known, value in self.headers if known == name), None)
+
+    @property
+    def time(self) -> float | None:
+        """When the record was sent, like time.time(). None for a record from publish."""
+        return read_time(self._attributes)
+
+    def _is_binary(self) -> bool:
+        return isinstance(self.payload, bytes) if self._binary is None else self._binary
+
+    def _replace(self, **changes: Any) -> Self:
+        changed = super()._replace(**changes)
+        changed.__dict__.update(self.__dict__, _binary=self._is_binary())
+        return changed
+
+    __replace__ = _replace  # for copy.replace
+
+    def __setattr__(self, name: str, value: object) -> NoReturn:
+        raise AttributeError(f"a {type(self).__name__} cannot be changed")
+
+    def __repr__(self) -> str:
+        return show(self)
+
+    def ack(self) -> Settlement:
+        """The record is done: the group continues with the next one."""
+        return Settlement(self.partition, self.delivery)
+
+    def retry(self, rest: float = 0) -> Settlement:
+        """The attempt has failed: deliver the record again, after rest seconds."""
+        return Settlement(self.partition, self.delivery, "retry", rest)
+
+    def reject(self, rest: float = 0) -> Settlement:
+        """The attempt has failed: keep the record as a dead letter, and continue."""
+        return Settlement(self.partition, self.delivery, "reject", rest)
+
+    def release(self, rest: float = 0) -> Settlement:
+        """There was no attempt: deliver the record again, with the same attempt."""
+        return Settlement(self.partition, self.delivery, "release", rest)
+
+    def keep(self) -> Settlement:
+        """The worker goes on: nothing changes, and the result says if the record is still yours."""
+        return Settlement(self.partition, self.delivery, "keep")
+
+    def fail(self) -> Settlement:
+        """The attempt has failed: the rules of EventBroker.join_with decide what follows."""
+        return Settlement(self.partition, self.delivery, "fail")
+
+
+class Failure(NamedTuple, Generic[Payload]):
+    """A dead letter with its cause, returned by EventBroker.failures: a named tuple."""
+
+    record: ConsumerRecord[Payload]
+    reason: str
+    """For example "ValueError: no credit", at most 512 bytes. It is empty if none was given."""
+    member: str
+    """The member that had the record."""
+    time: float
+    """When it became a dead letter, like time.time(). It is 0.0, and member is empty, if a
+    client of an earlier version has rejected the record."""
+
+
+class PendingRecord(NamedTuple, Generic[Payload]):
+    """A record that is in flight or has failed, returned by EventBroker.pending: a named tuple."""
+
+    record: ConsumerRecord[Payload]
+    """Its attempt is that of the current or next delivery. Its delivery is 0 if it is not in
+    flight, or if poll returned it."""
+    member: str
+    """The member that holds the record. It is empty if the record is not in flight."""
+    since: float | None
+    """When the member got it, like time.time(). None if it is not in flight, or if poll returned
+    it."""
+    rests_until: float | None
+    """When its last rest ends or has ended. None if it is in flight, or if it got no rest."""
+
+
+class Rebalance(NamedTuple):
+    """The result of Consumer.next_rebalance: a named tuple."""
+
+    revoked: list[int]
+    """Partitions that belong to another member now, or have done so meanwhile."""
+    assigned: list[int]
+    """Partitions that now belong to this member."""
+
+
+class Taken(NamedTuple, Generic[Payload]):
+    """The result of Consumer.next: a named tuple."""
+
+    records: list[ConsumerRecord[Payload]]
+    settled: list[int]
+    """For each settlement 1, also if keep has found the delivery in flight; or 0 if that delivery
+    had ended before, for example because the partition has another owner now; or -1 if there was
+    no room for another dead letter. In the last case, the record will be delivered again, after
+    at least a second. 2 means that the rules of EventBroker.join_with have made a dead letter."""

@@ -1,0 +1,69 @@
+"""The arguments of EventBroker.open and backup."""
+
+from __future__ import annotations
+
+import os
+from ctypes import sizeof
+from typing import TypeAlias, TypedDict
+
+from eventbroker._native import ffi
+
+from .argument import check_bool, check_int, to_milliseconds, type_error, value_error
+
+FilePath: TypeAlias = "str | bytes | os.PathLike[str] | os.PathLike[bytes]"
+
+
+class FileOptions(TypedDict, total=False):
+    """The options of EventBroker.open, except binary."""
+
+    max_payload: int | None
+    kafka_limits: bool | None
+    max_bytes: int | None
+    create: bool
+    sync: bool
+    timeout: float
+
+
+def encode_file_path(path: FilePath) -> bytes:
+    """Return a path as the file system has it."""
+    try:
+        return os.fsencode(path)
+    except TypeError:
+        raise type_error("path", path, "str, bytes or PathLike") from None
+    except UnicodeEncodeError as error:
+        raise value_error("path", f"cannot be encoded at index {error.start}") from None
+
+
+def encode_file_options(
+    capacity: int | None,
+    max_payload: int | None,
+    binary: bool | None,
+    kafka_limits: bool | None,
+    max_bytes: int | None,
+    create: bool,
+    sync: bool,
+    timeout: float,
+) -> ffi.FileOptions:
+    """Return the options for the library, where 0 means that an option is not set."""
+    options = ffi.FileOptions(
+        size=sizeof(ffi.FileOptions),
+        capacity_per_partition=_encode_number("capacity_per_partition", capacity),
+        max_payload=_encode_number("max_payload", max_payload),
+        binary=_encode_switch("binary", binary),
+        kafka_limits=_encode_switch("kafka_limits", kafka_limits),
+        max_bytes=_encode_number("max_bytes", max_bytes),
+        no_create=not check_bool("create", create),
+        sync=check_bool("sync", sync),
+        timeout=to_milliseconds("timeout", timeout),
+    )
+    if capacity == 0 or timeout == 0:  # the library would take the default
+        raise value_error("capacity_per_partition" if timeout else "timeout", "must be more than 0")
+    return options
+
+
+def _encode_number(name: str, value: int | None) -> int:
+    return 0 if value is None else check_int(name, value)
+
+
+def _encode_switch(name: str, value: bool | None) -> int:
+    return 0 if value is None else check_bool(name, value) or ffi.OFF
