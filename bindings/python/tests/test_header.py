@@ -25,7 +25,6 @@ from eventbroker import (
 from eventbroker._calls import broker as _broker
 from eventbroker._calls import buffer as _buffer
 from eventbroker._calls import wait as _wait
-from eventbroker._event import topic as _topic
 from eventbroker._native import ffi
 from eventbroker._native import log as _log
 from eventbroker._pubsub import handlers as _handlers
@@ -84,7 +83,7 @@ def test_statuses() -> None:
 
 def test_version_and_limits() -> None:
     assert (value("EB_ABI_MAJOR"), value("EB_ABI_MINOR")) == ffi._ABI
-    assert value("EB_EVENT_MAX_PARTITIONS") == _topic.MAX_PARTITIONS
+    assert value("EB_EVENT_MAX_PARTITIONS") == 64
     assert value("EB_EVENT_MAX_BATCH") == _batch.MAX_BATCH
     assert value("EB_EVENT_MAX_RECORDS") == _buffer.MAX_RECORDS
     assert value("EB_EVENT_DEFAULT_PAYLOAD") == _broker.DEFAULT_PAYLOAD
@@ -100,7 +99,7 @@ def test_version_and_limits() -> None:
 def test_choices() -> None:
     for choices in (_pubsub._DISPATCHERS, _pubsub._POLICIES):
         assert [value(f"EB_PUBSUB_{name.upper()}") for name in choices] == [*range(len(choices))]
-    assert [value(f"EB_EVENT_BY_{name.upper()}") for name in _member.ORDERS] == [0, 1]
+    assert [value(f"EB_EVENT_BY_{name.upper()}") for name in ("partition", "key")] == [0, 1]
     outcomes = (_handlers.CONFIRMED, _handlers.FAILED, _handlers.FILTERED)
     names = ("CONFIRMED", "FAILED", "FILTERED")
     assert tuple(value(f"EB_PUBSUB_{name}") for name in names) == outcomes

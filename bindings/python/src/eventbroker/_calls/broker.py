@@ -175,6 +175,13 @@ class Broker(Owner, Generic[Payload]):
         else:
             await self.aclose()
 
+    def _encode(self, *names: str) -> tuple[Any, ...]:
+        """Return the handle, and then topic, group and member, each in UTF-8 with its length."""
+        arguments: tuple[Any, ...] = (self._handle or raise_closed(),)
+        for data in map(encode, ("topic", "group", "member"), names):
+            arguments += (data, len(data))
+        return arguments
+
     def __repr__(self) -> str:
         state = f"handle={self._handle:#x}" if self._handle else "closed"
         return f"<{type(self).__name__} {state}>"

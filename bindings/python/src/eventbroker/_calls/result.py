@@ -1,4 +1,4 @@
-"""What a handler returns: work that is still to be done, and warnings about it."""
+"""What a handler returns or raises: unfinished work, warnings about it, and exceptions as text."""
 
 from __future__ import annotations
 
@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from contextvars import Context
 
     from .coroutines import Admit, Follow
+
+_MAX_REASON = 1024  # bytes that the library keeps, so no more characters are needed
 
 _warned: set[object] = set()  # code or names of handlers
 
@@ -94,6 +96,16 @@ def _name_work(result: object) -> str:
 
 def _is_future_of_thread(result: object) -> bool:
     return isinstance(result, getattr(sys.modules.get("concurrent.futures"), "Future", ()))
+
+
+def describe(error: BaseException) -> bytes:
+    """Return the exception as text, for example "ValueError: boom"."""
+    name = type(error).__qualname__
+    try:
+        text = f"{name}: {message}" if (message := str(error)[:_MAX_REASON]) else name
+    except Exception as broken:
+        text = f"{name}: <its text raised {type(broken).__qualname__}>"
+    return text.encode(errors="replace")
 
 
 def warn_about(handler: Any, text: str) -> None:

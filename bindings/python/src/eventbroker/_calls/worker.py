@@ -14,8 +14,6 @@ if TYPE_CHECKING:
     from asyncio import Task
     from collections.abc import Callable
 
-    from eventbroker._service.held_record import HeldRecord
-
 threads: dict[threading.Thread, ThreadWorker] = {}  # until they end
 exiting = threading.Event()  # set when the exit of the interpreter begins to stop the threads
 
@@ -33,7 +31,7 @@ class Worker:
         self.ident = id(self)  # by which the library knows who holds a record (SV-14)
         self.has_ended = False
         self.delivery = 0  # of the record; 0 before the first one, or CALLBACK_THREAD
-        self.record: HeldRecord[Any] | None = None  # the last one that the handler got
+        self.record: object = None  # the last HeldRecord that the handler got
         self.tasks: list[Task[Any]] = []  # at most one; pop is atomic, so it is cancelled once
 
     def cancel(self) -> None:

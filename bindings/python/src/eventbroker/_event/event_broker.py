@@ -33,8 +33,6 @@ from eventbroker._service.member import (
     FORGET_LATE,
     WAIT_FOR_OTHERS,
     Member,
-    encode_order,
-    encode_rules,
     to_flags,
 )
 from eventbroker._service.records import Records
@@ -57,13 +55,15 @@ from eventbroker._values.batch import (
 from eventbroker._values.description import read_description, read_names
 from eventbroker._values.details import read_details
 from eventbroker._values.file import encode_file_options, encode_file_path
+from eventbroker._values.partitions import MAX_PARTITIONS, Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.record import BrokerRecord
+from eventbroker._values.rules import encode_order, encode_rules
 from eventbroker._values.topic_status import read_topic_status
 
 from .send import Position, RecordSending, wait_for_room
 from .send_many import BatchSending, ProducerRecord, encode_records
-from .topic import MAX_PARTITIONS, Partitions, Topic, give_back, to_partitions
+from .topic import Topic, give_back
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -72,7 +72,6 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.broker import ConnectOptions
     from eventbroker._service.base_service import OnError, OnPartitions, RecordHandler
-    from eventbroker._service.member import Order
     from eventbroker._values.batch import Deliveries
     from eventbroker._values.consumer_record import (
         ConsumerRecord,
@@ -83,6 +82,7 @@ if TYPE_CHECKING:
     from eventbroker._values.description import TopicDescription
     from eventbroker._values.details import TopicDetails
     from eventbroker._values.file import FileOptions, FilePath
+    from eventbroker._values.rules import Order
     from eventbroker._values.topic_status import TopicStatus
 
     from .send import Headers
@@ -1448,13 +1448,6 @@ class EventBroker(Broker[Payload]):
     apending = awaitable(pending)
     apeek = awaitable(peek)
     abackup = awaitable(backup)
-
-    def _encode(self, *names: str) -> tuple[Any, ...]:
-        """Return the handle, and then topic, group and member, each in UTF-8 with its length."""
-        arguments: tuple[Any, ...] = (self._handle or raise_closed(),)
-        for data in map(encode, ("topic", "group", "member"), names):
-            arguments += (data, len(data))
-        return arguments
 
     def _children(self) -> WeakValueDictionary[int, Child[Any]]:
         """Return the open Topic and Consumer objects by their handles."""

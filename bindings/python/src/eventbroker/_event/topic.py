@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from array import array
 from contextlib import suppress
-from ctypes import byref, c_int32, c_uint64
+from ctypes import byref, c_uint64
 from functools import partial
 from itertools import starmap
 from typing import TYPE_CHECKING, Any, NoReturn
@@ -39,6 +39,7 @@ from eventbroker._values.argument import (
 )
 from eventbroker._values.batch import MAX_BATCH, encode_settlements
 from eventbroker._values.consumer_record import ConsumerRecord, Rebalance, Taken
+from eventbroker._values.partitions import MAX_PARTITIONS, Partitions, to_partitions
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import BrokerRecord
 
@@ -55,10 +56,6 @@ if TYPE_CHECKING:
     from .event_broker import EventBroker
     from .send import Headers
     from .send_many import ProducerRecords
-
-MAX_PARTITIONS = 64
-Partitions = c_int32 * MAX_PARTITIONS
-
 
 # Errors that end a wait without an exception, because the next call raises them.
 _LASTING = (ClosedError, DamagedError, DiskFullError, StorageError, ValueError)
@@ -552,8 +549,3 @@ def give_back(retry: Callable[[int, int], bool], records: list[BrokerRecord[Any]
     """Give back the records of a poll whose caller is gone."""
     for record in records:
         retry(record.partition, record.offset)
-
-
-def to_partitions(numbers: int) -> list[int]:
-    """Return the partitions whose bits are set."""
-    return [p for p in range(MAX_PARTITIONS) if numbers >> p & 1]

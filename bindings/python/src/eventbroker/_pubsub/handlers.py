@@ -11,7 +11,7 @@ from itertools import count
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls import coroutines
-from eventbroker._calls.result import warn_about
+from eventbroker._calls.result import describe, warn_about
 from eventbroker._native.lazy import inspect
 from eventbroker._values.payload import Generic, NamedTuple, Payload
 from eventbroker._values.record import show
@@ -24,7 +24,6 @@ if TYPE_CHECKING:
 
 CONFIRMED, FAILED, FILTERED = range(3)
 IDLE = math.inf  # Receiver.since while it is not receiving
-_MAX_REASON = 1024  # bytes that the library keeps, so no more characters are needed
 _RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
 
 _next_cookie = count(1).__next__  # unique among all brokers
@@ -93,16 +92,6 @@ class Subscriber(NamedTuple):
             return Result(CONFIRMED)
         shown = returned if returned is None or returned is False else type(returned).__qualname__
         return Result(FAILED, f"the handler returned {shown}, not True".encode())
-
-
-def describe(error: BaseException) -> bytes:
-    """Return the exception as text, for example "ValueError: boom"."""
-    name = type(error).__qualname__
-    try:
-        text = f"{name}: {message}" if (message := str(error)[:_MAX_REASON]) else name
-    except Exception as broken:
-        text = f"{name}: <its text raised {type(broken).__qualname__}>"
-    return text.encode(errors="replace")
 
 
 class Handlers:

@@ -358,7 +358,7 @@ class PubSub(Broker[Payload]):
             RuntimeError: the broker is borrowed (see from_handle), or the thread of the
                 lane cannot be started.
         """
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
         handlers = self._require_handlers()
         subscriber = Subscriber(
             t.decode(),
@@ -438,7 +438,7 @@ class PubSub(Broker[Payload]):
             TypeError: a name is not a str.
             ClosedError: the broker is closed.
         """
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
 
         def end() -> bool:
             return check(abi.pubsub_unsubscribe(handle, t, len(t), n, len(n))) == 1
@@ -568,7 +568,7 @@ class PubSub(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
         o = check_int("offset", offset)
         return check(abi.pubsub_seek(handle, t, len(t), n, len(n), o)) == 1
 
@@ -580,7 +580,7 @@ class PubSub(Broker[Payload]):
             TypeError: a name is not a str.
             ClosedError: the broker is closed.
         """
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
         return check(abi.pubsub_offset(handle, t, len(t), n, len(n)))
 
     def dead_letters(self, topic: str, name: str) -> list[DeadLetter[Payload]]:
@@ -589,7 +589,7 @@ class PubSub(Broker[Payload]):
         A subscription that does not exist has none. Raises the same exceptions as
         offset().
         """
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
         arguments = (handle, t, len(t), n, len(n))
         read = read_dead_letters
         found = call_with_buffer(abi.pubsub_dead_letters, arguments, read, self._binary)
@@ -601,7 +601,7 @@ class PubSub(Broker[Payload]):
         They come before any other message, and their attempts are counted from 1 again.
         Returns how many there are. Raises the same exceptions as offset().
         """
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
         return check(abi.pubsub_redeliver(handle, t, len(t), n, len(n)))
 
     def backup(self, path: str | os.PathLike[str]) -> None:
@@ -628,7 +628,7 @@ class PubSub(Broker[Payload]):
 
     def status(self, topic: str, name: str) -> Status:
         """Return the state of a subscription. Raises the same exceptions as offset()."""
-        handle, t, n = self._encode(topic, name)
+        handle, t, n = self._encode_subscription(topic, name)
         arguments = (handle, t, len(t), n, len(n))
         return Status(*call_with_buffer(abi.pubsub_status, arguments, read_status))
 
@@ -676,7 +676,7 @@ class PubSub(Broker[Payload]):
     def _may_wait(self) -> bool:
         return self._may_have_file and not pubsub_thread.is_in_handler()
 
-    def _encode(self, topic: str, name: str) -> tuple[int, bytes, bytes]:
+    def _encode_subscription(self, topic: str, name: str) -> tuple[int, bytes, bytes]:
         """Return the broker's handle and both names in UTF-8."""
         handle = self._handle or raise_closed()
         return handle, encode("topic", topic), encode("name", name)

@@ -7,10 +7,11 @@ from struct import Struct
 from typing import TYPE_CHECKING
 
 from eventbroker._calls.broker import DEFAULT_PAYLOAD
+from eventbroker._calls.result import describe
 from eventbroker._native import abi, ffi
 from eventbroker._native.ffi import BUFFER_TOO_SMALL
 
-from .handlers import CONFIRMED, FAILED, IDLE, Handlers, Message, Result, Subscriber, describe
+from .handlers import CONFIRMED, FAILED, IDLE, Handlers, Message, Result, Subscriber
 
 if TYPE_CHECKING:
     import weakref

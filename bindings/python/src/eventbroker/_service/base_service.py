@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.result import describe
 from eventbroker._calls.wait import AGAIN
 from eventbroker._calls.worker import ThreadWorker, find_worker
 from eventbroker._native import abi, log
 from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import check
-from eventbroker._pubsub.handlers import describe
 from eventbroker._values.argument import check_handler, to_milliseconds
 from eventbroker._values.payload import Generic, Payload
 
@@ -115,7 +115,7 @@ class BaseService(Generic[Payload]):
         late: list[ConsumerRecord[Payload]]
         late = call_with_buffer(abi.event_waiter_late, (waiter,), *how)
         self._late.update(record.delivery for record in late)
-        held = {}
+        held: dict[int, Any] = {}
         for worker in self._list_workers():
             if (delivery := worker.delivery) in self._late:
                 held[delivery] = worker.record

@@ -7,7 +7,7 @@ import time
 from contextlib import suppress
 from ctypes import byref, c_char, c_int64, sizeof
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, NoReturn, TypeAlias
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from eventbroker._calls.buffer import CONSUMER_RECORD, Buffer, read_consumer_records
 from eventbroker._calls.errand import Errand, arun, needs_helper, run
@@ -20,20 +20,18 @@ from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import CONNECTED, ServiceOptions
 from eventbroker._native.lazy import find_running_loop
 from eventbroker._native.owner import Owner
-from eventbroker._values.argument import check_bool, check_int, encode, to_index, to_milliseconds
+from eventbroker._values.argument import check_int, encode, to_milliseconds
 from eventbroker._values.batch import OUTCOMES
+from eventbroker._values.rules import Order, encode_rules
 
 from .held_record import HeldRecord
 
 if TYPE_CHECKING:
-    from eventbroker._event.event_broker import EventBroker
+    from eventbroker._calls.broker import Broker
 
 END, RECORD, OVERDUE = 0, 1, 5
 LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
 SUPERVISED = 64
-
-Order: TypeAlias = Literal["partition", "key"]
-ORDERS: tuple[Order, ...] = ("partition", "key")
 
 _NO_RECORD = bytes(CONSUMER_RECORD.size)
 
@@ -46,7 +44,7 @@ class Member(Owner):
 
     def __init__(
         self,
-        broker: EventBroker[Any],
+        broker: Broker[Any],
         topic: str,
         group: str,
         name: str | None,
@@ -200,24 +198,6 @@ def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
     """Return the flags of a service with these callbacks."""
     flags = SUPERVISED | (0 if on_assigned is None and on_revoked is None else CALLBACKS)
     return flags | (0 if on_error is None else ON_ERROR)
-
-
-def encode_rules(
-    max_attempts: int, backoff: float, max_backoff: float, jitter: bool, order: Order
-) -> dict[str, int]:
-    """Return the fields that Rules and ServiceOptions share."""
-    return {
-        "max_attempts": check_int("max_attempts", max_attempts),
-        "backoff_ms": to_milliseconds("backoff", backoff),
-        "max_backoff_ms": to_milliseconds("max_backoff", max_backoff),
-        "jitter": check_bool("jitter", jitter),
-        "order": encode_order(order),
-    }
-
-
-def encode_order(order: Order) -> int:
-    """Return the number of an order in enum eb_event_order. An empty order is the default."""
-    return to_index("order", order, ORDERS) if encode("order", order) else 0
 
 
 def supervise(handle: int) -> int:

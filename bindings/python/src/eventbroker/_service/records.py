@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
 from eventbroker._calls.errand import Errand, arun
+from eventbroker._calls.result import describe
 from eventbroker._calls.turn import here
 from eventbroker._calls.worker import find_worker
 from eventbroker._native import abi
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, find_running_loop
-from eventbroker._pubsub.handlers import describe
 from eventbroker._values.payload import Generic, Payload
 
 from .batches import BatchTaker
@@ -330,9 +330,9 @@ def find_thread(member: Member) -> int:
 def _find_holder(member: Member) -> int:
     """Return the number of the caller's worker, task or greenlet, or 0 if its thread counts."""
     group = (member._name, member._group)
-    if (worker := find_worker()) and worker.record:  # in other groups, its tasks are distinct
+    if (worker := find_worker()) and isinstance(worker.record, HeldRecord):
         owner = worker.record._member
-        if (owner._name, owner._group) == group:
+        if (owner._name, owner._group) == group:  # in other groups, its tasks are distinct
             return worker.ident
     if (task := _find_task()) is None:
         return threading.get_ident() if find_greenlet_package() else 0

@@ -13,10 +13,10 @@ from eventbroker._calls import coroutines
 from eventbroker._calls.result import finish_in_thread
 from eventbroker._calls.wait import AGAIN, repeat, slices
 from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
-from eventbroker._event.topic import to_partitions
 from eventbroker._native import abi, log
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.owner import Owner
+from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
 from .async_worker import AsyncWorker, is_async_def

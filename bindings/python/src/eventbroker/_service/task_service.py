@@ -21,9 +21,9 @@ from eventbroker._calls.result import call_in_task
 from eventbroker._calls.turn import here
 from eventbroker._calls.wait import AGAIN, this_thread
 from eventbroker._calls.worker import Worker, current
-from eventbroker._event.topic import to_partitions
 from eventbroker._native import abi, log
 from eventbroker._native.lazy import asyncio
+from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
 from .base_service import (

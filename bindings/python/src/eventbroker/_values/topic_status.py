@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from eventbroker._service.member import ORDERS, Order
-
+from .rules import ORDERS, Order
 from .words import WordReader
 
 

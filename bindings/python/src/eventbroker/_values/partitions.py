@@ -1,0 +1,11 @@
+"""The two forms in which the library returns partitions: an array, and a set of bits."""
+
+from ctypes import c_int32
+
+MAX_PARTITIONS = 64
+Partitions = c_int32 * MAX_PARTITIONS
+
+
+def to_partitions(numbers: int) -> list[int]:
+    """Return the partitions whose bits are set."""
+    return [p for p in range(MAX_PARTITIONS) if numbers >> p & 1]

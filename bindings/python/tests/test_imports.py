@@ -1,0 +1,53 @@
+"""The parts of the package import each other in one direction, also for type checkers."""
+
+from __future__ import annotations
+
+import ast
+from importlib.util import resolve_name
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import eventbroker
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+PACKAGE = Path(eventbroker.__file__).parent
+
+# A subpackage or module may import itself and the parts in earlier rows.
+LAYERS = [
+    ["_accel", "__main__", "__pyinstaller"],
+    ["_native"],
+    ["_values"],
+    ["_calls"],
+    ["_service", "_pubsub", "_message_broker", "assign"],
+    ["_event"],
+    ["_exit"],
+    ["_classes"],
+    ["__init__"],
+]
+LEVELS = {part: level for level, parts in enumerate(LAYERS) for part in parts}
+
+
+def imported_names(file: Path) -> Iterator[str]:
+    """Yield the full name of everything that the file imports, wherever the statement is."""
+    package = ".".join(file.parent.relative_to(PACKAGE.parent).parts)
+    for node in ast.walk(ast.parse(file.read_bytes())):
+        if isinstance(node, ast.Import):
+            yield from (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            module = resolve_name("." * node.level + (node.module or ""), package)
+            yield from (f"{module}.{alias.name}" for alias in node.names)
+
+
+def test_imports_run_one_way() -> None:
+    wrong = []
+    for file in PACKAGE.rglob("*.py"):
+        importer = file.relative_to(PACKAGE).parts[0].removesuffix(".py")
+        assert importer in LEVELS, f"add {importer} to LAYERS"
+        for name in imported_names(file):
+            root, part, *_ = f"{name}.".split(".")
+            level = LEVELS.get(part, LEVELS["__init__"])  # other names are those of the package
+            if root == "eventbroker" and part != importer and level >= LEVELS[importer]:
+                wrong.append(f"{file.relative_to(PACKAGE)} imports {name}")
+    assert wrong == []
