@@ -1,6 +1,6 @@
-// Command generate reads cabi/eventbroker.h and writes files for its functions: the C
-// functions that check their arguments and call Go, the list of exported symbols,
-// and the signatures for Python and Java. Run it with `go generate ./cabi`.
+// Command generate reads cabi/eventbroker.h and writes the files that follow from it: the C
+// functions that check their arguments and call Go, the list of exported symbols, the signatures
+// and constants for Python and Java, and the structs for Python. Run it with `go generate ./cabi`.
 //
 // It writes no C function that a handwritten shim*.c already defines.
 package main
@@ -14,6 +14,12 @@ import (
 
 // deprecatedSection begins the last section of the header.
 const deprecatedSection = "/* Deprecated:"
+
+// The folders of the bindings' generated files, relative to cabi.
+const (
+	pythonFolder = "../bindings/python/src/eventbroker/_native/"
+	javaFolder   = "../bindings/java/src/main/java/io/github/eventbroker/"
+)
 
 func main() {
 	dir := "." // cabi, where `go generate` runs the command
@@ -46,14 +52,24 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
+	constants, err := pythonConstants(current)
+	if err != nil {
+		return nil, fmt.Errorf("eventbroker.h: %w", err)
+	}
+	structs, err := pythonStructs(current)
+	if err != nil {
+		return nil, fmt.Errorf("eventbroker.h: %w", err)
+	}
 	handwritten, err := definedFunctions(dir)
 	if err != nil {
 		return nil, err
 	}
 	return map[string]string{
-		"shim_gen.c":  shims(functions, handwritten),
-		"symbols.txt": symbols(functions),
-		"../bindings/python/src/eventbroker/_native/abi.py":             pythonSignatures(currentFunctions),
-		"../bindings/java/src/main/java/io/github/eventbroker/Abi.java": javaClass(current, currentFunctions),
+		"shim_gen.c":                  shims(functions, handwritten),
+		"symbols.txt":                 symbols(functions),
+		pythonFolder + "constants.py": constants,
+		pythonFolder + "structs.py":   structs,
+		pythonFolder + "abi.py":       pythonSignatures(currentFunctions),
+		javaFolder + "Abi.java":       javaClass(current, currentFunctions),
 	}, nil
 }

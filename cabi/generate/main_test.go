@@ -34,3 +34,53 @@ func TestPythonResultType(t *testing.T) {
 	text := function{result: "const char *", name: "eb_text"}
 	assert.Contains(t, pythonSignatures([]function{text}), `text = function("eb_text", restype=string)`)
 }
+
+func TestPythonConstants(t *testing.T) {
+	module, err := pythonConstants(`
+#define EB_VERSION "1.0"
+#define EB_FILE (UINT64_C(1) << 3)
+#define EB_NOW INT64_MIN
+enum eb_event_order { EB_EVENT_BY_PARTITION = 0, EB_EVENT_BY_KEY = 1 };`)
+	require.NoError(t, err)
+	assert.Equal(t, pythonConstantsHead+`FILE = 8
+NOW = -9223372036854775808
+
+# enum eb_event_order
+EVENT_BY_PARTITION = 0
+EVENT_BY_KEY = 1
+ORDER_NAMES: Final = ("partition", "key")
+`, module)
+}
+
+func TestUnknownConstantsAreRefused(t *testing.T) {
+	for code, problem := range map[string]string{
+		"#define EB_SUM (1 + 2)":                       `EB_SUM has the value "(1 + 2)"`,
+		"enum eb_counted { EB_FIRST };":                `eb_counted: EB_FIRST has the value ""`,
+		"enum eb_event_order { EB_EVENT_BY_KEY = 1 };": "EB_EVENT_BY_KEY is 1, but ORDER_NAMES needs it to be 0",
+	} {
+		_, err := pythonConstants(code)
+		assert.ErrorContains(t, err, problem)
+	}
+}
+
+func TestPythonLayoutIncludesNestedStructs(t *testing.T) {
+	module, err := pythonStructs(`
+struct eb_inner { int32_t a; int32_t b; };
+struct eb_outer { eb_inner inner; uint64_t c; };`)
+	require.NoError(t, err)
+	assert.Contains(t, module, "# a, b, c\nOUTER_LAYOUT = Struct(\"<iiQ\")\n")
+}
+
+func TestUnknownStructsAreRefused(t *testing.T) {
+	for members, problem := range map[string]string{
+		"int64_t a, b;":           `cannot read the member "int64_t a, b"`,
+		"double a;":               "a is not an integer",
+		"int64_t a[EB_COUNT];":    "a is not an integer",
+		"int64_t size; double a;": "a has the type double",
+		"int32_t a; int64_t b;":   "C adds padding before b",
+		"int64_t a; int32_t b;":   "12 bytes is not a multiple of 8",
+	} {
+		_, err := pythonStructs("struct eb_wrong { " + members + " };")
+		assert.ErrorContains(t, err, problem)
+	}
+}
