@@ -25,6 +25,7 @@ from eventbroker import (
     Topic,
 )
 from eventbroker._native import abi, ffi
+from eventbroker._native.constants import CLOSED
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -274,7 +275,7 @@ def test_a_broker_does_not_keep_its_topics_open(broker: EventBroker) -> None:
     del topic
     gc.collect()
     assert gone() is None
-    assert abi.event_topic_publish(handle, 0, b"", 0) == ffi.CLOSED
+    assert abi.event_topic_publish(handle, 0, b"", 0) == CLOSED
     assert list(broker._children()) == []
 
 

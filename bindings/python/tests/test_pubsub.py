@@ -24,7 +24,8 @@ from eventbroker import (
     PubSub,
     StorageError,
 )
-from eventbroker._native import abi, ffi
+from eventbroker._native import abi
+from eventbroker._native.constants import DAMAGED, DISK_FULL, STORAGE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -159,9 +160,9 @@ def test_0_attempts_mean_no_limit() -> None:
 
 
 UNSAVED = {
-    ffi.DISK_FULL: DiskFullError,
-    ffi.STORAGE: StorageError,
-    ffi.DAMAGED: DamagedError,
+    DISK_FULL: DiskFullError,
+    STORAGE: StorageError,
+    DAMAGED: DamagedError,
 }
 
 

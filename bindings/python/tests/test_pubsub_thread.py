@@ -15,7 +15,8 @@ import pytest
 from handlers import HANG, Collector, Slow, eventually, fail_first_settle
 
 from eventbroker import ClosedError, DiskFullError, InternalError, Message, PubSub, TimedOutError
-from eventbroker._native import abi, ffi
+from eventbroker._native import abi
+from eventbroker._native.constants import DISK_FULL
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -283,7 +284,7 @@ def test_a_full_disk_is_reported_and_the_thread_continues(
 ) -> None:
     reported: list[threading.ExceptHookArgs] = []
     monkeypatch.setattr(threading, "excepthook", reported.append)
-    fail_first_settle(monkeypatch, ffi.DISK_FULL)
+    fail_first_settle(monkeypatch, DISK_FULL)
     with PubSub(dispatcher=dispatcher) as broker:
         broker.create_topic("t")
         given = Collector()

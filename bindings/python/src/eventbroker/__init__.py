@@ -23,8 +23,8 @@ True
 True
 """
 
-from ._native import ffi
 from ._native.accelerate import accelerated
+from ._native.constants import EVENT_DELAYED as _EVENT_DELAYED
 from ._native.error import (
     ClosedError,
     DamagedError,
@@ -38,6 +38,7 @@ from ._native.error import (
     UnknownOutcomeError,
     UnreachableError,
 )
+from ._native.ffi import loading as _loading
 
 TYPE_CHECKING = False  # importing typing takes long
 if TYPE_CHECKING:
@@ -96,7 +97,7 @@ __all__ = [
 ]
 __version__ = "0.2.0"
 
-DELAYED = -2
+DELAYED = _EVENT_DELAYED
 """The offset that EventBroker.send returns for a delayed record."""
 
 
@@ -111,7 +112,7 @@ def _import(name: str) -> object:
     """Import assign or the classes at their first use, so that importing the package is fast."""
     if name not in __all__ and name != "Payload":
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    with ffi.loading:
+    with _loading:
         if name == "assign":
             import eventbroker.assign  # noqa: PLC0415 - with "from", it would come here again
 

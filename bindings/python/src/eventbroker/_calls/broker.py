@@ -7,9 +7,11 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn, TypedDict
 from weakref import WeakValueDictionary
 
-from eventbroker._native import ffi, log
+from eventbroker._native import log, structs
+from eventbroker._native.constants import EVENT_DEFAULT_PAYLOAD
 from eventbroker._native.error import ClosedError
 from eventbroker._native.owner import Owner
+from eventbroker._native.structs import EventOptions, Log
 from eventbroker._values.argument import (
     UINT64_MAX,
     check_bool,
@@ -28,10 +30,6 @@ if TYPE_CHECKING:
     from os import PathLike
 
     from typing_extensions import Self
-
-DEFAULT_PAYLOAD = 1024
-MAX_PAYLOAD = 1024 * 1024
-
 
 open_brokers: WeakValueDictionary[int, Broker[Any]] = WeakValueDictionary()  # by handle; no PubSubs
 
@@ -70,14 +68,14 @@ class Broker(Owner, Generic[Payload]):
         max_bytes: int | None,
     ) -> None:
         """Create the library's broker with the function new. The function close will free it."""
-        options = ffi.Options(
-            size=sizeof(ffi.Options),
+        options = EventOptions(
+            size=sizeof(EventOptions),
             max_payload=check_int("max_payload", max_payload),
             binary=check_bool("binary", binary),
             kafka_limits=check_bool("kafka_limits", kafka_limits),
             max_bytes=_check_max_bytes(max_bytes),
         )
-        self._binary, self._max_payload = binary, options.max_payload or DEFAULT_PAYLOAD
+        self._binary, self._max_payload = binary, options.max_payload or EVENT_DEFAULT_PAYLOAD
         self._own_new(close, new, limit, byref(options))
         open_brokers[self._handle] = self
 
@@ -97,7 +95,7 @@ class Broker(Owner, Generic[Payload]):
         If limit is None, connect must be a function that adopts the options of the cluster.
         """
         u, n, options = encode("url", url), encode("name", name), _encode_options(binary, {**given})
-        limits = ffi.Options(sizeof(ffi.Options), options.max_payload, options.binary)
+        limits = EventOptions(sizeof(EventOptions), options.max_payload, options.binary)
         rest = (byref(options), byref(limits)) if limit is None else (limit, byref(options))
         work = partial(cls._attach, close, connect, (u, len(u), n, len(n), *rest), options, limits)
         return run(work, cls.close)
@@ -108,14 +106,14 @@ class Broker(Owner, Generic[Payload]):
         close: Callable[[int], int],
         new: Callable[..., int],
         arguments: tuple[object, ...],
-        options: ffi.ConnectOptions | ffi.FileOptions,
-        limits: ffi.Options,
+        options: structs.ConnectOptions | structs.FileOptions,
+        limits: EventOptions,
     ) -> Self:
         """Return the broker in a cluster or a file that new(*arguments) opens, and log warnings.
 
         The arguments refer to the options. limits has the broker's options after the call.
         """
-        broker, entry = cls.__new__(cls), log.Entry()
+        broker, entry = cls.__new__(cls), Log()
         options.log = addressof(entry)
         try:
             broker._own_new(close, new, *arguments)
@@ -123,7 +121,7 @@ class Broker(Owner, Generic[Payload]):
             if entry.level:
                 log.write(entry.level, entry.text)
         broker._binary = limits.binary == 1
-        broker._max_payload = limits.max_payload or DEFAULT_PAYLOAD
+        broker._max_payload = limits.max_payload or EVENT_DEFAULT_PAYLOAD
         open_brokers[broker._handle] = broker
         return broker
 
@@ -191,9 +189,9 @@ def _check_max_bytes(value: int | None) -> int:
     return 0 if value is None else check_int("max_bytes", value)
 
 
-def _encode_options(binary: bool, left: dict[str, Any]) -> ffi.ConnectOptions:
-    options = ffi.ConnectOptions(
-        size=sizeof(ffi.ConnectOptions),
+def _encode_options(binary: bool, left: dict[str, Any]) -> structs.ConnectOptions:
+    options = structs.ConnectOptions(
+        size=sizeof(structs.ConnectOptions),
         max_payload=check_int("max_payload", left.pop("max_payload", 0)),
         binary=check_bool("binary", binary),
         kafka_limits=check_bool("kafka_limits", left.pop("kafka_limits", False)),

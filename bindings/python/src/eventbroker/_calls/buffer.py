@@ -14,10 +14,23 @@ from struct import Struct, unpack_from
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 from eventbroker._native.abi import needed
-from eventbroker._native.ffi import BUFFER_TOO_SMALL, CONNECTED, check
+from eventbroker._native.constants import (
+    BUFFER_TOO_SMALL,
+    CONNECTED,
+    EVENT_DEFAULT_PAYLOAD,
+    EVENT_MAX_RECORDS,
+)
+from eventbroker._native.ffi import check
+from eventbroker._native.structs import (
+    EVENT_CONSUMER_RECORD_LAYOUT,
+    EVENT_FAILURE_LAYOUT,
+    EVENT_PENDING_RECORD_LAYOUT,
+    EVENT_RECORD_LAYOUT,
+    PUBSUB_DEAD_LETTER_LAYOUT,
+    PUBSUB_SUBSCRIPTION_STATUS_LAYOUT,
+)
 from eventbroker._values.consumer_record import ConsumerRecord, Failure, PendingRecord
 
-from .broker import DEFAULT_PAYLOAD
 from .errand import needs_helper, run
 
 if TYPE_CHECKING:
@@ -26,17 +39,9 @@ if TYPE_CHECKING:
 _T = TypeVar("_T")
 Buffer: TypeAlias = Any  # an array of c_char; its type does not say that slices are bytes
 
-RECORD = Struct("<qii")  # offset, partition or attempts, length of the payload in bytes
-# Offset, delivery, partition, attempt, and the lengths of the payload and the attributes.
-CONSUMER_RECORD = Struct("<qqiiii")
-FAILURE = Struct(CONSUMER_RECORD.format + "qii")  # time, lengths of the reason and the member
-PENDING = Struct(CONSUMER_RECORD.format + "qqq")  # since, rests until, length of the member
-DEAD_LETTER = Struct("<qqii")  # offset, attempts, lengths of the payload and the error
-STATUS = Struct("<qqqq")  # offset, attempts, lost messages, length of the reason
-
-MAX_RECORDS = 64  # of one EventBroker.poll
-_SIZE = MAX_RECORDS * (RECORD.size + DEFAULT_PAYLOAD)
-_RECORDS = [Struct("<" + "qii" * count) for count in range(MAX_RECORDS + 1)]
+_SIZE = EVENT_MAX_RECORDS * (EVENT_RECORD_LAYOUT.size + EVENT_DEFAULT_PAYLOAD)
+_RECORD_CODES = EVENT_RECORD_LAYOUT.format.removeprefix("<")
+_RECORDS = [Struct("<" + _RECORD_CODES * count) for count in range(EVENT_MAX_RECORDS + 1)]
 
 # Unused buffers with their addresses. Each call takes one out, so that a signal
 # handler or another thread that calls meanwhile uses another one. pop and append
@@ -78,16 +83,17 @@ def call_with_buffer(
 def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, int, Any]]:
     """Return the offset, the partition (or the attempts) and the payload of each record."""
     if count == 1:  # the most frequent case, in half the time
-        offset, partition, length = RECORD.unpack_from(buffer)
-        payload = buffer[RECORD.size : RECORD.size + length]
+        offset, partition, length = EVENT_RECORD_LAYOUT.unpack_from(buffer)
+        start = EVENT_RECORD_LAYOUT.size
+        payload = buffer[start : start + length]
         return [(offset, partition, payload if binary else payload.decode())]
     if count == 0:
         return []
-    if count <= MAX_RECORDS:
+    if count <= EVENT_MAX_RECORDS:
         heads = _RECORDS[count].unpack_from(buffer)
     else:  # dead letters
-        heads = unpack_from("<" + "qii" * count, buffer)
-    payloads = _read_payloads(buffer, count * RECORD.size, heads[2::3], binary)
+        heads = unpack_from("<" + _RECORD_CODES * count, buffer)
+    payloads = _read_payloads(buffer, count * EVENT_RECORD_LAYOUT.size, heads[2::3], binary)
     return [*zip(heads[::3], heads[1::3], payloads, strict=True)]
 
 
@@ -107,11 +113,11 @@ def read_consumer_records(
 ) -> list[ConsumerRecord[Any]]:
     """Return the records that Consumer.next takes, or the dead letters of an EventBroker."""
     found = []
-    start = count * CONSUMER_RECORD.size
+    start = count * EVENT_CONSUMER_RECORD_LAYOUT.size
     heads: Iterable[Any] = (
-        [CONSUMER_RECORD.unpack_from(buffer)]  # the most frequent case, in less time
+        [EVENT_CONSUMER_RECORD_LAYOUT.unpack_from(buffer)]  # the most frequent case, in less time
         if count == 1
-        else CONSUMER_RECORD.iter_unpack(buffer[:start])
+        else EVENT_CONSUMER_RECORD_LAYOUT.iter_unpack(buffer[:start])
     )
     for offset, delivery, partition, attempt, length, attributes in heads:
         end = start + length
@@ -127,8 +133,8 @@ def read_consumer_records(
 def read_failures(buffer: Buffer, count: int, topic: str, binary: bool) -> list[Failure[Any]]:
     """Return the dead letters of an EventBroker with their causes."""
     found = []
-    start = count * FAILURE.size
-    for *head, time, reason_len, member_len in FAILURE.iter_unpack(buffer[:start]):
+    start = count * EVENT_FAILURE_LAYOUT.size
+    for *head, time, reason_len, member_len in EVENT_FAILURE_LAYOUT.iter_unpack(buffer[:start]):
         record, reason = _read_record(head, buffer, start, topic, binary)
         member = reason + reason_len
         start = member + member_len
@@ -140,8 +146,9 @@ def read_failures(buffer: Buffer, count: int, topic: str, binary: bool) -> list[
 def read_pending(buffer: Buffer, count: int, topic: str, binary: bool) -> list[PendingRecord[Any]]:
     """Return the records that a group is working on."""
     found = []
-    start = count * PENDING.size
-    for *head, since, rests_until, member_len in PENDING.iter_unpack(buffer[:start]):
+    start = count * EVENT_PENDING_RECORD_LAYOUT.size
+    heads = EVENT_PENDING_RECORD_LAYOUT.iter_unpack(buffer[:start])
+    for *head, since, rests_until, member_len in heads:
         record, member = _read_record(head, buffer, start, topic, binary)
         start = member + member_len
         times = since / 1000 or None, rests_until / 1000 or None
@@ -154,15 +161,15 @@ def _read_record(
 ) -> tuple[ConsumerRecord[Any], int]:
     """Return the record with this header and its payload at start, and where its attributes end."""
     end = start + sum(head[-2:])
-    alone = CONSUMER_RECORD.pack(*head) + buffer[start:end]
+    alone = EVENT_CONSUMER_RECORD_LAYOUT.pack(*head) + buffer[start:end]
     return read_consumer_records(alone, 1, topic, binary)[0], end
 
 
 def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, Any, int, str]]:
     """Return the offset, the payload, the attempts and the error of each dead letter."""
     found = []
-    start = count * DEAD_LETTER.size
-    for offset, attempts, length, rest in DEAD_LETTER.iter_unpack(buffer[:start]):
+    start = count * PUBSUB_DEAD_LETTER_LAYOUT.size
+    for offset, attempts, length, rest in PUBSUB_DEAD_LETTER_LAYOUT.iter_unpack(buffer[:start]):
         middle, end = start + length, start + length + rest
         payload = buffer[start:middle] if binary else buffer[start:middle].decode()
         found.append((offset, payload, attempts, buffer[middle:end].decode()))
@@ -172,8 +179,9 @@ def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[in
 
 def read_status(buffer: Buffer, subscribed: int) -> tuple[bool, int, int, int, str]:
     """Return the fields of a Status."""
-    offset, attempts, lost, length = STATUS.unpack_from(buffer)
-    reason = buffer[STATUS.size : STATUS.size + length].decode()
+    offset, attempts, lost, length = PUBSUB_SUBSCRIPTION_STATUS_LAYOUT.unpack_from(buffer)
+    start = PUBSUB_SUBSCRIPTION_STATUS_LAYOUT.size
+    reason = buffer[start : start + length].decode()
     return subscribed == 1, offset, attempts, lost, reason
 
 

@@ -17,7 +17,8 @@ from functools import partial
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
-from eventbroker._native.ffi import CONNECTED, FILE, error_of
+from eventbroker._native.constants import CONNECTED, FILE
+from eventbroker._native.ffi import error_of
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio
 

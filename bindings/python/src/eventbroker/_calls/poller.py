@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from eventbroker._native import abi
-from eventbroker._native.ffi import CONNECTED, check
+from eventbroker._native.constants import CONNECTED
+from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from math import ceil, inf
 from typing import TYPE_CHECKING, TypeVar
 from weakref import WeakSet
 
-from eventbroker._native.ffi import CONNECTED, FILE
+from eventbroker._native.constants import CONNECTED, EVENT_AGAIN, FILE
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import find_running_loop
 from eventbroker._values.argument import check_timeout
@@ -22,7 +22,6 @@ if TYPE_CHECKING:
 
 _T = TypeVar("_T")
 
-AGAIN = 2  # EB_EVENT_AGAIN
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
 
 _FILE_SLICE = 250  # ms: longer, because the slices are most of what an idle worker costs
@@ -87,9 +86,9 @@ def _pause(left: float) -> int:
 
 
 def repeat(call: Callable[[int], _T], short: int = SLICE) -> _T:
-    """Call the library with the time that it may wait, until the result is not AGAIN."""
+    """Call the library with the time that it may wait, until the result is not EVENT_AGAIN."""
     waits = slices(None, short)
-    while (result := call(next(waits))) == AGAIN:
+    while (result := call(next(waits))) == EVENT_AGAIN:
         pass
     return result
 

@@ -11,7 +11,7 @@ from weakref import WeakValueDictionary
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
-from eventbroker._calls.broker import DEFAULT_PAYLOAD, MAX_PAYLOAD, Broker, raise_closed
+from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import (
     call_with_buffer,
     read_bytes,
@@ -25,16 +25,21 @@ from eventbroker._calls.turn import here
 from eventbroker._calls.wait import call_and_wait, find_slice
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate
-from eventbroker._native.ffi import CONNECTED, TIMED_OUT, Options, Rules, check
+from eventbroker._native.constants import (
+    CONNECTED,
+    EVENT_DEFAULT_PAYLOAD,
+    EVENT_FORGET_LATE,
+    EVENT_MAX_PARTITIONS,
+    EVENT_MAX_PAYLOAD,
+    EVENT_WAIT_FOR_OTHERS,
+    TIMED_OUT,
+)
+from eventbroker._native.ffi import check
 from eventbroker._native.lazy import find_running_loop
 from eventbroker._native.log import report_unhandled
+from eventbroker._native.structs import EventOptions, EventRules
 from eventbroker._service.async_service import AsyncService
-from eventbroker._service.member import (
-    FORGET_LATE,
-    WAIT_FOR_OTHERS,
-    Member,
-    to_flags,
-)
+from eventbroker._service.member import Member, to_flags
 from eventbroker._service.records import Records
 from eventbroker._service.service import Service
 from eventbroker._values.argument import (
@@ -55,7 +60,7 @@ from eventbroker._values.batch import (
 from eventbroker._values.description import read_description, read_names
 from eventbroker._values.details import read_details
 from eventbroker._values.file import encode_file_options, encode_file_path
-from eventbroker._values.partitions import MAX_PARTITIONS, Partitions, to_partitions
+from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.record import BrokerRecord
 from eventbroker._values.rules import encode_order, encode_rules
@@ -147,7 +152,7 @@ class EventBroker(Broker[Payload]):
         self: EventBroker[str],
         capacity_per_partition: int,
         *,
-        max_payload: int = DEFAULT_PAYLOAD,
+        max_payload: int = EVENT_DEFAULT_PAYLOAD,
         binary: Literal[False] = False,
         kafka_limits: bool = False,
         max_bytes: int | None = 0,
@@ -157,7 +162,7 @@ class EventBroker(Broker[Payload]):
         self: EventBroker[bytes],
         capacity_per_partition: int,
         *,
-        max_payload: int = DEFAULT_PAYLOAD,
+        max_payload: int = EVENT_DEFAULT_PAYLOAD,
         binary: Literal[True],
         kafka_limits: bool = False,
         max_bytes: int | None = 0,
@@ -166,7 +171,7 @@ class EventBroker(Broker[Payload]):
         self,
         capacity_per_partition: int,
         *,
-        max_payload: int = DEFAULT_PAYLOAD,
+        max_payload: int = EVENT_DEFAULT_PAYLOAD,
         binary: bool = False,
         kafka_limits: bool = False,
         max_bytes: int | None = 0,
@@ -273,7 +278,7 @@ class EventBroker(Broker[Payload]):
             TimedOutError: a stopped process holds the lock. Nothing has changed. A leave or a
                 settlement raises UnknownOutcomeError instead, and is carried out later.
         """
-        data, limits = encode_file_path(path), Options(sizeof(Options))
+        data, limits = encode_file_path(path), EventOptions(sizeof(EventOptions))
         kept = (capacity_per_partition, max_payload, binary, kafka_limits, max_bytes)
         options = encode_file_options(*kept, create, sync, timeout)
         arguments = (data, len(data), byref(options), byref(limits))
@@ -511,7 +516,7 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         names, owned = self._encode(topic, group, member), Partitions()
-        return owned[: call(abi.event_join, *names, owned, MAX_PARTITIONS)]
+        return owned[: call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)]
 
     def join_with(
         self,
@@ -551,7 +556,7 @@ class EventBroker(Broker[Payload]):
         """
         names, owned = self._encode(topic, group, member), c_uint64()
         shared = encode_rules(max_attempts, backoff, max_backoff, jitter, order)
-        rules = Rules(sizeof(Rules), **shared)
+        rules = EventRules(sizeof(EventRules), **shared)
         rules.hand_over_ms = to_milliseconds("hand_over", hand_over)
         call(abi.event_join_with, *names, byref(rules), byref(owned))
         return to_partitions(owned.value)
@@ -761,7 +766,7 @@ class EventBroker(Broker[Payload]):
     def _encode_records(self, records: ProducerRecords[Payload]) -> tuple[bytes, int]:
         if not self._handle:
             raise_closed()
-        return encode_records(records, self._binary, self._max_payload or MAX_PAYLOAD)
+        return encode_records(records, self._binary, self._max_payload or EVENT_MAX_PAYLOAD)
 
     def _try_send_many(self, *_: object) -> list[Position] | None:
         """Do the same as _try_send for a batch."""
@@ -787,7 +792,9 @@ class EventBroker(Broker[Payload]):
         """
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
-        data, count = encode_messages(messages, self._binary, self._max_payload or MAX_PAYLOAD)
+        data, count = encode_messages(
+            messages, self._binary, self._max_payload or EVENT_MAX_PAYLOAD
+        )
         offsets = (c_int64 * count)()
         call(abi.event_publish_many, handle, t, len(t), data, len(data), count, offsets)
         return offsets[:]
@@ -1228,7 +1235,9 @@ class EventBroker(Broker[Payload]):
         functions = (handler, on_assigned, on_revoked, on_error)
         if find_running_loop() and not coroutines.inside.get() and any(map(is_async, functions)):
             warnings.warn(_FOREIGN_LOOP, RuntimeWarning, stacklevel=2)
-        flags = to_flags(on_assigned, on_revoked, on_error) | WAIT_FOR_OTHERS | FORGET_LATE
+        flags = (
+            to_flags(on_assigned, on_revoked, on_error) | EVENT_WAIT_FOR_OTHERS | EVENT_FORGET_LATE
+        )
         rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(self, topic, group, member, rules, handler_timeout, workers, flags)
         return Service(joining, handler, workers, on_assigned, on_revoked, on_error)

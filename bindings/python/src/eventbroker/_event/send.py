@@ -8,15 +8,14 @@ from ctypes import byref, c_int64, c_uint64
 from functools import partial
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
-from eventbroker._calls.broker import MAX_PAYLOAD
 from eventbroker._calls.errand import Errand, arun, needs_helper, run
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.wait import call_and_wait, find_end
 from eventbroker._native import abi
-from eventbroker._native.ffi import CONNECTED, FULL, check
+from eventbroker._native.constants import CONNECTED, EVENT_MAX_PAYLOAD, EVENT_NOW, FULL
+from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio
 from eventbroker._values.argument import (
-    INT64_MIN,
     MAX_TIME,
     check_int,
     check_iterable,
@@ -38,8 +37,7 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 _T = TypeVar("_T")
 
 ANY_PARTITION = -1
-NOW = INT64_MIN
-_PLAIN = NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
+_PLAIN = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
 _MAX_DELAY = 3650 * 86_400  # seconds
 _HEADER = 16  # bytes that a header counts besides its name and value
 
@@ -228,7 +226,7 @@ def encode_attributes(
     if key is None and headers is None and at is None:
         return _PLAIN
     words = WordWriter("headers")
-    words.count(NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
+    words.count(EVENT_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
     words.octets(b"" if key is None else encode("key", key, binary))
     given = headers.items() if isinstance(headers, Mapping) else headers
     texts, size = [], 0
@@ -237,7 +235,7 @@ def encode_attributes(
         texts.append(encode(f"headers: name of header {i}:", name))
         texts.append(encode(f"headers: value of header {i}:", value, binary))
         size += _HEADER + len(texts[-2]) + len(texts[-1])
-        if size > MAX_PAYLOAD:  # the library will refuse them; do not copy the rest
+        if size > EVENT_MAX_PAYLOAD:  # the library will refuse them; do not copy the rest
             break
     words.count(len(texts) // 2)
     for text in texts:

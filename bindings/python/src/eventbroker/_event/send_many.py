@@ -8,27 +8,20 @@ from struct import Struct
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._native import abi
+from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_NOW
 from eventbroker._native.ffi import check
+from eventbroker._native.structs import EVENT_POSITION_LAYOUT
 from eventbroker._values.argument import encode, take_items, type_error
-from eventbroker._values.batch import MAX_BATCH
 from eventbroker._values.payload import Generic, NamedTuple, Payload
 from eventbroker._values.record import show
 
-from .send import (
-    ANY_PARTITION,
-    NOW,
-    Headers,
-    Position,
-    Sending,
-    encode_attributes,
-    encode_partition,
-)
+from .send import ANY_PARTITION, Headers, Position, Sending, encode_attributes, encode_partition
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-_PAIR = Struct("<2q")  # an eb_event_position, or the partition and the length of the payload
-_NO_ATTRIBUTES = Struct("<3q").pack(NOW, 0, 0)
+_HEAD = Struct("<2q")  # of a record in a frame: the partition and the length of the payload
+_NO_ATTRIBUTES = Struct("<3q").pack(EVENT_NOW, 0, 0)
 _PADDING = [bytes(-length % 8) for length in range(8)]
 _UNCOUNTED = 24  # bytes of the attributes that do not count for max_payload
 _to_position = partial(tuple.__new__, Position)
@@ -76,7 +69,7 @@ class BatchSending(Sending[list[Position]]):
 
     def _result(self, status: int) -> list[Position]:
         check(status)
-        return [*map(_to_position, _PAIR.iter_unpack(self._positions))]
+        return [*map(_to_position, EVENT_POSITION_LAYOUT.iter_unpack(self._positions))]
 
 
 def encode_records(
@@ -87,13 +80,13 @@ def encode_records(
         raise type_error("records", records, "a list or another iterable")
     parts: list[bytes] = []
     count = 0
-    for count, record in enumerate(take_items("records", records, MAX_BATCH)[:], 1):
+    for count, record in enumerate(take_items("records", records, EVENT_MAX_BATCH)[:], 1):
         try:
             partition, payload, attributes = _encode_record(record, binary)
         except (TypeError, ValueError) as error:
             raise _name_record(error, count - 1) from None
         size = len(payload)
-        parts += (_PAIR.pack(partition, size), payload, _PADDING[size % 8], attributes)
+        parts += (_HEAD.pack(partition, size), payload, _PADDING[size % 8], attributes)
         if size + len(attributes) - _UNCOUNTED > max_payload:
             break  # the library will refuse it; do not copy the rest
     return b"".join(parts), count

@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from eventbroker._calls.awaitable import acall, awaitable
 from eventbroker._calls.broker import raise_closed
 from eventbroker._calls.buffer import (
-    MAX_RECORDS,
     call_with_buffer,
     make_buffer,
     read_consumer_records,
@@ -25,8 +24,15 @@ from eventbroker._calls.turn import here
 from eventbroker._calls.wait import call_and_wait, find_end, find_slice, slices
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate
+from eventbroker._native.constants import (
+    BUFFER_TOO_SMALL,
+    CONNECTED,
+    EVENT_MAX_BATCH,
+    EVENT_MAX_PARTITIONS,
+    EVENT_MAX_RECORDS,
+)
 from eventbroker._native.error import OUTAGE, ClosedError, DamagedError, DiskFullError, StorageError
-from eventbroker._native.ffi import BUFFER_TOO_SMALL, CONNECTED, check
+from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio
 from eventbroker._native.owner import Owner
 from eventbroker._values.argument import (
@@ -37,9 +43,9 @@ from eventbroker._values.argument import (
     take_items,
     to_milliseconds,
 )
-from eventbroker._values.batch import MAX_BATCH, encode_settlements
+from eventbroker._values.batch import encode_settlements
 from eventbroker._values.consumer_record import ConsumerRecord, Rebalance, Taken
-from eventbroker._values.partitions import MAX_PARTITIONS, Partitions, to_partitions
+from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import BrokerRecord
 
@@ -281,7 +287,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         """
         handle = self._handle or self._raise_closed()
         owned = Partitions()
-        return owned[: call(abi.event_consumer_join, handle, owned, MAX_PARTITIONS)]
+        return owned[: call(abi.event_consumer_join, handle, owned, EVENT_MAX_PARTITIONS)]
 
     def leave(self) -> bool:
         """Remove the member from the group. See EventBroker.leave."""
@@ -375,10 +381,10 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         poller = Poller.of_running_loop()  # may fail, so it comes before the settlements
         connected, turn = self._handle >= CONNECTED, here.turn
         if connected:
-            copied = [*take_items("settlements", settlements, MAX_BATCH)]
+            copied = [*take_items("settlements", settlements, EVENT_MAX_BATCH)]
             first = partial(self.next, copied, limit, 0)
             taken = await arun(first, self._spare()._release)
-        elif time.monotonic() > turn.end and turn.is_over() and 0 <= limit <= MAX_RECORDS:
+        elif time.monotonic() > turn.end and turn.is_over() and 0 <= limit <= EVENT_MAX_RECORDS:
             settled = self.next(settlements, 0, 0).settled
             await turn.await_next()  # in between, so that a cancellation loses nothing
             taken = Taken([], settled)
@@ -525,7 +531,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         if handle >= CONNECTED and needs_helper(handle):
             again = partial(self._take, function, settled, limit, milliseconds, earlier)
             return run(again, self._spare()._release)
-        size = min(max(limit, 1), MAX_RECORDS) * self._room
+        size = min(max(limit, 1), EVENT_MAX_RECORDS) * self._room
         buffer = make_buffer(size)
         address, numbers = settled.buffer_info()
         arguments = (handle, address, numbers // 5, limit, milliseconds, buffer, size)

@@ -1,4 +1,5 @@
 """Finds, loads and calls the library, and turns its statuses into exceptions and log entries.
 
-Importing eventbroker imports error, ffi, inspection and accelerate, so these import nothing slow.
+Importing eventbroker imports constants, error, inspection, ffi and accelerate, so these modules
+import nothing slow. cabi/generate writes constants, structs and abi.
 """

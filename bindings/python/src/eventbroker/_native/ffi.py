@@ -15,7 +15,6 @@ from _thread import RLock
 # Only names: if the module ctypes outlives the others, the end of a subinterpreter crashes 3.12.1.
 from ctypes import (
     CDLL,
-    Structure,
     addressof,
     c_char_p,
     c_int64,
@@ -25,6 +24,22 @@ from ctypes import (
 )
 from importlib.machinery import EXTENSION_SUFFIXES
 
+from .constants import (
+    ABI_MAJOR,
+    ABI_MINOR,
+    CAUSE_NAMES,
+    CLOSED,
+    DAMAGED,
+    DISK_FULL,
+    FORKED,
+    FULL,
+    IN_USE,
+    INVALID_ARGUMENT,
+    STORAGE,
+    TIMED_OUT,
+    UNKNOWN_OUTCOME,
+    UNREACHABLE,
+)
 from .error import (
     ClosedError,
     DamagedError,
@@ -45,25 +60,11 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from typing import Any
 
-CLOSED = -3
-BUFFER_TOO_SMALL = -6
-TIMED_OUT = -7
-DAMAGED = -9
-DISK_FULL = -10
-STORAGE = -13
-FULL = -14
-
-OFF = -1
-
-CONNECTED = 1 << 62  # the handles from here on belong to brokers in a cluster or in a file
-FILE = 1 << 61  # also set in the handles of a broker in a file
-
-_ABI = (1, 1)  # major, minor
 _FILE = "libeventbroker.so.1"
 _ADDRESS_SPACE = 2  # GB that the Go runtime and a few threads need, most of them only reserved
 _MAX_MESSAGE = 4096  # bytes; the library cuts longer messages
 _PACKAGE = os.path.dirname(os.path.dirname(__file__))  # the folder eventbroker
-_FORKED = (
+_FORKED_MESSAGE = (
     "used in a forked child: the parent created a broker or made another call before the fork, "
     "and the library does not survive fork. Create brokers only in the children. "
     "gunicorn: in the application's startup or in post_fork, or run without --preload. "
@@ -73,19 +74,18 @@ _FORKED = (
 
 # Any other status is an InternalError.
 _EXCEPTIONS: dict[int, type[Exception]] = {
-    -2: ValueError,
+    INVALID_ARGUMENT: ValueError,
     CLOSED: ClosedError,
-    -4: ForkedError,
+    FORKED: ForkedError,
     TIMED_OUT: TimedOutError,
-    -8: InUseError,
+    IN_USE: InUseError,
     DAMAGED: DamagedError,
     DISK_FULL: DiskFullError,
-    -11: UnreachableError,
-    -12: UnknownOutcomeError,
+    UNREACHABLE: UnreachableError,
+    UNKNOWN_OUTCOME: UnknownOutcomeError,
     STORAGE: StorageError,
     FULL: FullError,
 }
-_CAUSES = {1: "no_server", 2: "denied", 3: "no_replica", 4: "old_replica", 5: "no_storage"}
 
 
 def _check() -> tuple[str, CDLL | None]:
@@ -191,8 +191,8 @@ def _check_library(library: CDLL, name: str) -> None:
 
 
 def _check_version(major: int, minor: int, name: str) -> None:
-    if major != _ABI[0] or minor < _ABI[1]:
-        wanted = f"{_ABI[0]}.{_ABI[1]} or a later {_ABI[0]}.x"
+    if major != ABI_MAJOR or minor < ABI_MINOR:
+        wanted = f"{ABI_MAJOR}.{ABI_MINOR} or a later {ABI_MAJOR}.x"
         raise _import_error(f"{name} has interface version {major}.{minor}, and {wanted} is needed")
 
 
@@ -282,104 +282,6 @@ def function(name: str, *argtypes: Any, restype: Any = c_int64) -> Callable[...,
     return function
 
 
-class Options(Structure):
-    """struct eb_event_options, and eb_message_options, which has the same members."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("max_payload", c_int64),
-        ("binary", c_int64),
-        ("kafka_limits", c_int64),
-        ("max_bytes", c_int64),
-    )
-
-
-class ConnectOptions(Structure):
-    """struct eb_connect_options."""
-
-    _fields_ = (
-        *Options._fields_[:-1],
-        ("timeout", c_int64),
-        ("lease", c_int64),
-        ("credentials", c_char_p),
-        ("credentials_len", c_int64),
-        ("ca", c_char_p),
-        ("ca_len", c_int64),
-        ("certificate", c_char_p),
-        ("certificate_len", c_int64),
-        ("key", c_char_p),
-        ("key_len", c_int64),
-        ("max_bytes", c_int64),
-        ("log", c_void_p),
-    )
-
-
-class FileOptions(Structure):
-    """struct eb_file_options."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("capacity_per_partition", c_int64),
-        *Options._fields_[1:],
-        ("no_create", c_int64),
-        ("sync", c_int64),
-        ("timeout", c_int64),
-        ("log", c_void_p),
-    )
-
-
-class Rules(Structure):
-    """struct eb_event_rules."""
-
-    _fields_ = (
-        *((name, c_int64) for name in ("size", "max_attempts", "backoff_ms", "max_backoff_ms")),
-        *((name, c_int64) for name in ("jitter", "hand_over_ms", "order")),
-    )
-
-
-class ServiceOptions(Structure):
-    """struct eb_event_service_options."""
-
-    _fields_ = (
-        *((name, c_int64) for name in ("size", "workers", "max_attempts", "backoff_ms", "flags")),
-        ("member", c_char_p),
-        ("member_len", c_int64),
-        *((name, c_int64) for name in ("max_backoff_ms", "jitter", "handler_timeout_ms")),
-        ("order", c_int64),
-    )
-
-
-class PubSubOptions(Structure):
-    """struct eb_pubsub_options."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("dispatcher", c_int64),
-        ("workers", c_int64),
-        ("handler_timeout", c_int64),
-        ("max_attempts", c_int64),
-        ("block_timeout", c_int64),
-        ("max_payload", c_int64),
-        ("path", c_char_p),
-        ("path_len", c_int64),
-        ("sync", c_int64),
-        ("binary", c_int64),
-        ("kafka_limits", c_int64),
-    )
-
-
-class PubSubSubscription(Structure):
-    """struct eb_pubsub_subscription."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("group", c_char_p),
-        ("group_len", c_int64),
-        ("policy", c_int64),
-        ("filtered", c_int64),
-    )
-
-
 _last_cause = function("eb_last_cause")
 _last_error = function("eb_last_error", c_char_p, c_int64)
 _strerror = function("eb_strerror", c_int64, restype=c_char_p)
@@ -395,9 +297,11 @@ def check(result: int) -> int:
 def error_of(status: int) -> Exception:
     """Return the exception for the status of a call that this thread just made."""
     kind = _EXCEPTIONS.get(status, InternalError)
-    error = kind(_FORKED if kind is ForkedError else _last_message() or _strerror(status).decode())
-    if isinstance(error, UnreachableError):
-        error.cause = _CAUSES.get(_last_cause(), error.cause)
+    if kind is ForkedError:
+        return ForkedError(_FORKED_MESSAGE)
+    error = kind(_last_message() or _strerror(status).decode())
+    if isinstance(error, UnreachableError) and 0 <= (cause := _last_cause()) < len(CAUSE_NAMES):
+        error.cause = CAUSE_NAMES[cause]  # a later library may have more causes
     return error
 
 

@@ -3,25 +3,21 @@
 from __future__ import annotations
 
 import threading
-from ctypes import Structure, byref, c_char, c_int64
+from ctypes import byref
 from functools import cache
 from typing import TYPE_CHECKING
 
 from . import abi
+from .constants import LOG_ERROR, LOG_WARNING
 from .error import report
 from .ffi import check
+from .structs import Log
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from logging import Logger
 
-_LEVELS = {1: 30, 2: 40}  # logging.WARNING and logging.ERROR
-
-
-class Entry(Structure):
-    """struct eb_log."""
-
-    _fields_ = (("level", c_int64), ("len", c_int64), ("text", c_char * 2048))
+_LEVELS = {LOG_WARNING: 30, LOG_ERROR: 40}  # logging.WARNING and logging.ERROR
 
 
 @cache  # also because Ctrl-C in getLogger can leave the lock of logging locked
@@ -48,7 +44,7 @@ def write(level: int, text: bytes, error: BaseException | None = None) -> None:
 
 def call(function: Callable[..., int], *given: object, error: BaseException | None = None) -> int:
     """Make a call that also takes a log entry, and log it. Return the result or raise the error."""
-    entry = Entry()
+    entry = Log()
     try:
         return check(function(*given, byref(entry)))
     finally:
@@ -58,6 +54,6 @@ def call(function: Callable[..., int], *given: object, error: BaseException | No
 
 def report_unhandled(broker: int, warn: Callable[[int, bytes], object] = write) -> None:
     """Warn if closing the broker loses records that should have been handled."""
-    entry = Entry()
+    entry = Log()
     if broker and abi.report_unhandled(broker, byref(entry)) == 0 and entry.level:  # 0 means all
         warn(entry.level, entry.text)

@@ -6,7 +6,8 @@ import weakref
 from ctypes import byref, c_uint64
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from .ffi import CONNECTED, check
+from .constants import CONNECTED
+from .ffi import check
 
 if TYPE_CHECKING:
     from collections.abc import Callable

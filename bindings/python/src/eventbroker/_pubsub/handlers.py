@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.result import describe, warn_about
+from eventbroker._native.constants import PUBSUB_CONFIRMED, PUBSUB_FAILED, PUBSUB_FILTERED
 from eventbroker._native.lazy import inspect
 from eventbroker._values.payload import Generic, NamedTuple, Payload
 from eventbroker._values.record import show
@@ -22,7 +23,6 @@ if TYPE_CHECKING:
 
     from .receiver import Receiver
 
-CONFIRMED, FAILED, FILTERED = range(3)
 IDLE = math.inf  # Receiver.since while it is not receiving
 _RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
 
@@ -80,18 +80,18 @@ class Subscriber(NamedTuple):
     def _call(self, message: Message[Any]) -> Result:
         try:
             if self.filter is not None and not self.filter(message):
-                return Result(FILTERED)
+                return Result(PUBSUB_FILTERED)
             returned = self.handler(message)
             if returned is not True and inspect.isawaitable(returned):
                 returned = coroutines.run(returned)
             if returned is None:
                 warn_about(self.handler, _RETURNED_NONE)
         except Exception as error:
-            return Result(FAILED, describe(error))
+            return Result(PUBSUB_FAILED, describe(error))
         if returned is True:
-            return Result(CONFIRMED)
+            return Result(PUBSUB_CONFIRMED)
         shown = returned if returned is None or returned is False else type(returned).__qualname__
-        return Result(FAILED, f"the handler returned {shown}, not True".encode())
+        return Result(PUBSUB_FAILED, f"the handler returned {shown}, not True".encode())
 
 
 class Handlers:

@@ -11,17 +11,26 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, TypeVar, 
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.awaitable import awaitable, wait_in_slices
-from eventbroker._calls.broker import DEFAULT_PAYLOAD, Broker, raise_closed
+from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import call_with_buffer, read_dead_letters, read_status
 from eventbroker._calls.errand import arun
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.turn import here
 from eventbroker._calls.wait import SLICE, call_and_wait
 from eventbroker._calls.worker import copy_for_thread
-from eventbroker._native import abi, ffi
+from eventbroker._native import abi
+from eventbroker._native.constants import (
+    DISPATCHER_NAMES,
+    POLICY_NAMES,
+    PUBSUB_DEFAULT_PAYLOAD,
+    PUBSUB_LANES,
+    PUBSUB_NO_LIMIT,
+    TIMED_OUT,
+)
 from eventbroker._native.ffi import check
 from eventbroker._native.log import find_logger, report_unhandled
 from eventbroker._native.owner import Owner
+from eventbroker._native.structs import PubsubOptions, PubsubSubscription
 from eventbroker._values.argument import (
     check_bool,
     check_function,
@@ -46,10 +55,6 @@ if TYPE_CHECKING:
 Dispatcher: TypeAlias = Literal["synchronous", "lanes", "pool"]
 Policy: TypeAlias = Literal["drop", "disconnect", "block"]
 
-_DISPATCHERS = ("synchronous", "lanes", "pool")
-_POLICIES = ("drop", "disconnect", "block")
-_LANES = _DISPATCHERS.index("lanes")
-_NO_LIMIT = 2**31 - 1
 _DEFAULT_BLOCK_TIMEOUT = 1000  # ms
 
 _AnyHandler = TypeVar("_AnyHandler", bound="Handler[Any]")
@@ -149,7 +154,7 @@ class PubSub(Broker[Payload]):
         handler_timeout: float | None = None,
         max_attempts: int = 3,
         block_timeout: float = 1.0,
-        max_payload: int = DEFAULT_PAYLOAD,
+        max_payload: int = PUBSUB_DEFAULT_PAYLOAD,
         path: str | os.PathLike[str] | None = None,
         sync: bool = False,
         binary: Literal[False] = False,
@@ -164,7 +169,7 @@ class PubSub(Broker[Payload]):
         handler_timeout: float | None = None,
         max_attempts: int = 3,
         block_timeout: float = 1.0,
-        max_payload: int = DEFAULT_PAYLOAD,
+        max_payload: int = PUBSUB_DEFAULT_PAYLOAD,
         path: str | os.PathLike[str] | None = None,
         sync: bool = False,
         binary: Literal[True],
@@ -178,7 +183,7 @@ class PubSub(Broker[Payload]):
         handler_timeout: float | None = None,
         max_attempts: int = 3,
         block_timeout: float = 1.0,
-        max_payload: int = DEFAULT_PAYLOAD,
+        max_payload: int = PUBSUB_DEFAULT_PAYLOAD,
         path: str | os.PathLike[str] | None = None,
         sync: bool = False,
         binary: bool = False,
@@ -222,14 +227,14 @@ class PubSub(Broker[Payload]):
             RuntimeError: the threads of the pool cannot be started.
         """
         encoded = None if path is None else encode_path("path", path)
-        options = ffi.PubSubOptions(
-            size=sizeof(ffi.PubSubOptions),
-            dispatcher=to_index("dispatcher", dispatcher, _DISPATCHERS),
+        options = PubsubOptions(
+            size=sizeof(PubsubOptions),
+            dispatcher=to_index("dispatcher", dispatcher, DISPATCHER_NAMES),
             workers=0 if workers is None else check_int("workers", workers),
             handler_timeout=0
             if handler_timeout is None
             else to_milliseconds("handler_timeout", handler_timeout),
-            max_attempts=check_int("max_attempts", max_attempts) or _NO_LIMIT,
+            max_attempts=check_int("max_attempts", max_attempts) or PUBSUB_NO_LIMIT,
             block_timeout=to_milliseconds("block_timeout", block_timeout) or _DEFAULT_BLOCK_TIMEOUT,
             max_payload=check_int("max_payload", max_payload),
             path=encoded,
@@ -240,7 +245,7 @@ class PubSub(Broker[Payload]):
         )
         find_logger()
         self._binary = binary
-        self._lanes = options.dispatcher == _LANES
+        self._lanes = options.dispatcher == PUBSUB_LANES
         self._has_threads, self._may_have_file = dispatcher != "synchronous", path is not None
         self._block_timeout = options.block_timeout / 1000
         handle = c_uint64()
@@ -368,11 +373,11 @@ class PubSub(Broker[Payload]):
             copy_for_thread() if self._has_threads else None,
         )
         g = None if group is None else encode("group", group)
-        options = ffi.PubSubSubscription(
-            size=sizeof(ffi.PubSubSubscription),
+        options = PubsubSubscription(
+            size=sizeof(PubsubSubscription),
             group=g,
             group_len=len(g or b""),
-            policy=to_index("policy", policy, _POLICIES),
+            policy=to_index("policy", policy, POLICY_NAMES),
             filtered=filter is not None,
         )
 
@@ -466,12 +471,12 @@ class PubSub(Broker[Payload]):
         t, data = encode("topic", topic), encode("payload", payload, self._binary)
         arguments = (handle, t, len(t), data, len(data))
         status: int = abi.pubsub_publish(*arguments)
-        if status == ffi.TIMED_OUT and not coroutines.inside.get():
+        if status == TIMED_OUT and not coroutines.inside.get():
             if self._block_timeout is None:
                 status = abi.pubsub_publish_wait(*arguments, -1)
             else:
                 wait = abi.pubsub_publish_wait
-                status = call_and_wait(wait, arguments, self._block_timeout, ffi.TIMED_OUT)
+                status = call_and_wait(wait, arguments, self._block_timeout, TIMED_OUT)
         return check(status)
 
     def drain(self) -> int:
@@ -546,7 +551,7 @@ class PubSub(Broker[Payload]):
         handle = self._handle or raise_closed()
         if coroutines.inside.get():  # the library only knows handlers on their own threads
             timeout = 0
-        check(call_and_wait(abi.pubsub_wait_idle, (handle,), timeout, ffi.TIMED_OUT))
+        check(call_and_wait(abi.pubsub_wait_idle, (handle,), timeout, TIMED_OUT))
 
     def seek(self, topic: str, name: str, offset: int) -> bool:
         """Make a subscription, or its group, continue at another offset.
@@ -641,7 +646,7 @@ class PubSub(Broker[Payload]):
             handle = self._handle or raise_closed()
             t, data = encode("topic", topic), encode("payload", payload, self._binary)
             status = abi.pubsub_publish(handle, t, len(t), data, len(data))
-            if status != ffi.TIMED_OUT:
+            if status != TIMED_OUT:
                 return check(status)
         return await arun(
             partial(self.publish, topic, payload), limit=Poller.of_running_loop().calls

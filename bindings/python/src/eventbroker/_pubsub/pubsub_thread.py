@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from eventbroker._calls import coroutines
 from eventbroker._calls.wait import SLICE
 from eventbroker._native import abi, ffi
+from eventbroker._native.constants import CLOSED, TIMED_OUT
 from eventbroker._native.error import report
 from eventbroker._native.greenlets import require_threads
 from eventbroker._native.log import report_unhandled
@@ -68,9 +69,9 @@ class WorkerThread(threading.Thread):
         status = receiver.receive()
         if status == 1:
             return self._deliver(receiver)
-        if status != ffi.CLOSED:
+        if status != CLOSED:
             ffi.check(status)
-        return status != ffi.CLOSED
+        return status != CLOSED
 
     def _deliver(self, receiver: Receiver) -> bool:
         """Call the handler. Return False if the pool does not need this thread any more."""
@@ -82,7 +83,7 @@ class WorkerThread(threading.Thread):
             self._report(result.interrupt)
         self.busy = False
         status = receiver.settle(result)
-        if status < ffi.CLOSED:
+        if status < CLOSED:
             self._report(ffi.error_of(status))
         return status != 0
 
@@ -205,9 +206,9 @@ def close_and_wait(broker: int) -> Exception | None:
     Return the error that the broker's file had at the end.
     """
     status = abi.pubsub_close(broker, 0)
-    while status == ffi.TIMED_OUT and not coroutines.inside.get():
+    while status == TIMED_OUT and not coroutines.inside.get():
         status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
-    error = None if status in (0, ffi.TIMED_OUT) else ffi.error_of(status)
+    error = None if status in (0, TIMED_OUT) else ffi.error_of(status)
     if not is_in_handler():
         while ending := [thread for thread in find_ending() if thread.broker == broker]:
             ending[0].join(SLICE / 1000)

@@ -3,15 +3,24 @@
 from __future__ import annotations
 
 from ctypes import c_char, c_uint64
-from struct import Struct
 from typing import TYPE_CHECKING
 
-from eventbroker._calls.broker import DEFAULT_PAYLOAD
 from eventbroker._calls.result import describe
 from eventbroker._native import abi, ffi
-from eventbroker._native.ffi import BUFFER_TOO_SMALL
+from eventbroker._native.constants import (
+    BUFFER_TOO_SMALL,
+    CLOSED,
+    DAMAGED,
+    DISK_FULL,
+    PUBSUB_CONFIRMED,
+    PUBSUB_DEFAULT_PAYLOAD,
+    PUBSUB_FAILED,
+    PUBSUB_MAX_IDENTIFIER,
+    STORAGE,
+)
+from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT
 
-from .handlers import CONFIRMED, FAILED, IDLE, Handlers, Message, Result, Subscriber
+from .handlers import IDLE, Handlers, Message, Result, Subscriber
 
 if TYPE_CHECKING:
     import weakref
@@ -19,12 +28,8 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.buffer import Buffer
 
-# Token, cookie, offset, attempt, start_worker, and the lengths of topic and payload.
-DELIVERY = Struct("<QQqqqqq")
-MAX_TOPIC = 64
-
-INTERRUPTED = (FAILED, b"interrupted", len(b"interrupted"))  # arguments of pubsub_settle
-_NOT_SAVED = (ffi.DAMAGED, ffi.DISK_FULL, ffi.STORAGE)
+INTERRUPTED = (PUBSUB_FAILED, b"interrupted", len(b"interrupted"))  # arguments of pubsub_settle
+_NOT_SAVED = (DAMAGED, DISK_FULL, STORAGE)
 
 
 class Receiver:
@@ -40,7 +45,7 @@ class Receiver:
         self.since: float = IDLE
         self._handlers = handlers
         self._receive = receive
-        self._allocate(DELIVERY.size + MAX_TOPIC + DEFAULT_PAYLOAD)
+        self._allocate(PUBSUB_DELIVERY_LAYOUT.size + PUBSUB_MAX_IDENTIFIER + PUBSUB_DEFAULT_PAYLOAD)
         self._subscriber: Subscriber | None = None
 
     def _allocate(self, size: int) -> None:
@@ -50,12 +55,13 @@ class Receiver:
     def receive(self) -> int:
         """Receive a delivery and look up its subscriber. Return 1, or the library's status."""
         if not self._tell(Handlers.begin):
-            return ffi.CLOSED
+            return CLOSED
         try:
             while (status := self._receive(self._buffer, len(self._buffer))) == BUFFER_TOO_SMALL:
                 self._allocate(abi.needed())
             if status == 1 and (handlers := self._handlers()):
-                self._subscriber = handlers.find(DELIVERY.unpack_from(self._buffer)[1])
+                cookie = PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)[1]
+                self._subscriber = handlers.find(cookie)
         finally:
             self._tell(Handlers.finish)
         return status
@@ -69,21 +75,22 @@ class Receiver:
     @property
     def needs_thread(self) -> bool:
         """Whether the pool needs another thread during this call (PS-11)."""
-        return bool(DELIVERY.unpack_from(self._buffer)[4])
+        return bool(PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)[4])
 
     def call_handler(self) -> Result:
         """Call the handler with the message that was received."""
         subscriber, self._subscriber = self._subscriber, None
         if subscriber is None:
-            return Result(FAILED, b"the handler does not exist any more")
-        _, _, offset, attempt, _, topic_size, size = DELIVERY.unpack_from(self._buffer)
-        start = DELIVERY.size + topic_size
+            return Result(PUBSUB_FAILED, b"the handler does not exist any more")
+        head = PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)
+        _, _, offset, attempt, _, topic_size, size = head
+        start = PUBSUB_DELIVERY_LAYOUT.size + topic_size
         data = self._buffer[start : start + size]
         payload = data if subscriber.binary else data.decode()
         try:
             return subscriber.call(Message(subscriber.topic, offset, payload, attempt))
         except BaseException as error:
-            return Result(FAILED, describe(error), error)
+            return Result(PUBSUB_FAILED, describe(error), error)
 
     def settle(self, result: Result) -> int:
         """Report the result to the library. Return 1, or the library's status."""
@@ -113,10 +120,10 @@ def drain(receiver: Receiver) -> int:
             status = receiver.settle(result)
             if result.interrupt is not None:
                 raise result.interrupt
-            confirmed += status == 1 and result.outcome == CONFIRMED
+            confirmed += status == 1 and result.outcome == PUBSUB_CONFIRMED
         if status < 0:  # the message will be offered again; go on with the other subscriptions
             failure = ffi.error_of(status)
-    if status != ffi.CLOSED:  # a handler may have closed the broker
+    if status != CLOSED:  # a handler may have closed the broker
         ffi.check(status)
     if failure is not None:
         raise failure

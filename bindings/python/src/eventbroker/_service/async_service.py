@@ -8,10 +8,16 @@ from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from eventbroker._calls.poller import Poller
+from eventbroker._native.constants import (
+    EVENT_UNTIL_DRAINED,
+    EVENT_UNTIL_ENDED,
+    EVENT_UNTIL_IDLE,
+    EVENT_UNTIL_STOPPED,
+)
 from eventbroker._native.lazy import asyncio
 from eventbroker._values.payload import Payload
 
-from .base_service import UNTIL_DRAINED, UNTIL_ENDED, UNTIL_IDLE, UNTIL_STOPPED, find_caller
+from .base_service import find_caller
 from .task_service import TaskService
 
 if TYPE_CHECKING:
@@ -64,11 +70,11 @@ class AsyncService(TaskService[Payload]):
             TypeError: timeout is not a float.
             RuntimeError: the service was not started, or its event loop is not running.
         """
-        return await self._wait(UNTIL_STOPPED, timeout)
+        return await self._wait(EVENT_UNTIL_STOPPED, timeout)
 
     async def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Wait until the group has settled every record, and then stop. See Service.drain."""
-        return await self._wait(UNTIL_DRAINED, timeout)
+        return await self._wait(EVENT_UNTIL_DRAINED, timeout)
 
     async def aclose(self) -> None:
         """Stop without a time limit."""
@@ -76,14 +82,14 @@ class AsyncService(TaskService[Payload]):
 
     async def wait(self, timeout: float | None = None) -> None:
         """Wait until the service has ended, and its handlers have finished. See Service.wait."""
-        await self._wait(UNTIL_ENDED, timeout)
+        await self._wait(EVENT_UNTIL_ENDED, timeout)
 
     async def wait_idle(self, timeout: float | None = 10.0) -> None:
         """Wait until the group has settled every record, or raise the first failure of a handler.
 
         See Service.wait_idle.
         """
-        await self._wait(UNTIL_IDLE, timeout)
+        await self._wait(EVENT_UNTIL_IDLE, timeout)
 
     def __await__(self) -> Generator[Any, None, Self]:
         return self.__aenter__().__await__()
@@ -132,7 +138,7 @@ class AsyncService(TaskService[Payload]):
     async def _wait(self, until: int, timeout: float | None) -> list[HeldRecord[Payload]]:
         if self._supervisor is None:
             raise RuntimeError("the service was not started: use `async with`, or await it")
-        if self._loop.is_closed() and until in (UNTIL_STOPPED, UNTIL_ENDED):
+        if self._loop.is_closed() and until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_ENDED):
             self._shut_down()
         elif not self._loop.is_running():
             raise RuntimeError(
@@ -141,7 +147,7 @@ class AsyncService(TaskService[Payload]):
             )
         caller = find_caller(until)
         late = await self._await(until, timeout, caller)
-        if until != UNTIL_IDLE and caller == (0, 0) and not late:
+        if until != EVENT_UNTIL_IDLE and caller == (0, 0) and not late:
             await self._join_tasks(timeout)
         return late
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from eventbroker._calls.wait import AGAIN
+from eventbroker._native.constants import EVENT_AGAIN
 from eventbroker._native.lazy import inspect
 
 from .held_record import HeldRecord
@@ -54,7 +54,7 @@ class AsyncWorker:
         except BaseException:  # no failure of the handler; the thread repeats the call
             return False
         if not isinstance(taken, HeldRecord):
-            self.has_ended = taken != AGAIN
+            self.has_ended = taken != EVENT_AGAIN
             return False
         worker.record, worker.delivery = taken, taken._delivery
         return True

@@ -11,9 +11,20 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.result import describe
-from eventbroker._calls.wait import AGAIN
 from eventbroker._calls.worker import ThreadWorker, find_worker
 from eventbroker._native import abi, log
+from eventbroker._native.constants import (
+    EVENT_AGAIN,
+    EVENT_COUNTED_FIRST,
+    EVENT_CRASHED,
+    EVENT_FAILED,
+    EVENT_IGNORED,
+    EVENT_IN_WORKER,
+    EVENT_UNTIL_DRAINED,
+    EVENT_UNTIL_ENDED,
+    EVENT_UNTIL_IDLE,
+    EVENT_UNTIL_STOPPED,
+)
 from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import check
 from eventbroker._values.argument import check_handler, to_milliseconds
@@ -34,11 +45,6 @@ RecordHandler: TypeAlias = "Callable[[HeldRecord[Payload]], object]"
 OnPartitions: TypeAlias = "Callable[[list[int]], object]"
 OnError: TypeAlias = "Callable[[HeldRecord[Payload], BaseException], object]"
 
-ASSIGNED = 3
-IN_HANDLER, IN_ON_ERROR, IN_CALLBACK, IN_WORKER = range(4)
-IGNORED, COUNTED_FIRST = 0, 2
-UNTIL_STOPPED, UNTIL_DRAINED, UNTIL_IDLE, UNTIL_ENDED, UNTIL_NOTICE, UNTIL_CALLBACK = range(6)
-FAILED, CRASHED = 8, 16
 CALLBACK_THREAD = -1  # in place of a delivery
 
 
@@ -62,8 +68,8 @@ class BaseService(Generic[Payload]):
         self._watches = on_assigned is not None or on_revoked is not None
         self._context = copy_context()  # each call of these functions begins in a copy
         self._late: set[int] = set()  # deliveries that a stop has taken from their handlers
-        self._failure: BaseException | None = None  # for FAILED
-        self._crash: BaseException | None = None  # for CRASHED
+        self._failure: BaseException | None = None  # for EVENT_FAILED
+        self._crash: BaseException | None = None  # for EVENT_CRASHED
 
     @property
     def running(self) -> bool:
@@ -92,7 +98,7 @@ class BaseService(Generic[Payload]):
             yield waiter.value
         finally:
             try:
-                if waiter.value and timeout is not None and until <= UNTIL_DRAINED:
+                if waiter.value and timeout is not None and until <= EVENT_UNTIL_DRAINED:
                     late += self._take_late(waiter)  # also if the caller is gone
             finally:
                 abi.event_waiter_close(waiter)
@@ -104,7 +110,7 @@ class BaseService(Generic[Payload]):
         late: list[HeldRecord[Payload]] = []
         poller = Poller.of_running_loop()
         with suppress(*find_harmless(until)), self._waiter(until, timeout, caller, late) as waiter:
-            while (result := log.call(abi.event_waiter_wait, waiter, 0)) == AGAIN:
+            while (result := log.call(abi.event_waiter_wait, waiter, 0)) == EVENT_AGAIN:
                 await poller.wait(waiter, inf)
             self._raise_failure(result)
         return late
@@ -124,7 +130,13 @@ class BaseService(Generic[Payload]):
 
     def _raise_failure(self, result: int) -> None:
         """Raise the exception for which the result of a waiter stands."""
-        error = self._failure if result & FAILED else self._crash if result & CRASHED else None
+        error = (
+            self._failure
+            if result & EVENT_FAILED
+            else self._crash
+            if result & EVENT_CRASHED
+            else None
+        )
         if isinstance(error, Exception):
             raise error
         if error is not None:  # SystemExit would end the caller
@@ -134,7 +146,7 @@ class BaseService(Generic[Payload]):
         """End the service, because a worker cannot go on."""
         if self._crash is None:
             self._crash = error
-        self._fail(IN_WORKER, delivery, error)
+        self._fail(EVENT_IN_WORKER, delivery, error)
 
     def _fail(self, source: int, delivery: int, error: BaseException) -> bool:
         """Tell the library of a failure, and return whether it counts."""
@@ -143,9 +155,9 @@ class BaseService(Generic[Payload]):
             text = describe(error)
         arguments = (source, delivery, text, len(text))
         result = self._member.call(abi.event_service_fail, *arguments, error=error)
-        if result == COUNTED_FIRST:
+        if result == EVENT_COUNTED_FIRST:
             self._failure = error
-        return result != IGNORED
+        return result != EVENT_IGNORED
 
 
 def find_caller(until: int) -> tuple[int, int]:
@@ -153,13 +165,13 @@ def find_caller(until: int) -> tuple[int, int]:
     if (worker := find_worker()) is None:
         return 0, 0
     is_thread = isinstance(worker, ThreadWorker)
-    if worker.delivery == CALLBACK_THREAD and not (is_thread and until == UNTIL_STOPPED):
+    if worker.delivery == CALLBACK_THREAD and not (is_thread and until == EVENT_UNTIL_STOPPED):
         return worker.service, 0  # only a callback of serve waits for the handlers, in stop
     return worker.service, worker.delivery
 
 
 def find_harmless(until: int) -> tuple[type[Exception], ...]:
     """Return the exceptions after which this kind of wait has nothing to do."""
-    if until == UNTIL_ENDED:
+    if until == EVENT_UNTIL_ENDED:
         return (ClosedError,)  # the end of its event loop has closed the service
-    return () if until == UNTIL_IDLE else (ForkedError, ClosedError)
+    return () if until == EVENT_UNTIL_IDLE else (ForkedError, ClosedError)

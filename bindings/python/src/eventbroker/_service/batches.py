@@ -12,15 +12,14 @@ from typing import TYPE_CHECKING, Any, overload
 from eventbroker._calls.awaitable import awaitable
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.errand import arun, needs_helper, run
-from eventbroker._calls.wait import AGAIN, find_end, find_left, find_slice, repeat
+from eventbroker._calls.wait import find_end, find_left, find_slice, repeat
 from eventbroker._native import abi
+from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
 from eventbroker._values.argument import check_int, encode_reason, to_milliseconds
-from eventbroker._values.batch import OUTCOMES
 from eventbroker._values.payload import Generic, Payload
 
 from .held_record import HeldRecord
-from .member import END, RECORD
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -76,7 +75,7 @@ class Batch(Sequence[HeldRecord[Payload]], Generic[Payload]):
         return f"Batch({self._records!r})"
 
     def _finish(self, outcome: str, reason: bytes) -> None:
-        how = (OUTCOMES.index(outcome), reason, len(reason))
+        how = (OUTCOME_NAMES.index(outcome), reason, len(reason))
         self._member.call(abi.event_service_finish, self._number, *how)
 
     def _may_wait(self) -> bool:
@@ -95,7 +94,7 @@ class BatchTaker:
         """Finish the batch last, and wait for another. Return None if the loop is over."""
         end, short = find_end(timeout), find_slice(self._member._handle)
         taken = self._step(thread, last, find_left(end), 0)
-        if taken == AGAIN:
+        if taken == EVENT_AGAIN:
             taken = repeat(lambda wait: self._step(thread, last, find_left(end), wait), short)
         return None if isinstance(taken, int) else taken
 
@@ -105,7 +104,7 @@ class BatchTaker:
         while True:
             step = partial(self._step, thread, last, find_left(end), 0)
             taken = await arun(step, self._release) if self._member._connected else step()
-            if taken != AGAIN:  # await nothing now: a cancelled task would lose the batch
+            if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the batch
                 return None if isinstance(taken, int) else taken
             await self._member.await_record(end - monotonic())
 
@@ -121,7 +120,7 @@ class BatchTaker:
                 return run(partial(self._step, thread, last, timeout, wait), self._release)
         arguments = (thread, last, *self._limits, timeout, wait, byref(number))
         try:
-            if (status := member.call(abi.event_service_next_batch, *arguments)) != RECORD:
+            if (status := member.call(abi.event_service_next_batch, *arguments)) != EVENT_RECORD:
                 return status
             return self._read(number.value)
         except BaseException:
@@ -135,10 +134,10 @@ class BatchTaker:
         try:
             found = call_with_buffer(abi.event_service_batch, (member._handle, number), *how)
         except ClosedError:
-            return END
+            return EVENT_END
         if not found:
             member.finish(number, "release")
-            return AGAIN
+            return EVENT_AGAIN
         return Batch([HeldRecord(record, member) for record in found], number, member)
 
     def _release(self, taken: Batch[Any] | int) -> None:

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any
 from eventbroker._calls.awaitable import awaitable
 from eventbroker._native import abi
 from eventbroker._native.accelerate import replace
+from eventbroker._native.constants import OUTCOME_NAMES
 from eventbroker._values.argument import encode_reason, to_milliseconds
 from eventbroker._values.attributes import read_headers, read_key, read_time
-from eventbroker._values.batch import OUTCOMES
 from eventbroker._values.consumer_record import ConsumerRecord
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import show
@@ -184,7 +184,7 @@ class HeldRecord(Held, Generic[Payload]):
 
     def _settle(self, outcome: str, rest: float = 0, reason: str = "") -> bool:
         text = encode_reason(reason)
-        how = (OUTCOMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
+        how = (OUTCOME_NAMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
         return self._member.call(abi.event_service_settle, self._delivery, *how) == 1
 
     _asettle = awaitable(_settle)

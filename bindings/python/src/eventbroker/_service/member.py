@@ -9,19 +9,30 @@ from ctypes import byref, c_char, c_int64, sizeof
 from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from eventbroker._calls.buffer import CONSUMER_RECORD, Buffer, read_consumer_records
+from eventbroker._calls.buffer import Buffer, read_consumer_records
 from eventbroker._calls.errand import Errand, arun, needs_helper, run
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.wait import AGAIN, find_end, find_left, find_slice, repeat
+from eventbroker._calls.wait import find_end, find_left, find_slice, repeat
 from eventbroker._calls.worker import ThreadWorker
 from eventbroker._native import abi, log
 from eventbroker._native.accelerate import accelerate
+from eventbroker._native.constants import (
+    CONNECTED,
+    EVENT_AGAIN,
+    EVENT_CALLBACKS,
+    EVENT_LOOP,
+    EVENT_NO_DEFAULTS,
+    EVENT_ON_ERROR,
+    EVENT_OVERDUE,
+    EVENT_RECORD,
+    EVENT_SUPERVISED,
+    OUTCOME_NAMES,
+)
 from eventbroker._native.error import ClosedError, ForkedError
-from eventbroker._native.ffi import CONNECTED, ServiceOptions
 from eventbroker._native.lazy import find_running_loop
 from eventbroker._native.owner import Owner
+from eventbroker._native.structs import EVENT_CONSUMER_RECORD_LAYOUT, EventServiceOptions
 from eventbroker._values.argument import check_int, encode, to_milliseconds
-from eventbroker._values.batch import OUTCOMES
 from eventbroker._values.rules import Order, encode_rules
 
 from .held_record import HeldRecord
@@ -29,11 +40,7 @@ from .held_record import HeldRecord
 if TYPE_CHECKING:
     from eventbroker._calls.broker import Broker
 
-END, RECORD, OVERDUE = 0, 1, 5
-LOOP, CALLBACKS, ON_ERROR, NO_DEFAULTS, WAIT_FOR_OTHERS, FORGET_LATE = 1, 2, 4, 8, 16, 32
-SUPERVISED = 64
-
-_NO_RECORD = bytes(CONSUMER_RECORD.size)
+_NO_RECORD = bytes(EVENT_CONSUMER_RECORD_LAYOUT.size)
 
 
 @accelerate(HeldRecord)
@@ -51,23 +58,23 @@ class Member(Owner):
         rules: tuple[int, float, float, bool, Order],
         handler_timeout: float | None,
         workers: int = 1,
-        flags: int = LOOP,
+        flags: int = EVENT_LOOP,
     ) -> None:
         """Check the arguments of consume and serve, without joining the group."""
         handle, t, _, g, _ = names = broker._encode(topic, group)
         m = None if name is None else encode("member", name)
         limit = 0 if handler_timeout is None else handler_timeout
-        options = ServiceOptions(
-            size=sizeof(ServiceOptions),
+        options = EventServiceOptions(
+            size=sizeof(EventServiceOptions),
             workers=check_int("workers", workers),
             **encode_rules(*rules),
             handler_timeout_ms=to_milliseconds("handler_timeout", limit),
-            flags=flags | NO_DEFAULTS,
+            flags=flags | EVENT_NO_DEFAULTS,
             member=m,
             member_len=len(m or b""),
         )
-        self._is_timed_loop = flags == LOOP and options.handler_timeout_ms != 0
-        options.flags |= SUPERVISED if self._is_timed_loop else 0
+        self._is_timed_loop = flags == EVENT_LOOP and options.handler_timeout_ms != 0
+        options.flags |= EVENT_SUPERVISED if self._is_timed_loop else 0
         log.find_logger()
         self._broker = broker  # keeps it open
         self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
@@ -112,7 +119,7 @@ class Member(Owner):
         taken = self.step(thread, last, -1 if timeout is None else round(timeout * 1000), 0)
         if isinstance(taken, HeldRecord):
             return taken
-        if taken == AGAIN:
+        if taken == EVENT_AGAIN:
             taken = self._wait(thread, last, timeout)
         return None if isinstance(taken, int) else taken
 
@@ -126,7 +133,7 @@ class Member(Owner):
         end = find_end(timeout)
         while True:
             taken = await self.astep(thread, last, find_left(end))
-            if taken != AGAIN:  # await nothing now: a cancelled task would lose the record
+            if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the record
                 return None if isinstance(taken, int) else taken
             await self.await_record(end - time.monotonic())
 
@@ -154,11 +161,11 @@ class Member(Owner):
         buffer[: len(_NO_RECORD)] = _NO_RECORD  # another loop may hold the previous record
         arguments = (thread, last, timeout, wait, buffer, self._room)
         try:
-            if (status := self.call(abi.event_service_next, *arguments)) != RECORD:
+            if (status := self.call(abi.event_service_next, *arguments)) != EVENT_RECORD:
                 return status
             return HeldRecord(read_consumer_records(buffer, 1, self._name, self._binary)[0], self)
         except BaseException:
-            self.finish(CONSUMER_RECORD.unpack_from(buffer)[1], "release")
+            self.finish(EVENT_CONSUMER_RECORD_LAYOUT.unpack_from(buffer)[1], "release")
             raise
         finally:
             self._spare.append(buffer)
@@ -172,7 +179,7 @@ class Member(Owner):
         """Finish a delivery, unless it is 0. An event loop leaves a wait to a helper."""
         if not delivery:
             return
-        how = (OUTCOMES.index(outcome), reason, len(reason))
+        how = (OUTCOME_NAMES.index(outcome), reason, len(reason))
         finish = partial(self.call, abi.event_service_finish, delivery, *how)
         with suppress(ForkedError):  # in a forked child, it remains the parent's record
             if self._connected and find_running_loop():
@@ -196,8 +203,10 @@ class Member(Owner):
 
 def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
     """Return the flags of a service with these callbacks."""
-    flags = SUPERVISED | (0 if on_assigned is None and on_revoked is None else CALLBACKS)
-    return flags | (0 if on_error is None else ON_ERROR)
+    flags = EVENT_SUPERVISED | (
+        0 if on_assigned is None and on_revoked is None else EVENT_CALLBACKS
+    )
+    return flags | (0 if on_error is None else EVENT_ON_ERROR)
 
 
 def supervise(handle: int) -> int:
@@ -205,6 +214,6 @@ def supervise(handle: int) -> int:
     delivery = c_int64()
     call = partial(log.call, abi.event_service_supervise, handle)
     with suppress(ClosedError, ForkedError):
-        if repeat(lambda wait: call(wait, byref(delivery))) == OVERDUE:
+        if repeat(lambda wait: call(wait, byref(delivery))) == EVENT_OVERDUE:
             return delivery.value
     return 0

@@ -11,29 +11,27 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.result import finish_in_thread
-from eventbroker._calls.wait import AGAIN, repeat, slices
+from eventbroker._calls.wait import repeat, slices
 from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
 from eventbroker._native import abi, log
+from eventbroker._native.constants import (
+    EVENT_AGAIN,
+    EVENT_ASSIGNED,
+    EVENT_IN_CALLBACK,
+    EVENT_IN_HANDLER,
+    EVENT_IN_ON_ERROR,
+    EVENT_UNTIL_DRAINED,
+    EVENT_UNTIL_ENDED,
+    EVENT_UNTIL_IDLE,
+    EVENT_UNTIL_STOPPED,
+)
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.owner import Owner
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
 from .async_worker import AsyncWorker, is_async_def
-from .base_service import (
-    ASSIGNED,
-    CALLBACK_THREAD,
-    IN_CALLBACK,
-    IN_HANDLER,
-    IN_ON_ERROR,
-    UNTIL_DRAINED,
-    UNTIL_ENDED,
-    UNTIL_IDLE,
-    UNTIL_STOPPED,
-    BaseService,
-    find_caller,
-    find_harmless,
-)
+from .base_service import CALLBACK_THREAD, BaseService, find_caller, find_harmless
 from .held_record import HeldRecord
 from .member import supervise
 
@@ -114,7 +112,7 @@ class Service(BaseService[Payload], Owner):
             ValueError: timeout is out of range.
             TypeError: timeout is not a float.
         """
-        return self._wait(UNTIL_STOPPED, timeout, at_once=coroutines.inside.get())
+        return self._wait(EVENT_UNTIL_STOPPED, timeout, at_once=coroutines.inside.get())
 
     def drain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Wait until the group has settled every record of the topic, and then stop.
@@ -128,9 +126,9 @@ class Service(BaseService[Payload], Owner):
         The argument, the result and the errors are those of stop.
         """
         if coroutines.inside.get() or find_worker() is not None:
-            self._wait(UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
+            self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left
             return self.stop(timeout)
-        return self._wait(UNTIL_DRAINED, timeout, at_once=False)
+        return self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=False)
 
     def close(self) -> None:
         """Stop without a time limit."""
@@ -151,7 +149,7 @@ class Service(BaseService[Payload], Owner):
             ValueError: timeout is out of range, or the topic, group or member was removed.
             TypeError: timeout is not a float.
         """
-        self._wait(UNTIL_ENDED, timeout, at_once=coroutines.inside.get())
+        self._wait(EVENT_UNTIL_ENDED, timeout, at_once=coroutines.inside.get())
 
     def wait_idle(self, timeout: float | None = 10.0) -> None:
         """Wait until the group has settled every record of the topic.
@@ -169,23 +167,23 @@ class Service(BaseService[Payload], Owner):
             TypeError: timeout is not a float.
             ClosedError: the broker is closed.
         """
-        self._wait(UNTIL_IDLE, timeout, at_once=False)
+        self._wait(EVENT_UNTIL_IDLE, timeout, at_once=False)
 
     async def astop(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Do the same as stop for asyncio: other tasks run while this one waits."""
-        return await self._await(UNTIL_STOPPED, timeout, find_caller(UNTIL_STOPPED))
+        return await self._await(EVENT_UNTIL_STOPPED, timeout, find_caller(EVENT_UNTIL_STOPPED))
 
     async def adrain(self, timeout: float | None = None) -> list[HeldRecord[Payload]]:
         """Do the same as drain for asyncio: other tasks run while this one waits."""
-        return await self._await(UNTIL_DRAINED, timeout, find_caller(UNTIL_DRAINED))
+        return await self._await(EVENT_UNTIL_DRAINED, timeout, find_caller(EVENT_UNTIL_DRAINED))
 
     async def await_end(self, timeout: float | None = None) -> None:
         """Do the same as wait for asyncio: other tasks run while this one waits."""
-        await self._await(UNTIL_ENDED, timeout, find_caller(UNTIL_ENDED))
+        await self._await(EVENT_UNTIL_ENDED, timeout, find_caller(EVENT_UNTIL_ENDED))
 
     async def await_idle(self, timeout: float | None = 10.0) -> None:
         """Do the same as wait_idle for asyncio: other tasks run while this one waits."""
-        await self._await(UNTIL_IDLE, timeout, find_caller(UNTIL_IDLE))
+        await self._await(EVENT_UNTIL_IDLE, timeout, find_caller(EVENT_UNTIL_IDLE))
 
     async def __aenter__(self) -> Self:
         return self
@@ -229,7 +227,7 @@ class Service(BaseService[Payload], Owner):
         while in_loop is None or not in_loop.has_ended:
             record = step(thread, worker.delivery, -1, first)
             while not isinstance(record, HeldRecord):
-                if record != AGAIN:
+                if record != EVENT_AGAIN:
                     return
                 record = step(thread, worker.delivery, -1, next(waits))
             worker.record = record
@@ -241,8 +239,8 @@ class Service(BaseService[Payload], Owner):
                 elif (returned := run(handler, record)) is not None:
                     run(finish_in_thread, handler, returned, admit)
             except BaseException as error:  # SystemExit, too
-                if run(self._fail, IN_HANDLER, worker.delivery, error):
-                    run(self._call, worker, IN_ON_ERROR, "on_error", worker.record, error)
+                if run(self._fail, EVENT_IN_HANDLER, worker.delivery, error):
+                    run(self._call, worker, EVENT_IN_ON_ERROR, "on_error", worker.record, error)
 
     def _admit(self, worker: Worker, task: Task[Any]) -> bool:
         """Remember the task of an async handler, and return False if its record was taken."""
@@ -270,8 +268,10 @@ class Service(BaseService[Payload], Owner):
         worker.delivery, bits = CALLBACK_THREAD, c_uint64()
         next_callback = partial(abi.event_service_next_callback, self._handle)
         while (step := repeat(lambda wait: next_callback(wait, byref(bits)))) > 0:
-            name = "on_assigned" if step == ASSIGNED else "on_revoked"
-            copy_context().run(self._call, worker, IN_CALLBACK, name, to_partitions(bits.value))
+            name = "on_assigned" if step == EVENT_ASSIGNED else "on_revoked"
+            copy_context().run(
+                self._call, worker, EVENT_IN_CALLBACK, name, to_partitions(bits.value)
+            )
 
     def _call(self, worker: Worker, source: int, name: str, *arguments: object) -> None:
         try:

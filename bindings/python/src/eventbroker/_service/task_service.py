@@ -19,24 +19,25 @@ from eventbroker._calls.errand import Errand, arun
 from eventbroker._calls.poller import with_on_cancel
 from eventbroker._calls.result import call_in_task
 from eventbroker._calls.turn import here
-from eventbroker._calls.wait import AGAIN, this_thread
+from eventbroker._calls.wait import this_thread
 from eventbroker._calls.worker import Worker, current
 from eventbroker._native import abi, log
+from eventbroker._native.constants import (
+    EVENT_AGAIN,
+    EVENT_ASSIGNED,
+    EVENT_IN_CALLBACK,
+    EVENT_IN_HANDLER,
+    EVENT_IN_ON_ERROR,
+    EVENT_OVERDUE,
+    EVENT_UNTIL_CALLBACK,
+    EVENT_UNTIL_NOTICE,
+)
 from eventbroker._native.lazy import asyncio
+from eventbroker._native.structs import Log
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
-from .base_service import (
-    ASSIGNED,
-    CALLBACK_THREAD,
-    IN_CALLBACK,
-    IN_HANDLER,
-    IN_ON_ERROR,
-    UNTIL_CALLBACK,
-    UNTIL_NOTICE,
-    BaseService,
-)
-from .member import OVERDUE
+from .base_service import CALLBACK_THREAD, BaseService
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable
@@ -203,7 +204,7 @@ class TaskService(BaseService[Payload]):
         step, turn = None if member._connected else member.step, here.turn
         taken: HeldRecord[Payload] | int | None
         while True:
-            taken = AGAIN
+            taken = EVENT_AGAIN
             if step is not None and monotonic() <= turn.end:
                 taken = step(worker.ident, worker.succeeded, -1, 0)
             if isinstance(taken, int):
@@ -217,8 +218,8 @@ class TaskService(BaseService[Payload]):
             try:
                 await call_in_task(context, on_wait, handler, record)
             except BaseException as error:
-                if await self._report(context, IN_HANDLER, worker, error):
-                    await self._call(context, worker, IN_ON_ERROR, "on_error", record, error)
+                if await self._report(context, EVENT_IN_HANDLER, worker, error):
+                    await self._call(context, worker, EVENT_IN_ON_ERROR, "on_error", record, error)
                 break
             if self._is_aborted:
                 break
@@ -240,7 +241,7 @@ class TaskService(BaseService[Payload]):
                 if member._connected:
                     self._note_arrival(worker, taken._delivery)
                 return taken
-            if taken == AGAIN:
+            if taken == EVENT_AGAIN:
                 if self._has_idle_worker:
                     return None
                 self._has_idle_worker = worker.was_idle = True
@@ -262,14 +263,14 @@ class TaskService(BaseService[Payload]):
 
     async def _supervise(self, _: _TaskWorker) -> None:
         while self._take_notices():
-            await self._await(UNTIL_NOTICE, None)
+            await self._await(EVENT_UNTIL_NOTICE, None)
 
     def _take_notices(self) -> bool:
         """Log the notices, and replace overdue workers. Return False if the service has ended."""
-        entry, delivery = log.Entry(), c_int64()
+        entry, delivery = Log(), c_int64()
         while True:
             status = abi.event_service_supervise(self._handle, 0, byref(delivery), byref(entry))
-            if status == OVERDUE:
+            if status == EVENT_OVERDUE:
                 self._overdue.append(delivery.value)
                 for worker in [one for one in self._workers if one.delivery == delivery.value]:
                     self._workers.remove(worker)
@@ -277,22 +278,22 @@ class TaskService(BaseService[Payload]):
                     self._add_worker()
             if entry.level:
                 log.write(entry.level, entry.text)
-            elif status != OVERDUE:
-                return bool(status == AGAIN)
+            elif status != EVENT_OVERDUE:
+                return bool(status == EVENT_AGAIN)
 
     async def _watch(self, worker: _TaskWorker) -> None:
         """Report changes of the partitions until the member has left."""
         bits = c_uint64()
         look = partial(abi.event_service_next_callback, self._handle, 0, byref(bits))
         while (step := await arun(look) if self._member._connected else look()) > 0:
-            if step == AGAIN:
-                await self._await(UNTIL_CALLBACK, None)
+            if step == EVENT_AGAIN:
+                await self._await(EVENT_UNTIL_CALLBACK, None)
                 continue
-            name = "on_assigned" if step == ASSIGNED else "on_revoked"
+            name = "on_assigned" if step == EVENT_ASSIGNED else "on_revoked"
             context, caller = self._context.copy(), _TaskWorker(self._handle)
             worker.delivery = caller.delivery = CALLBACK_THREAD
             context.run(current.set, (caller, CALLBACK_THREAD))
-            await self._call(context, worker, IN_CALLBACK, name, to_partitions(bits.value))
+            await self._call(context, worker, EVENT_IN_CALLBACK, name, to_partitions(bits.value))
             worker.delivery = caller.delivery = 0
 
     async def _call(
@@ -310,7 +311,7 @@ class TaskService(BaseService[Payload]):
         """Tell the library of a failure, and return whether it counts. An exit is raised again."""
         if isinstance(error, KeyboardInterrupt | SystemExit) or not self._loop.is_running():
             raise error  # without a running loop, it is the GeneratorExit of the garbage collector
-        if self._is_aborted and (source != IN_CALLBACK or not isinstance(error, Exception)):
+        if self._is_aborted and (source != EVENT_IN_CALLBACK or not isinstance(error, Exception)):
             return False
         fail = partial(self._fail, source, worker.delivery, error)
         if self._member._connected:

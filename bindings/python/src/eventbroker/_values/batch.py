@@ -7,6 +7,8 @@ from ctypes import c_int64
 from struct import pack
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
+
 from .argument import (
     check_int,
     encode,
@@ -25,9 +27,7 @@ if TYPE_CHECKING:
 
 Deliveries: TypeAlias = "Iterable[int | ConsumerRecord[Any] | Failure[Any]]"
 
-MAX_BATCH = 1024
 _MAX_DELIVERIES = 65_536
-OUTCOMES = ("ack", "retry", "reject", "release", "keep", "fail")
 
 
 def encode_messages(
@@ -60,7 +60,7 @@ def encode_positions(positions: Iterable[tuple[int, int]]) -> tuple[bytes, int]:
 def encode_settlements(settlements: Iterable[Settlement | ConsumerRecord[Any]]) -> array[int]:
     """Return an array with the five fields of each eb_event_settlement. The last is the result."""
     numbers: list[int] = []
-    for i, item in enumerate(take_items("settlements", settlements, MAX_BATCH)):
+    for i, item in enumerate(take_items("settlements", settlements, EVENT_MAX_BATCH)):
         if issubclass(type(item), ConsumerRecord):  # the frequent case, without the costly names
             numbers.append(check_int("settlements: partition of a record:", item.partition))
             numbers.append(check_int("settlements: delivery of a record:", item.delivery))
@@ -82,7 +82,7 @@ def encode_settlement(
     return (
         check_int(f"{name}: partition{of}:", value.partition),
         check_int(f"{name}: delivery{of}:", value.delivery),
-        to_index(f"{name}: outcome{of}:", value.outcome, OUTCOMES),
+        to_index(f"{name}: outcome{of}:", value.outcome, OUTCOME_NAMES),
         to_milliseconds(f"{name}: rest{of}:", value.rest, 0),
         0,
     )
@@ -101,8 +101,8 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
 
 
 def _copy_pairs(name: str, element: str, value: Iterable[Any]) -> list[tuple[Any, ...]]:
-    """Return up to MAX_BATCH pairs as tuples."""
-    items = take_items(name, value, MAX_BATCH)
+    """Return up to EVENT_MAX_BATCH pairs as tuples."""
+    items = take_items(name, value, EVENT_MAX_BATCH)
     return [copy_pair(name, f"{element} {i}", pair) for i, pair in enumerate(items)]
 
 

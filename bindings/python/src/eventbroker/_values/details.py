@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
-from .rules import ORDERS, Order
+from eventbroker._native.constants import ORDER_NAMES
+
 from .words import WordReader
+
+if TYPE_CHECKING:
+    from .rules import Order
 
 
 class GroupDetails(NamedTuple):
@@ -37,7 +41,7 @@ def read_details(frame: bytes) -> TopicDetails:
     words = WordReader(frame)
     delayed, next_due = words.number(), words.number()
     groups = [
-        GroupDetails(words.text(), ORDERS[words.number()], *(words.number() for _ in range(3)))
+        GroupDetails(words.text(), ORDER_NAMES[words.number()], *(words.number() for _ in range(3)))
         for _ in range(words.number())
     ]
     return TopicDetails(delayed, next_due / 1000 if delayed else None, groups)

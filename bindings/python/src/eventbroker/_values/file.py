@@ -6,7 +6,8 @@ import os
 from ctypes import sizeof
 from typing import TypeAlias, TypedDict
 
-from eventbroker._native import ffi
+from eventbroker._native import structs
+from eventbroker._native.constants import OFF
 
 from .argument import check_bool, check_int, to_milliseconds, type_error, value_error
 
@@ -43,10 +44,10 @@ def encode_file_options(
     create: bool,
     sync: bool,
     timeout: float,
-) -> ffi.FileOptions:
+) -> structs.FileOptions:
     """Return the options for the library, where 0 means that an option is not set."""
-    options = ffi.FileOptions(
-        size=sizeof(ffi.FileOptions),
+    options = structs.FileOptions(
+        size=sizeof(structs.FileOptions),
         capacity_per_partition=_encode_number("capacity_per_partition", capacity),
         max_payload=_encode_number("max_payload", max_payload),
         binary=_encode_switch("binary", binary),
@@ -66,4 +67,4 @@ def _encode_number(name: str, value: int | None) -> int:
 
 
 def _encode_switch(name: str, value: bool | None) -> int:
-    return 0 if value is None else check_bool(name, value) or ffi.OFF
+    return 0 if value is None else check_bool(name, value) or OFF

@@ -2,10 +2,11 @@
 
 from ctypes import c_int32
 
-MAX_PARTITIONS = 64
-Partitions = c_int32 * MAX_PARTITIONS
+from eventbroker._native.constants import EVENT_MAX_PARTITIONS
+
+Partitions = c_int32 * EVENT_MAX_PARTITIONS
 
 
 def to_partitions(numbers: int) -> list[int]:
     """Return the partitions whose bits are set."""
-    return [p for p in range(MAX_PARTITIONS) if numbers >> p & 1]
+    return [p for p in range(EVENT_MAX_PARTITIONS) if numbers >> p & 1]

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from typing import Literal, TypeAlias
 
+from eventbroker._native.constants import ORDER_NAMES
+
 from .argument import check_bool, check_int, encode, to_index, to_milliseconds
 
 Order: TypeAlias = Literal["partition", "key"]
-ORDERS: tuple[Order, ...] = ("partition", "key")
 
 
 def encode_rules(
     max_attempts: int, backoff: float, max_backoff: float, jitter: bool, order: Order
 ) -> dict[str, int]:
-    """Return the fields that Rules and ServiceOptions share."""
+    """Return the fields that EventRules and EventServiceOptions share."""
     return {
         "max_attempts": check_int("max_attempts", max_attempts),
         "backoff_ms": to_milliseconds("backoff", backoff),
@@ -25,4 +26,4 @@ def encode_rules(
 
 def encode_order(order: Order) -> int:
     """Return the number of an order in enum eb_event_order. An empty order is the default."""
-    return to_index("order", order, ORDERS) if encode("order", order) else 0
+    return to_index("order", order, ORDER_NAMES) if encode("order", order) else 0

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
-from .rules import ORDERS, Order
+from eventbroker._native.constants import ORDER_NAMES
+
 from .words import WordReader
+
+if TYPE_CHECKING:
+    from .rules import Order
 
 
 class GroupStatus(NamedTuple):
@@ -76,7 +80,7 @@ def read_topic_status(frame: bytes) -> TopicStatus:
 def _read_group(words: WordReader) -> GroupStatus:
     return GroupStatus(
         name=words.text(),
-        order=ORDERS[words.number()],
+        order=ORDER_NAMES[words.number()],
         members=[*words.texts()],
         lag=words.number(),
         in_flight=words.number(),
