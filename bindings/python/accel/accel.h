@@ -37,10 +37,10 @@
 typedef struct {
     PyObject_HEAD unsigned long long handle; /* 0 once it is closed */
     PyObject *name;                          /* of the topic; NULL in a broker */
-    PyObject *made;                          /* types of the objects that the methods make */
+    PyObject *result_types;                  /* tuple of the types that the methods create */
     long long max_payload;                   /* of a broker; 0 if it is borrowed */
-    long long room; /* size of the longest record; in a Consumer 0 until the library has said it */
-    char binary;    /* whether payloads are bytes and not str */
+    long long max_record_size;               /* in bytes; in a Consumer 0 until the library has said it */
+    char binary;                             /* whether payloads are bytes and not str */
 } Owner;
 
 /* Arguments of a method, without self. */
@@ -176,17 +176,17 @@ extern PyMethodDef event_methods[], topic_methods[], consumer_methods[], member_
 #define ENTRY(name, function) \
     { name, (PyCFunction)(void (*)(void))(function), METH_FASTCALL | METH_KEYWORDS, NULL }
 #define HANDLE(self) (((Owner *)(self))->handle)
-#define MADE(self, i) ((PyTypeObject *)PyTuple_GetItem(((Owner *)(self))->made, i))
+#define RESULT_TYPE(self, i) ((PyTypeObject *)PyTuple_GetItem(((Owner *)(self))->result_types, i))
 
-#define MUCH 32768 /* a call that copies more bytes releases the interpreter's lock */
-#define UNLOCKED_IF(much, statement)            \
-    do {                                        \
-        if ((much) || HANDLE(self) & EB_FILE) { \
-            Py_BEGIN_ALLOW_THREADS statement;   \
-            Py_END_ALLOW_THREADS                \
-        } else {                                \
-            statement;                          \
-        }                                       \
+#define LARGE_COPY 32768 /* a call that copies more bytes releases the interpreter's lock */
+#define UNLOCKED_IF(is_slow, statement)            \
+    do {                                           \
+        if ((is_slow) || HANDLE(self) & EB_FILE) { \
+            Py_BEGIN_ALLOW_THREADS statement;      \
+            Py_END_ALLOW_THREADS                   \
+        } else {                                   \
+            statement;                             \
+        }                                          \
     } while (0)
 #define UNLOCKED_IF_FILE(statement) UNLOCKED_IF(0, statement)
 

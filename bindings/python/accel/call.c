@@ -96,13 +96,13 @@ static PyObject *make_arguments(PyObject *self, const Call *call) {
 /* Calls the method of the class that is written in Python. */
 PyObject *call_python(PyObject *self, const Call *call, const char *method) {
     PyObject *result = NULL, *function = NULL, *arguments = NULL, *keywords = NULL;
-    PyObject *slow = PyObject_GetAttrString(self, "_slow");
-    if (slow != NULL)
-        function = PyObject_GetAttrString(slow, method);
+    PyObject *python_class = PyObject_GetAttrString(self, "_python_class");
+    if (python_class != NULL)
+        function = PyObject_GetAttrString(python_class, method);
     if (function != NULL && (arguments = make_arguments(self, call)) != NULL &&
         (keywords = make_keywords(call)) != NULL)
         result = PyObject_Call(function, arguments, keywords);
-    Py_XDECREF(slow);
+    Py_XDECREF(python_class);
     Py_XDECREF(function);
     Py_XDECREF(arguments);
     Py_XDECREF(keywords);

@@ -59,7 +59,7 @@ int is_held_type(PyTypeObject *type) {
 PyObject *make_held(const Buffer *buffer, PyObject *member) {
     const eb_event_consumer_record *head = (const eb_event_consumer_record *)buffer->data;
     const char *payload = (const char *)(head + 1);
-    Held *held = (Held *)PyType_GenericAlloc(MADE(member, 0), 0);
+    Held *held = (Held *)PyType_GenericAlloc(RESULT_TYPE(member, 0), 0);
     if (held == NULL)
         return NULL;
     held->member = Py_NewRef(member);

@@ -6,7 +6,7 @@ METHOD(publish) {
     int64_t offset;
     Text topic, payload;
     if (has_positional(&call, 2) && get_text(args[0], &topic) && get_payload(self, args[1], &payload)) {
-        UNLOCKED_IF(payload.size > MUCH,
+        UNLOCKED_IF(payload.size > LARGE_COPY,
                     offset = library.eb_message_publish(HANDLE(self), STRING(topic), STRING(payload)));
         if (offset >= 0)
             return PyLong_FromLongLong(offset);
@@ -26,7 +26,7 @@ METHOD(poll) {
             found = library.eb_message_poll(HANDLE(self), STRING(topic), STRING(group), buffer.data, buffer.size);
         while (buffer_grow(&buffer, found));
     if (found == 1)
-        result = make_delivery(&buffer, MADE(self, 0), args[0]);
+        result = make_delivery(&buffer, RESULT_TYPE(self, 0), args[0]);
     buffer_free(&buffer);
     if (found == 0)
         return Py_NewRef(Py_None);

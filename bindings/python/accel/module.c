@@ -6,7 +6,7 @@
 #include <structmember.h> // after Python.h
 
 /* Raise it, also in _native/accelerate.py, if the package no longer works with an earlier accelerator. */
-#define VERSION 2
+#define VERSION 3
 
 /* Stands in for every function until connect. After a refusal, a method calls the Python method, which loads the
  * library. */
@@ -17,7 +17,7 @@ Library library = {FUNCTIONS(REFUSE)};
 #undef REFUSE
 
 /* Returns whether the object is a tuple of subclasses of tuple or Held. */
-static int has_made_types(PyObject *object) {
+static int has_result_types(PyObject *object) {
     int all = object != NULL && PyTuple_Check(object);
     for (Py_ssize_t i = 0; all && i < PyTuple_Size(object); i++) {
         PyObject *type = PyTuple_GetItem(object, i);
@@ -27,16 +27,16 @@ static int has_made_types(PyObject *object) {
     return all;
 }
 
-/* Reads the class attribute _made; see Owner. */
+/* Reads the class attribute _result_types; see Owner. */
 static PyObject *owner_new(PyTypeObject *type, PyObject *args, PyObject *keywords) {
     (void)args;
     (void)keywords;
     Owner *self = (Owner *)((allocfunc)PyType_GetSlot(type, Py_tp_alloc))(type, 0);
     if (self == NULL)
         return NULL;
-    self->made = PyObject_GetAttrString((PyObject *)type, "_made");
-    if (!has_made_types(self->made)) {
-        PyErr_SetString(PyExc_TypeError, "_made is not a tuple of subclasses of tuple or Held");
+    self->result_types = PyObject_GetAttrString((PyObject *)type, "_result_types");
+    if (!has_result_types(self->result_types)) {
+        PyErr_SetString(PyExc_TypeError, "_result_types is not a tuple of subclasses of tuple or Held");
         Py_DECREF(self);
         return NULL;
     }
@@ -46,7 +46,7 @@ static PyObject *owner_new(PyTypeObject *type, PyObject *args, PyObject *keyword
 static void owner_dealloc(PyObject *self) {
     PyTypeObject *type = Py_TYPE(self);
     Py_XDECREF(((Owner *)self)->name);
-    Py_XDECREF(((Owner *)self)->made);
+    Py_XDECREF(((Owner *)self)->result_types);
     ((freefunc)PyType_GetSlot(type, Py_tp_free))(self);
     Py_DECREF(type);
 }
@@ -55,7 +55,7 @@ static PyMemberDef owner_members[] = {
     {"_handle", T_ULONGLONG, offsetof(Owner, handle), 0, NULL},
     {"_name", T_OBJECT_EX, offsetof(Owner, name), 0, NULL},
     {"_max_payload", T_LONGLONG, offsetof(Owner, max_payload), 0, NULL},
-    {"_room", T_LONGLONG, offsetof(Owner, room), 0, NULL},
+    {"_max_record_size", T_LONGLONG, offsetof(Owner, max_record_size), 0, NULL},
     {"_binary", T_BOOL, offsetof(Owner, binary), 0, NULL},
     {NULL, 0, 0, 0, NULL},
 };

@@ -108,9 +108,9 @@ static int get_record(PyObject *self, PyObject *topic, PyObject *payload, PyObje
 }
 
 /* Sends the record if there is room, and returns its partition or a status. */
-static int64_t put(PyObject *self, const Record *record, int64_t *offset) {
+static int64_t send_now(PyObject *self, const Record *record, int64_t *offset) {
     int64_t partition;
-    UNLOCKED_IF(record->payload.size > MUCH,
+    UNLOCKED_IF(record->payload.size > LARGE_COPY,
                 partition = record->topic.data == NULL
                                 ? library.eb_event_topic_send_later(HANDLE(self), RECORD(record), record->delay,
                                                                     record->not_before, 0, offset)
@@ -120,7 +120,8 @@ static int64_t put(PyObject *self, const Record *record, int64_t *offset) {
 }
 
 PyObject *make_position(PyObject *self, int64_t partition, int64_t offset) {
-    return make_tuple(MADE(self, 1), 2, (PyObject *[]){PyLong_FromLongLong(partition), PyLong_FromLongLong(offset)});
+    return make_tuple(RESULT_TYPE(self, 1), 2,
+                      (PyObject *[]){PyLong_FromLongLong(partition), PyLong_FromLongLong(offset)});
 }
 
 /* Returns whether a record that has found no room waits for it here. Python sends the others again. */
@@ -133,7 +134,7 @@ static int waits_here(PyObject *self, const Record *record, PyObject *timeout) {
 static PyObject *wait_for_room(PyObject *self, const Record *record, PyObject *timeout) {
     uint64_t sender;
     int64_t offset = 0, status;
-    UNLOCKED_IF(record->payload.size > MUCH,
+    UNLOCKED_IF(record->payload.size > LARGE_COPY,
                 status = library.eb_event_sender(HANDLE(self), STRING(record->topic), RECORD(record), &sender));
     if (status == EB_OK) {
         PyObject *waited = PyObject_CallMethod(self, "_wait_for_room", "KO", (unsigned long long)sender, timeout);
@@ -156,7 +157,7 @@ PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
     if (call->count != names + 1 || !get_arguments(&options, OPTIONS, option_names, given) ||
         !get_record(self, names ? call->args[0] : NULL, call->args[names], given, &record))
         return call_python(self, call, "send");
-    const int64_t partition = put(self, &record, &offset);
+    const int64_t partition = send_now(self, &record, &offset);
     if (partition >= 0)
         return make_position(self, partition, offset);
     if (partition == EB_FULL && waits_here(self, &record, given[TIMEOUT]))
@@ -169,6 +170,6 @@ PyObject *try_send_record(PyObject *self, const Call *call) {
     Record record;
     int64_t offset, partition = EB_INVALID_ARGUMENT;
     if (has_positional(call, 2 + OPTIONS) && get_record(self, call->args[0], call->args[1], call->args + 2, &record))
-        partition = put(self, &record, &offset);
+        partition = send_now(self, &record, &offset);
     return partition >= 0 ? make_position(self, partition, offset) : Py_NewRef(Py_None);
 }

@@ -3,23 +3,23 @@
 
 #include "accel.h"
 
-#define RECORD_TYPE(self) MADE(self, 2)
+#define RECORD_TYPE(self) RESULT_TYPE(self, 2)
 
 /* The frame "records" of eventbroker.h. */
 typedef struct {
     char *data;
-    size_t size, room;
+    size_t size, capacity;
 } Records;
 
 /* Returns the address of size more bytes, or NULL without memory. */
 static char *extend(Records *records, size_t size) {
-    if (size > records->room - records->size) {
-        const size_t room = 2 * records->size + size + BUFFER;
-        char *data = PyMem_Realloc(records->data, room);
+    if (size > records->capacity - records->size) {
+        const size_t capacity = 2 * records->size + size + BUFFER;
+        char *data = PyMem_Realloc(records->data, capacity);
         if (data == NULL)
             return NULL;
         records->data = data;
-        records->room = room;
+        records->capacity = capacity;
     }
     records->size += size;
     return records->data + records->size - size;
@@ -78,7 +78,7 @@ PyObject *try_send_records(PyObject *self, const Call *call) {
     eb_event_position *positions = PyMem_Malloc((size_t)count * sizeof *positions);
     if (positions == NULL)
         return PyErr_NoMemory();
-    UNLOCKED_IF(frame.size > MUCH,
+    UNLOCKED_IF(frame.size > LARGE_COPY,
                 status = library.eb_event_send_many(HANDLE(self), STRING(topic), STRING(frame), count, 0, positions));
     PyObject *list = status == EB_OK ? PyList_New((Py_ssize_t)count) : Py_NewRef(Py_None);
     for (Py_ssize_t i = 0; status == EB_OK && list != NULL && i < count; i++) {

@@ -6,7 +6,7 @@ METHOD(publish) {
     int64_t partition, offset = EB_INVALID_ARGUMENT;
     Text payload;
     if (has_positional(&call, 2) && get_integer(args[0], &partition) && get_payload(self, args[1], &payload)) {
-        UNLOCKED_IF(payload.size > MUCH,
+        UNLOCKED_IF(payload.size > LARGE_COPY,
                     offset = library.eb_event_topic_publish(HANDLE(self), partition, STRING(payload)));
         if (offset >= -1)
             return PyLong_FromLongLong(offset);
@@ -32,7 +32,7 @@ METHOD(poll) {
                                  library.eb_event_consumer_poll(HANDLE(self), max_records, buffer.data, buffer.size));
         while (buffer_grow(&buffer, found));
     PyObject *result =
-        found >= 0 ? make_records(&buffer, found, MADE(self, 0), name) : fall_back(self, &call, "poll", found);
+        found >= 0 ? make_records(&buffer, found, RESULT_TYPE(self, 0), name) : fall_back(self, &call, "poll", found);
     buffer_free(&buffer);
     Py_XDECREF(name);
     return result;
@@ -87,7 +87,7 @@ static int get_next(PyObject *self, const Call *call, Next *next) {
     if (!get_arguments(call, 3, (const char *[]){"settlements", "max_records", "timeout"}, given))
         return 0;
     next->timeout = given[2] == NULL ? Py_None : given[2];
-    return (given[0] == NULL || get_settlements(given[0], MADE(self, 1), next)) &&
+    return (given[0] == NULL || get_settlements(given[0], RESULT_TYPE(self, 1), next)) &&
            (given[1] == NULL || get_integer(given[1], &next->max_records)) && next->max_records >= 0 &&
            next->max_records <= EB_EVENT_MAX_RECORDS && is_timeout(next->timeout);
 }
@@ -95,14 +95,14 @@ static int get_next(PyObject *self, const Call *call, Next *next) {
 /* Settles and takes records, without waiting. */
 static int64_t take(Owner *self, Next *next, Buffer *buffer) {
     for (;;) {
-        int64_t found, size = next->max_records * self->room;
+        int64_t found, size = next->max_records * self->max_record_size;
         if (!buffer_reserve(buffer, size))
             return EB_BUFFER_TOO_SMALL;
         UNLOCKED_IF_FILE(found = library.eb_event_consumer_next(self->handle, next->settlements, next->count,
                                                                 next->max_records, 0, buffer->data, size));
         if (found != EB_BUFFER_TOO_SMALL)
             return found;
-        self->room = library.eb_needed();
+        self->max_record_size = library.eb_needed();
     }
 }
 
@@ -119,8 +119,9 @@ static PyObject *make_taken(PyObject *self, const Next *next, const Buffer *buff
     if (count == 0 && next->max_records > 0)
         return PyObject_CallMethod(self, "_wait", "LON", (long long)next->max_records, next->timeout,
                                    make_settled(next));
-    return make_tuple(MADE(self, 2), 2,
-                      (PyObject *[]){make_consumer_records(buffer, count, MADE(self, 1), topic), make_settled(next)});
+    return make_tuple(
+        RESULT_TYPE(self, 2), 2,
+        (PyObject *[]){make_consumer_records(buffer, count, RESULT_TYPE(self, 1), topic), make_settled(next)});
 }
 
 /* Reads the records in the buffer, like get_settlements. */
@@ -153,7 +154,7 @@ METHOD(next) {
         get_taken(&buffer, found, &next);
         release((Owner *)self, &next);
     } else if (result != NULL && PyErr_CheckSignals() < 0) {
-        if (get_settlements(PyTuple_GetItem(result, 0), MADE(self, 1), &next))
+        if (get_settlements(PyTuple_GetItem(result, 0), RESULT_TYPE(self, 1), &next))
             release((Owner *)self, &next);
         Py_CLEAR(result);
     }
@@ -164,10 +165,10 @@ METHOD(next) {
 
 /* Makes the result of step, and logs the entry of the call. */
 static PyObject *make_step(PyObject *self, int64_t got, const Buffer *buffer, const eb_log *log) {
-    PyObject *made = NULL;
-    if (log->level != EB_LOG_NONE && !(made = PyObject_CallMethod(self, "_write", "iy", (int)log->level, log->text)))
+    PyObject *logged = NULL;
+    if (log->level != EB_LOG_NONE && !(logged = PyObject_CallMethod(self, "_write", "iy", (int)log->level, log->text)))
         return NULL;
-    Py_CLEAR(made);
+    Py_CLEAR(logged);
     if (got != EB_EVENT_RECORD)
         return PyLong_FromLongLong(got);
     return make_held(buffer, self);
@@ -181,7 +182,7 @@ METHOD(step) {
     buffer_init(&buffer, self);
     if (has_positional(&call, 4) && get_integer(args[0], &thread) && get_integer(args[1], &last) &&
         get_integer(args[2], &timeout) && get_integer(args[3], &slice) &&
-        buffer_reserve(&buffer, ((Owner *)self)->room))
+        buffer_reserve(&buffer, ((Owner *)self)->max_record_size))
         UNLOCKED_IF(slice != 0, got = library.eb_event_service_next(HANDLE(self), (uint64_t)thread, last, timeout,
                                                                     slice, buffer.data, buffer.size, &log));
     PyObject *result = got >= 0 ? make_step(self, got, &buffer, &log) : fall_back(self, &call, "step", got);

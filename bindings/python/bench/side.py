@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 TOPIC, GROUP, MEMBER = "orders", "billing", "m1"
 PARTITIONS, CAPACITY = 6, 1000
 PAYLOAD = "x" * 100
-CATCH_UP = 0.0002  # seconds between two looks at the workers
+CATCH_UP = 0.0002  # seconds between two checks of the workers
 
 now = time.perf_counter_ns
 delays: list[int] = []  # one for each record that was handled since the last answer

@@ -222,7 +222,7 @@ def test_none_is_no_limit_of_bytes() -> None:
         messages.create_topic("t")
         assert [events.publish("t", 0, "x") for _ in range(2)] == [0, 1]
         assert messages.publish("t", "x") < messages.publish("t", "x")
-    assert _encode_options(binary=False, left={"max_bytes": None}).max_bytes == 0  # connect
+    assert _encode_options(binary=False, remaining={"max_bytes": None}).max_bytes == 0  # connect
 
 
 def test_what_follows_a_text_that_is_too_long_is_not_copied(broker: EventBroker) -> None:

@@ -40,7 +40,7 @@ def progress(broker: EventBroker) -> tuple[int, int, int]:
 
 
 class Hangs:
-    """A handler that waits for ever, and needs several turns to clean up."""
+    """A handler that waits for ever, and needs several iterations of the event loop to clean up."""
 
     def __init__(self) -> None:
         self.began: asyncio.Queue[None] = asyncio.Queue()
@@ -263,11 +263,11 @@ def test_serve_in_a_running_loop(broker: EventBroker) -> None:
             service = broker.serve("t", "h", AsyncMock())
         assert caught[0].filename == __file__
         await service.astop()
-        loop, turns = asyncio.get_running_loop(), threading.Semaphore(0)
+        loop, iterations = asyncio.get_running_loop(), threading.Semaphore(0)
 
         def handle(_: HeldRecord) -> None:
-            loop.call_soon_threadsafe(turns.release)
-            turns.acquire()
+            loop.call_soon_threadsafe(iterations.release)
+            iterations.acquire()
 
         async with broker.serve("t", "g", handle) as service:
             await service.await_idle(HANG)

@@ -81,7 +81,7 @@ async def by_atopics(broker: EventBroker, work: Callable[[], object]) -> None:
 @pytest.mark.parametrize(
     "repeat", [by_aserve, by_loop, by_batches, by_anext, by_asend, by_apoll, by_atopics]
 )
-def test_other_tasks_get_their_turns(repeat: Any) -> None:
+def test_other_tasks_keep_running(repeat: Any) -> None:
     """A busy machine only makes the rows shorter, because each step takes at least 1 ms."""
     steps = []
 

@@ -9,7 +9,7 @@ from calls import CALLS, make
 from handlers import Collector
 
 from eventbroker import BrokerRecord, Consumer, DeadLetter, EventBroker, MessageBroker, PubSub
-from eventbroker._calls.buffer import _SIZE, _spare
+from eventbroker._calls.buffer import _SIZE, _free_buffers
 
 
 @pytest.mark.parametrize(("kind", "method", "good"), CALLS)
@@ -41,7 +41,7 @@ def test_long_payloads_of_a_message_broker() -> None:
             assert broker.nack("t", "g", offset, 1)
         letters = broker.dead_letters("t", "g")
     assert letters == [DeadLetter("t", n, payload, 1) for n, payload in enumerate(payloads)]
-    assert {len(buffer) for buffer, _ in _spare} <= {_SIZE}  # long ones are freed
+    assert {len(buffer) for buffer, _ in _free_buffers} <= {_SIZE}  # long ones are freed
 
 
 def test_long_payloads_of_a_pubsub() -> None:

@@ -34,7 +34,7 @@ from eventbroker import (
     UnknownOutcomeError,
     UnreachableError,
 )
-from eventbroker._calls import errand
+from eventbroker._calls import background_call
 from eventbroker._calls.poller import Poller
 from eventbroker._native.error import OUTAGE
 
@@ -260,7 +260,7 @@ def test_a_nested_loop_counts_as_the_main_thread(broker: EventBroker) -> None:
     with broker.consume("t", "g", member="c") as outer:
         held = next(iter(outer))
         with broker.consume("t", "g", member="b", timeout=SOON) as other:
-            assert errand.run(lambda: next(iter(other), None)) is None  # on a helper
+            assert background_call.run(lambda: next(iter(other), None)) is None  # on a helper
         with broker.consume("t", "g", member="a", timeout=HANG) as inner:
             assert (next(iter(inner)).payload, held.revoked) == ("a", True)
 

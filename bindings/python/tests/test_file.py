@@ -27,7 +27,7 @@ from eventbroker import (
     UnknownOutcomeError,
     accelerated,
 )
-from eventbroker._calls import errand
+from eventbroker._calls import background_call
 from eventbroker._native import abi
 
 if TYPE_CHECKING:
@@ -199,7 +199,7 @@ def test_a_backup_whose_name_is_not_utf8(broker: EventBroker, tmp_path: Path) ->
 
 
 def test_the_main_thread_needs_no_helper(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delattr(errand, "_find_helper")
+    monkeypatch.delattr(background_call, "_find_helper")
     with EventBroker.open(path) as broker:
         broker.create("t", 1)
         broker.send("t", "a", time=0)

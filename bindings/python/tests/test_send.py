@@ -16,7 +16,7 @@ import pytest
 from handlers import HANG, eventually
 
 from eventbroker import DELAYED, ClosedError, ConsumerRecord, EventBroker, FullError, Position
-from eventbroker._calls.turn import here
+from eventbroker._calls.wait import this_thread
 from eventbroker._native import abi
 
 if TYPE_CHECKING:
@@ -172,9 +172,9 @@ def waits_for_room(thread: threading.Thread) -> bool:
 
 
 async def let_tasks_wait() -> None:
-    """Return when new tasks wait for room. If their turn is over, they first let others run."""
+    """Return when new tasks wait for room. They may first yield to the event loop."""
     await asyncio.sleep(0)
-    while here.turn.callers:
+    while this_thread.budget.callers:
         await asyncio.sleep(0)
 
 

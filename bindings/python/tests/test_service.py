@@ -1,4 +1,4 @@
-"""What Python adds to services: threads, exceptions and conventions. The cases judge the rules."""
+"""What Python adds to services: threads, exceptions and conventions. The cases test the rules."""
 
 from __future__ import annotations
 

@@ -19,7 +19,7 @@ _NAME = "eventbroker"
 _NOT_EXECUTABLE, _NOT_FOUND = 126, 127  # as in a shell; the program has other exit codes
 
 
-def _places() -> Iterator[Path]:
+def _candidate_paths() -> Iterator[Path]:
     """Yield the paths where the program may be. The PATH may have another version."""
     parent = Path(__file__).resolve().parents[1]
     yield parent / "bin" / _NAME  # pip install --target lists a wrong path for it
@@ -28,7 +28,7 @@ def _places() -> Iterator[Path]:
 
 
 def _main() -> int:
-    program = next((path for path in _places() if path.is_file()), None)
+    program = next((path for path in _candidate_paths() if path.is_file()), None)
     if program is None:
         print(
             f"{_NAME}: this copy of the package has no program. Install the package with pip, or "

@@ -9,10 +9,9 @@ from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Protocol, TypeVar
 
 from eventbroker._native.error import TimedOutError
 
-from .errand import arun
+from .background_call import arun
 from .poller import Poller
-from .turn import here
-from .wait import find_end
+from .wait import find_deadline, this_thread
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
@@ -50,7 +49,7 @@ async def acall(
     if target._may_wait():
         in_context: Callable[[], _T] = partial(copy_context().run, work)
         return await arun(in_context, undo, Poller.of_running_loop().calls)
-    await here.turn.before_call()
+    await this_thread.budget.before_call()
     return work()
 
 
@@ -59,7 +58,7 @@ async def wait_in_slices(wait: Callable[[float], _T], timeout: float | None, lon
 
     A helper thread waits at most longest ms at a time, so that it ends soon after a cancellation.
     """
-    end = find_end(timeout)
+    end = find_deadline(timeout)
     while True:
         left = max(0, end - monotonic())
         try:

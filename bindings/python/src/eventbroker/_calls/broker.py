@@ -23,7 +23,7 @@ from eventbroker._values.argument import (
 )
 from eventbroker._values.payload import Generic, Payload
 
-from .errand import arun, run
+from .background_call import arun, run
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -189,19 +189,19 @@ def _check_max_bytes(value: int | None) -> int:
     return 0 if value is None else check_int("max_bytes", value)
 
 
-def _encode_options(binary: bool, left: dict[str, Any]) -> structs.ConnectOptions:
+def _encode_options(binary: bool, remaining: dict[str, Any]) -> structs.ConnectOptions:
     options = structs.ConnectOptions(
         size=sizeof(structs.ConnectOptions),
-        max_payload=check_int("max_payload", left.pop("max_payload", 0)),
+        max_payload=check_int("max_payload", remaining.pop("max_payload", 0)),
         binary=check_bool("binary", binary),
-        kafka_limits=check_bool("kafka_limits", left.pop("kafka_limits", False)),
-        max_bytes=_check_max_bytes(left.pop("max_bytes", None)),
-        timeout=to_milliseconds("timeout", left.pop("timeout", 30)),
-        lease=to_milliseconds("lease", left.pop("lease", 10), 2, 3600),
+        kafka_limits=check_bool("kafka_limits", remaining.pop("kafka_limits", False)),
+        max_bytes=_check_max_bytes(remaining.pop("max_bytes", None)),
+        timeout=to_milliseconds("timeout", remaining.pop("timeout", 30)),
+        lease=to_milliseconds("lease", remaining.pop("lease", 10), 2, 3600),
     )
     if 0 in (options.timeout, options.lease):  # the library would take the default
         raise value_error("lease" if options.timeout else "timeout", "must be more than 0")
-    for name, path in left.items():
+    for name, path in remaining.items():
         if name not in ConnectOptions.__annotations__:
             raise TypeError(f"connect() got an unexpected keyword argument {name!r}")
         data = b"" if path is None else encode_path(name, path)

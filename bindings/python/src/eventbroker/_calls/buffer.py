@@ -31,7 +31,7 @@ from eventbroker._native.structs import (
 )
 from eventbroker._values.consumer_record import ConsumerRecord, Failure, PendingRecord
 
-from .errand import needs_helper, run
+from .background_call import needs_helper, run
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -46,7 +46,7 @@ _RECORDS = [Struct("<" + _RECORD_CODES * count) for count in range(EVENT_MAX_REC
 # Unused buffers with their addresses. Each call takes one out, so that a signal
 # handler or another thread that calls meanwhile uses another one. pop and append
 # are atomic.
-_spare: list[tuple[Buffer, int]] = []
+_free_buffers: list[tuple[Buffer, int]] = []
 
 
 def make_buffer(size: int) -> Buffer:
@@ -57,27 +57,30 @@ def make_buffer(size: int) -> Buffer:
 
 
 def call_with_buffer(
-    call: Callable[..., int], arguments: tuple[object, ...], read: Callable[..., _T], *how: object
+    call: Callable[..., int],
+    arguments: tuple[object, ...],
+    read: Callable[..., _T],
+    *options: object,
 ) -> _T:
-    """Make a call that also takes a buffer, and return read(buffer, result of the call, *how)."""
+    """Make a call that also takes a buffer, and return read(buffer, its result, *options)."""
     if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_helper(handle):
-        again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *how)
+        again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *options)
         return run(again)
     try:
-        spare = _spare.pop()
+        free = _free_buffers.pop()
     except IndexError:
         buffer = (c_char * _SIZE)()
-        spare = buffer, addressof(buffer)
+        free = buffer, addressof(buffer)
     try:
-        buffer, address = spare
+        buffer, address = free
         size = _SIZE
         while (count := call(*arguments, address, size)) == BUFFER_TOO_SMALL:
             size = needed() * 5 // 4  # other threads may add records before the next call
             buffer = (c_char * size)()  # used only once, because it may be very large
             address = addressof(buffer)
-        return read(buffer, check(count), *how)
+        return read(buffer, check(count), *options)
     finally:
-        _spare.append(spare)
+        _free_buffers.append(free)
 
 
 def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, int, Any]]:
@@ -161,8 +164,8 @@ def _read_record(
 ) -> tuple[ConsumerRecord[Any], int]:
     """Return the record with this header and its payload at start, and where its attributes end."""
     end = start + sum(head[-2:])
-    alone = EVENT_CONSUMER_RECORD_LAYOUT.pack(*head) + buffer[start:end]
-    return read_consumer_records(alone, 1, topic, binary)[0], end
+    single = EVENT_CONSUMER_RECORD_LAYOUT.pack(*head) + buffer[start:end]
+    return read_consumer_records(single, 1, topic, binary)[0], end
 
 
 def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, Any, int, str]]:

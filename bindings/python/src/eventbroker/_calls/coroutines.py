@@ -114,7 +114,7 @@ class _Call:
 
     def start(self, work: Awaitable[Any]) -> None:
         self.tasks[:] = [asyncio.create_task(_protect(work, self._admit))]
-        self.tasks[0].add_done_callback(self._go_on)
+        self.tasks[0].add_done_callback(self._continue_after)
 
     def cancel(self, work: Awaitable[Any]) -> None:
         self._follow = None
@@ -124,7 +124,7 @@ class _Call:
             return
         self.ended.put(None)  # the exception may have come after the first get
 
-    def _go_on(self, task: asyncio.Task[Any]) -> None:
+    def _continue_after(self, task: asyncio.Task[Any]) -> None:
         if self._follow and _has_returned_none(task) and (work := self._follow()) is not None:
             self.start(work)
         else:

@@ -18,14 +18,14 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 _MAX_CALLS = 64  # to clusters at the same time, because each needs a thread
-_MANY = 256
+_MAX_READY = 256
 
 
 @cache
 def with_on_cancel(base: type[asyncio.Future[None]]) -> Callable[..., Any]:
     """Return a subclass of Future or Task, whose first argument is a function that cancel calls.
 
-    A task itself learns of its cancellation only in a later turn of the loop.
+    A task itself learns of its cancellation only in a later iteration of the loop.
     """
 
     class Watched(base):  # type: ignore[valid-type,misc]
@@ -74,7 +74,7 @@ class Poller:
             raise
         self._handle = handle.value
         self.calls = asyncio.Semaphore(_MAX_CALLS)
-        self._ready = (c_uint64 * _MANY)()
+        self._ready = (c_uint64 * _MAX_READY)()
         self._waiting: dict[int, set[asyncio.Future[None]]] = {}
         finalize(self, _close, self._handle, self._pipe).atexit = False  # exit functions use it
         loop.add_reader(self._pipe[0], self._wake)
@@ -100,11 +100,11 @@ class Poller:
 
     def _wake(self) -> None:
         os.read(self._pipe[0], 4096)  # if more is left, the loop calls this method again
-        count = _MANY
-        while count == _MANY:
-            count = check(abi.event_poller_take(self._handle, self._ready, _MANY))
+        count = _MAX_READY
+        while count == _MAX_READY:
+            count = check(abi.event_poller_take(self._handle, self._ready, _MAX_READY))
             for handle in self._ready[:count]:
-                # On a cluster one task after the other, because each look is an entry in the log.
+                # On a cluster, wake one task at a time, because each call is an entry in the log.
                 waiting = self._waiting.get(handle, set())
                 if handle >= CONNECTED and len(waiting) > 1:
                     _wake(waiting.pop())

@@ -98,7 +98,7 @@ def _is_future_of_thread(result: object) -> bool:
     return isinstance(result, getattr(sys.modules.get("concurrent.futures"), "Future", ()))
 
 
-def describe(error: BaseException) -> bytes:
+def describe_error(error: BaseException) -> bytes:
     """Return the exception as text, for example "ValueError: boom"."""
     name = type(error).__qualname__
     try:

@@ -15,6 +15,8 @@ from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import find_running_loop
 from eventbroker._values.argument import check_timeout
 
+from .time_budget import TimeBudget
+
 if TYPE_CHECKING:
     from asyncio import Task
     from collections.abc import Callable, Iterator
@@ -27,7 +29,7 @@ SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
 _FILE_SLICE = 250  # ms: longer, because the slices are most of what an idle worker costs
 _CLUSTER_SLICE = 1000  # ms: long, because each call is an entry in the log, and a helper makes it
 _LONGEST = 3_600_000  # ms: of one call of the library
-_PAUSE = 0.02  # s: how often a greenlet looks again
+_PAUSE = 0.02  # s: how often a greenlet tries again
 _BLOCKS = (
     "this call blocks the event loop, so the handlers of aserve cannot run while it waits: "
     "await its form for asyncio, such as asend or await_idle"
@@ -37,12 +39,13 @@ _BLOCKS = (
 class _Thread(threading.local):
     def __init__(self) -> None:
         self.supervisors: WeakSet[Task[None]] = WeakSet()  # of the services of aserve
+        self.budget = TimeBudget()  # an object of its own, whose attributes are read faster
 
 
 this_thread = _Thread()
 
 
-def find_end(timeout: float | None) -> float:
+def find_deadline(timeout: float | None) -> float:
     """Return when the timeout is over, on the clock of time.monotonic.
 
     Raises the same exceptions as check_timeout().
@@ -51,8 +54,8 @@ def find_end(timeout: float | None) -> float:
     return inf if seconds is None else time.monotonic() + seconds
 
 
-def find_left(end: float) -> int:
-    """Return how many milliseconds are left until a result of find_end, or -1 for no limit."""
+def find_milliseconds_left(end: float) -> int:
+    """Return how many milliseconds are left until a result of find_deadline, or -1 for no limit."""
     return -1 if end == inf else max(0, ceil(1000 * (end - time.monotonic())))
 
 
@@ -70,7 +73,7 @@ def slices(timeout: float | None, short: int = SLICE) -> Iterator[int]:
     With greenlets each call gets 0 ms, because a call that waits would stop them all. They run
     between the calls.
     """
-    end = find_end(timeout)
+    end = find_deadline(timeout)
     if find_greenlet_package():
         return iter(lambda: _pause(end - time.monotonic()), -1)
     longest = short if threading.get_ident() == threading.main_thread().ident else _LONGEST
@@ -94,16 +97,16 @@ def repeat(call: Callable[[int], _T], short: int = SLICE) -> _T:
 
 
 def call_and_wait(
-    call: Callable[..., int], arguments: tuple[object, ...], timeout: float | None, over: int
+    call: Callable[..., int], arguments: tuple[object, ...], timeout: float | None, timed_out: int
 ) -> int:
-    """Call the library until it returns something else than over, or the timeout is over.
+    """Call the library until its status differs from timed_out, or the timeout is over.
 
     The call gets the arguments, and the time that it may wait.
     """
     waits = slices(timeout)  # first, because it checks the timeout
     status = call(*arguments, 0)
     for wait in waits:
-        if status != over:
+        if status != timed_out:
             break
         if this_thread.supervisors:
             _warn_if_blocking()

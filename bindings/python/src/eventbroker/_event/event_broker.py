@@ -11,6 +11,7 @@ from weakref import WeakValueDictionary
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.awaitable import acall, awaitable, wait_in_slices
+from eventbroker._calls.background_call import arun, call, needs_helper, run
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import (
     call_with_buffer,
@@ -20,9 +21,7 @@ from eventbroker._calls.buffer import (
     read_pending,
     read_records,
 )
-from eventbroker._calls.errand import arun, call, needs_helper, run
-from eventbroker._calls.turn import here
-from eventbroker._calls.wait import call_and_wait, find_slice
+from eventbroker._calls.wait import call_and_wait, find_slice, this_thread
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate
 from eventbroker._native.constants import (
@@ -581,7 +580,7 @@ class EventBroker(Broker[Payload]):
         """Delete a consumer group with its members and its progress.
 
         Records that all other groups have acknowledged are removed at once, so a
-        group that nobody uses any more no longer keeps partitions full. If no other
+        group that is not used any more stops keeping partitions full. If no other
         group is left, the topic keeps its records.
 
         Returns:
@@ -702,9 +701,9 @@ class EventBroker(Broker[Payload]):
         If you cancel a task that waits, its record is not published, unless there was room just
         before. In a file or on a cluster, a record that is on its way may be published, too.
         """
-        turn = here.turn
-        if monotonic() > turn.end or turn.callers:
-            await turn.before_call()
+        budget = this_thread.budget
+        if monotonic() > budget.end or budget.callers:
+            await budget.before_call()
         if position := self._try_send(
             topic, payload, key, headers, time, partition, timeout, delay, not_before
         ):
@@ -756,7 +755,7 @@ class EventBroker(Broker[Payload]):
 
         A cancellation has the same effect as in asend, for all records alike.
         """
-        await here.turn.before_call()
+        await this_thread.budget.before_call()
         frame, count = self._encode_records(records)
         if positions := self._try_send_many(topic, frame, count, timeout):
             return positions

@@ -8,9 +8,9 @@ from ctypes import byref, c_int64, c_uint64
 from functools import partial
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
-from eventbroker._calls.errand import Errand, arun, needs_helper, run
+from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.wait import call_and_wait, find_end
+from eventbroker._calls.wait import call_and_wait, find_deadline
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, EVENT_MAX_PAYLOAD, EVENT_NOW, FULL
 from eventbroker._native.ffi import check
@@ -37,7 +37,7 @@ Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | No
 _T = TypeVar("_T")
 
 ANY_PARTITION = -1
-_PLAIN = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
+_NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
 _MAX_DELAY = 3650 * 86_400  # seconds
 _HEADER = 16  # bytes that a header counts besides its name and value
 
@@ -83,7 +83,7 @@ class Sending(Generic[_T]):
         """Do the same as send for asyncio."""
         if self._arguments[0] >= CONNECTED:
             return await self._asend_connected(timeout)
-        end = find_end(timeout)
+        end = find_deadline(timeout)
         status = self._try()
         if self._must_wait(status, timeout):
             poller = Poller.of_running_loop()
@@ -112,7 +112,7 @@ class Sending(Generic[_T]):
 
     async def _asend_connected(self, timeout: float | None) -> _T:
         """Do the same as _send_connected for asyncio."""
-        end, poller = find_end(timeout), Poller.of_running_loop()
+        end, poller = find_deadline(timeout), Poller.of_running_loop()
         begin = partial(self._begin, timeout)
         if (result := await arun(begin, lambda _: self._stop(), poller.calls)) is not None:
             return result
@@ -135,7 +135,7 @@ class Sending(Generic[_T]):
         return self._result(self._stop())
 
     def _cancel(self) -> None:
-        Errand(self._stop).start().wait_briefly()
+        BackgroundCall(self._stop).start().wait_briefly()
 
     def _must_wait(self, status: int, timeout: float | None) -> bool:
         """Return whether the result of _try leads to a wait. A delayed record never waits."""
@@ -224,7 +224,7 @@ def encode_attributes(
 ) -> bytes:
     """Return the frame "attributes" of eventbroker.h."""
     if key is None and headers is None and at is None:
-        return _PLAIN
+        return _NO_ATTRIBUTES
     words = WordWriter("headers")
     words.count(EVENT_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
     words.octets(b"" if key is None else encode("key", key, binary))

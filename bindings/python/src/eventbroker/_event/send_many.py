@@ -13,7 +13,7 @@ from eventbroker._native.ffi import check
 from eventbroker._native.structs import EVENT_POSITION_LAYOUT
 from eventbroker._values.argument import encode, take_items, type_error
 from eventbroker._values.payload import Generic, NamedTuple, Payload
-from eventbroker._values.record import show
+from eventbroker._values.record import format_record
 
 from .send import ANY_PARTITION, Headers, Position, Sending, encode_attributes, encode_partition
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _HEAD = Struct("<2q")  # of a record in a frame: the partition and the length of the payload
 _NO_ATTRIBUTES = Struct("<3q").pack(EVENT_NOW, 0, 0)
 _PADDING = [bytes(-length % 8) for length in range(8)]
-_UNCOUNTED = 24  # bytes of the attributes that do not count for max_payload
+_ATTRIBUTES_OVERHEAD = 24  # bytes of the attributes that do not count for max_payload
 _to_position = partial(tuple.__new__, Position)
 
 
@@ -41,7 +41,7 @@ class ProducerRecord(NamedTuple, Generic[Payload]):
     partition: int | None = None
 
     def __repr__(self) -> str:
-        return show(self)
+        return format_record(self)
 
 
 ProducerRecords: TypeAlias = "Iterable[Payload | ProducerRecord[Payload]]"
@@ -87,7 +87,7 @@ def encode_records(
             raise _name_record(error, count - 1) from None
         size = len(payload)
         parts += (_HEAD.pack(partition, size), payload, _PADDING[size % 8], attributes)
-        if size + len(attributes) - _UNCOUNTED > max_payload:
+        if size + len(attributes) - _ATTRIBUTES_OVERHEAD > max_payload:
             break  # the library will refuse it; do not copy the rest
     return b"".join(parts), count
 

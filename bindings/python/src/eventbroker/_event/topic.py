@@ -11,6 +11,7 @@ from itertools import starmap
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from eventbroker._calls.awaitable import acall, awaitable
+from eventbroker._calls.background_call import arun, call, needs_helper, run
 from eventbroker._calls.broker import raise_closed
 from eventbroker._calls.buffer import (
     call_with_buffer,
@@ -18,10 +19,8 @@ from eventbroker._calls.buffer import (
     read_consumer_records,
     read_records,
 )
-from eventbroker._calls.errand import arun, call, needs_helper, run
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.turn import here
-from eventbroker._calls.wait import call_and_wait, find_end, find_slice, slices
+from eventbroker._calls.wait import call_and_wait, find_deadline, find_slice, slices, this_thread
 from eventbroker._native import abi
 from eventbroker._native.accelerate import accelerate
 from eventbroker._native.constants import (
@@ -64,7 +63,7 @@ if TYPE_CHECKING:
     from .send_many import ProducerRecords
 
 # Errors that end a wait without an exception, because the next call raises them.
-_LASTING = (ClosedError, DamagedError, DiskFullError, StorageError, ValueError)
+_PERSISTENT_ERRORS = (ClosedError, DamagedError, DiskFullError, StorageError, ValueError)
 
 
 class Child(Owner, Generic[Payload]):
@@ -276,8 +275,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
     """
 
     _free = staticmethod(abi.event_consumer_close)
-    _room = 0  # size of the longest record in bytes, or 0 until the library has said it
-    _cloned: Consumer[Payload] | None = None
+    _max_record_size = 0  # size of the longest record in bytes, or 0 until the library has said it
+    _clone: Consumer[Payload] | None = None
     _rebalancing: asyncio.Task[Rebalance] | None = None  # until anext_rebalance has its result
 
     def join(self) -> list[int]:
@@ -297,7 +296,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
     def poll(self, max_records: int) -> list[BrokerRecord[Payload]]:
         """Return the next records for the member. See EventBroker.poll."""
         if self._handle >= CONNECTED and needs_helper(self._handle):
-            return run(partial(self.poll, max_records), partial(give_back, self._spare().retry))
+            return run(partial(self.poll, max_records), partial(give_back, self._get_clone().retry))
         arguments = (self._handle or self._raise_closed(), check_int("max_records", max_records))
         found = call_with_buffer(abi.event_consumer_poll, arguments, read_records, self._binary)
         return [BrokerRecord(self._name, p, offset, payload) for offset, p, payload in found]
@@ -312,7 +311,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
     async def apoll(self, max_records: int) -> list[BrokerRecord[Payload]]:
         """Do the same as poll for asyncio. If you cancel it, its records are retried."""
-        retry = (self._spare() if self._may_wait() else self).retry
+        retry = (self._get_clone() if self._may_wait() else self).retry
         return await acall(self, partial(self.poll, max_records), partial(give_back, retry))
 
     ajoin = awaitable(join)
@@ -377,16 +376,18 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         a cluster, a call that is on its way still settles, and gives back the records it takes.
         """
         limit = check_int("max_records", max_records)
-        end = find_end(timeout)
+        end = find_deadline(timeout)
         poller = Poller.of_running_loop()  # may fail, so it comes before the settlements
-        connected, turn = self._handle >= CONNECTED, here.turn
+        connected, budget = self._handle >= CONNECTED, this_thread.budget
         if connected:
             copied = [*take_items("settlements", settlements, EVENT_MAX_BATCH)]
             first = partial(self.next, copied, limit, 0)
-            taken = await arun(first, self._spare()._release)
-        elif time.monotonic() > turn.end and turn.is_over() and 0 <= limit <= EVENT_MAX_RECORDS:
+            taken = await arun(first, self._get_clone()._release)
+        elif (
+            time.monotonic() > budget.end and budget.is_spent() and 0 <= limit <= EVENT_MAX_RECORDS
+        ):
             settled = self.next(settlements, 0, 0).settled
-            await turn.await_next()  # in between, so that a cancellation loses nothing
+            await budget.yield_to_loop()  # in between, so that a cancellation loses nothing
             taken = Taken([], settled)
             with suppress(ClosedError, ValueError):  # the next call raises it
                 taken = self._take_more(limit, 0, settled)
@@ -394,12 +395,12 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
             taken = self.next(settlements, limit, 0)
         if limit == 0:
             return taken
-        with suppress(*_LASTING):
+        with suppress(*_PERSISTENT_ERRORS):
             while not taken.records and (left := end - time.monotonic()) > 0:
                 await poller.wait(self._handle, left)
                 # Await nothing after this: a task that is cancelled would lose its records.
                 more = partial(self._take_more, limit, 0, taken.settled)
-                taken = await arun(more, self._spare()._release) if connected else more()
+                taken = await arun(more, self._get_clone()._release) if connected else more()
         return taken
 
     def next_rebalance(self, timeout: float | None = None) -> Rebalance:
@@ -437,7 +438,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         If you cancel it, the next call of anext_rebalance returns the changes that it has missed.
         """
-        end, longest = find_end(timeout), find_slice(self._handle)
+        end, longest = find_deadline(timeout), find_slice(self._handle)
         while True:
             is_own = (task := self._rebalancing) is None or task.cancelled()
             if task is None or is_own:
@@ -461,7 +462,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         max_records: int = 1,
     ) -> Taken[Payload]:
         """Do the same as next_at for asyncio. If you cancel it, its records are given back."""
-        undo = (self._spare() if self._may_wait() else self)._release
+        undo = (self._get_clone() if self._may_wait() else self)._release
         return await acall(self, partial(self.next_at, now, settlements, max_records), undo)
 
     def next_at(
@@ -489,7 +490,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         for wait in slices(timeout, find_slice(self._handle)):
             try:
                 taken = self._take_more(limit, wait, settled)
-            except _LASTING:
+            except _PERSISTENT_ERRORS:
                 break
             if taken.records:
                 return taken
@@ -502,12 +503,12 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         except OUTAGE:
             return Taken([], settled)
 
-    def _spare(self) -> Consumer[Payload]:
+    def _get_clone(self) -> Consumer[Payload]:
         """Return a handle that can give records back, also when this one is closed."""
-        if self._cloned is None:
+        if self._clone is None:
             handle = self._handle or self._raise_closed()
-            self._cloned = Consumer._of(self._broker, self._name, abi.event_consumer_clone, handle)
-        return self._cloned
+            self._clone = Consumer._of(self._broker, self._name, abi.event_consumer_clone, handle)
+        return self._clone
 
     def _release(self, taken: Taken[Payload]) -> None:
         """Give back the records of a call whose caller is gone."""
@@ -530,8 +531,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         handle = self._handle or self._raise_closed()
         if handle >= CONNECTED and needs_helper(handle):
             again = partial(self._take, function, settled, limit, milliseconds, earlier)
-            return run(again, self._spare()._release)
-        size = min(max(limit, 1), EVENT_MAX_RECORDS) * self._room
+            return run(again, self._get_clone()._release)
+        size = min(max(limit, 1), EVENT_MAX_RECORDS) * self._max_record_size
         buffer = make_buffer(size)
         address, numbers = settled.buffer_info()
         arguments = (handle, address, numbers // 5, limit, milliseconds, buffer, size)
@@ -539,7 +540,7 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         try:
             counts.extend(starmap(function, [arguments]))  # in C, so Ctrl-C cannot lose the count
             if counts[0] == BUFFER_TOO_SMALL:
-                self._room = abi.needed()
+                self._max_record_size = abi.needed()
                 return self._take(function, settled, limit, milliseconds, earlier)
             records = read_consumer_records(buffer, check(counts[0]), self._name, self._binary)
             return Taken(records, [*earlier, *settled[4::5]])

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     _T = TypeVar("_T")
 
-_VERSION = 2  # as in accel/module.c
+_VERSION = 3  # as in accel/module.c
 
 
 def _load() -> ModuleType | None:
@@ -46,16 +46,16 @@ accelerated = _module is not None
 """Whether the accelerator is in use."""
 
 
-def accelerate(*made: type) -> Callable[[type[_T]], type[_T]]:
+def accelerate(*result_types: type) -> Callable[[type[_T]], type[_T]]:
     """Decorate a class that has fast methods.
 
-    made are the types of the named tuples that these methods make: first the items that poll
+    result_types are the named tuples that these methods create: first the items that poll
     returns; then the result of send and the items of send_many, or for a Consumer the items and the
-    result of next. A Member makes only a HeldRecord.
+    result of next. A Member creates only a HeldRecord.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:
-        return kind if _module is None else _accelerated(_module, kind, made)
+        return kind if _module is None else _add_fast_methods(_module, kind, result_types)
 
     return decorate
 
@@ -65,14 +65,16 @@ def replace(kind: type[_T]) -> type[_T]:
     return kind if _module is None else getattr(_module, kind.__name__)
 
 
-def _accelerated(module: ModuleType, kind: type[_T], made: tuple[type, ...]) -> type[_T]:
+def _add_fast_methods(
+    module: ModuleType, kind: type[_T], result_types: tuple[type, ...]
+) -> type[_T]:
     """Return a subclass of kind in which the fast methods come first."""
     calls = getattr(module, kind.__name__)
     for name in vars(calls):
         if not name.startswith("_"):
             module.describe(kind.__name__, name, _doc(getattr(kind, name)))
     named = {name: getattr(kind, name) for name in ("__doc__", "__module__", "__qualname__")}
-    named |= {"_slow": kind, "_made": made}
+    named |= {"_python_class": kind, "_result_types": result_types}
     fast: type[_T] = type(kind.__name__, (calls, kind), named)
     return fast
 

@@ -1,7 +1,7 @@
 """Programs in which gevent or eventlet has replaced threads by greenlets.
 
 All greenlets run on one thread, so a call that waits in the library would stop them all.
-Instead, a greenlet sleeps and looks again; see slices() in _calls/wait.py.
+Instead, a greenlet sleeps and tries again; see slices() in _calls/wait.py.
 """
 
 from __future__ import annotations

@@ -71,7 +71,7 @@ def _is_loadable(file: str, content: mmap.mmap) -> bool:
 
 
 def _read_linked_names(content: mmap.mmap) -> list[str]:
-    """Return the names of all symbols, versions and libraries that the loader looks at."""
+    """Return the names of all symbols, versions and libraries that the loader reads."""
     start, count = _ELF_HEADER.unpack_from(content)
     # The section headers come last, so a truncated file fails here.
     sections = [_SECTION.unpack_from(content, start + i * _SECTION.size) for i in range(count)]

@@ -11,11 +11,11 @@ from itertools import count
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls import coroutines
-from eventbroker._calls.result import describe, warn_about
+from eventbroker._calls.result import describe_error, warn_about
 from eventbroker._native.constants import PUBSUB_CONFIRMED, PUBSUB_FAILED, PUBSUB_FILTERED
 from eventbroker._native.lazy import inspect
 from eventbroker._values.payload import Generic, NamedTuple, Payload
-from eventbroker._values.record import show
+from eventbroker._values.record import format_record
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -43,7 +43,7 @@ class Message(NamedTuple, Generic[Payload]):
     """How often the message was offered, including this time."""
 
     def __repr__(self) -> str:
-        return show(self)
+        return format_record(self)
 
 
 Handler: TypeAlias = "Callable[[Message[Payload]], bool | Awaitable[bool]]"
@@ -87,7 +87,7 @@ class Subscriber(NamedTuple):
             if returned is None:
                 warn_about(self.handler, _RETURNED_NONE)
         except Exception as error:
-            return Result(PUBSUB_FAILED, describe(error))
+            return Result(PUBSUB_FAILED, describe_error(error))
         if returned is True:
             return Result(PUBSUB_CONFIRMED)
         shown = returned if returned is None or returned is False else type(returned).__qualname__

@@ -11,12 +11,11 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, TypeVar, 
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.awaitable import awaitable, wait_in_slices
+from eventbroker._calls.background_call import arun
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import call_with_buffer, read_dead_letters, read_status
-from eventbroker._calls.errand import arun
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.turn import here
-from eventbroker._calls.wait import SLICE, call_and_wait
+from eventbroker._calls.wait import SLICE, call_and_wait, this_thread
 from eventbroker._calls.worker import copy_for_thread
 from eventbroker._native import abi
 from eventbroker._native.constants import (
@@ -642,7 +641,7 @@ class PubSub(Broker[Payload]):
         if pubsub_thread.is_in_handler():
             return self.publish(topic, payload)
         if not self._may_have_file:
-            await here.turn.before_call()
+            await this_thread.budget.before_call()
             handle = self._handle or raise_closed()
             t, data = encode("topic", topic), encode("payload", payload, self._binary)
             status = abi.pubsub_publish(handle, t, len(t), data, len(data))

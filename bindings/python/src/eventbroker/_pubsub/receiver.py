@@ -5,7 +5,7 @@ from __future__ import annotations
 from ctypes import c_char, c_uint64
 from typing import TYPE_CHECKING
 
-from eventbroker._calls.result import describe
+from eventbroker._calls.result import describe_error
 from eventbroker._native import abi, ffi
 from eventbroker._native.constants import (
     BUFFER_TOO_SMALL,
@@ -54,7 +54,7 @@ class Receiver:
 
     def receive(self) -> int:
         """Receive a delivery and look up its subscriber. Return 1, or the library's status."""
-        if not self._tell(Handlers.begin):
+        if not self._notify(Handlers.begin):
             return CLOSED
         try:
             while (status := self._receive(self._buffer, len(self._buffer))) == BUFFER_TOO_SMALL:
@@ -63,10 +63,10 @@ class Receiver:
                 cookie = PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)[1]
                 self._subscriber = handlers.find(cookie)
         finally:
-            self._tell(Handlers.finish)
+            self._notify(Handlers.finish)
         return status
 
-    def _tell(self, method: Callable[[Handlers, Receiver], None]) -> bool:
+    def _notify(self, method: Callable[[Handlers, Receiver], None]) -> bool:
         """Call the method, and return whether the broker still exists."""
         if handlers := self._handlers():
             method(handlers, self)
@@ -90,7 +90,7 @@ class Receiver:
         try:
             return subscriber.call(Message(subscriber.topic, offset, payload, attempt))
         except BaseException as error:
-            return Result(PUBSUB_FAILED, describe(error), error)
+            return Result(PUBSUB_FAILED, describe_error(error), error)
 
     def settle(self, result: Result) -> int:
         """Report the result to the library. Return 1, or the library's status."""
@@ -101,7 +101,7 @@ class Receiver:
 
     def close(self) -> None:
         """Settle a delivery that an exception has left unsettled."""
-        self._tell(Handlers.finish)
+        self._notify(Handlers.finish)
         if self.token.value:
             abi.pubsub_settle(self.token, *INTERRUPTED)
 

@@ -153,6 +153,6 @@ class AsyncService(TaskService[Payload]):
 
 
 def _shield() -> AbstractContextManager[object]:
-    """Keep a cancelled scope of anyio from cancelling the task again in each turn of the loop."""
+    """Keep a cancelled scope of anyio from cancelling the task again in each loop iteration."""
     scope = getattr(sys.modules.get("anyio"), "CancelScope", None)
     return nullcontext() if scope is None else scope(shield=True)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.result import describe
+from eventbroker._calls.result import describe_error
 from eventbroker._calls.worker import ThreadWorker, find_worker
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
@@ -109,7 +109,10 @@ class BaseService(Generic[Payload]):
         """Do what eb_event_service_wait does in an event loop, and return the late records."""
         late: list[HeldRecord[Payload]] = []
         poller = Poller.of_running_loop()
-        with suppress(*find_harmless(until)), self._waiter(until, timeout, caller, late) as waiter:
+        with (
+            suppress(*find_ignored_errors(until)),
+            self._waiter(until, timeout, caller, late) as waiter,
+        ):
             while (result := log.call(abi.event_waiter_wait, waiter, 0)) == EVENT_AGAIN:
                 await poller.wait(waiter, inf)
             self._raise_failure(result)
@@ -117,9 +120,9 @@ class BaseService(Generic[Payload]):
 
     def _take_late(self, waiter: c_uint64) -> list[HeldRecord[Payload]]:
         """Cancel the late handlers, and return their objects, or new ones if they have none yet."""
-        how = (read_consumer_records, self._member._name, self._member._binary)
+        reading = (read_consumer_records, self._member._name, self._member._binary)
         late: list[ConsumerRecord[Payload]]
-        late = call_with_buffer(abi.event_waiter_late, (waiter,), *how)
+        late = call_with_buffer(abi.event_waiter_late, (waiter,), *reading)
         self._late.update(record.delivery for record in late)
         held: dict[int, Any] = {}
         for worker in self._list_workers():
@@ -142,7 +145,7 @@ class BaseService(Generic[Payload]):
         if error is not None:  # SystemExit would end the caller
             raise RuntimeError(f"a handler raised {error!r}") from error
 
-    def _end_by(self, error: BaseException, delivery: int) -> None:
+    def _end_with_error(self, error: BaseException, delivery: int) -> None:
         """End the service, because a worker cannot go on."""
         if self._crash is None:
             self._crash = error
@@ -152,7 +155,7 @@ class BaseService(Generic[Payload]):
         """Tell the library of a failure, and return whether it counts."""
         text = b"an exception without a text"
         with suppress(BaseException):
-            text = describe(error)
+            text = describe_error(error)
         arguments = (source, delivery, text, len(text))
         result = self._member.call(abi.event_service_fail, *arguments, error=error)
         if result == EVENT_COUNTED_FIRST:
@@ -170,7 +173,7 @@ def find_caller(until: int) -> tuple[int, int]:
     return worker.service, worker.delivery
 
 
-def find_harmless(until: int) -> tuple[type[Exception], ...]:
+def find_ignored_errors(until: int) -> tuple[type[Exception], ...]:
     """Return the exceptions after which this kind of wait has nothing to do."""
     if until == EVENT_UNTIL_ENDED:
         return (ClosedError,)  # the end of its event loop has closed the service

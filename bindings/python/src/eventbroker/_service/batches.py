@@ -10,9 +10,9 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any, overload
 
 from eventbroker._calls.awaitable import awaitable
+from eventbroker._calls.background_call import arun, needs_helper, run
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
-from eventbroker._calls.errand import arun, needs_helper, run
-from eventbroker._calls.wait import find_end, find_left, find_slice, repeat
+from eventbroker._calls.wait import find_deadline, find_milliseconds_left, find_slice, repeat
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
@@ -75,8 +75,8 @@ class Batch(Sequence[HeldRecord[Payload]], Generic[Payload]):
         return f"Batch({self._records!r})"
 
     def _finish(self, outcome: str, reason: bytes) -> None:
-        how = (OUTCOME_NAMES.index(outcome), reason, len(reason))
-        self._member.call(abi.event_service_finish, self._number, *how)
+        settlement = (OUTCOME_NAMES.index(outcome), reason, len(reason))
+        self._member.call(abi.event_service_finish, self._number, *settlement)
 
     def _may_wait(self) -> bool:
         return bool(self._member._connected)
@@ -92,17 +92,19 @@ class BatchTaker:
 
     def take(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Finish the batch last, and wait for another. Return None if the loop is over."""
-        end, short = find_end(timeout), find_slice(self._member._handle)
-        taken = self._step(thread, last, find_left(end), 0)
+        end, short = find_deadline(timeout), find_slice(self._member._handle)
+        taken = self._step(thread, last, find_milliseconds_left(end), 0)
         if taken == EVENT_AGAIN:
-            taken = repeat(lambda wait: self._step(thread, last, find_left(end), wait), short)
+            taken = repeat(
+                lambda wait: self._step(thread, last, find_milliseconds_left(end), wait), short
+            )
         return None if isinstance(taken, int) else taken
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Do the same as take for asyncio."""
-        end = find_end(timeout)
+        end = find_deadline(timeout)
         while True:
-            step = partial(self._step, thread, last, find_left(end), 0)
+            step = partial(self._step, thread, last, find_milliseconds_left(end), 0)
             taken = await arun(step, self._release) if self._member._connected else step()
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the batch
                 return None if isinstance(taken, int) else taken
@@ -130,9 +132,9 @@ class BatchTaker:
     def _read(self, number: int) -> Batch[Any] | int:
         """Return the batch with this number, or a status if it was taken away meanwhile."""
         member = self._member
-        how = (read_consumer_records, member._name, member._binary)
+        reading = (read_consumer_records, member._name, member._binary)
         try:
-            found = call_with_buffer(abi.event_service_batch, (member._handle, number), *how)
+            found = call_with_buffer(abi.event_service_batch, (member._handle, number), *reading)
         except ClosedError:
             return EVENT_END
         if not found:

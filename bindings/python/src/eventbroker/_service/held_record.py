@@ -12,7 +12,7 @@ from eventbroker._values.argument import encode_reason, to_milliseconds
 from eventbroker._values.attributes import read_headers, read_key, read_time
 from eventbroker._values.consumer_record import ConsumerRecord
 from eventbroker._values.payload import Generic, Payload
-from eventbroker._values.record import show
+from eventbroker._values.record import format_record
 
 if TYPE_CHECKING:
     from .member import Member
@@ -173,7 +173,7 @@ class HeldRecord(Held, Generic[Payload]):
         return not await self._asettle("keep")
 
     def __repr__(self) -> str:
-        return show(self)
+        return format_record(self)
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Allow a shallow copy. The member refuses deep copies and pickles."""
@@ -184,8 +184,13 @@ class HeldRecord(Held, Generic[Payload]):
 
     def _settle(self, outcome: str, rest: float = 0, reason: str = "") -> bool:
         text = encode_reason(reason)
-        how = (OUTCOME_NAMES.index(outcome), to_milliseconds("rest", rest, 0), text, len(text))
-        return self._member.call(abi.event_service_settle, self._delivery, *how) == 1
+        settlement = (
+            OUTCOME_NAMES.index(outcome),
+            to_milliseconds("rest", rest, 0),
+            text,
+            len(text),
+        )
+        return self._member.call(abi.event_service_settle, self._delivery, *settlement) == 1
 
     _asettle = awaitable(_settle)
 

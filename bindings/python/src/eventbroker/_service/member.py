@@ -9,10 +9,10 @@ from ctypes import byref, c_char, c_int64, sizeof
 from functools import partial
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
 from eventbroker._calls.buffer import Buffer, read_consumer_records
-from eventbroker._calls.errand import Errand, arun, needs_helper, run
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.wait import find_end, find_left, find_slice, repeat
+from eventbroker._calls.wait import find_deadline, find_milliseconds_left, find_slice, repeat
 from eventbroker._calls.worker import ThreadWorker
 from eventbroker._native import abi, log
 from eventbroker._native.accelerate import accelerate
@@ -79,10 +79,12 @@ class Member(Owner):
         self._broker = broker  # keeps it open
         self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
         self._connected = handle >= CONNECTED
-        self._spare: list[Buffer] = []  # each step takes one out; pop and append are atomic
-        self._finishing: list[Errand[int]] = []  # calls of finish that may be on their way
+        self._free_buffers: list[Buffer] = []  # each step takes one out; pop and append are atomic
+        self._finishing: list[BackgroundCall[int]] = []  # calls of finish that may be on their way
         arguments = (*names, byref(options))
-        self._room = self._own_new(abi.event_service_close, abi.event_service, *arguments)
+        self._max_record_size = self._own_new(
+            abi.event_service_close, abi.event_service, *arguments
+        )
 
     def join(self) -> None:
         """Join the group. After an error or Ctrl-C, the member is closed."""
@@ -106,9 +108,9 @@ class Member(Owner):
 
     def close(self) -> None:
         """Leave the group, after the calls of finish."""
-        for errand in self._finishing:
-            if not errand.done:
-                errand.wait_briefly()
+        for pending in self._finishing:
+            if not pending.done:
+                pending.wait_briefly()
         super().close()
 
     def __reduce__(self) -> NoReturn:
@@ -125,14 +127,16 @@ class Member(Owner):
 
     def _wait(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | int:
         """Repeat step until it has a result. In take, the closure would slow down every record."""
-        end, short = find_end(timeout), find_slice(self._handle)
-        return repeat(lambda wait: self.step(thread, last, find_left(end), wait), short)
+        end, short = find_deadline(timeout), find_slice(self._handle)
+        return repeat(
+            lambda wait: self.step(thread, last, find_milliseconds_left(end), wait), short
+        )
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | None:
         """Do the same as take for asyncio."""
-        end = find_end(timeout)
+        end = find_deadline(timeout)
         while True:
-            taken = await self.astep(thread, last, find_left(end))
+            taken = await self.astep(thread, last, find_milliseconds_left(end))
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the record
                 return None if isinstance(taken, int) else taken
             await self.await_record(end - time.monotonic())
@@ -155,11 +159,11 @@ class Member(Owner):
             if needs_helper(self._handle):
                 return run(partial(self.step, thread, last, timeout, wait), self._release)
         try:
-            buffer = self._spare.pop()
+            buffer = self._free_buffers.pop()
         except IndexError:
-            buffer = (c_char * self._room)()
+            buffer = (c_char * self._max_record_size)()
         buffer[: len(_NO_RECORD)] = _NO_RECORD  # another loop may hold the previous record
-        arguments = (thread, last, timeout, wait, buffer, self._room)
+        arguments = (thread, last, timeout, wait, buffer, self._max_record_size)
         try:
             if (status := self.call(abi.event_service_next, *arguments)) != EVENT_RECORD:
                 return status
@@ -168,7 +172,7 @@ class Member(Owner):
             self.finish(EVENT_CONSUMER_RECORD_LAYOUT.unpack_from(buffer)[1], "release")
             raise
         finally:
-            self._spare.append(buffer)
+            self._free_buffers.append(buffer)
 
     def _release(self, taken: HeldRecord[Any] | int) -> None:
         """Give back the record of a call whose caller is gone."""
@@ -179,12 +183,12 @@ class Member(Owner):
         """Finish a delivery, unless it is 0. An event loop leaves a wait to a helper."""
         if not delivery:
             return
-        how = (OUTCOME_NAMES.index(outcome), reason, len(reason))
-        finish = partial(self.call, abi.event_service_finish, delivery, *how)
+        settlement = (OUTCOME_NAMES.index(outcome), reason, len(reason))
+        finish = partial(self.call, abi.event_service_finish, delivery, *settlement)
         with suppress(ForkedError):  # in a forked child, it remains the parent's record
             if self._connected and find_running_loop():
-                self._finishing[:] = [errand for errand in self._finishing if not errand.done]
-                self._finishing.append(Errand(finish).start())
+                self._finishing[:] = [pending for pending in self._finishing if not pending.done]
+                self._finishing.append(BackgroundCall(finish).start())
             else:
                 finish()
 

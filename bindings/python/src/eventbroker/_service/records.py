@@ -9,9 +9,9 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any, TypeAlias
 from weakref import WeakKeyDictionary, WeakSet
 
-from eventbroker._calls.errand import Errand, arun
-from eventbroker._calls.result import describe
-from eventbroker._calls.turn import here
+from eventbroker._calls.background_call import BackgroundCall, arun
+from eventbroker._calls.result import describe_error
+from eventbroker._calls.wait import this_thread
 from eventbroker._calls.worker import find_worker
 from eventbroker._native import abi
 from eventbroker._native.greenlets import find_greenlet_package
@@ -44,8 +44,8 @@ class Records(Generic[Payload]):
         """Begin outside the group."""
         self._member = member
         self._timeout = timeout
-        self._home: object = None  # the thread or task that has entered the `with`
-        self._hands: set[_Hand] = set()  # of the loops there
+        self._entered_by: object = None  # the thread or task that has entered the `with`
+        self._slots: set[_LoopSlot] = set()  # of the loops in that thread or task
         self._is_async = False  # whether an `async with` has entered it
 
     def stop(self) -> None:
@@ -87,13 +87,13 @@ class Records(Generic[Payload]):
         """
         return Batches(self, BatchTaker(self._member, size, wait))
 
-    def _set_home(self) -> None:
-        if self._home is not None:
+    def _note_entry(self) -> None:
+        if self._entered_by is not None:
             raise RuntimeError("each `with` needs its own call of consume")
-        self._home = _find_task() or threading.get_ident()
+        self._entered_by = _find_task() or threading.get_ident()
 
     def __enter__(self) -> Self:
-        self._set_home()
+        self._note_entry()
         self._member.join()
         return self
 
@@ -105,16 +105,16 @@ class Records(Generic[Payload]):
     ) -> None:
         try:
             self.stop()
-            reason = describe(error) if isinstance(error, Exception) else b""
-            for hand in self._hands:
-                hand.settle(failed=bool(reason), reason=reason)
+            reason = describe_error(error) if isinstance(error, Exception) else b""
+            for slot in self._slots:
+                slot.settle(failed=bool(reason), reason=reason)
         finally:
             self._member.close()
-            self._home = False  # not the task, which refers to this object
+            self._entered_by = False  # not the task, which refers to this object
 
     async def __aenter__(self) -> Self:
         self._is_async = True
-        self._set_home()
+        self._note_entry()
         await self._member.ajoin()
         return self
 
@@ -128,41 +128,41 @@ class Records(Generic[Payload]):
         if not self._member._connected:
             leave()
         elif kind is GeneratorExit:  # which may forbid awaiting
-            Errand(leave).start()
+            BackgroundCall(leave).start()
         else:
             await arun(leave)
 
     def __iter__(self) -> Iterator[HeldRecord[Payload]]:
         self._check_blocking()
-        return _RecordLoop(self._timeout, *self._make_hand())
+        return _RecordLoop(self._timeout, *self._make_slot())
 
     def __aiter__(self) -> AsyncIterator[HeldRecord[Payload]]:
-        return _RecordLoop(self._timeout, *self._make_hand())
+        return _RecordLoop(self._timeout, *self._make_slot())
 
     def _check_blocking(self) -> None:
         if self._is_async:
             raise RuntimeError("use `async for` here: `for` would block the event loop")
 
-    def _make_hand(self) -> tuple[_Hand, bool]:
-        """Return a hand for a new loop, and whether the end of the `with` settles its record."""
-        if self._home is None:
+    def _make_slot(self) -> tuple[_LoopSlot, bool]:
+        """Return a slot for a new loop, and whether the end of the `with` settles its record."""
+        if self._entered_by is None:
             topic, group = self._member._name, self._member._group
             raise RuntimeError(
                 "a loop over consume needs a `with`, or an `async with` and `async for`:\n\n"
                 f"    with broker.consume({topic!r}, {group!r}) as records:\n"
                 "        for record in records:"
             )
-        hand, task = _Hand(self._member), _find_task()
+        slot, task = _LoopSlot(self._member), _find_task()
         if task is None:
-            _thread.blocking.add(hand)
-        if self._home != (task or threading.get_ident()):
-            (_thread.hands if task is None else _hands_of(task)).add(hand)
-            return hand, False
-        for old in [old for old in self._hands if old.dropped]:
+            _thread.blocking.add(slot)
+        if self._entered_by != (task or threading.get_ident()):
+            (_thread.slots if task is None else _slots_of(task)).add(slot)
+            return slot, False
+        for old in [old for old in self._slots if old.dropped]:
             old.settle(failed=True)  # otherwise a record that always fails would come for ever
-            self._hands.discard(old)
-        self._hands.add(hand)
-        return hand, True
+            self._slots.discard(old)
+        self._slots.add(slot)
+        return slot, True
 
     def __repr__(self) -> str:
         return f"<Records of {self._member._name} for {self._member._group}>"
@@ -183,14 +183,14 @@ class Batches(Generic[Payload]):
         return self._make_loop()
 
     def _make_loop(self) -> _BatchLoop:
-        return _BatchLoop(self._records._timeout, *self._records._make_hand(), self._taker)
+        return _BatchLoop(self._records._timeout, *self._records._make_slot(), self._taker)
 
 
-class _Hand:
-    """Has the record or the batch of one loop.
+class _LoopSlot:
+    """Holds the record or the batch that one loop is handling.
 
     A loop is abandoned when its iterator is dropped. But a kept traceback can keep an iterator,
-    so a hand is also settled at the end of the `with`, of the thread and of the task.
+    so a slot is also settled at the end of the `with`, of the thread and of the task.
     """
 
     __slots__ = ("__weakref__", "done", "dropped", "held", "member", "thread")
@@ -199,7 +199,7 @@ class _Hand:
         self.member = member
         self.thread = _find_holder(member)
         self.held = 0  # the delivery of the record, or the number of the batch
-        self.done = 0  # the same if the body has finished
+        self.done = 0  # equals held once the body has finished
         self.dropped = False  # whether the loop is abandoned
 
     def settle(self, *, failed: bool, reason: bytes = b"") -> None:
@@ -212,12 +212,12 @@ class _Hand:
 class _Loop:
     """The iterator of one loop. Dropping it abandons the loop."""
 
-    __slots__ = ("_hand", "_is_home", "_timeout")
+    __slots__ = ("_is_settled_by_with", "_slot", "_timeout")
 
-    def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
+    def __init__(self, timeout: float | None, slot: _LoopSlot, is_settled_by_with: bool) -> None:
         self._timeout = timeout
-        self._hand = hand
-        self._is_home = is_home
+        self._slot = slot
+        self._is_settled_by_with = is_settled_by_with
 
     def __iter__(self) -> Self:
         return self
@@ -226,46 +226,46 @@ class _Loop:
         return self
 
     def __del__(self) -> None:
-        if self._is_home:
-            self._hand.dropped = True
+        if self._is_settled_by_with:
+            self._slot.dropped = True
         elif (task := _find_task()) is None:
-            self._hand.settle(failed=True)
+            self._slot.settle(failed=True)
         elif sys.version_info >= (3, 11):
-            self._hand.settle(failed=not task.cancelling())
+            self._slot.settle(failed=not task.cancelling())
         else:  # only the end of the task shows whether it was cancelled
-            task.get_loop().call_soon(_settle_all, (self._hand,), task)
+            task.get_loop().call_soon(_settle_all, (self._slot,), task)
 
 
 class _RecordLoop(_Loop):
     __slots__ = ("_step",)
 
-    def __init__(self, timeout: float | None, hand: _Hand, is_home: bool) -> None:
-        super().__init__(timeout, hand, is_home)
-        self._step = None if hand.member._connected else hand.member.step
+    def __init__(self, timeout: float | None, slot: _LoopSlot, is_settled_by_with: bool) -> None:
+        super().__init__(timeout, slot, is_settled_by_with)
+        self._step = None if slot.member._connected else slot.member.step
 
     def __next__(self) -> HeldRecord[Any]:
-        hand = self._hand
-        hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
-        if (record := hand.member.take(hand.thread, hand.done, self._timeout)) is None:
+        slot = self._slot
+        slot.done = slot.held  # first, because Ctrl-C may interrupt the rest
+        if (record := slot.member.take(slot.thread, slot.done, self._timeout)) is None:
             raise StopIteration
-        hand.held = record._delivery
+        slot.held = record._delivery
         return record
 
     async def __anext__(self) -> HeldRecord[Any]:
-        hand = self._hand
-        hand.done = hand.held
-        member, thread = hand.member, hand.thread or find_thread(hand.member)
+        slot = self._slot
+        slot.done = slot.held
+        member, thread = slot.member, slot.thread or find_thread(slot.member)
         if (step := self._step) is not None:  # a record that waits in memory, faster than atake
-            turn = here.turn
-            if monotonic() > turn.end and turn.is_over():
-                member.succeed(hand.done)  # now, because other tasks may exceed its time limit
-                await turn.await_next()
-            if isinstance(taken := step(thread, hand.done, -1, 0), HeldRecord):
-                hand.held = taken._delivery
+            budget = this_thread.budget
+            if monotonic() > budget.end and budget.is_spent():
+                member.succeed(slot.done)  # now, because other tasks may exceed its time limit
+                await budget.yield_to_loop()
+            if isinstance(taken := step(thread, slot.done, -1, 0), HeldRecord):
+                slot.held = taken._delivery
                 return taken
-        if (record := await member.atake(thread, hand.done, self._timeout)) is None:
+        if (record := await member.atake(thread, slot.done, self._timeout)) is None:
             raise StopAsyncIteration
-        hand.held = record._delivery
+        slot.held = record._delivery
         return record
 
 
@@ -273,48 +273,48 @@ class _BatchLoop(_Loop):
     __slots__ = ("_taker",)
 
     def __init__(
-        self, timeout: float | None, hand: _Hand, is_home: bool, taker: BatchTaker
+        self, timeout: float | None, slot: _LoopSlot, is_settled_by_with: bool, taker: BatchTaker
     ) -> None:
-        super().__init__(timeout, hand, is_home)
+        super().__init__(timeout, slot, is_settled_by_with)
         self._taker = taker
 
     def __next__(self) -> Batch[Any]:
-        hand = self._hand
-        hand.done = hand.held  # first, because Ctrl-C may interrupt the rest
-        if (batch := self._taker.take(hand.thread, hand.done, self._timeout)) is None:
+        slot = self._slot
+        slot.done = slot.held  # first, because Ctrl-C may interrupt the rest
+        if (batch := self._taker.take(slot.thread, slot.done, self._timeout)) is None:
             raise StopIteration
-        hand.held = batch._number
+        slot.held = batch._number
         return batch
 
     async def __anext__(self) -> Batch[Any]:
-        hand, turn = self._hand, here.turn
-        hand.done = hand.held
-        thread = hand.thread or find_thread(hand.member)
-        if not hand.member._connected and monotonic() > turn.end and turn.is_over():
-            hand.member.succeed(hand.done)  # now, because other tasks may exceed its time limit
-            await turn.await_next()
-        if (batch := await self._taker.atake(thread, hand.done, self._timeout)) is None:
+        slot, budget = self._slot, this_thread.budget
+        slot.done = slot.held
+        thread = slot.thread or find_thread(slot.member)
+        if not slot.member._connected and monotonic() > budget.end and budget.is_spent():
+            slot.member.succeed(slot.done)  # now, because other tasks may exceed its time limit
+            await budget.yield_to_loop()
+        if (batch := await self._taker.atake(thread, slot.done, self._timeout)) is None:
             raise StopAsyncIteration
-        hand.held = batch._number
+        slot.held = batch._number
         return batch
 
 
-class _Hands(WeakSet[_Hand]):
-    """The hands of a thread. They are settled when the thread ends, which drops this object."""
+class _ThreadSlots(WeakSet[_LoopSlot]):
+    """The slots of a thread. They are settled when the thread ends, which drops this object."""
 
     def __del__(self) -> None:
-        for hand in self:
-            hand.settle(failed=True)
+        for slot in self:
+            slot.settle(failed=True)
 
 
 class _Thread(threading.local):
     def __init__(self) -> None:
-        self.hands = _Hands()
-        self.blocking: WeakSet[_Hand] = WeakSet()  # of its loops outside tasks
+        self.slots = _ThreadSlots()
+        self.blocking: WeakSet[_LoopSlot] = WeakSet()  # of its loops outside tasks
 
 
 _thread = _Thread()
-_tasks: WeakKeyDictionary[Task, WeakSet[_Hand]] = WeakKeyDictionary()
+_tasks: WeakKeyDictionary[Task, WeakSet[_LoopSlot]] = WeakKeyDictionary()
 
 
 def _find_task() -> Task | None:
@@ -336,20 +336,20 @@ def _find_holder(member: Member) -> int:
             return worker.ident
     if (task := _find_task()) is None:
         return threading.get_ident() if find_greenlet_package() else 0
-    for hand in _thread.blocking:  # the body of its loop may have called asyncio.run
-        if hand.held not in (0, hand.done) and (hand.member._name, hand.member._group) == group:
-            return hand.thread
+    for slot in _thread.blocking:  # the body of its loop may have called asyncio.run
+        if slot.held not in (0, slot.done) and (slot.member._name, slot.member._group) == group:
+            return slot.thread
     return id(task)
 
 
-def _hands_of(task: Task) -> WeakSet[_Hand]:
-    """Return the hands of a task. They are settled when the task ends."""
+def _slots_of(task: Task) -> WeakSet[_LoopSlot]:
+    """Return the slots of a task. They are settled when the task ends."""
     if task not in _tasks:
         _tasks[task] = WeakSet()
         task.add_done_callback(partial(_settle_all, _tasks[task]))
     return _tasks[task]
 
 
-def _settle_all(hands: Iterable[_Hand], task: Task) -> None:
-    for hand in hands:
-        hand.settle(failed=not task.cancelled())
+def _settle_all(slots: Iterable[_LoopSlot], task: Task) -> None:
+    for slot in slots:
+        slot.settle(failed=not task.cancelled())

@@ -31,7 +31,7 @@ from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 
 from .async_worker import AsyncWorker, is_async_def
-from .base_service import CALLBACK_THREAD, BaseService, find_caller, find_harmless
+from .base_service import CALLBACK_THREAD, BaseService, find_caller, find_ignored_errors
 from .held_record import HeldRecord
 from .member import supervise
 
@@ -198,7 +198,10 @@ class Service(BaseService[Payload], Owner):
         """Do what eb_event_service_wait does, in slices, and return the late records."""
         late: list[HeldRecord[Payload]] = []
         caller = (self._handle, 0) if at_once else find_caller(until)
-        with suppress(*find_harmless(until)), self._waiter(until, timeout, caller, late) as waiter:
+        with (
+            suppress(*find_ignored_errors(until)),
+            self._waiter(until, timeout, caller, late) as waiter,
+        ):
             self._raise_failure(repeat(partial(log.call, abi.event_waiter_wait, waiter)))
         return late
 
@@ -209,7 +212,7 @@ class Service(BaseService[Payload], Owner):
             try:
                 copy_for_thread(self._context, worker).run(work, worker)
             except BaseException as error:
-                self._end_by(error, worker.delivery)
+                self._end_with_error(error, worker.delivery)
 
         self._workers.add(worker := ThreadWorker(self._handle, self.stop, self._overdue))
         worker.start(run)
@@ -261,7 +264,7 @@ class Service(BaseService[Payload], Owner):
                 if not exiting.is_set():
                     self._start(self._work)
             except RuntimeError as error:
-                self._end_by(error, 0)
+                self._end_with_error(error, 0)
 
     def _watch(self, worker: ThreadWorker) -> None:
         """Report changes of the partitions until the member has left."""

@@ -15,10 +15,9 @@ from math import inf
 from time import monotonic
 from typing import TYPE_CHECKING, Any
 
-from eventbroker._calls.errand import Errand, arun
+from eventbroker._calls.background_call import BackgroundCall, arun
 from eventbroker._calls.poller import with_on_cancel
 from eventbroker._calls.result import call_in_task
-from eventbroker._calls.turn import here
 from eventbroker._calls.wait import this_thread
 from eventbroker._calls.worker import Worker, current
 from eventbroker._native import abi, log
@@ -119,7 +118,7 @@ class TaskService(BaseService[Payload]):
         for worker in self._tasks.values():
             self._member.succeed(worker.succeeded)
         if self._member._connected:
-            Errand(self._member.close).start()
+            BackgroundCall(self._member.close).start()
         else:
             self._member.close()
 
@@ -145,7 +144,7 @@ class TaskService(BaseService[Payload]):
             self._abort()
             raise
         except Exception as error:
-            self._end_by(error, CALLBACK_THREAD if work == self._watch else worker.delivery)
+            self._end_with_error(error, CALLBACK_THREAD if work == self._watch else worker.delivery)
 
     def _note_done(self, task: asyncio.Task[None]) -> None:
         """Clean up after a task that was cancelled, perhaps before its first step."""
@@ -173,7 +172,7 @@ class TaskService(BaseService[Payload]):
     def _add_workers(self, busy: _TaskWorker) -> None:
         """Start workers for the next records, because this one has a record."""
         if not self._has_idle_worker and self._add_worker() and not busy.was_idle:
-            self._add_worker()  # under a backlog, their number doubles with each turn of the loop
+            self._add_worker()  # under a backlog, their number doubles with each loop iteration
         busy.was_idle = False
 
     def _note_wait(self, worker: _TaskWorker) -> None:
@@ -201,11 +200,11 @@ class TaskService(BaseService[Payload]):
         member, handler, on_wait = self._member, self._handler, partial(self._note_wait, worker)
         task: Any = asyncio.current_task()
         cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
-        step, turn = None if member._connected else member.step, here.turn
+        step, budget = None if member._connected else member.step, this_thread.budget
         taken: HeldRecord[Payload] | int | None
         while True:
             taken = EVENT_AGAIN
-            if step is not None and monotonic() <= turn.end:
+            if step is not None and monotonic() <= budget.end:
                 taken = step(worker.ident, worker.succeeded, -1, 0)
             if isinstance(taken, int):
                 taken = await self._take(worker)
@@ -230,10 +229,10 @@ class TaskService(BaseService[Payload]):
 
     async def _take(self, worker: _TaskWorker) -> HeldRecord[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
-        member, turn = self._member, here.turn
-        if not member._connected and monotonic() > turn.end and turn.is_over():
+        member, budget = self._member, this_thread.budget
+        if not member._connected and monotonic() > budget.end and budget.is_spent():
             member.succeed(worker.succeeded)  # now, because other tasks may exceed its time limit
-            await turn.await_next()
+            await budget.yield_to_loop()
         while True:
             taken = await member.astep(worker.ident, worker.succeeded, -1)
             last, worker.succeeded = worker.succeeded, 0
@@ -284,8 +283,8 @@ class TaskService(BaseService[Payload]):
     async def _watch(self, worker: _TaskWorker) -> None:
         """Report changes of the partitions until the member has left."""
         bits = c_uint64()
-        look = partial(abi.event_service_next_callback, self._handle, 0, byref(bits))
-        while (step := await arun(look) if self._member._connected else look()) > 0:
+        poll = partial(abi.event_service_next_callback, self._handle, 0, byref(bits))
+        while (step := await arun(poll) if self._member._connected else poll()) > 0:
             if step == EVENT_AGAIN:
                 await self._await(EVENT_UNTIL_CALLBACK, None)
                 continue

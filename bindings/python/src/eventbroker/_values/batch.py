@@ -73,7 +73,7 @@ def encode_settlements(settlements: Iterable[Settlement | ConsumerRecord[Any]]) 
 def encode_settlement(
     value: Settlement | ConsumerRecord[Any], index: int | None = None
 ) -> tuple[int, int, int, int, int]:
-    """Return the fields of an eb_event_settlement. index is its place in a list, if it has one."""
+    """Return the fields of an eb_event_settlement. index is None unless it is in a list."""
     value = value.ack() if isinstance(value, ConsumerRecord) else value
     name, of = ("settlement", "") if index is None else ("settlements", f" of settlement {index}")
     if not issubclass(type(value), Settlement):

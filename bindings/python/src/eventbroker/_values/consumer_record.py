@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 from .attributes import read_headers, read_key, read_time
 from .payload import Generic, NamedTuple, Payload
-from .record import show
+from .record import format_record
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -86,7 +86,7 @@ class ConsumerRecord(_Fields[Payload]):
         raise AttributeError(f"a {type(self).__name__} cannot be changed")
 
     def __repr__(self) -> str:
-        return show(self)
+        return format_record(self)
 
     def ack(self) -> Settlement:
         """The record is done: the group continues with the next one."""

@@ -24,7 +24,7 @@ class BrokerRecord(NamedTuple, Generic[Payload]):
     payload: Payload
 
     def __repr__(self) -> str:
-        return show(self)
+        return format_record(self)
 
 
 class DeadLetter(NamedTuple, Generic[Payload]):
@@ -46,10 +46,10 @@ class DeadLetter(NamedTuple, Generic[Payload]):
     """
 
     def __repr__(self) -> str:
-        return show(self)
+        return format_record(self)
 
 
-def show(record: Any) -> str:
+def format_record(record: Any) -> str:
     """Return the repr of a record, with only the beginning of a long payload, and its length."""
     shown = []
     for name in getattr(record, "_fields", record.__match_args__):

@@ -1,4 +1,4 @@
-"""Errand: a call to a cluster or a file that a helper thread makes.
+"""BackgroundCall: a call to a cluster or a file that a helper thread makes.
 
 A call to a cluster lasts until the cluster answers, and nothing interrupts it. So the main thread,
 which must react to Ctrl-C, and event loops leave it to a helper. If they stop waiting, the call
@@ -32,11 +32,11 @@ _T = TypeVar("_T")
 _GRACE = 1.0  # s: how long cleaning up waits for a cluster
 _MAX_IDLE = 64  # helpers
 
-_idle: list[SimpleQueue[Errand[Any]]] = []  # their inboxes; pop and append are atomic
+_idle: list[SimpleQueue[BackgroundCall[Any]]] = []  # their inboxes; pop and append are atomic
 os.register_at_fork(after_in_child=_idle.clear)
 
 
-class Errand(Generic[_T]):
+class BackgroundCall(Generic[_T]):
     """A function that runs on a helper thread.
 
     concurrent.futures does not fit: the interpreter's exit waits for its threads, and Ctrl-C can
@@ -50,8 +50,8 @@ class Errand(Generic[_T]):
         self._wake: SimpleQueue[None] = SimpleQueue()
         self.done = False
 
-    def start(self) -> Errand[_T]:
-        """Hand the work to a helper. If there can be no helper, do it now."""
+    def start(self) -> BackgroundCall[_T]:
+        """Give the work to a helper. If there can be no helper, do it now."""
         if inbox := _find_helper():
             inbox.put(self)
         else:
@@ -59,13 +59,13 @@ class Errand(Generic[_T]):
         return self
 
     def _run(self) -> None:
-        before, _thread.has_errand = _thread.has_errand, True
+        before, _thread.is_in_call = _thread.is_in_call, True
         try:
             self._result = self._work()
         except BaseException as error:
             self._errors.append(error)
-        del self._work  # it may refer to the owner of this errand
-        _thread.has_errand, self.done = before, True
+        del self._work  # it may refer to the owner of this call
+        _thread.is_in_call, self.done = before, True
         self._wake.put(None)
         if self._on_done:
             self._on_done()
@@ -87,23 +87,23 @@ class Errand(Generic[_T]):
     def abandon(self, undo: Callable[[_T], object] | None) -> None:
         """Let a helper call undo with the result, unless the work fails."""
         if undo and (not self.done or hasattr(self, "_result")):
-            Errand(lambda: undo(self.result())).start()
+            BackgroundCall(lambda: undo(self.result())).start()
 
 
 class _Thread(threading.local):
-    has_errand = False
+    is_in_call = False
 
 
 _thread = _Thread()
 
 
-def _find_helper() -> SimpleQueue[Errand[Any]] | None:
+def _find_helper() -> SimpleQueue[BackgroundCall[Any]] | None:
     """Return the inbox of a helper that has nothing to do, or None if no thread can run."""
     if sys.is_finalizing() or find_greenlet_package():
         return None
     with suppress(IndexError):
         return _idle.pop()
-    inbox: SimpleQueue[Errand[Any]] = SimpleQueue()
+    inbox: SimpleQueue[BackgroundCall[Any]] = SimpleQueue()
     try:
         threading.Thread(target=_help, args=[inbox], name="eventbroker-call", daemon=True).start()
     except RuntimeError:
@@ -111,7 +111,7 @@ def _find_helper() -> SimpleQueue[Errand[Any]] | None:
     return inbox
 
 
-def _help(inbox: SimpleQueue[Errand[Any]]) -> None:
+def _help(inbox: SimpleQueue[BackgroundCall[Any]]) -> None:
     inbox.get()._run()
     while len(_idle) < _MAX_IDLE:
         _idle.append(inbox)
@@ -122,18 +122,18 @@ def needs_helper(handle: int = CONNECTED) -> bool:
     """Return whether this thread must leave calls with a connected handle to a helper."""
     if handle & FILE:
         return False
-    return threading.get_ident() == threading.main_thread().ident and not _thread.has_errand
+    return threading.get_ident() == threading.main_thread().ident and not _thread.is_in_call
 
 
 def run(work: Callable[[], _T], undo: Callable[[_T], object] | None = None) -> _T:
     """Return work(), which calls a cluster. Ctrl-C ends the wait."""
     if not needs_helper():
         return work()
-    errand = Errand(work)
+    pending = BackgroundCall(work)
     try:
-        return errand.start().result()
+        return pending.start().result()
     except BaseException:
-        errand.abandon(undo)
+        pending.abandon(undo)
         raise
 
 
@@ -153,13 +153,13 @@ async def arun(
 
     if limit:
         await limit.acquire()
-    errand = Errand(work, wake).start()
+    pending = BackgroundCall(work, wake).start()
     try:
         await done.wait()
     except BaseException:
-        errand.abandon(undo)
+        pending.abandon(undo)
         raise
-    return errand.result()
+    return pending.result()
 
 
 def call(function: Callable[..., int], *arguments: Any) -> int:
