@@ -14,7 +14,8 @@ int buffer_reserve(Buffer *buffer, int64_t size) {
         return 1;
     buffer_free(buffer);
     buffer->size = size;
-    buffer->data = buffer->heap = PyMem_Malloc((size_t)size);
+    buffer->heap = PyMem_Malloc((size_t)size);
+    buffer->data = buffer->heap;
     return buffer->heap != NULL;
 }
 
@@ -67,7 +68,8 @@ static int32_t make_record(const Buffer *buffer, PyTypeObject *type, PyObject *t
 
 /* Sets an attribute although records refuse that. */
 static int set_attributes(PyObject *record, const char *data, Py_ssize_t size) {
-    PyObject *name = PyUnicode_InternFromString("_attributes"), *value = PyBytes_FromStringAndSize(data, size);
+    PyObject *name = PyUnicode_InternFromString("_attributes");
+    PyObject *value = PyBytes_FromStringAndSize(data, size);
     int status = name == NULL || value == NULL ? -1 : PyObject_GenericSetAttr(record, name, value);
     Py_XDECREF(name);
     Py_XDECREF(value);
@@ -98,7 +100,8 @@ static PyObject *make_list(const Buffer *buffer, int64_t count, size_t header_si
                            PyTypeObject *type, PyObject *topic) {
     const char *header = (const char *)buffer->data;
     const char *payload = header + (size_t)count * header_size;
-    PyObject *record, *list = PyList_New((Py_ssize_t)count);
+    PyObject *record;
+    PyObject *list = PyList_New((Py_ssize_t)count);
     if (list != NULL)
         PyObject_GC_UnTrack(list);
     for (int64_t i = 0; list != NULL && i < count; i++, header += header_size) {

@@ -95,12 +95,18 @@ static PyObject *make_arguments(PyObject *self, const Call *call) {
 
 /* Calls the method of the class that is written in Python. */
 PyObject *call_python(PyObject *self, const Call *call, const char *method) {
-    PyObject *result = NULL, *function = NULL, *arguments = NULL, *keywords = NULL;
+    PyObject *result = NULL;
+    PyObject *function = NULL;
+    PyObject *arguments = NULL;
+    PyObject *keywords = NULL;
     PyObject *python_class = PyObject_GetAttrString(self, "_python_class");
     if (python_class != NULL)
         function = PyObject_GetAttrString(python_class, method);
-    if (function != NULL && (arguments = make_arguments(self, call)) != NULL &&
-        (keywords = make_keywords(call)) != NULL)
+    if (function != NULL)
+        arguments = make_arguments(self, call);
+    if (arguments != NULL)
+        keywords = make_keywords(call);
+    if (keywords != NULL)
         result = PyObject_Call(function, arguments, keywords);
     Py_XDECREF(python_class);
     Py_XDECREF(function);

@@ -68,8 +68,10 @@ PyObject *make_held(const Buffer *buffer, PyObject *member) {
     held->offset = head->offset;
     held->attempt = head->attempt;
     held->delivery = head->delivery;
-    if ((held->payload = make_payload(buffer, payload, head->payload_len)) == NULL ||
-        (held->attributes = PyBytes_FromStringAndSize(payload + head->payload_len, head->attributes_len)) == NULL)
+    held->payload = make_payload(buffer, payload, head->payload_len);
+    if (held->payload != NULL)
+        held->attributes = PyBytes_FromStringAndSize(payload + head->payload_len, head->attributes_len);
+    if (held->attributes == NULL)
         Py_CLEAR(held);
     return (PyObject *)held;
 }

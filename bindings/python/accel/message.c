@@ -34,13 +34,13 @@ METHOD(poll) {
 }
 
 static PyObject *settle(PyObject *self, const Call *call, __typeof__(&eb_message_ack) settle, const char *method) {
-    int64_t offset, attempt, status;
+    int64_t offset, attempt;
+    int64_t status = EB_INVALID_ARGUMENT;
     Text topic, group;
     if (has_positional(call, 4) && get_text(call->args[0], &topic) && get_text(call->args[1], &group) &&
-        get_integer(call->args[2], &offset) && get_integer(call->args[3], &attempt) &&
-        (status = settle(HANDLE(self), STRING(topic), STRING(group), offset, attempt)) >= 0)
-        return PyBool_FromLong(status == 1);
-    return call_python(self, call, method);
+        get_integer(call->args[2], &offset) && get_integer(call->args[3], &attempt))
+        status = settle(HANDLE(self), STRING(topic), STRING(group), offset, attempt);
+    return status >= 0 ? PyBool_FromLong(status == 1) : call_python(self, call, method);
 }
 
 METHOD(ack) {

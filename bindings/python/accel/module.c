@@ -142,9 +142,11 @@ static PyObject *connect(PyObject *module, PyObject *addresses) {
     (void)module;
     if (!PyList_Check(addresses) || PyList_Size(addresses) != count)
         return PyErr_Format(PyExc_ValueError, "addresses must be a list of %zd", count);
-    for (Py_ssize_t i = 0; i < count; i++)
-        if ((found[i] = PyLong_AsVoidPtr(PyList_GetItem(addresses, i))) == NULL)
+    for (Py_ssize_t i = 0; i < count; i++) {
+        found[i] = PyLong_AsVoidPtr(PyList_GetItem(addresses, i));
+        if (found[i] == NULL)
             return PyErr_Occurred() ? NULL : PyErr_Format(PyExc_ValueError, "an address is 0");
+    }
     memcpy(&library, found, sizeof library);
     return Py_NewRef(Py_None);
 }
@@ -153,8 +155,9 @@ static int exec(PyObject *module) {
     for (size_t i = 0; i < CLASSES; i++)
         if (add_class(module, i) < 0)
             return -1;
-    return add_type(module, &held_spec) < 0 || PyModule_AddIntMacro(module, VERSION) < 0 ? -1
-                                                                                         : add_function_names(module);
+    if (add_type(module, &held_spec) < 0 || PyModule_AddIntMacro(module, VERSION) < 0)
+        return -1;
+    return add_function_names(module);
 }
 
 static PyMethodDef functions[] = {

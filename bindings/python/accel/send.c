@@ -48,7 +48,8 @@ static int add_headers(Frame *frame, PyObject *self, PyObject *headers) {
     if (is_absent(headers))
         return add_number(frame, 0);
     PyObject *name, *value;
-    Py_ssize_t at = 0, count = PyDict_CheckExact(headers) ? PyDict_Size(headers) : get_length(headers);
+    Py_ssize_t at = 0;
+    Py_ssize_t count = PyDict_CheckExact(headers) ? PyDict_Size(headers) : get_length(headers);
     int added = count >= 0 && add_number(frame, count);
     if (PyDict_CheckExact(headers))
         while (added && PyDict_Next(headers, &at, &name, &value))
@@ -133,7 +134,8 @@ static int waits_here(PyObject *self, const Record *record, PyObject *timeout) {
 /* Puts the record into the queue, lets Python wait, and takes it out again however the wait ends. */
 static PyObject *wait_for_room(PyObject *self, const Record *record, PyObject *timeout) {
     uint64_t sender;
-    int64_t offset = 0, status;
+    int64_t offset = 0;
+    int64_t status;
     UNLOCKED_IF(record->payload.size > LARGE_COPY,
                 status = library.eb_event_sender(HANDLE(self), STRING(record->topic), RECORD(record), &sender));
     if (status == EB_OK) {
@@ -168,7 +170,8 @@ PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
 /* Takes the topic, the payload and all options by position. Returns None if it has not sent the record. */
 PyObject *try_send_record(PyObject *self, const Call *call) {
     Record record;
-    int64_t offset, partition = EB_INVALID_ARGUMENT;
+    int64_t offset;
+    int64_t partition = EB_INVALID_ARGUMENT;
     if (has_positional(call, 2 + OPTIONS) && get_record(self, call->args[0], call->args[1], call->args + 2, &record))
         partition = send_now(self, &record, &offset);
     return partition >= 0 ? make_position(self, partition, offset) : Py_NewRef(Py_None);

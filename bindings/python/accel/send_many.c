@@ -40,7 +40,8 @@ static int add_record(Records *records, PyObject *self, PyObject *item) {
         !get_attributes(self, fields + 1, &frame) || !get_partition(fields[4], &partition))
         return 0;
     const int64_t head[] = {partition, payload.size};
-    const size_t size = (size_t)payload.size, padded = (size + 7) / 8 * 8;
+    const size_t size = (size_t)payload.size;
+    const size_t padded = (size + 7) / 8 * 8;
     const size_t attributes = frame.size ? frame.size : sizeof no_attributes;
     char *at = extend(records, sizeof head + padded + attributes);
     if (at == NULL)

@@ -3,7 +3,8 @@
 
 METHOD(publish) {
     CALL;
-    int64_t partition, offset = EB_INVALID_ARGUMENT;
+    int64_t partition;
+    int64_t offset = EB_INVALID_ARGUMENT;
     Text payload;
     if (has_positional(&call, 2) && get_integer(args[0], &partition) && get_payload(self, args[1], &payload)) {
         UNLOCKED_IF(payload.size > LARGE_COPY,
@@ -21,7 +22,8 @@ METHOD(send) {
 
 METHOD(poll) {
     CALL;
-    int64_t max_records, found = EB_INVALID_ARGUMENT;
+    int64_t max_records;
+    int64_t found = EB_INVALID_ARGUMENT;
     PyObject *name = ((Owner *)self)->name;
     Buffer buffer;
     Py_XINCREF(name); /* creating the records may run a finalizer that replaces it */
@@ -40,7 +42,8 @@ METHOD(poll) {
 
 static PyObject *settle(PyObject *self, const Call *call, __typeof__(&eb_event_consumer_ack) settle,
                         const char *method) {
-    int64_t partition, offset, status = EB_INVALID_ARGUMENT;
+    int64_t partition, offset;
+    int64_t status = EB_INVALID_ARGUMENT;
     if (has_positional(call, 2) && get_integer(call->args[0], &partition) && get_integer(call->args[1], &offset))
         UNLOCKED_IF_FILE(status = settle(HANDLE(self), partition, offset));
     return status >= 0 ? PyBool_FromLong(status == 1) : fall_back(self, call, method, status);
@@ -95,7 +98,8 @@ static int get_next(PyObject *self, const Call *call, Next *next) {
 /* Settles and takes records, without waiting. */
 static int64_t take(Owner *self, Next *next, Buffer *buffer) {
     for (;;) {
-        int64_t found, size = next->max_records * self->max_record_size;
+        int64_t found;
+        int64_t size = next->max_records * self->max_record_size;
         if (!buffer_reserve(buffer, size))
             return EB_BUFFER_TOO_SMALL;
         UNLOCKED_IF_FILE(found = library.eb_event_consumer_next(self->handle, next->settlements, next->count,
@@ -142,7 +146,8 @@ static void release(Owner *self, Next *next) {
 METHOD(next) {
     CALL;
     int64_t found = EB_INVALID_ARGUMENT;
-    PyObject *name = ((Owner *)self)->name, *result;
+    PyObject *name = ((Owner *)self)->name;
+    PyObject *result;
     Next next;
     Buffer buffer;
     Py_XINCREF(name); /* as in poll */
@@ -165,10 +170,12 @@ METHOD(next) {
 
 /* Makes the result of step, and logs the entry of the call. */
 static PyObject *make_step(PyObject *self, int64_t got, const Buffer *buffer, const eb_log *log) {
-    PyObject *logged = NULL;
-    if (log->level != EB_LOG_NONE && !(logged = PyObject_CallMethod(self, "_write", "iy", (int)log->level, log->text)))
-        return NULL;
-    Py_CLEAR(logged);
+    if (log->level != EB_LOG_NONE) {
+        PyObject *logged = PyObject_CallMethod(self, "_write", "iy", (int)log->level, log->text);
+        if (logged == NULL)
+            return NULL;
+        Py_DECREF(logged);
+    }
     if (got != EB_EVENT_RECORD)
         return PyLong_FromLongLong(got);
     return make_held(buffer, self);
@@ -176,7 +183,8 @@ static PyObject *make_step(PyObject *self, int64_t got, const Buffer *buffer, co
 
 METHOD(step) {
     CALL;
-    int64_t thread, last, timeout, slice, got = EB_INVALID_ARGUMENT;
+    int64_t thread, last, timeout, slice;
+    int64_t got = EB_INVALID_ARGUMENT;
     eb_log log;
     Buffer buffer;
     buffer_init(&buffer, self);

@@ -23,8 +23,11 @@ if TYPE_CHECKING:
 
     Sender = Callable[[str, int], None]  # sends the payload so many times, and waits for room
 
-TOPIC, GROUP, MEMBER = "orders", "billing", "m1"
-PARTITIONS, CAPACITY = 6, 1000
+TOPIC = "orders"
+GROUP = "billing"
+MEMBER = "m1"
+PARTITIONS = 6
+CAPACITY = 1000
 PAYLOAD = "x" * 100
 CATCH_UP = 0.0002  # seconds between two checks of the workers
 
@@ -40,7 +43,8 @@ def handle(payload: str) -> None:
 class Load:
     """A line of the input."""
 
-    sent = handled = 0  # before this load
+    sent = 0  # before this load
+    handled = 0
 
     def __init__(self, line: str) -> None:
         """Starts the clock."""

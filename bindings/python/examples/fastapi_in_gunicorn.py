@@ -28,7 +28,8 @@ HANG = 120  # seconds after which the test stops waiting
 ROUNDS = 8  # fewer than the example's max_attempts, because each kill can count as an attempt
 CLIENTS = 8
 WEB_WORKERS = 4
-IN_MEMORY, IN_FILE = "broker = EventBroker(1000)", 'broker = await EventBroker.aopen("orders.db")'
+IN_MEMORY = "broker = EventBroker(1000)"
+IN_FILE = 'broker = await EventBroker.aopen("orders.db")'
 
 
 class Payments(ThreadingHTTPServer):
@@ -74,7 +75,9 @@ class Shop:
         assert source.count(IN_MEMORY) == 1
         (folder / "main.py").write_text(source.replace(IN_MEMORY, IN_FILE), "utf-8")
         subprocess.run(["go", "build", "-o", folder, "testdata/worker.go"], cwd=HERE, check=True)
-        self.folder, self.listener, self.payments = folder, listener, payments
+        self.folder = folder
+        self.listener = listener
+        self.payments = payments
         self.file = folder / "orders.db"
         self.accepted: list[str] = []
         self.members: set[str] = set()  # of all rounds
@@ -121,7 +124,8 @@ class Shop:
 
         expected = len(self.members) + WEB_WORKERS + 1
         eventually(have_joined)
-        accepted, paid = len(self.accepted), len(self.payments.paid)
+        accepted = len(self.accepted)
+        paid = len(self.payments.paid)
         eventually(are_busy)
 
     def keep_ordering(self, number: int, end: threading.Event) -> None:
@@ -130,7 +134,8 @@ class Shop:
         for cents in count(1):
             if end.is_set():
                 return
-            order, customer = str(uuid4()), f"{number}-{cents % 32}"
+            order = str(uuid4())
+            customer = f"{number}-{cents % 32}"
             body = json.dumps({"id": order, "customer": customer, "cents": cents})
             with (
                 closing(HTTPConnection(host, port, HANG)) as client,
@@ -153,7 +158,8 @@ def test_every_accepted_order_is_paid_although_all_processes_are_killed(tmp_path
         payments = stack.enter_context(Payments())
         threading.Thread(target=payments.serve_forever, args=[0.01]).start()
         stack.callback(payments.shutdown)
-        pool, end = stack.enter_context(ThreadPoolExecutor(CLIENTS)), threading.Event()
+        pool = stack.enter_context(ThreadPoolExecutor(CLIENTS))
+        end = threading.Event()
         shop = Shop(tmp_path, stack.enter_context(socket.create_server(("127.0.0.1", 0))), payments)
         stack.callback(end.set)
         load = pool.map(shop.keep_ordering, range(CLIENTS), [end] * CLIENTS)

@@ -63,7 +63,8 @@ class Slow:
     """A handler that runs until leave is set."""
 
     def __init__(self) -> None:
-        self.entered, self.leave = threading.Event(), threading.Event()
+        self.entered = threading.Event()
+        self.leave = threading.Event()
 
     def __call__(self, _: Message) -> bool:
         self.entered.set()
@@ -72,7 +73,8 @@ class Slow:
 
 def fail_first_settle(monkeypatch: pytest.MonkeyPatch, status: int) -> None:
     """Make the library report this status for the first result of a handler."""
-    settle, first = abi.pubsub_settle, threading.Lock()
+    settle = abi.pubsub_settle
+    first = threading.Lock()
 
     def fail_once(*arguments: Any) -> int:
         settled: int = settle(*arguments)

@@ -93,7 +93,8 @@ def test_help_is_the_same(kind: type) -> None:
     methods = [name for name in vars(fast) if not name.startswith("_")]
     assert methods
     for name in methods:
-        one, other = getattr(kind, name), getattr(slow, name)
+        one = getattr(kind, name)
+        other = getattr(slow, name)
         assert one is not other
         assert inspect.getdoc(one) == inspect.getdoc(other)
         shown, written = ([*inspect.signature(f).parameters.values()][1:] for f in (one, other))

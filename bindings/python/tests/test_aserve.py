@@ -83,7 +83,9 @@ def test_as_many_handlers_run_as_there_are_workers(broker: EventBroker, is_eager
         if is_eager:
             asyncio.get_running_loop().set_task_factory(vars(asyncio)["eager_task_factory"])
         running: set[object] = set()
-        full, counts, tasks = asyncio.Event(), [], []
+        full = asyncio.Event()
+        counts = []
+        tasks = []
 
         async def handle(record: HeldRecord) -> None:
             running.add(record)
@@ -113,7 +115,9 @@ def test_cancelling_the_block_cancels_the_handlers(broker: EventBroker, at_its_e
                 if not at_its_end:
                     await asyncio.Event().wait()
 
-        handler, is_ready, revoked = Hangs(), asyncio.Event(), list[object]()
+        handler = Hangs()
+        is_ready = asyncio.Event()
+        revoked = list[object]()
         callbacks: Any = {"on_assigned": handler, "on_revoked": revoked.extend}
         task = asyncio.create_task(serve())
         await is_ready.wait()
@@ -263,7 +267,8 @@ def test_serve_in_a_running_loop(broker: EventBroker) -> None:
             service = broker.serve("t", "h", AsyncMock())
         assert caught[0].filename == __file__
         await service.astop()
-        loop, iterations = asyncio.get_running_loop(), threading.Semaphore(0)
+        loop = asyncio.get_running_loop()
+        iterations = threading.Semaphore(0)
 
         def handle(_: HeldRecord) -> None:
             loop.call_soon_threadsafe(iterations.release)
@@ -279,7 +284,8 @@ def test_serve_in_a_running_loop(broker: EventBroker) -> None:
 
 
 def test_stop_cancels_a_late_async_handler_of_serve(broker: EventBroker) -> None:
-    began, cancelled = threading.Event(), threading.Event()
+    began = threading.Event()
+    cancelled = threading.Event()
 
     async def handle(_: HeldRecord) -> None:
         try:

@@ -56,7 +56,8 @@ def test_subclasses_of_int_count_by_their_value() -> None:
 
 
 def test_lists_are_copied() -> None:
-    topics, user_data = ["a"], bytearray(b"u")
+    topics = ["a"]
+    user_data = bytearray(b"u")
     value = Subscription(0, topics, user_data)  # type: ignore[arg-type]
     topics.append("b")
     user_data += b"v"

@@ -55,7 +55,8 @@ async def by_batches(broker: EventBroker, work: Callable[[], object]) -> None:
 
 
 async def by_anext(broker: EventBroker, work: Callable[[], object]) -> None:
-    consumer, records = broker.topic("t").join("g", "m"), list[Any]()
+    consumer = broker.topic("t").join("g", "m")
+    records = list[Any]()
     while records := (await consumer.anext(records, timeout=0)).records:
         work()
 
@@ -164,7 +165,8 @@ def test_tasks_run_while_one_waits_for_an_idle_group(broker: EventBroker) -> Non
 @pytest.mark.parametrize("call", ["apublish", "await_idle", "aclose"])
 def test_tasks_run_while_a_pubsub_waits(call: str, has_file: bool, tmp_path: Path) -> None:
     async def main() -> None:
-        slow, path = Slow(), tmp_path / "broker" if has_file else None
+        slow = Slow()
+        path = tmp_path / "broker" if has_file else None
         async with PubSub(dispatcher="lanes", block_timeout=HANG, path=path) as broker:
             await broker.acreate_topic("t", retain=1)
             await broker.asubscribe("t", "s", slow, policy="block")

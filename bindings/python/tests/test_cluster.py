@@ -51,7 +51,9 @@ class Cluster:
     """A server with a replica."""
 
     def __init__(self, folder: Path) -> None:
-        self.folder, self.processes, self.url = folder, ExitStack(), "nats://127.0.0.1:-1"
+        self.folder = folder
+        self.processes = ExitStack()
+        self.url = "nats://127.0.0.1:-1"
 
     def start_empty(self) -> None:
         """Start both with an empty log. A running server is replaced on the same port."""
@@ -164,7 +166,9 @@ def test_connections_share_the_brokers(cluster: Cluster, broker: EventBroker) ->
 
 
 def test_a_connection_adopts_the_options(cluster: Cluster) -> None:
-    url, part, long = cluster.url, b"\xff" * 5000, b"\xff" * 2**20
+    url = cluster.url
+    part = b"\xff" * 5000
+    long = b"\xff" * 2**20
     with pytest.raises(ValueError, match="max_attempts"):
         MessageBroker.connect(url, name="n")
     EventBroker.connect(url, name="n", capacity=1, binary=True, max_payload=len(long)).close()
@@ -360,7 +364,8 @@ def test_sends_wait_for_room(broker: EventBroker) -> None:
     consumer = broker.topic("t").join("g", "m")
 
     async def send() -> None:
-        tasks, waiting = [], Poller.of_running_loop()._waiting
+        tasks = []
+        waiting = Poller.of_running_loop()._waiting
         for payload in ("cancelled", "c"):
             tasks.append(asyncio.ensure_future(broker.asend("t", payload, timeout=None)))
             await asyncio.to_thread(eventually, lambda: len(waiting) == len(tasks))

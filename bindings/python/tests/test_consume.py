@@ -295,7 +295,8 @@ class Storm:
     """Tasks that handle records and are cancelled all the time."""
 
     def __init__(self, broker: EventBroker, total: int) -> None:
-        self.broker, self.total = broker, total
+        self.broker = broker
+        self.total = total
         self.handled: set[str] = set()
 
     async def publish(self) -> None:

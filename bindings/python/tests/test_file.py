@@ -121,7 +121,8 @@ def locked(path: Path) -> Iterator[None]:
 
 def interrupt(call: Callable[[], object]) -> None:
     """Press Ctrl-C until the call ends. A Python thread does so, so the call must free the GIL."""
-    once, done = [KeyboardInterrupt], threading.Event()
+    once = [KeyboardInterrupt]
+    done = threading.Event()
 
     def handle(*_: object) -> None:
         if once:
@@ -131,7 +132,8 @@ def interrupt(call: Callable[[], object]) -> None:
         while not done.wait(SOON):
             signal.pthread_kill(main, signal.SIGINT)
 
-    main, presser = threading.get_ident(), threading.Thread(target=press)
+    main = threading.get_ident()
+    presser = threading.Thread(target=press)
     before = signal.signal(signal.SIGINT, handle)
     try:
         with pytest.raises(KeyboardInterrupt):  # noqa: PT012 - it may come at any time
@@ -178,7 +180,8 @@ def test_a_warning_is_logged(
     broker: EventBroker, path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     def open_torn_copy() -> object:
-        payload, copy = str(uuid4()), path.with_name("copy.db")
+        payload = str(uuid4())
+        copy = path.with_name("copy.db")
         broker.publish("t", 0, payload)
         copy.write_bytes(path.read_bytes().replace(payload.encode(), bytes(len(payload))))
         with suppress(DamagedError):  # on a busy machine, the call may be on the disk by now
@@ -271,7 +274,8 @@ def test_a_deleted_file_ends_next_with_what_it_has_settled(broker: EventBroker, 
         eventually(partial(waits, main))
         path.unlink()
 
-    consumer, main = broker.topic("t").join("g", "m"), threading.get_ident()
+    consumer = broker.topic("t").join("g", "m")
+    main = threading.get_ident()
     records, _ = consumer.next()
     threading.Thread(target=delete).start()
     assert consumer.next(records) == ([], [1])

@@ -70,7 +70,8 @@ def test_an_async_handler_is_cancelled_once(broker: EventBroker) -> None:
 
 
 def test_an_async_on_error_is_cancelled(broker: EventBroker) -> None:
-    began, cancelled = threading.Event(), threading.Event()
+    began = threading.Event()
+    cancelled = threading.Event()
 
     async def on_error(record: HeldRecord, _: BaseException) -> None:
         began.set()
@@ -88,7 +89,8 @@ def test_an_async_on_error_is_cancelled(broker: EventBroker) -> None:
 
 @pytest.mark.parametrize("blocked", ["before its task exists", "before its first step"])
 def test_an_overdue_async_handler_never_starts(broker: EventBroker, blocked: str) -> None:
-    loop, go = coroutines._find_loop(), threading.Event()
+    loop = coroutines._find_loop()
+    go = threading.Event()
     began: list[HeldRecord] = []
 
     async def handle(record: HeldRecord) -> None:
@@ -166,7 +168,8 @@ def test_a_worker_that_cannot_be_replaced_ends_the_service(
             raise RuntimeError("can't start new thread")
         start(thread)
 
-    test, done = threading.current_thread(), threading.Event()
+    test = threading.current_thread()
+    done = threading.Event()
     monkeypatch.setattr(threading.Thread, "start", start_from_the_test)
     service = broker.serve("t", "g", lambda _: done.wait(2 * HANG), **LIMIT)
     with pytest.raises(RuntimeError, match="new thread"):

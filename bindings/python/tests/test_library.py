@@ -237,7 +237,8 @@ def test_wrong_files(run_python: RunPython, tmp_path: Path) -> None:
     assert "which is not a file" in import_error(run_python, tmp_path)
     older = compiled(tmp_path, "long long eb_abi_version(void) { return 9; }")
     assert "version 0.9, and 1.1 or a later 1.x is needed" in import_error(run_python, older)
-    good, file = LIBRARY.read_bytes(), tmp_path / "wrong.so"
+    good = LIBRARY.read_bytes()
+    file = tmp_path / "wrong.so"
     for message, content in {
         "is not a shared library": b"#!/bin/sh\n",
         "is built for another processor": good[:18] + b"\xf3\x00" + good[20:],  # RISC-V

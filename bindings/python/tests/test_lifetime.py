@@ -271,7 +271,8 @@ def test_a_consumer_keeps_its_broker_open() -> None:
 
 def test_a_broker_does_not_keep_its_topics_open(broker: EventBroker) -> None:
     topic = broker.topic("t")
-    gone, handle = weakref.ref(topic), topic._handle
+    gone = weakref.ref(topic)
+    handle = topic._handle
     del topic
     gc.collect()
     assert gone() is None

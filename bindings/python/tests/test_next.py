@@ -177,7 +177,8 @@ def test_what_else_ends_a_wait(
 def test_only_the_main_thread_waits_in_slices(
     consumer: Consumer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    call, times = abi.event_consumer_next, []
+    call = abi.event_consumer_next
+    times = []
 
     def remember(*arguments: Any) -> Any:
         times.append(arguments[4])
@@ -298,7 +299,8 @@ def test_an_interrupted_wait_gives_its_records_back(consumer: Consumer) -> None:
             sys.setprofile(None)
         return False
 
-    at, record = 0, consumer.next().records[0]
+    at = 0
+    record = consumer.next().records[0]
     while call_with_interrupt(at, record):
         consumer.next([record.release()], 0)  # if the call was interrupted before it did so
         [record], _ = consumer.next(timeout=1)

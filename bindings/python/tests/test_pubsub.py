@@ -112,7 +112,8 @@ def test_drain_raises_what_is_not_an_exception(kind: type[BaseException]) -> Non
 
     with PubSub(max_attempts=2) as broker:
         broker.create_topic("t")
-        before, after = Collector(), Collector()
+        before = Collector()
+        after = Collector()
         broker.subscribe("t", "before", before)
         broker.subscribe("t", "a", fail)
         broker.subscribe("t", "after", after)
@@ -170,11 +171,13 @@ UNSAVED = {
 def test_drain_serves_the_others_if_something_cannot_be_saved(
     broker: PubSub, monkeypatch: pytest.MonkeyPatch, status: int
 ) -> None:
-    given, others = Collector(), Collector()
+    given = Collector()
+    others = Collector()
     broker.subscribe("t", "a", given)
     broker.subscribe("t", "b", others)
     publish(broker, "x")
-    receive, statuses = abi.pubsub_next, [status]
+    receive = abi.pubsub_next
+    statuses = [status]
     monkeypatch.setattr(abi, "pubsub_next", lambda *a: statuses.pop() if statuses else receive(*a))
     with pytest.raises(UNSAVED[status]):
         broker.drain()
@@ -228,7 +231,8 @@ def test_a_handler_that_closes_the_broker(broker: PubSub) -> None:
 
 def test_drains_on_two_threads_share_the_work(broker: PubSub) -> None:
     """Each skips the subscription that the other is serving (PS-10)."""
-    slow, other = Slow(), Collector()
+    slow = Slow()
+    other = Collector()
     broker.subscribe("t", "slow", slow)
     broker.subscribe("t", "other", other)
     publish(broker, "x")
@@ -265,7 +269,8 @@ def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
 
 
 def test_close_waits_for_a_call_on_another_thread(broker: PubSub) -> None:
-    slow, closed = Slow(), threading.Event()
+    slow = Slow()
+    closed = threading.Event()
     broker.subscribe("t", "a", slow)
     publish(broker, "x", "y")
     counts: list[int] = []

@@ -59,7 +59,8 @@ def broker(dispatcher: Dispatcher) -> Iterator[PubSub]:
 
 
 def test_a_slow_subscriber_does_not_delay_the_others(broker: PubSub) -> None:
-    slow, quick = Slow(), Collector()
+    slow = Slow()
+    quick = Collector()
     broker.subscribe("t", "slow", slow)
     broker.subscribe("t", "quick", quick)
     for n in range(1000):
@@ -99,7 +100,8 @@ class Watched:
 
 def test_one_call_at_a_time_and_in_order(dispatcher: Dispatcher) -> None:
     """Eight publishers and ten subscribers, some of which fail."""
-    publishers, each = 8, 200
+    publishers = 8
+    each = 200
     total = publishers * each
     with PubSub(dispatcher=dispatcher) as broker:
         broker.create_topic("t")
@@ -201,7 +203,8 @@ def test_a_handler_is_called_if_it_is_unsubscribed_just_after_it_was_chosen(
 def test_a_finalizer_may_close_the_broker_on_a_thread_of_its_own(
     dispatcher: Dispatcher, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    wait, closed = abi.pubsub_wait, threading.Event()
+    wait = abi.pubsub_wait
+    closed = threading.Event()
     made: list[PubSub] = []
 
     def close_and_wait(*arguments: Any) -> int:
@@ -345,7 +348,8 @@ def test_a_handler_that_closes_the_broker(broker: PubSub) -> None:
 
 
 def test_a_handler_that_closes_another_broker_does_not_wait(broker: PubSub) -> None:
-    slow, closed = Slow(), threading.Event()
+    slow = Slow()
+    closed = threading.Event()
     with PubSub(dispatcher="pool") as other:
         other.create_topic("t")
         other.subscribe("t", "slow", slow)
@@ -426,7 +430,8 @@ def test_a_lane_ends_with_its_subscription() -> None:
 
 
 def no_more_threads(monkeypatch: pytest.MonkeyPatch, after: int) -> None:
-    start, left = threading.Thread.start, [after]
+    start = threading.Thread.start
+    left = [after]
 
     def refuse(thread: threading.Thread) -> None:
         left[0] -= 1
@@ -463,7 +468,9 @@ def test_a_pool_reports_a_refused_thread_and_replaces_it_later(
     monkeypatch.setattr(threading, "excepthook", reported.append)
     no_more_threads(monkeypatch, after=2)
     with pool_with_time_out(workers=1) as broker:
-        first, second, quick = Slow(), Slow(), Collector()
+        first = Slow()
+        second = Slow()
+        quick = Collector()
         handlers: dict[str, Callable[[Message], bool]] = {"t": first, "u": second, "v": quick}
         for topic, handler in handlers.items():
             broker.create_topic(topic)
@@ -483,7 +490,8 @@ def test_a_pool_reports_a_refused_thread_and_replaces_it_later(
 
 def test_a_handler_that_exceeds_the_time_out_has_failed() -> None:
     with pool_with_time_out(workers=1) as broker:
-        slow, quick = Slow(), Collector()
+        slow = Slow()
+        quick = Collector()
         broker.subscribe("t", "slow", slow)
         broker.subscribe("t", "quick", quick)
         broker.publish("t", "x")

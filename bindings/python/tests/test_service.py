@@ -41,7 +41,8 @@ class Gate:
     """A handler whose calls go on when the test opens it."""
 
     def __init__(self) -> None:
-        self.entered, self.open = threading.Semaphore(0), threading.Event()
+        self.entered = threading.Semaphore(0)
+        self.open = threading.Event()
         self.records: list[HeldRecord] = []
 
     def __call__(self, record: HeldRecord) -> None:
@@ -260,7 +261,8 @@ def test_stop_returns_a_late_record_once(broker: EventBroker) -> None:
 
 
 def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker) -> None:
-    gate, late = Gate(), []
+    gate = Gate()
+    late = []
 
     def handle(record: HeldRecord) -> None:
         if record.partition != 1:
@@ -277,7 +279,8 @@ def test_stop_in_a_handler_waits_for_the_other_handlers(broker: EventBroker) -> 
 
 
 def test_stop_in_a_callback_waits_for_the_handlers(broker: EventBroker) -> None:
-    gate, late = Gate(), []
+    gate = Gate()
+    late = []
 
     def stop(_: list[int]) -> None:
         gate.until(1)
@@ -294,7 +297,8 @@ def test_stop_in_a_callback_waits_for_the_handlers(broker: EventBroker) -> None:
 @pytest.mark.parametrize("method", ["stop", "drain"])
 def test_a_copy_of_the_context_of_a_handler_is_no_handler(broker: EventBroker, method: str) -> None:
     """asyncio.to_thread and run_coroutine_threadsafe make such copies."""
-    gate, contexts = Gate(), []
+    gate = Gate()
+    contexts = []
 
     def handle(record: HeldRecord) -> None:
         contexts.append(contextvars.copy_context())
@@ -310,7 +314,8 @@ def test_a_copy_of_the_context_of_a_handler_is_no_handler(broker: EventBroker, m
 @pytest.mark.parametrize("kind", ["plain", "async"])
 def test_handlers_do_not_drain_another_service(broker: EventBroker, kind: str) -> None:
     """In any handler drain is stop. An async handler waits neither in stop nor in wait."""
-    gate, results = Gate(), []
+    gate = Gate()
+    results = []
     other = broker.serve("t", "h", gate.wait)
     gate.until(1)
 
@@ -331,7 +336,8 @@ def test_handlers_do_not_drain_another_service(broker: EventBroker, kind: str) -
 
 @pytest.mark.parametrize("method", ["wait", "wait_idle", "drain", "stop"])
 def test_ctrl_c_ends_a_wait_and_takes_no_record_away(broker: EventBroker, method: str) -> None:
-    gate, main = Gate(), threading.get_ident()
+    gate = Gate()
+    main = threading.get_ident()
     service = broker.serve("t", "g", gate)
     gate.until(1)
 

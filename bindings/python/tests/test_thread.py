@@ -38,7 +38,8 @@ def test_every_record_is_delivered_once_in_each_group() -> None:
                 assert time.monotonic() < deadline
 
     def consume(thread: int) -> Counter[str]:
-        group, member = f"g{thread % 2}", f"m{thread}"
+        group = f"g{thread % 2}"
+        member = f"m{thread}"
         seen: Counter[str] = Counter()
         start.wait()
         while done[group] < THREADS * EACH:

@@ -33,7 +33,8 @@ class Case:
 
     def __init__(self, broker: EventBroker, call_broker: AsyncFunction) -> None:
         """Begin without services. call_broker makes the other operations."""
-        self.broker, self.call_broker = broker, call_broker
+        self.broker = broker
+        self.call_broker = call_broker
         self.services: dict[str, Any] = {}  # Service or AsyncService
         self.loops: dict[str, Records] = {}
         self.started: list[Callable[[], bool]] = []  # whether each thread or task has ended
@@ -70,7 +71,10 @@ class Steps:
         self, case: Case, record: HeldRecord | None = None, given: Any = None, batch: Any = None
     ) -> None:
         """The record, the other argument and the batch are those of the handler or callback."""
-        self._case, self._record, self._given, self._batch = case, record, given, batch
+        self._case = case
+        self._record = record
+        self._given = given
+        self._batch = batch
         self._is_cancelled = False
 
     async def __call__(self, operation: str, *arguments: Any) -> Any:
@@ -91,7 +95,8 @@ class Steps:
     async def consume(
         self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()
     ) -> Any:
-        body, options = self._make_handler(name, rules), to_options(given)
+        body = self._make_handler(name, rules)
+        options = to_options(given)
         size, wait = options.pop("batches", (None, None))
         loop = self._case.broker.consume(topic, group, **options)
         try:
@@ -237,10 +242,12 @@ class Steps:
 
     def _make_handler(self, name: str, rules: list[Rule]) -> AsyncFunction:
         """Return a handler that follows the first rule that matches the record."""
-        case, left = self._case, [rule.get("times", float("inf")) for rule in rules]
+        case = self._case
+        left = [rule.get("times", float("inf")) for rule in rules]
 
         async def handle(record: HeldRecord, batch: Batch | None = None) -> Any:
-            value, chosen = payload.decode(record.payload), {}
+            value = payload.decode(record.payload)
+            chosen = {}
             with case.lock:
                 case.calls[name].append([record.partition, record.offset, value, record.attempt])
                 for i, rule in enumerate(rules):

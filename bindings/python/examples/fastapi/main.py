@@ -31,7 +31,8 @@ async def pay(record: HeldRecord) -> None:
 async def lifespan(app: FastAPI) -> AsyncIterator[None]:
     broker = EventBroker(1000)  # or, to keep the orders: await EventBroker.aopen("orders.db")
     async with broker, httpx.AsyncClient(base_url=os.environ["PAYMENTS"], timeout=20) as payments:
-        app.state.broker, app.state.payments = broker, payments
+        app.state.broker = broker
+        app.state.payments = payments
         await broker.acreate("orders", 64)  # partitions, each with room for 1000 orders
         async with broker.aserve("orders", "billing", pay, workers=20, max_attempts=10) as billing:
             app.state.billing = billing

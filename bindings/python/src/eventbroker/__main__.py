@@ -16,7 +16,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 _NAME = "eventbroker"
-_NOT_EXECUTABLE, _NOT_FOUND = 126, 127  # as in a shell; the program has other exit codes
+
+# Exit codes as in a shell; the program has others.
+_NOT_EXECUTABLE = 126
+_NOT_FOUND = 127
 
 
 def _candidate_paths() -> Iterator[Path]:

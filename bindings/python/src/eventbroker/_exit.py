@@ -22,7 +22,8 @@ def _close_all() -> None:
     """Close all brokers, because no thread may return from the library after the exit."""
     exiting.set()
     end = time.monotonic() + _GRACE
-    brokers, workers = pubsub_thread.open_pubsubs.copy(), threads.copy()
+    brokers = pubsub_thread.open_pubsubs.copy()
+    workers = threads.copy()
     running = threading.enumerate()
 
     def left() -> float:
@@ -92,7 +93,8 @@ def _register() -> None:
     if sys.version_info < (3, 13) and "multiprocessing.util" in sys.modules:
         from multiprocessing.util import register_after_fork  # noqa: PLC0415 - as above
 
-        _register_in_child(process := os.getpid())
+        process = os.getpid()
+        _register_in_child(process)
         # A child of the fork server drops its finalizers after it has imported the main module.
         register_after_fork(_register, lambda _: _register_in_child(process))
 

@@ -45,7 +45,8 @@ class BackgroundCall(Generic[_T]):
 
     def __init__(self, work: Callable[[], _T], on_done: Callable[[], None] | None = None) -> None:
         """Store the work; start runs it."""
-        self._work, self._on_done = work, on_done
+        self._work = work
+        self._on_done = on_done
         self._errors: list[BaseException] = []
         self._wake: SimpleQueue[None] = SimpleQueue()
         self.done = False
@@ -59,13 +60,15 @@ class BackgroundCall(Generic[_T]):
         return self
 
     def _run(self) -> None:
-        before, _thread.is_in_call = _thread.is_in_call, True
+        before = _thread.is_in_call
+        _thread.is_in_call = True
         try:
             self._result = self._work()
         except BaseException as error:
             self._errors.append(error)
         del self._work  # it may refer to the owner of this call
-        _thread.is_in_call, self.done = before, True
+        _thread.is_in_call = before
+        self.done = True
         self._wake.put(None)
         if self._on_done:
             self._on_done()
@@ -143,7 +146,8 @@ async def arun(
     limit: asyncio.Semaphore | None = None,
 ) -> _T:
     """Do the same as run for asyncio. The work holds the semaphore, also after a cancellation."""
-    loop, done = asyncio.get_running_loop(), asyncio.Event()
+    loop = asyncio.get_running_loop()
+    done = asyncio.Event()
 
     def wake() -> None:
         with suppress(RuntimeError):  # the loop is closed

@@ -75,7 +75,8 @@ class Broker(Owner, Generic[Payload]):
             kafka_limits=check_bool("kafka_limits", kafka_limits),
             max_bytes=_check_max_bytes(max_bytes),
         )
-        self._binary, self._max_payload = binary, options.max_payload or EVENT_DEFAULT_PAYLOAD
+        self._binary = binary
+        self._max_payload = options.max_payload or EVENT_DEFAULT_PAYLOAD
         self._own_new(close, new, limit, byref(options))
         open_brokers[self._handle] = self
 
@@ -94,7 +95,9 @@ class Broker(Owner, Generic[Payload]):
 
         If limit is None, connect must be a function that adopts the options of the cluster.
         """
-        u, n, options = encode("url", url), encode("name", name), _encode_options(binary, {**given})
+        u = encode("url", url)
+        n = encode("name", name)
+        options = _encode_options(binary, {**given})
         limits = EventOptions(sizeof(EventOptions), options.max_payload, options.binary)
         rest = (byref(options), byref(limits)) if limit is None else (limit, byref(options))
         work = partial(cls._attach, close, connect, (u, len(u), n, len(n), *rest), options, limits)
@@ -113,7 +116,8 @@ class Broker(Owner, Generic[Payload]):
 
         The arguments refer to the options. limits has the broker's options after the call.
         """
-        broker, entry = cls.__new__(cls), Log()
+        broker = cls.__new__(cls)
+        entry = Log()
         options.log = addressof(entry)
         try:
             broker._own_new(close, new, *arguments)

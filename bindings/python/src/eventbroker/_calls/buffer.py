@@ -173,7 +173,8 @@ def read_dead_letters(buffer: Buffer, count: int, binary: bool) -> list[tuple[in
     found = []
     start = count * PUBSUB_DEAD_LETTER_LAYOUT.size
     for offset, attempts, length, rest in PUBSUB_DEAD_LETTER_LAYOUT.iter_unpack(buffer[:start]):
-        middle, end = start + length, start + length + rest
+        middle = start + length
+        end = start + length + rest
         payload = buffer[start:middle] if binary else buffer[start:middle].decode()
         found.append((offset, payload, attempts, buffer[middle:end].decode()))
         start = end

@@ -108,7 +108,8 @@ class _Call:
     """
 
     def __init__(self, admit: Admit | None, follow: Follow | None) -> None:
-        self._admit, self._follow = admit, follow
+        self._admit = admit
+        self._follow = follow
         self.tasks: list[asyncio.Task[Any]] = []  # the last one
         self.ended: SimpleQueue[None] = SimpleQueue()
 

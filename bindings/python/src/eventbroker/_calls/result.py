@@ -40,7 +40,9 @@ def call_in_task(
     while result is not None:
         if type(result) is not CoroutineType and (result := _find_work(result)) is None:
             return
-        work, step, sent = result, result.send, None
+        work = result
+        step = result.send
+        sent = None
         while True:
             try:
                 awaited = context.run(step, sent)
@@ -51,9 +53,11 @@ def call_in_task(
                 sent = None  # an exception would form a cycle with its traceback
             on_wait()
             try:
-                step, sent = work.send, (yield awaited)
+                step = work.send
+                sent = yield awaited
             except BaseException as error:
-                step, sent = work.throw, error
+                step = work.throw
+                sent = error
 
 
 def _find_work(result: Any) -> Coroutine[Any, Any, object] | None:
@@ -102,7 +106,8 @@ def describe_error(error: BaseException) -> bytes:
     """Return the exception as text, for example "ValueError: boom"."""
     name = type(error).__qualname__
     try:
-        text = f"{name}: {message}" if (message := str(error)[:_MAX_REASON]) else name
+        message = str(error)[:_MAX_REASON]
+        text = f"{name}: {message}" if message else name
     except Exception as broken:
         text = f"{name}: <its text raised {type(broken).__qualname__}>"
     return text.encode(errors="replace")

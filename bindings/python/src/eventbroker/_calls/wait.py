@@ -121,9 +121,11 @@ def _warn_if_blocking() -> None:
     """Warn if the caller is about to block the event loop of a service that it may wait for."""
     loop = find_running_loop()
     if any(task.get_loop() is loop and not task.done() for task in this_thread.supervisors):
-        level, frame = 1, sys._getframe()
+        level = 1
+        frame = sys._getframe()
         while frame.f_back and _is_in_package(frame):
-            level, frame = level + 1, frame.f_back
+            level = level + 1
+            frame = frame.f_back
         warnings.warn(_BLOCKS, RuntimeWarning, stacklevel=level)
 
 

@@ -277,7 +277,8 @@ class EventBroker(Broker[Payload]):
             TimedOutError: a stopped process holds the lock. Nothing has changed. A leave or a
                 settlement raises UnknownOutcomeError instead, and is carried out later.
         """
-        data, limits = encode_file_path(path), EventOptions(sizeof(EventOptions))
+        data = encode_file_path(path)
+        limits = EventOptions(sizeof(EventOptions))
         kept = (capacity_per_partition, max_payload, binary, kafka_limits, max_bytes)
         options = encode_file_options(*kept, create, sync, timeout)
         arguments = (data, len(data), byref(options), byref(limits))
@@ -456,7 +457,8 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        names, count = self._encode(topic), check_int("partition_count", partition_count)
+        names = self._encode(topic)
+        count = check_int("partition_count", partition_count)
         return call(abi.event_create, *names, count) == 1
 
     def topic(self, name: str) -> Topic[Payload]:
@@ -514,7 +516,8 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument is not a str.
             ClosedError: the broker is closed.
         """
-        names, owned = self._encode(topic, group, member), Partitions()
+        names = self._encode(topic, group, member)
+        owned = Partitions()
         return owned[: call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)]
 
     def join_with(
@@ -553,7 +556,8 @@ class EventBroker(Broker[Payload]):
             TypeError: an argument has the wrong type.
             ClosedError: the broker is closed.
         """
-        names, owned = self._encode(topic, group, member), c_uint64()
+        names = self._encode(topic, group, member)
+        owned = c_uint64()
         shared = encode_rules(max_attempts, backoff, max_backoff, jitter, order)
         rules = EventRules(sizeof(EventRules), **shared)
         rules.hand_over_ms = to_milliseconds("hand_over", hand_over)
@@ -624,7 +628,8 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
-        t, p = encode("topic", topic), check_int("partition", partition)
+        t = encode("topic", topic)
+        p = check_int("partition", partition)
         data = encode("payload", payload, self._binary)
         return call(abi.event_publish, handle, t, len(t), p, data, len(data))
 
@@ -823,7 +828,9 @@ class EventBroker(Broker[Payload]):
         if handle >= CONNECTED and needs_helper(handle):
             undo = partial(give_back, partial(self.retry, topic, group, member))
             return run(partial(EventBroker.poll, self, topic, group, member, max_records), undo)
-        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
+        t = encode("topic", topic)
+        g = encode("group", group)
+        m = encode("member", member)
         limit = check_int("max_records", max_records)
         arguments = (handle, t, len(t), g, len(g), m, len(m), limit)
         found = call_with_buffer(abi.event_poll, arguments, read_records, self._binary)
@@ -877,7 +884,9 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
-        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
+        t = encode("topic", topic)
+        g = encode("group", group)
+        m = encode("member", member)
         data, count = encode_positions(positions)
         acked = (c_uint8 * count)()
         names = (t, len(t), g, len(g), m, len(m))
@@ -909,8 +918,11 @@ class EventBroker(Broker[Payload]):
         offset: int,
     ) -> bool:
         handle = self._handle or raise_closed()
-        t, g, m = encode("topic", topic), encode("group", group), encode("member", member)
-        p, o = check_int("partition", partition), check_int("offset", offset)
+        t = encode("topic", topic)
+        g = encode("group", group)
+        m = encode("member", member)
+        p = check_int("partition", partition)
+        o = check_int("offset", offset)
         return call(function, handle, t, len(t), g, len(g), m, len(m), p, o) == 1
 
     def settle_with(
@@ -1069,7 +1081,8 @@ class EventBroker(Broker[Payload]):
     def _call_with_deliveries(
         self, function: Callable[..., int], topic: str, group: str, deliveries: Deliveries
     ) -> int:
-        names, numbers = self._encode(topic, group), encode_deliveries(deliveries)
+        names = self._encode(topic, group)
+        numbers = encode_deliveries(deliveries)
         return call(function, *names, numbers, len(numbers))
 
     def seek(self, topic: str, group: str, partition: int, offset: int) -> bool:
@@ -1095,7 +1108,8 @@ class EventBroker(Broker[Payload]):
             ClosedError: the broker is closed.
         """
         names = self._encode(topic, group)
-        p, o = check_int("partition", partition), check_int("offset", offset)
+        p = check_int("partition", partition)
+        o = check_int("offset", offset)
         return call(abi.event_seek, *names, p, o) == 1
 
     def consume(

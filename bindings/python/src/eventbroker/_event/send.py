@@ -96,7 +96,8 @@ class Sending(Generic[_T]):
 
     def _send_connected(self, timeout: float | None) -> _T:
         """Do the work of send in a cluster or in a file, where each step may wait."""
-        begin, is_direct = partial(self._begin, timeout), not needs_helper(self._arguments[0])
+        begin = partial(self._begin, timeout)
+        is_direct = not needs_helper(self._arguments[0])
         try:
             result = begin() if is_direct else run(begin, lambda _: self._stop())
             if result is not None:
@@ -112,7 +113,8 @@ class Sending(Generic[_T]):
 
     async def _asend_connected(self, timeout: float | None) -> _T:
         """Do the same as _send_connected for asyncio."""
-        end, poller = find_deadline(timeout), Poller.of_running_loop()
+        end = find_deadline(timeout)
+        poller = Poller.of_running_loop()
         begin = partial(self._begin, timeout)
         if (result := await arun(begin, lambda _: self._stop(), poller.calls)) is not None:
             return result
@@ -229,7 +231,8 @@ def encode_attributes(
     words.count(EVENT_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
     words.octets(b"" if key is None else encode("key", key, binary))
     given = headers.items() if isinstance(headers, Mapping) else headers
-    texts, size = [], 0
+    texts = []
+    size = 0
     for i, pair in enumerate(() if given is None else check_iterable("headers", given)):
         name, value = copy_pair("headers", f"header {i}", pair)
         texts.append(encode(f"headers: name of header {i}:", name))

@@ -142,7 +142,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         See EventBroker.publish.
         """
         handle = self._handle or self._raise_closed()
-        p, data = check_int("partition", partition), encode("payload", payload, self._binary)
+        p = check_int("partition", partition)
+        data = encode("payload", payload, self._binary)
         return call(abi.event_topic_publish, handle, p, data, len(data))
 
     def send(
@@ -222,7 +223,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             ClosedError: the topic or the broker is closed.
         """
         handle = self._handle or self._raise_closed()
-        g, m = encode("group", group), encode("member", member)
+        g = encode("group", group)
+        m = encode("member", member)
         arguments = (handle, g, len(g), m, len(m))
         consumer = Consumer._of(self._broker, self._name, abi.event_consumer, *arguments)
         consumer._names = (group, member)
@@ -321,7 +323,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
     def _settle(self, function: Callable[..., int], partition: int, offset: int) -> bool:
         handle = self._handle or self._raise_closed()
-        p, o = check_int("partition", partition), check_int("offset", offset)
+        p = check_int("partition", partition)
+        o = check_int("offset", offset)
         return call(function, handle, p, o) == 1
 
     def next(
@@ -378,7 +381,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         limit = check_int("max_records", max_records)
         end = find_deadline(timeout)
         poller = Poller.of_running_loop()  # may fail, so it comes before the settlements
-        connected, budget = self._handle >= CONNECTED, this_thread.budget
+        connected = self._handle >= CONNECTED
+        budget = this_thread.budget
         if connected:
             copied = [*take_items("settlements", settlements, EVENT_MAX_BATCH)]
             first = partial(self.next, copied, limit, 0)
@@ -424,7 +428,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
             ClosedError: the consumer or the broker is closed.
         """
         handle = self._handle or self._raise_closed()
-        revoked, assigned = c_uint64(), c_uint64()
+        revoked = c_uint64()
+        assigned = c_uint64()
 
         def wait(milliseconds: int) -> int:
             arguments = (handle, milliseconds, byref(revoked), byref(assigned))
@@ -438,9 +443,11 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
 
         If you cancel it, the next call of anext_rebalance returns the changes that it has missed.
         """
-        end, longest = find_deadline(timeout), find_slice(self._handle)
+        end = find_deadline(timeout)
+        longest = find_slice(self._handle)
         while True:
-            is_own = (task := self._rebalancing) is None or task.cancelled()
+            task = self._rebalancing
+            is_own = task is None or task.cancelled()
             if task is None or is_own:
                 seconds = max(0, min(end - time.monotonic(), longest / 1000))
                 task = asyncio.create_task(arun(partial(self.next_rebalance, seconds)))

@@ -16,7 +16,8 @@ class _Module:
     def __getattr__(self, name: str) -> Any:
         if name.startswith("__"):  # tools ask every global for such names
             raise AttributeError(name)
-        setattr(self, name, found := getattr(import_module(self._name), name))
+        found = getattr(import_module(self._name), name)
+        setattr(self, name, found)
         return found
 
 
@@ -24,7 +25,8 @@ if TYPE_CHECKING:
     import asyncio
     import inspect
 else:
-    asyncio, inspect = _Module("asyncio"), _Module("inspect")
+    asyncio = _Module("asyncio")
+    inspect = _Module("inspect")
 
 
 def find_running_loop() -> asyncio.AbstractEventLoop | None:

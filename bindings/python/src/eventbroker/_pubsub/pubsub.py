@@ -245,12 +245,14 @@ class PubSub(Broker[Payload]):
         find_logger()
         self._binary = binary
         self._lanes = options.dispatcher == PUBSUB_LANES
-        self._has_threads, self._may_have_file = dispatcher != "synchronous", path is not None
+        self._has_threads = dispatcher != "synchronous"
+        self._may_have_file = path is not None
         self._block_timeout = options.block_timeout / 1000
         handle = c_uint64()
         try:
             check(abi.pubsub_new(byref(options), byref(handle)))
-            self._handle = self._owned = handle.value
+            self._handle = handle.value
+            self._owned = handle.value
             self._handlers = Handlers()
             pubsub_thread.open_pubsubs.add(self._owned)
             self._finalizer = weakref.finalize(self, pubsub_thread.close_now, self._owned)
@@ -467,7 +469,8 @@ class PubSub(Broker[Payload]):
             TimedOutError: the topic is still full.
         """
         handle = self._handle or raise_closed()
-        t, data = encode("topic", topic), encode("payload", payload, self._binary)
+        t = encode("topic", topic)
+        data = encode("payload", payload, self._binary)
         arguments = (handle, t, len(t), data, len(data))
         status: int = abi.pubsub_publish(*arguments)
         if status == TIMED_OUT and not coroutines.inside.get():
@@ -643,7 +646,8 @@ class PubSub(Broker[Payload]):
         if not self._may_have_file:
             await this_thread.budget.before_call()
             handle = self._handle or raise_closed()
-            t, data = encode("topic", topic), encode("payload", payload, self._binary)
+            t = encode("topic", topic)
+            data = encode("payload", payload, self._binary)
             status = abi.pubsub_publish(handle, t, len(t), data, len(data))
             if status != TIMED_OUT:
                 return check(status)

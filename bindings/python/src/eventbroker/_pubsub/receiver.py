@@ -79,7 +79,8 @@ class Receiver:
 
     def call_handler(self) -> Result:
         """Call the handler with the message that was received."""
-        subscriber, self._subscriber = self._subscriber, None
+        subscriber = self._subscriber
+        self._subscriber = None
         if subscriber is None:
             return Result(PUBSUB_FAILED, b"the handler does not exist any more")
         head = PUBSUB_DELIVERY_LAYOUT.unpack_from(self._buffer)
@@ -113,7 +114,8 @@ def drain(receiver: Receiver) -> int:
     versions of Python, a KeyboardInterrupt at the end of a loop skips the finally
     around that loop.
     """
-    confirmed, failure = 0, None
+    confirmed = 0
+    failure = None
     while (status := receiver.receive()) == 1 or status in _NOT_SAVED:
         if status == 1:
             result = receiver.call_handler()

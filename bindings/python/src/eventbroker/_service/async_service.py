@@ -110,7 +110,8 @@ class AsyncService(TaskService[Payload]):
             return
         if kind is not None and not issubclass(kind, Exception):
             self._abort()
-        stop, cancelled = asyncio.create_task(self.stop()), None
+        stop = asyncio.create_task(self.stop())
+        cancelled = None
         while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
             try:
                 with nullcontext() if cancelled is None else _shield():

@@ -35,7 +35,9 @@ class AsyncWorker:
 
     def __init__(self, member: Member, worker: Worker, handler: Callable[..., Any]) -> None:
         """Take nothing yet."""
-        self._member, self._worker, self._handler = member, worker, handler
+        self._member = member
+        self._worker = worker
+        self._handler = handler
         self.has_ended = False  # the library tells an overdue worker only once
 
     async def handle(self) -> object:
@@ -56,5 +58,6 @@ class AsyncWorker:
         if not isinstance(taken, HeldRecord):
             self.has_ended = taken != EVENT_AGAIN
             return False
-        worker.record, worker.delivery = taken, taken._delivery
+        worker.record = taken
+        worker.delivery = taken._delivery
         return True

@@ -60,7 +60,8 @@ class BaseService(Generic[Payload]):
         on_error: OnError[Payload] | None,
     ) -> None:
         """Check the functions."""
-        self._member, self._handle = member, member._handle  # the member owns the handle
+        self._member = member
+        self._handle = member._handle  # the member owns it
         self._handler = check_handler("handler", handler)
         given: dict[str, Any]
         given = {"on_assigned": on_assigned, "on_revoked": on_revoked, "on_error": on_error}

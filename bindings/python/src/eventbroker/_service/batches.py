@@ -39,7 +39,9 @@ class Batch(Sequence[HeldRecord[Payload]], Generic[Payload]):
 
     def __init__(self, records: list[HeldRecord[Payload]], number: int, member: Member) -> None:
         """Hold a batch that the member has taken."""
-        self._records, self._number, self._member = records, number, member
+        self._records = records
+        self._number = number
+        self._member = member
 
     def ack(self) -> None:
         """Acknowledge the records that are not settled yet, as the end of the body does."""
@@ -92,7 +94,8 @@ class BatchTaker:
 
     def take(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Finish the batch last, and wait for another. Return None if the loop is over."""
-        end, short = find_deadline(timeout), find_slice(self._member._handle)
+        end = find_deadline(timeout)
+        short = find_slice(self._member._handle)
         taken = self._step(thread, last, find_milliseconds_left(end), 0)
         if taken == EVENT_AGAIN:
             taken = repeat(
@@ -115,7 +118,8 @@ class BatchTaker:
 
         An exception gives the batch back.
         """
-        member, number = self._member, c_int64()
+        member = self._member
+        number = c_int64()
         if member._connected:
             thread = thread or threading.get_ident()  # 0 could mean a helper
             if needs_helper(member._handle):

@@ -75,7 +75,9 @@ class HeldRecord(Held, Generic[Payload]):
         """Hold a record that the member has taken."""
         self._payload: Payload
         self._topic, self._partition, self._offset, self._payload, self._attempt = record[:5]
-        self._delivery, self._attributes, self._member = record.delivery, record._attributes, member
+        self._delivery = record.delivery
+        self._attributes = record._attributes
+        self._member = member
 
     @property
     def topic(self) -> str:

@@ -61,7 +61,8 @@ class Member(Owner):
         flags: int = EVENT_LOOP,
     ) -> None:
         """Check the arguments of consume and serve, without joining the group."""
-        handle, t, _, g, _ = names = broker._encode(topic, group)
+        names = broker._encode(topic, group)
+        handle, t, _, g, _ = names
         m = None if name is None else encode("member", name)
         limit = 0 if handler_timeout is None else handler_timeout
         options = EventServiceOptions(
@@ -77,7 +78,9 @@ class Member(Owner):
         options.flags |= EVENT_SUPERVISED if self._is_timed_loop else 0
         log.find_logger()
         self._broker = broker  # keeps it open
-        self._binary, self._name, self._group = broker._binary, t.decode(), g.decode()
+        self._binary = broker._binary
+        self._name = t.decode()
+        self._group = g.decode()
         self._connected = handle >= CONNECTED
         self._free_buffers: list[Buffer] = []  # each step takes one out; pop and append are atomic
         self._finishing: list[BackgroundCall[int]] = []  # calls of finish that may be on their way
@@ -91,7 +94,10 @@ class Member(Owner):
         handle = self._handle  # a supervisor that referred to the member would keep it open
         join = partial(log.call, abi.event_service_join, handle)
         try:
-            _ = run(join) if self._connected and needs_helper(handle) else join()
+            if self._connected and needs_helper(handle):
+                run(join)
+            else:
+                join()
             if self._is_timed_loop:
                 supervisor = ThreadWorker(handle, lambda _: abi.event_service_close(handle), set())
                 supervisor.start(lambda _: supervise(handle))
@@ -127,7 +133,8 @@ class Member(Owner):
 
     def _wait(self, thread: int, last: int, timeout: float | None) -> HeldRecord[Any] | int:
         """Repeat step until it has a result. In take, the closure would slow down every record."""
-        end, short = find_deadline(timeout), find_slice(self._handle)
+        end = find_deadline(timeout)
+        short = find_slice(self._handle)
         return repeat(
             lambda wait: self.step(thread, last, find_milliseconds_left(end), wait), short
         )

@@ -146,13 +146,15 @@ class Records(Generic[Payload]):
     def _make_slot(self) -> tuple[_LoopSlot, bool]:
         """Return a slot for a new loop, and whether the end of the `with` settles its record."""
         if self._entered_by is None:
-            topic, group = self._member._name, self._member._group
+            topic = self._member._name
+            group = self._member._group
             raise RuntimeError(
                 "a loop over consume needs a `with`, or an `async with` and `async for`:\n\n"
                 f"    with broker.consume({topic!r}, {group!r}) as records:\n"
                 "        for record in records:"
             )
-        slot, task = _LoopSlot(self._member), _find_task()
+        slot = _LoopSlot(self._member)
+        task = _find_task()
         if task is None:
             _thread.blocking.add(slot)
         if self._entered_by != (task or threading.get_ident()):
@@ -173,7 +175,8 @@ class Batches(Generic[Payload]):
 
     def __init__(self, records: Records[Payload], taker: BatchTaker) -> None:
         """Take nothing yet."""
-        self._records, self._taker = records, taker
+        self._records = records
+        self._taker = taker
 
     def __iter__(self) -> Iterator[Batch[Payload]]:
         self._records._check_blocking()
@@ -204,7 +207,8 @@ class _LoopSlot:
 
     def settle(self, *, failed: bool, reason: bytes = b"") -> None:
         """Settle the record, if there is one, because the loop has ended."""
-        held, self.held = self.held, 0
+        held = self.held
+        self.held = 0
         outcome = "ack" if held == self.done else "fail" if failed else "release"
         self.member.finish(held, outcome, reason)
 
@@ -254,7 +258,8 @@ class _RecordLoop(_Loop):
     async def __anext__(self) -> HeldRecord[Any]:
         slot = self._slot
         slot.done = slot.held
-        member, thread = slot.member, slot.thread or find_thread(slot.member)
+        member = slot.member
+        thread = slot.thread or find_thread(slot.member)
         if (step := self._step) is not None:  # a record that waits in memory, faster than atake
             budget = this_thread.budget
             if monotonic() > budget.end and budget.is_spent():
@@ -287,7 +292,8 @@ class _BatchLoop(_Loop):
         return batch
 
     async def __anext__(self) -> Batch[Any]:
-        slot, budget = self._slot, this_thread.budget
+        slot = self._slot
+        budget = this_thread.budget
         slot.done = slot.held
         thread = slot.thread or find_thread(slot.member)
         if not slot.member._connected and monotonic() > budget.end and budget.is_spent():

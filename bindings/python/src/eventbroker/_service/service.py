@@ -214,17 +214,21 @@ class Service(BaseService[Payload], Owner):
             except BaseException as error:
                 self._end_with_error(error, worker.delivery)
 
-        self._workers.add(worker := ThreadWorker(self._handle, self.stop, self._overdue))
+        worker = ThreadWorker(self._handle, self.stop, self._overdue)
+        self._workers.add(worker)
         worker.start(run)
 
     def _work(self, worker: ThreadWorker) -> None:
         """Handle records until the service ends, or until a handler was overdue."""
-        handler, started, step = self._handler, copy_context(), self._member.step
+        handler = self._handler
+        started = copy_context()
+        step = self._member.step
         thread = worker.ident
         waits = slices(None) if find_greenlet_package() else itertools.repeat(-1)
         # In memory, a first step that does not wait keeps the interpreter's lock.
         first = -1 if self._member._connected and not find_greenlet_package() else 0
-        admit, in_loop = partial(self._admit, worker), None
+        admit = partial(self._admit, worker)
+        in_loop = None
         if is_async_def(handler) and not self._member._connected:
             in_loop = AsyncWorker(self._member, worker, handler)
         while in_loop is None or not in_loop.has_ended:
@@ -268,7 +272,8 @@ class Service(BaseService[Payload], Owner):
 
     def _watch(self, worker: ThreadWorker) -> None:
         """Report changes of the partitions until the member has left."""
-        worker.delivery, bits = CALLBACK_THREAD, c_uint64()
+        worker.delivery = CALLBACK_THREAD
+        bits = c_uint64()
         next_callback = partial(abi.event_service_next_callback, self._handle)
         while (step := repeat(lambda wait: next_callback(wait, byref(bits)))) > 0:
             name = "on_assigned" if step == EVENT_ASSIGNED else "on_revoked"

@@ -87,7 +87,8 @@ class TaskService(BaseService[Payload]):
         return self._tasks.copy().values()
 
     def _start_tasks(self) -> None:
-        self._loop, self._context = asyncio.get_running_loop(), copy_context()
+        self._loop = asyncio.get_running_loop()
+        self._context = copy_context()
         kind = partial(with_on_cancel(asyncio.Task), self._shut_down)
         self._supervisor = self._start(self._supervise, _TaskWorker(self._handle), kind)
         this_thread.supervisors.add(self._supervisor)
@@ -105,7 +106,8 @@ class TaskService(BaseService[Payload]):
     def _abort(self) -> None:
         """Stop, and cancel the user's code. However a handler then ends, its record is released."""
         if not self._is_aborted:
-            self._is_aborted = self._has_ended = True
+            self._is_aborted = True
+            self._has_ended = True
             abi.event_service_stop(self._handle)
             for task, worker in self._tasks.items():
                 if worker.delivery and not self._loop.is_closed():
@@ -113,7 +115,9 @@ class TaskService(BaseService[Payload]):
 
     def _shut_down(self) -> None:
         """Leave the group now, because all tasks are being cancelled, or the loop is closed."""
-        self._is_aborted, self._has_ended, self._watches = True, True, False
+        self._is_aborted = True
+        self._has_ended = True
+        self._watches = False
         self._take_notices()  # otherwise close would wait for the supervisor
         for worker in self._tasks.values():
             self._member.succeed(worker.succeeded)
@@ -131,7 +135,8 @@ class TaskService(BaseService[Payload]):
         # Not create_task: with an eager task factory, each worker would run inside the one before.
         run = self._run(work, worker)
         task = self._context.run(kind, run, loop=self._loop, name="eventbroker-service")
-        self._tasks[task], worker.tasks = worker, [task]
+        self._tasks[task] = worker
+        worker.tasks = [task]
         task.add_done_callback(self._note_done)
         return task
 
@@ -164,8 +169,10 @@ class TaskService(BaseService[Payload]):
         """Start a worker, and return False if there must not be another one."""
         if self._has_ended or len(self._workers) >= self._limit:
             return False
-        self._workers.add(worker := _TaskWorker(self._handle))
-        worker.takes_records, worker.succeeded = True, succeeded
+        worker = _TaskWorker(self._handle)
+        self._workers.add(worker)
+        worker.takes_records = True
+        worker.succeeded = succeeded
         self._start(self._work, worker, asyncio.Task)
         return True
 
@@ -177,16 +184,19 @@ class TaskService(BaseService[Payload]):
 
     def _note_wait(self, worker: _TaskWorker) -> None:
         if worker.takes_records and not worker.has_waited:
-            worker.has_waited, self._shares_tasks = True, False
+            worker.has_waited = True
+            self._shares_tasks = False
             if not self._member._connected:  # otherwise _note_arrival has added them
                 self._add_workers(worker)
 
     def _replace(self, worker: _TaskWorker) -> None:
         """Finish the delivery of a worker whose task ends, and start another worker."""
-        member, succeeded = self._member, worker.succeeded
+        member = self._member
+        succeeded = worker.succeeded
         self._remove(worker)
         member.finish(worker.delivery, "release" if self._is_aborted else "fail")
-        worker.delivery = worker.succeeded = 0
+        worker.delivery = 0
+        worker.succeeded = 0
         if not (member._connected and self._add_worker(succeeded)):  # with one call to the cluster
             member.succeed(succeeded)
             self._add_worker()
@@ -197,10 +207,13 @@ class TaskService(BaseService[Payload]):
 
     async def _work(self, worker: _TaskWorker) -> None:
         """Handle records until the task must not be used again, or the worker is not needed."""
-        member, handler, on_wait = self._member, self._handler, partial(self._note_wait, worker)
+        member = self._member
+        handler = self._handler
+        on_wait = partial(self._note_wait, worker)
         task: Any = asyncio.current_task()
         cancelling = getattr(task, "cancelling", lambda: task._must_cancel)  # for Python 3.10
-        step, budget = None if member._connected else member.step, this_thread.budget
+        step = None if member._connected else member.step
+        budget = this_thread.budget
         taken: HeldRecord[Payload] | int | None
         while True:
             taken = EVENT_AGAIN
@@ -210,8 +223,10 @@ class TaskService(BaseService[Payload]):
                 taken = await self._take(worker)
             if taken is None:
                 return self._remove(worker)
-            worker.record = record = taken
-            worker.succeeded, worker.delivery = 0, taken._delivery
+            record = taken
+            worker.record = record
+            worker.succeeded = 0
+            worker.delivery = taken._delivery
             context = self._context.copy()
             context.run(current.set, (worker, worker.delivery))
             try:
@@ -222,20 +237,23 @@ class TaskService(BaseService[Payload]):
                 break
             if self._is_aborted:
                 break
-            worker.succeeded, worker.delivery = worker.delivery, 0
+            worker.succeeded = worker.delivery
+            worker.delivery = 0
             if not self._shares_tasks or cancelling():
                 break
         return self._replace(worker)
 
     async def _take(self, worker: _TaskWorker) -> HeldRecord[Payload] | None:
         """Wait for a record. Return None at the end, or if another worker waits already."""
-        member, budget = self._member, this_thread.budget
+        member = self._member
+        budget = this_thread.budget
         if not member._connected and monotonic() > budget.end and budget.is_spent():
             member.succeed(worker.succeeded)  # now, because other tasks may exceed its time limit
             await budget.yield_to_loop()
         while True:
             taken = await member.astep(worker.ident, worker.succeeded, -1)
-            last, worker.succeeded = worker.succeeded, 0
+            last = worker.succeeded
+            worker.succeeded = 0
             if not isinstance(taken, int):
                 if member._connected:
                     self._note_arrival(worker, taken._delivery)
@@ -243,7 +261,8 @@ class TaskService(BaseService[Payload]):
             if taken == EVENT_AGAIN:
                 if self._has_idle_worker:
                     return None
-                self._has_idle_worker = worker.was_idle = True
+                self._has_idle_worker = True
+                worker.was_idle = True
                 try:
                     await member.await_record(inf)
                 finally:
@@ -266,7 +285,8 @@ class TaskService(BaseService[Payload]):
 
     def _take_notices(self) -> bool:
         """Log the notices, and replace overdue workers. Return False if the service has ended."""
-        entry, delivery = Log(), c_int64()
+        entry = Log()
+        delivery = c_int64()
         while True:
             status = abi.event_service_supervise(self._handle, 0, byref(delivery), byref(entry))
             if status == EVENT_OVERDUE:
@@ -289,11 +309,14 @@ class TaskService(BaseService[Payload]):
                 await self._await(EVENT_UNTIL_CALLBACK, None)
                 continue
             name = "on_assigned" if step == EVENT_ASSIGNED else "on_revoked"
-            context, caller = self._context.copy(), _TaskWorker(self._handle)
-            worker.delivery = caller.delivery = CALLBACK_THREAD
+            context = self._context.copy()
+            caller = _TaskWorker(self._handle)
+            worker.delivery = CALLBACK_THREAD
+            caller.delivery = CALLBACK_THREAD
             context.run(current.set, (caller, CALLBACK_THREAD))
             await self._call(context, worker, EVENT_IN_CALLBACK, name, to_partitions(bits.value))
-            worker.delivery = caller.delivery = 0
+            worker.delivery = 0
+            caller.delivery = 0
 
     async def _call(
         self, context: Context, worker: _TaskWorker, source: int, name: str, *arguments: Any

@@ -39,7 +39,8 @@ class TopicDetails(NamedTuple):
 def read_details(frame: bytes) -> TopicDetails:
     """Read the frame "details" of eventbroker.h."""
     words = WordReader(frame)
-    delayed, next_due = words.number(), words.number()
+    delayed = words.number()
+    next_due = words.number()
     groups = [
         GroupDetails(words.text(), ORDER_NAMES[words.number()], *(words.number() for _ in range(3)))
         for _ in range(words.number())

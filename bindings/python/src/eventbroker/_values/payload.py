@@ -39,4 +39,5 @@ else:
         def __mro_entries__(self, _: object) -> tuple[type, ...]:
             return typing.NamedTuple.__mro_entries__((typing.NamedTuple,))
 
-    Generic, NamedTuple = _Generic(), _NamedTuple()
+    Generic = _Generic()
+    NamedTuple = _NamedTuple()
