@@ -430,7 +430,7 @@ def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker)
 def test_ctrl_c_ends_calls_and_loses_no_record(cluster: Cluster, broker: EventBroker) -> None:
     consumers = [broker.topic("t").join(group, "m") for group in "fgh"]
     for consumer in consumers:
-        consumer._spare()  # otherwise Ctrl-C could end this step, before the call is made
+        consumer._get_clone()  # otherwise Ctrl-C could end this step, before the call is made
     with cluster.silent():
         interrupt(cluster.connect)
         interrupt(lambda: EventBroker.from_handle(broker.handle).publish("t", 0, "b"))
