@@ -149,7 +149,6 @@ class Broker(Owner, Generic[Payload]):
 
         Raises:
             ValueError: handle is below 1 or outside 64 bits.
-            TypeError: an argument has the wrong type.
         """
         broker = cls.__new__(cls)
         broker._binary = check_bool("binary", binary) == 1

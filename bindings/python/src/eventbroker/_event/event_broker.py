@@ -126,7 +126,7 @@ class EventBroker(Broker[Payload]):
     The names of topics, groups and members have 1 to 64 characters: letters A-Z
     and a-z, digits, _ and -. The option kafka_limits allows more.
 
-    A call that fails has changed nothing. Every method raises:
+    A call that fails has changed nothing. Besides the errors that it names, every method raises:
 
         ValueError: an argument is malformed or out of range, or None instead of a
             str; the message names the argument.
@@ -191,7 +191,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: an argument is out of range.
-            TypeError: an argument has the wrong type.
         """
         capacity = check_int("capacity_per_partition", capacity_per_partition)
         create = (_close, abi.event_new, capacity)
@@ -268,7 +267,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: an option is out of range or differs from that of the file, no file can be
                 opened at path, it is on a network file system, or a newer version has written it.
-            TypeError: an argument has the wrong type.
             InUseError: another process uses the file with another lock file.
             DamagedError: the file is damaged or belongs to another program. Every method can raise
                 this error and the next three.
@@ -392,7 +390,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: an argument is malformed, out of range, or differs from the first client's;
                 or capacity is missing, and no client has created the broker yet.
-            TypeError: an argument has the wrong type.
             UnreachableError: no server or no replica can be reached; see its attribute cause. Every
                 method can raise this error and the next three.
             TimedOutError: the cluster is silent. Nothing has changed.
@@ -454,8 +451,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the name is malformed, or partition_count is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         names = self._encode(topic)
         count = check_int("partition_count", partition_count)
@@ -466,8 +461,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the topic does not exist.
-            TypeError: name is not a str.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         t = encode("topic", name)
@@ -493,8 +486,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, a name is malformed, or the group has another
                 order.
-            TypeError: an argument is not a str.
-            ClosedError: the broker is closed.
         """
         return call(abi.event_create_group, *self._encode(topic, group), encode_order(order)) == 1
 
@@ -513,8 +504,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the topic does not exist, or a name is malformed.
-            TypeError: an argument is not a str.
-            ClosedError: the broker is closed.
         """
         names = self._encode(topic, group, member)
         owned = Partitions()
@@ -553,8 +542,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, a name is malformed, a rule is out of range, the
                 group has another order, or the member is already in the group.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         names = self._encode(topic, group, member)
         owned = c_uint64()
@@ -575,8 +562,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the topic does not exist, or a name is malformed.
-            TypeError: an argument is not a str.
-            ClosedError: the broker is closed.
         """
         return call(abi.event_leave, *self._encode(topic, group, member)) == 1
 
@@ -592,8 +577,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the topic does not exist, or a name is malformed.
-            TypeError: an argument is not a str.
-            ClosedError: the broker is closed.
         """
         return call(abi.event_delete_group, *self._encode(topic, group)) == 1
 
@@ -608,8 +591,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the name is malformed.
-            TypeError: topic is not a str.
-            ClosedError: the broker is closed.
         """
         return call(abi.event_delete_topic, *self._encode(topic)) == 1
 
@@ -624,8 +605,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic or the partition does not exist, or the payload is
                 longer than max_payload.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
@@ -682,8 +661,6 @@ class EventBroker(Broker[Payload]):
             FullError: there is no room. The message says which group is behind.
             ValueError: the topic or the partition does not exist, or an argument is too long
                 or out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         record = (topic, payload, key, headers, time, partition, delay, not_before)
         return self._sending(*record).send(timeout)
@@ -745,8 +722,6 @@ class EventBroker(Broker[Payload]):
             FullError: there is no room for all records. The message says which group is behind.
             ValueError: the topic does not exist, a record is wrong, or the batch can never fit,
                 because it exceeds the capacity or max_bytes. The error names the wrong record.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         frame, count = self._encode_records(records)
         if positions := self._try_send_many(topic, frame, count, timeout):
@@ -791,8 +766,6 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic does not exist, there are too many messages, or one
                 is wrong; then none is published. The error names the index of the
                 wrong message.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
@@ -821,8 +794,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, a name is malformed, or max_records
                 is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         if handle >= CONNECTED and needs_helper(handle):
@@ -857,8 +828,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic or the partition does not exist, a name is malformed,
                 or the offset is negative.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         return self._settle(abi.event_ack, topic, group, member, partition, offset)
 
@@ -880,8 +849,6 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic does not exist, a name is malformed, there are too
                 many positions, or one is wrong; then none is acknowledged. The error
                 names the index of the wrong position.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
@@ -903,8 +870,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic or the partition does not exist, a name is malformed,
                 or the offset is negative.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         return self._settle(abi.event_retry, topic, group, member, partition, offset)
 
@@ -950,8 +915,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, the member is not in the group, or the settlement
                 or now is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         names = self._encode(topic, group, member)
         fields = (c_int64 * 5)(*encode_settlement(settlement))
@@ -974,8 +937,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             TimedOutError: the time is over. The message says what is left.
             ValueError: the topic or the group does not exist, or timeout is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         check(call_and_wait(abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
 
@@ -993,8 +954,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the topic does not exist, or the group's name is malformed.
-            TypeError: an argument is not a str.
-            ClosedError: the broker is closed.
         """
         return self._call_for_list(abi.event_dead_letters, read_consumer_records, topic, group)
 
@@ -1034,8 +993,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, the group's name is malformed, after is
                 negative, or max_records is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         numbers = {"after": after, "max_records": max_records}
         return self._call_for_list(abi.event_failures_after, read_failures, topic, group, **numbers)
@@ -1069,8 +1026,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, the group's name is malformed, a number
                 is below 1, or there are too many.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         return self._call_with_deliveries(abi.event_redeliver, topic, group, deliveries)
 
@@ -1104,8 +1059,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic or the partition does not exist, the group's name is
                 malformed, or the partition has no such offset.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         names = self._encode(topic, group)
         p = check_int("partition", partition)
@@ -1178,8 +1131,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, a name is malformed, an option is out of range, or
                 the group has another order.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         rules = (max_attempts, backoff, max_backoff, jitter, order)
         joining = Member(self, topic, group, member, rules, handler_timeout)
@@ -1241,8 +1192,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, a name is malformed, an option is out of range, or
                 the group has another order.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
             RuntimeError: the threads cannot be started.
         """
         functions = (handler, on_assigned, on_revoked, on_error)
@@ -1301,8 +1250,6 @@ class EventBroker(Broker[Payload]):
 
         Raises:
             ValueError: the topic does not exist.
-            TypeError: topic is not a str.
-            ClosedError: the broker is closed.
         """
         return read_names(call_with_buffer(abi.event_groups, self._encode(topic), read_bytes))
 
@@ -1375,8 +1322,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, the group's name is malformed, or max_records is
                 out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         numbers = {"max_records": max_records}
         return self._call_for_list(abi.event_pending, read_pending, topic, group, **numbers)
@@ -1406,8 +1351,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the topic or the partition does not exist, the group's name is malformed,
                 offset is negative, or max_records is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         numbers = {"partition": partition, "offset": offset, "max_records": max_records}
         return self._call_for_list(abi.event_peek, read_consumer_records, topic, group, **numbers)
@@ -1422,8 +1365,6 @@ class EventBroker(Broker[Payload]):
         Raises:
             ValueError: the broker is not in a file, no file can be created at path, or the file
                 there is no unchanged backup.
-            TypeError: path has the wrong type.
-            ClosedError: the broker is closed.
             InUseError: the file at path is open.
             DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
         """

@@ -109,7 +109,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
     """A handle to a topic, returned by EventBroker.topic.
 
     Its methods do the same as those of EventBroker and raise the same errors, but
-    do not look up the topic again. Any number of threads may use it.
+    do not look up the topic again. They also raise ClosedError if this handle is closed.
+    Any number of threads may use it.
 
     Closing it, for example by using it as a context manager, frees the handle and
     leaves the topic as it is. It is also closed when the broker is closed and when
@@ -219,8 +220,6 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
 
         Raises:
             ValueError: a name is malformed.
-            TypeError: a name is not a str.
-            ClosedError: the topic or the broker is closed.
         """
         handle = self._handle or self._raise_closed()
         g = encode("group", group)
@@ -249,7 +248,8 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
     """A handle to a member of a consumer group, returned by Topic.join and Topic.consumer.
 
     Its methods do the same as those of EventBroker and raise the same errors, but
-    do not look up the names again. Any number of threads may use it.
+    do not look up the names again. They also raise ClosedError if this handle is closed.
+    Any number of threads may use it.
 
     next is for workers that handle records, retry them and give up. It settles the
     records that the worker has handled, takes the next ones, and waits if there is none:
@@ -353,8 +353,6 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         Raises:
             ValueError: the member is not in the group, the topic does not exist, or an
                 argument is out of range. Then nothing is settled.
-            TypeError: an argument has the wrong type.
-            ClosedError: the consumer or the broker is closed.
         """
         if not self._handle:
             self._raise_closed()
@@ -424,8 +422,6 @@ class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
         Raises:
             ValueError: the member is not in the group, the topic does not exist, or timeout
                 is out of range.
-            TypeError: timeout has the wrong type.
-            ClosedError: the consumer or the broker is closed.
         """
         handle = self._handle or self._raise_closed()
         revoked = c_uint64()

@@ -219,7 +219,6 @@ class PubSub(Broker[Payload]):
         Raises:
             ValueError: an option is out of range, the file cannot be opened, or it needs
                 binary or kafka_limits.
-            TypeError: an option has the wrong type.
             InUseError: another broker has the file open, in this process or in another.
             DamagedError: the file is damaged or does not belong to a broker.
             DiskFullError, StorageError: the file cannot be created.
@@ -317,8 +316,6 @@ class PubSub(Broker[Payload]):
 
         Raises:
             ValueError: the name is malformed, or retain is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
@@ -359,8 +356,7 @@ class PubSub(Broker[Payload]):
         Raises:
             ValueError: the topic does not exist, a name is malformed, name is in use, or
                 an option is invalid.
-            TypeError: an argument has the wrong type, or the filter is async.
-            ClosedError: the broker is closed.
+            TypeError: the filter is async.
             RuntimeError: the broker is borrowed (see from_handle), or the thread of the
                 lane cannot be started.
         """
@@ -441,8 +437,6 @@ class PubSub(Broker[Payload]):
 
         Raises:
             ValueError: a name is malformed.
-            TypeError: a name is not a str.
-            ClosedError: the broker is closed.
         """
         handle, t, n = self._encode_subscription(topic, name)
 
@@ -464,8 +458,6 @@ class PubSub(Broker[Payload]):
         Raises:
             ValueError: the topic's name is malformed, or the payload is longer than
                 max_payload.
-            TypeError: an argument is not a str.
-            ClosedError: the broker is closed.
             TimedOutError: the topic is still full.
         """
         handle = self._handle or raise_closed()
@@ -496,7 +488,6 @@ class PubSub(Broker[Payload]):
             How many messages were confirmed.
 
         Raises:
-            ClosedError: the broker is closed.
             DiskFullError, StorageError, DamagedError: the result of a handler could not be
                 saved, so its message will be offered again. The other subscriptions were
                 served.
@@ -547,8 +538,6 @@ class PubSub(Broker[Payload]):
         Raises:
             TimedOutError: messages are left; the text says how many.
             ValueError: timeout is out of range.
-            TypeError: timeout has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle = self._handle or raise_closed()
         if coroutines.inside.get():  # the library only knows handlers on their own threads
@@ -572,8 +561,6 @@ class PubSub(Broker[Payload]):
 
         Raises:
             ValueError: a name is malformed, or the offset is out of range.
-            TypeError: an argument has the wrong type.
-            ClosedError: the broker is closed.
         """
         handle, t, n = self._encode_subscription(topic, name)
         o = check_int("offset", offset)
@@ -584,8 +571,6 @@ class PubSub(Broker[Payload]):
 
         Raises:
             ValueError: a name is malformed.
-            TypeError: a name is not a str.
-            ClosedError: the broker is closed.
         """
         handle, t, n = self._encode_subscription(topic, name)
         return check(abi.pubsub_offset(handle, t, len(t), n, len(n)))
@@ -624,8 +609,6 @@ class PubSub(Broker[Payload]):
         Raises:
             ValueError: no file can be made at path, or the file there is damaged or not a
                 broker's.
-            TypeError: path has the wrong type.
-            ClosedError: the broker is closed.
             InUseError: a broker has the file at path open.
             DiskFullError, StorageError: the file cannot be written. An earlier backup remains.
         """

@@ -54,6 +54,8 @@ class Service(BaseService[Payload], Owner):
     the end of the `with`, when all running handlers have finished. In asyncio, use `async with`,
     astop, adrain, await_end and await_idle.
 
+    A method with a timeout raises TypeError if the timeout is not a float.
+
     >>> from eventbroker import EventBroker
     >>> with EventBroker(10) as broker:
     ...     broker.create("orders", 1)
@@ -110,7 +112,6 @@ class Service(BaseService[Payload], Owner):
 
         Raises:
             ValueError: timeout is out of range.
-            TypeError: timeout is not a float.
         """
         return self._wait(EVENT_UNTIL_STOPPED, timeout, at_once=coroutines.inside.get())
 
@@ -147,7 +148,6 @@ class Service(BaseService[Payload], Owner):
             TimedOutError: the time is over, or the service has ended because too many handlers
                 have exceeded handler_timeout and are still running.
             ValueError: timeout is out of range, or the topic, group or member was removed.
-            TypeError: timeout is not a float.
         """
         self._wait(EVENT_UNTIL_ENDED, timeout, at_once=coroutines.inside.get())
 
@@ -164,7 +164,6 @@ class Service(BaseService[Payload], Owner):
             TimedOutError: the time is over, and the message says what is left; or a handler has
                 exceeded handler_timeout.
             ValueError: timeout is out of range, or the topic, group or member was removed.
-            TypeError: timeout is not a float.
             ClosedError: the broker is closed.
         """
         self._wait(EVENT_UNTIL_IDLE, timeout, at_once=False)
