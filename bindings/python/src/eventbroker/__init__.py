@@ -1,4 +1,4 @@
-"""In-process message brokers.
+"""Message brokers in memory, in a file or on a cluster.
 
     EventBroker: bounded partitions that consumer groups read.
     MessageBroker: each group acknowledges the messages of a topic one by one.
