@@ -101,7 +101,8 @@ def test_a_signal_handler_may_poll_during_a_poll() -> None:
         nonlocal interruptions
         interruptions += 1
         poll("inner")
-        signal.setitimer(signal.ITIMER_REAL, 0.001)
+        if interruptions < 100:  # a later alarm would find the default action, and end pytest
+            signal.setitimer(signal.ITIMER_REAL, 0.001)
 
     before = signal.signal(signal.SIGALRM, on_alarm)
     signal.setitimer(signal.ITIMER_REAL, 0.001)
