@@ -7,48 +7,37 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"time"
-
-	"github.com/eventbroker/eventbroker/conformance/adapter"
 )
 
-// A target is a surface on which mutants run.
-type target struct {
-	surface string
-	adapter func(root, dir string) string // returns the adapter's path; dir is the folder of the build
-	flags   string                        // for the adapter
-}
+// The results of a build, in its folder.
+const (
+	adapterFile = "adapter"
+	testsFolder = "tests"
+)
 
-// targets are in the order in which they run. Go detects nearly all mutants. Handles
-// remember members, and C uses buffers with fixed sizes.
-var targets = []target{
-	{surface: "go", adapter: builtGo},
-	{surface: "go-handles", adapter: builtGo, flags: "--handles"},
-	{surface: "c", adapter: func(root, _ string) string { return filepath.Join(root, "build", "bin", "adapter-c") }},
-}
-
-func builtGo(_, dir string) string { return filepath.Join(dir, "adapter") }
-
-// command starts the adapter with a mutant of the build in dir. Its memory is limited,
-// because a mutant may allocate without end.
-func (t target) command(root, dir string, mutant int) adapter.Command {
-	return adapter.Command{
-		Line: "ulimit -v 8000000; exec '" + t.adapter(root, dir) + "' " + t.flags,
-		Env:  append(os.Environ(), "LD_LIBRARY_PATH="+dir, selector+"="+strconv.Itoa(mutant)),
-	}
-}
-
-// build writes the Go adapter and the C library into dir.
-func (p *program) build(ctx context.Context, dir string) error {
-	command := []string{"go", "build", "-trimpath", "-ldflags=-s -w", "-o", builtGo("", dir)}
-	if err := p.compile(ctx, dir, command, "./conformance/adapters/go"); err != nil {
+// build writes the Go adapter, the C library and the test programs of some packages into dir.
+func (p *program) build(ctx context.Context, dir string, tested []string) error {
+	common := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o"}
+	adapter := slices.Concat([]string{"go", "build"}, common, []string{filepath.Join(dir, adapterFile)})
+	if err := p.compile(ctx, dir, adapter, "./conformance/adapters/go"); err != nil {
 		return err
 	}
+	for _, folder := range tested {
+		tests := slices.Concat([]string{"go", "test", "-c", "-vet=off"}, common, []string{testProgram(dir, folder)})
+		if err := p.compile(ctx, dir, tests, "./"+folder); err != nil {
+			return err
+		}
+	}
 	return p.compile(ctx, dir, []string{"cabi/build.sh", dir})
+}
+
+// testProgram returns the path of the program with the tests of a package.
+func testProgram(dir, folder string) string {
+	return filepath.Join(dir, testsFolder, folder+".test")
 }
 
 // compile runs a command that takes the flags of go build. It leaves out the mutants that do not compile, and retries.
@@ -57,7 +46,7 @@ func (p *program) compile(ctx context.Context, dir string, command []string, pac
 	// -e names all errors. Optimizing thousands of copies would take longer than it saves.
 	flags := []string{"-overlay", overlay}
 	for _, m := range p.mutants {
-		if flag := "-gcflags=.../" + path.Dir(m.File) + "=-e -N -l"; !slices.Contains(flags, flag) {
+		if flag := "-gcflags=.../" + m.Package() + "=-e -N -l"; !slices.Contains(flags, flag) {
 			flags = append(flags, flag)
 		}
 	}

@@ -2,8 +2,10 @@ package mutation
 
 import (
 	"go/ast"
+	"go/build"
 	"go/parser"
 	"go/token"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,29 +13,33 @@ import (
 	"strings"
 )
 
-// Find returns the mutants of the package in a folder below root, in the order of the
-// source.
+// Find returns the mutants of the packages in a folder below root and in its subfolders, in the
+// order of the source.
 func Find(root, folder string) ([]Mutant, error) {
-	files, err := filepath.Glob(filepath.Join(root, folder, "*.go"))
-	if err != nil {
-		return nil, err
-	}
 	var all []Mutant
-	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
-			continue
+	err := fs.WalkDir(os.DirFS(root), folder, func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && entry.Name() == "testdata":
+			return fs.SkipDir
+		case entry.IsDir() || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go"):
+			return nil
+		}
+		file := filepath.Join(root, name)
+		compiled, err := build.Default.MatchFile(filepath.Split(file))
+		if err != nil || !compiled {
+			return err
 		}
 		source, err := os.ReadFile(file)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		found, err := inFile(filepath.ToSlash(filepath.Join(folder, filepath.Base(file))), source)
-		if err != nil {
-			return nil, err
-		}
+		found, err := inFile(name, source)
 		all = append(all, found...)
-	}
-	return all, nil
+		return err
+	})
+	return all, err
 }
 
 func inFile(name string, source []byte) ([]Mutant, error) {
@@ -42,12 +48,9 @@ func inFile(name string, source []byte) ([]Mutant, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := finder{file: set.File(file.Pos()), name: name, source: source, reasons: reasons(source)}
-	if len(file.Decls) > 0 && f.reasons[f.file.Line(file.Decls[0].Pos())] != "" {
-		return nil, nil
-	}
+	f := finder{file: set.File(file.Pos()), name: name, source: source}
 	for _, d := range file.Decls {
-		if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil && !isSkipped(fn.Name.Name) {
+		if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil && !isSkipped(fn.Name.Name) && !recovers(fn.Body) {
 			f.function = functionName(fn)
 			ast.Inspect(fn.Body, f.visit)
 		}
@@ -56,19 +59,17 @@ func inFile(name string, source []byte) ([]Mutant, error) {
 	return f.found, nil
 }
 
-// reasons returns the comments about changes that no case can detect, by line. A comment
-// on a line of its own is about the next line, or about the whole file if the imports begin
-// there.
-func reasons(source []byte) map[int]string {
-	lines := map[int]string{}
-	for i, line := range strings.Split(string(source), "\n") {
-		if code, reason, ok := strings.Cut(line, "// mutation: "); ok && strings.TrimSpace(code) == "" {
-			lines[i+2] = reason
-		} else if ok {
-			lines[i+1] = reason
+// recovers reports whether a function calls recover outside of function literals. A [program] cannot
+// wrap such a function, because recover works only directly in a deferred call.
+func recovers(body *ast.BlockStmt) (found bool) {
+	ast.Inspect(body, func(n ast.Node) bool {
+		if call, ok := n.(*ast.CallExpr); ok && callee(call) == "recover" {
+			found = true
 		}
-	}
-	return lines
+		_, isLiteral := n.(*ast.FuncLit)
+		return !isLiteral
+	})
+	return found
 }
 
 // isSkipped reports whether cases cannot test a function: they do not close brokers, and
@@ -83,7 +84,10 @@ func functionName(fn *ast.FuncDecl) string {
 	if star, ok := receiver.(*ast.StarExpr); ok {
 		receiver = star.X
 	}
-	if generic, ok := receiver.(*ast.IndexExpr); ok {
+	switch generic := receiver.(type) {
+	case *ast.IndexExpr:
+		receiver = generic.X
+	case *ast.IndexListExpr:
 		receiver = generic.X
 	}
 	return receiver.(*ast.Ident).Name + "." + fn.Name.Name
@@ -94,7 +98,6 @@ type finder struct {
 	file     *token.File
 	name     string
 	source   []byte
-	reasons  map[int]string // line => why no case can detect its mutants
 	function string
 	found    []Mutant
 	inHeader []ast.Stmt // statements in the header of an if, for or switch
@@ -133,9 +136,6 @@ func (f *finder) visit(n ast.Node) bool {
 	case *ast.BranchStmt:
 		f.swap(n.TokPos, n.Tok)
 	case *ast.IfStmt:
-		if strings.Contains(string(f.source[f.file.Offset(n.If):f.file.Offset(n.Body.Lbrace)]), ".remote") {
-			return false // only a broker in a cluster gets here, and mutants run in one process
-		}
 		f.inHeader = append(f.inHeader, n.Init)
 		f.negate(n.Cond)
 	case *ast.ForStmt:
@@ -275,6 +275,5 @@ func (f *finder) add(from, to token.Pos, after string) {
 	m := Mutant{File: f.name, Function: f.function, Line: f.file.Line(from), After: after,
 		start: f.file.Offset(from), end: f.file.Offset(to)}
 	m.Before = string(f.source[m.start:m.end])
-	m.Reason = f.reasons[m.Line]
 	f.found = append(f.found, m)
 }

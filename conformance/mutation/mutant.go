@@ -1,25 +1,21 @@
 // Package mutation makes small changes in the source of the brokers, one at a time, and
-// checks that the cases of the corpus detect each of them. A change that no case detects
-// is a behaviour that the corpus does not describe.
+// checks that a case of the corpus or a Go test detects each of them.
 //
-// All mutants are in one build, made with an overlay, so the files of the checkout
-// do not change. The sequential cases of the system run on the Go adapter, by names and
-// by handles. If they all pass, they also run on the C adapter, which detects wrong sizes of buffers.
+// All mutants are in one build, made with an overlay, so the files of the checkout do not change.
+// An environment variable selects the mutant. A first run without a mutant records which
+// statements each case and each test reaches. A mutant then runs only the cases and tests that reach
+// it, stage by stage, until one fails.
 //
-// Some changes cannot be detected from outside, for example in the size of a buffer. The
-// line, or the line above it, then has a comment with the reason:
+// Some changes cannot be detected, for example in the size of a buffer. [ListFile] says for each
+// function how many of them it has, and why.
 //
-//	slots := make([]slot, 8) // mutation: the table grows
-//
-// The mutants of such a line run only on the Go adapter, by names, to check that the comment
-// is needed. A comment above the imports is about the whole file.
-//
-// There are no mutants of locks, panics, functions with the names Close and String, and
-// results that a caller ignores after an error.
+// There are no mutants of locks, panics, functions with the names Close and String, functions that
+// call recover, and results that a caller ignores after an error.
 package mutation
 
 import (
 	"fmt"
+	"path"
 	"strings"
 )
 
@@ -30,7 +26,11 @@ type Mutant struct {
 	Line     int
 	Before   string
 	After    string
-	Reason   string // why no case can detect it, from the comment; "" if there is none
+
+	// These fields come from the entry of the function in the [List].
+	Reason   string // why changes of the function survive; "" if it has no entry
+	Accepted int    // how many changes of the function may survive
+	Flaky    int    // how many of these are detected in some runs
 
 	start, end int // bytes of the file that After replaces
 }
@@ -38,5 +38,13 @@ type Mutant struct {
 func (m Mutant) String() string {
 	return fmt.Sprintf("%s:%d %s: %s => %s", m.File, m.Line, m.Function, oneLine(m.Before), oneLine(m.After))
 }
+
+// Package returns the folder of the mutant's package.
+func (m Mutant) Package() string { return path.Dir(m.File) }
+
+// A function names a function of any package.
+type function struct{ folder, name string }
+
+func (m Mutant) function() function { return function{m.Package(), m.Function} }
 
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -70,34 +69,25 @@ func TestFind_SyntaxError(t *testing.T) {
 	assert.ErrorContains(t, err, "small/box.go")
 }
 
-func TestFind_ReadsReasons(t *testing.T) {
-	source := strings.Replace(small, "b.n += by", "// mutation: first\n\t\tb.n += by // mutation: second", 1)
-	source = strings.Replace(source, "if by > b.n {", "if by > b.n { // mutation: third", 1)
-	got := map[string]bool{}
-	for _, m := range found(t, source) {
-		got[m.Reason] = true
-	}
-	assert.Equal(t, map[string]bool{"second": true, "third": true, "": true}, got)
-	assert.Empty(t, found(t, strings.Replace(small, "package small\n\n", "package small\n\n// mutation: all of it\n", 1)))
+func TestFind_SearchesSubfolders(t *testing.T) {
+	root := folderOf(t, "package small")
+	writeFiles(t, root, map[string]string{
+		"small/internal/core/a.go": "package core\n\nfunc (pair[K, V]) size() int { return 2 }",
+		"small/internal/core/b.go": "//go:build ignore\n\npackage core\n\nfunc other() int { return 2 }",
+		"small/internal/core/c.go": "package core\n\nfunc deferred() { _ = recover() }",
+		"small/testdata/d.go":      small,
+	})
+	mutants, err := Find(root, "small")
+	require.NoError(t, err)
+	require.Len(t, mutants, 1)
+	assert.Equal(t, "small/internal/core/a.go:3 pair.size: 2 => 3", mutants[0].String())
 }
 
-func TestScore(t *testing.T) {
-	mutants := found(t, strings.NewReplacer(
-		"if by > b.n {", "if by > b.n { // mutation: stale", "b.n += by", "b.n += by // mutation: needed").Replace(small))
-	require.Len(t, mutants, 6)
-	var results []Result
-	for i, fate := range []Fate{Killed, TimedOut, Stillborn, Survived, Killed, Survived} {
-		results = append(results, Result{Mutant: mutants[i], Fate: fate})
+func writeFiles(t *testing.T, root string, files map[string]string) {
+	for name, content := range files {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o700))
+		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o600))
 	}
-	s := NewScore("small", results, true)
-	assert.Equal(t, 1, s.Equivalent)
-	assert.InDelta(t, 75, s.Percent(), 1e-9, "3 of 4")
-	var text strings.Builder
-	s.Text(&text)
-	assert.Contains(t, text.String(), "no case detects this change: small/box.go:19 box.refuse")
-	assert.Contains(t, text.String(), "small/box.go:6: remove the comment")
-	assert.NotContains(t, text.String(), "small/box.go:7: remove the comment")
-	assert.Empty(t, NewScore("small", results[:3], false).Stale, "another change of the line may survive")
 }
 
 func TestControl_Errors(t *testing.T) {

@@ -1,12 +1,14 @@
 package mutation
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -43,7 +45,7 @@ func programOf(t *testing.T, source string) *program {
 	require.NoError(t, os.WriteFile(filepath.Join(root, "go.mod"), []byte("module m\ngo 1.26\n"), 0o600))
 	mutants, err := Find(root, "small")
 	require.NoError(t, err)
-	return &program{root: root, mutants: mutants, stillborn: map[int]bool{}}
+	return newProgram(root, mutants)
 }
 
 func TestProgram_RunsOneMutantAtATime(t *testing.T) {
@@ -81,4 +83,62 @@ func TestProgram_RunsOneMutantAtATime(t *testing.T) {
 func TestProgram_BlamesNoMutantForTheSource(t *testing.T) {
 	p := programOf(t, "package small\n\nfunc f() int { return missing + 1 }\n")
 	assert.ErrorContains(t, p.compile(t.Context(), t.TempDir(), []string{"go", "build"}, "./small"), "undefined: missing")
+}
+
+const branches = `package small
+
+func sign(n int) int {
+	switch {
+	case n < 0:
+		return -1
+	}
+	if n > 0 { return 1 }
+	return 0
+}
+
+func unused() int { return 7 }
+`
+
+const testsOfBranches = `package small
+
+import "testing"
+
+func TestNegative(t *testing.T) { if sign(-5) != -1 { t.Fail() } }
+
+func TestZero(t *testing.T) { if sign(0) != 0 { t.Fail() } }
+
+func TestBroken(t *testing.T) { sign(5); t.Fail() }
+`
+
+func TestJudge_RunsTheTestsThatReachAMutant(t *testing.T) {
+	p, dir := programOf(t, branches), t.TempDir()
+	writeFiles(t, p.root, map[string]string{"small/box_test.go": testsOfBranches})
+	require.NoError(t, p.compile(t.Context(), dir, []string{"go", "test", "-c", "-vet=off", "-o", testProgram(dir, "small")}, "./small"))
+	j := Judge{Root: p.root, Folder: "small", Timeout: time.Hour}
+	stages, err := j.testStages(t.Context(), dir, []string{"small"})
+	require.NoError(t, err)
+	var log strings.Builder
+	require.NoError(t, stages[0].survey(t.Context(), len(p.mutants), &log))
+	assert.Contains(t, log.String(), "small TestBroken is left out")
+
+	got := map[string]string{}
+	for n, m := range p.mutants {
+		r, err := judge(t.Context(), p, n, stages)
+		require.NoError(t, err)
+		got[fmt.Sprint(m.Line, " ", m.After)] = fmt.Sprint(r.Fate, " ", len(stages[0].reaching(p.sites[n])), " ", r.Unreached)
+	}
+	assert.Equal(t, map[string]string{
+		"5 <=": "killed 2 false", "5 >=": "killed 2 false", "5 1": "killed 2 false",
+		"6 ": "killed 1 false", "6 2": "killed 1 false",
+		"8 !(n > 0)": "killed 1 false", "8 >=": "killed 1 false", "8 <=": "killed 1 false",
+		"8 1": "survived 1 false", "8 2": "survived 0 true",
+		"9 1":  "killed 1 false",
+		"12 8": "survived 0 true",
+	}, got)
+}
+
+func TestReadList_AcceptsTheListOfTheCheckout(t *testing.T) {
+	list, err := ReadList(os.DirFS("../.."))
+	require.NoError(t, err)
+	assert.NotEmpty(t, list)
 }

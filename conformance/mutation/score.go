@@ -1,6 +1,7 @@
 package mutation
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -10,46 +11,54 @@ import (
 type Score struct {
 	System     string
 	Fates      map[Fate]int
-	Equivalent int      // survivors with a comment that says why
-	Unknown    []Mutant // survivors without such a comment
-	Stale      []Mutant // mutants of lines with a comment, none of which survived
+	Equivalent int      // survivors that the list accepts
+	Unknown    []Mutant // all survivors of the functions that have more than the list accepts
+	Stale      []Mutant // one mutant of each function that has fewer survivors than the list says
+	Missing    []string // entries of the list for which the source has no mutants
+
+	survivors map[function]int
+	unreached map[Mutant]bool
 }
 
-// NewScore sums up the results. Stale comments are only looked for if the results are of
-// all mutants.
+// NewScore sums up the results. It looks for stale entries only if all is true, which means that
+// the results include all mutants of their functions.
 func NewScore(system string, results []Result, all bool) Score {
-	s := Score{System: system, Fates: map[Fate]int{}}
-	type line struct {
-		file string
-		n    int
-	}
-	survived := map[line]bool{}
+	s := Score{System: system, Fates: map[Fate]int{}, survivors: map[function]int{}, unreached: map[Mutant]bool{}}
+	results = slices.SortedFunc(slices.Values(results), func(a, b Result) int { return compare(a.Mutant, b.Mutant) })
 	for _, r := range results {
 		s.Fates[r.Fate]++
-		if r.Fate != Survived {
-			continue
+		s.unreached[r.Mutant] = r.Unreached
+		if r.Fate == Survived {
+			s.survivors[r.Mutant.function()]++
 		}
-		survived[line{r.Mutant.File, r.Mutant.Line}] = true
-		if r.Mutant.Reason == "" {
-			s.Unknown = append(s.Unknown, r.Mutant)
-		} else {
+	}
+	seen := map[function]bool{}
+	for _, r := range results {
+		m := r.Mutant
+		survivors := s.survivors[m.function()]
+		switch {
+		case r.Fate == Survived && survivors > m.Accepted:
+			s.Unknown = append(s.Unknown, m)
+		case r.Fate == Survived:
 			s.Equivalent++
 		}
-	}
-	for _, r := range results {
-		if at := (line{r.Mutant.File, r.Mutant.Line}); all && r.Mutant.Reason != "" && !survived[at] {
-			survived[at] = true // one message is enough
-			s.Stale = append(s.Stale, r.Mutant)
+		if all && survivors < m.Accepted-m.Flaky && !seen[m.function()] {
+			s.Stale = append(s.Stale, m)
 		}
+		seen[m.function()] = true
 	}
-	slices.SortFunc(s.Unknown, func(a, b Mutant) int { return slices.Compare([]byte(a.String()), []byte(b.String())) })
 	return s
 }
 
-// Passed reports whether all survivors have a comment, and all comments are needed.
-func (s Score) Passed() bool { return len(s.Unknown)+len(s.Stale) == 0 }
+// compare sorts mutants by package, and then in the order of the source.
+func compare(a, b Mutant) int {
+	return cmp.Or(cmp.Compare(a.Package(), b.Package()), cmp.Compare(a.File, b.File), a.start-b.start, cmp.Compare(a.After, b.After))
+}
 
-// Percent returns how many of the mutants that can be detected the cases have detected.
+// Passed reports whether the list accepts all survivors, and needs all its entries.
+func (s Score) Passed() bool { return len(s.Unknown)+len(s.Stale)+len(s.Missing) == 0 }
+
+// Percent returns how many of the mutants that can be detected the cases and tests have detected.
 func (s Score) Percent() float64 {
 	found := s.Fates[Killed] + s.Fates[TimedOut]
 	return 100 * float64(found) / float64(max(1, found+len(s.Unknown)))
@@ -60,9 +69,39 @@ func (s Score) Text(w io.Writer) {
 	fmt.Fprintf(w, "%-8s %5.1f %% of the mutants detected: %d failed, %d timed out, %d survived, and %d of these cannot be detected; %d do not compile\n",
 		s.System, s.Percent(), s.Fates[Killed], s.Fates[TimedOut], s.Fates[Survived], s.Equivalent, s.Fates[Stillborn])
 	for _, m := range s.Unknown {
-		fmt.Fprintf(w, "  no case detects this change: %s\n", m)
+		verb := "detects"
+		if s.unreached[m] {
+			verb = "reaches"
+		}
+		fmt.Fprintf(w, "  no case or test %s this change: %s\n", verb, m)
 	}
 	for _, m := range s.Stale {
-		fmt.Fprintf(w, "  %s:%d: remove the comment \"mutation\", because cases detect all changes of this line\n", m.File, m.Line)
+		fmt.Fprintf(w, "  stale entry: %s %s has %d survivors, not %d\n", m.Package(), m.Function, s.survivors[m.function()], m.Accepted)
+	}
+	for _, entry := range s.Missing {
+		fmt.Fprintf(w, "  stale entry: %s has no mutants, or does not exist\n", entry)
+	}
+	s.writeEntries(w)
+}
+
+// writeEntries writes the entries that would accept the unknown survivors.
+func (s Score) writeEntries(w io.Writer) {
+	if len(s.Unknown) > 0 {
+		fmt.Fprintf(w, "\n# Add a case or a test. If that is not possible, put these entries into %s, and say why.\n", ListFile)
+	}
+	var last function
+	for _, m := range s.Unknown {
+		f := m.function()
+		if f.folder != last.folder {
+			fmt.Fprintf(w, "%s:\n  functions:\n", f.folder)
+		}
+		if f != last {
+			flaky := ""
+			if m.Flaky > 0 {
+				flaky = fmt.Sprintf("flaky: %d, ", m.Flaky)
+			}
+			fmt.Fprintf(w, "    %s: {survivors: %d, %swhy: %q}\n", f.name, s.survivors[f], flaky, m.Reason)
+		}
+		last = f
 	}
 }

@@ -23,8 +23,8 @@ func (p *scorePage) addFlag(flags *pflag.FlagSet) {
 }
 
 func (p *scorePage) check(f *mutateFlags) error {
-	if p.file != "" && (f.sample > 0 || len(f.systems) > 0) {
-		return errors.New("--score: the page is about all changes of all systems, so --sample and --system are not allowed")
+	if p.file != "" && (f.sample > 0 || len(f.systems) > 0 || len(f.paths) > 0) {
+		return errors.New("--score: the page is about all changes of all systems, so --sample, --system and --path are not allowed")
 	}
 	return nil
 }

@@ -93,13 +93,13 @@ func TestRun_KnownFailureOfARetiredCase(t *testing.T) {
 }
 
 func TestMutate_Score(t *testing.T) {
-	for _, flag := range []string{"--sample=1", "--system=event"} {
+	for _, flag := range []string{"--sample=1", "--system=event", "--path=broker/event"} {
 		code, _, stderr := conform(t, "mutate", "--score=SCORE.md", flag)
 		assert.Equal(t, runner.ExitUsage, code)
 		assert.Contains(t, stderr, "conform: --score: ")
 	}
 
-	survivor := mutation.Mutant{File: "a.go", Line: 7, Function: "f", Before: "8", After: "9", Reason: "the table grows"}
+	survivor := mutation.Mutant{File: "a.go", Line: 7, Function: "f", Before: "8", After: "9", Reason: "the table grows", Accepted: 1}
 	results := []mutation.Result{{Fate: mutation.Killed}, {Fate: mutation.Killed}, {Fate: mutation.TimedOut},
 		{Fate: mutation.Stillborn}, {Fate: mutation.Survived, Mutant: survivor}}
 	page := scorePage{file: filepath.Join(t.TempDir(), "SCORE.md")}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"os"
+	"path"
 	"runtime"
 	"slices"
 	"time"
@@ -17,26 +19,30 @@ import (
 )
 
 const mutateLong = `Make small changes in the Go source of the brokers, one at a time, and check
-that a case detects each of them. The cases run on the Go adapter first. If
-they all pass, they also run on the C adapter. A change that no case detects is
-a behaviour that the cases do not describe.
+that a case or a Go test detects each of them. A change goes through these
+stages until one detects it, and runs only what reaches its statement:
 
-If a change cannot be detected from outside, the line or the line above it has a
-comment that begins with "mutation:" and says why. Changes of such a line run
-only on the Go adapter. A comment above the imports is about the whole file.
+  1  the cases in memory: in Go by names and by handles, and in C
+  2  the cases of services, and the cases on the surface file
+  3  the Go tests of the broker's package and of its internal packages
+
+conformance/mutation/survivors.yaml lists the functions with changes that cannot
+be detected: how many, and why. For other survivors, the command prints the
+entries, in which you only have to say why.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
-adapters. Without --sample it takes about 45 minutes on two cores.
+adapters. Without --sample and --path it takes about 45 minutes on two cores.
 
 Exit codes:
 
-  0  cases detect every change, except those of lines with a comment
-  1  no case detects a change, or a comment is not needed
-  2  usage
+  0  every change is detected, except those in the list
+  1  a change is not detected, or an entry of the list is stale
+  2  usage, or a mistake in the list
   3  the unchanged brokers fail, so there is no result`
 
 type mutateFlags struct {
 	systems []string
+	paths   []string
 	sample  int
 	seed    uint64
 	jobs    int
@@ -45,7 +51,7 @@ type mutateFlags struct {
 	page    scorePage
 }
 
-// mutated has the package of each system. The pub-sub broker is missing, because most of it
+// mutated has the folder of each system. The pub-sub broker is missing, because most of it
 // is about time and threads, which the sequential cases cannot test.
 var mutated = []struct{ system, folder string }{
 	{"event", "broker/event"}, {"message", "broker/message"}, {"assign", "broker/assign"},
@@ -57,7 +63,7 @@ func mutateCommand() *cobra.Command {
 		Use:     "mutate",
 		Short:   "check that the cases detect changes in the source",
 		Long:    mutateLong,
-		Example: "  conform mutate --system event\n  conform mutate --sample 20",
+		Example: "  conform mutate --system event\n  conform mutate --path broker/assign/range.go\n  conform mutate --sample 20",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return f.run(cmd.Context(), cmd.OutOrStdout())
@@ -65,12 +71,13 @@ func mutateCommand() *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.systems, "system", nil, "change only the source of the system `NAME`, or of several with commas")
+	flags.StringSliceVar(&f.paths, "path", nil, "change only the file or package at this `PATH` in the checkout, or several with commas")
 	flags.IntVar(&f.sample, "sample", 0, "number of random changes for each system; 0 makes all")
 	flags.Uint64Var(&f.seed, "seed", 0, "the `SEED` of the sample; 0 for a random one")
 	flags.IntVar(&f.jobs, "jobs", runtime.NumCPU(), "number of changes that are tested at the same time")
 	flags.DurationVar(&f.timeout, "timeout", 30*time.Second, "time limit for a case")
 	f.page.addFlag(flags)
-	flags.BoolVarP(&f.verbose, "verbose", "v", false, "print every change")
+	flags.BoolVarP(&f.verbose, "verbose", "v", false, "print every stage and every change")
 	return cmd
 }
 
@@ -102,12 +109,13 @@ func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
 	if !isCheckout(root) {
 		return errors.New("the source is missing: run ci/conform in a checkout, and then build/bin/conform mutate")
 	}
+	sources, err := f.sources(root)
+	if err != nil {
+		return err
+	}
 	code := runner.ExitOK
-	for _, m := range mutated {
-		if len(f.systems) > 0 && !slices.Contains(f.systems, m.system) {
-			continue
-		}
-		score, err := f.system(ctx, stdout, root, m.system, m.folder)
+	for _, s := range sources {
+		score, err := f.system(ctx, stdout, root, s)
 		switch {
 		case err != nil:
 			return err
@@ -123,28 +131,63 @@ func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
 	return f.page.write()
 }
 
+// A mutatedSource has the mutants of one system.
+type mutatedSource struct {
+	system, folder string
+	mutants        []mutation.Mutant
+	missing        []string // entries of the list that match no mutant
+}
+
+// sources returns the mutants that the flags --system and --path select, except those that the list exempts.
+func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
+	list, err := mutation.ReadList(os.DirFS(root))
+	if err != nil {
+		return nil, err
+	}
+	var sources []mutatedSource
+	matched := map[string]bool{}
+	isLeftOut := func(m mutation.Mutant) bool {
+		leftOut := len(f.paths) > 0
+		for _, p := range f.paths {
+			if clean := path.Clean(p); clean == m.File || clean == m.Package() {
+				matched[p] = true
+				leftOut = false
+			}
+		}
+		return leftOut
+	}
+	for _, m := range mutated {
+		if len(f.systems) > 0 && !slices.Contains(f.systems, m.system) {
+			continue
+		}
+		found, err := mutation.Find(root, m.folder)
+		if err != nil {
+			return nil, err
+		}
+		mutants, missing := list.Apply(m.folder, found)
+		if mutants = slices.DeleteFunc(mutants, isLeftOut); len(mutants) > 0 {
+			sources = append(sources, mutatedSource{m.system, m.folder, mutants, missing})
+		}
+	}
+	for _, p := range f.paths {
+		if !matched[p] {
+			return nil, fmt.Errorf("--path: there is no source to change in %q, or %s exempts it", p, mutation.ListFile)
+		}
+	}
+	return sources, nil
+}
+
 // system tests the mutants of one system. It returns nil if a build or the unchanged broker
 // fails, because the results would not be reliable.
-func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root, system, folder string) (*mutation.Score, error) {
-	judge, err := f.judge(root, system)
+func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root string, s mutatedSource) (*mutation.Score, error) {
+	judge, err := f.judge(root, s)
 	if err != nil {
 		return nil, err
 	}
-	mutants, err := mutation.Find(root, folder)
-	if err != nil {
-		return nil, err
+	if f.verbose {
+		judge.Log = stdout
 	}
-	noResult := func(cause error) (*mutation.Score, error) {
-		if ctx.Err() != nil {
-			return nil, cause
-		}
-		_, err := fmt.Fprintf(stdout, "%s: no result: %v\n", system, cause)
-		return nil, err
-	}
-	if err := judge.Control(ctx, mutants, folder); err != nil {
-		return noResult(err)
-	}
-	chosen := f.choose(stdout, mutants)
+	chosen := f.choose(stdout, s.mutants)
 	var results []mutation.Result
 	err = judge.All(ctx, chosen, func(r mutation.Result) {
 		results = append(results, r)
@@ -152,16 +195,21 @@ func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root, system
 			fmt.Fprintf(stdout, "%-9s %s %s\n", r.Fate, r.Mutant, r.By)
 		}
 	})
-	if err != nil {
-		return noResult(err)
+	if err != nil && ctx.Err() == nil {
+		_, err = fmt.Fprintf(stdout, "%s: no result: %v\n", s.system, err)
+		return nil, err
 	}
-	score := mutation.NewScore(system, results, len(chosen) == len(mutants))
+	if err != nil {
+		return nil, err
+	}
+	score := mutation.NewScore(s.system, results, len(chosen) == len(s.mutants))
+	score.Missing = s.missing
 	score.Text(stdout)
 	f.page.add(score, results)
 	return &score, nil
 }
 
-func (f *mutateFlags) judge(root, system string) (*mutation.Judge, error) {
+func (f *mutateFlags) judge(root string, s mutatedSource) (*mutation.Judge, error) {
 	fsys, err := caseFiles("")
 	if err != nil {
 		return nil, err
@@ -170,8 +218,8 @@ func (f *mutateFlags) judge(root, system string) (*mutation.Judge, error) {
 	if err != nil {
 		return nil, err
 	}
-	own := slices.DeleteFunc(all, func(c corpus.Case) bool { return c.System != system || len(c.Threads) > 0 || !c.IsModelled() })
-	return &mutation.Judge{Root: root, Cases: own, Timeout: f.timeout, Jobs: f.jobs}, nil
+	own := slices.DeleteFunc(all, func(c corpus.Case) bool { return c.System != s.system || len(c.Threads) > 0 })
+	return &mutation.Judge{Root: root, Folder: s.folder, Cases: own, Timeout: f.timeout, Jobs: f.jobs}, nil
 }
 
 // choose returns a random sample if there is the flag --sample.

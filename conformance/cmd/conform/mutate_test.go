@@ -1,0 +1,41 @@
+package main
+
+import (
+	"os"
+	"testing"
+	"testing/fstest"
+
+	"github.com/eventbroker/eventbroker/conformance/mutation"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
+	root := t.TempDir()
+	source := &fstest.MapFile{Data: []byte("package p\n\nfunc f() int { return 1 }\n")}
+	require.NoError(t, os.CopyFS(root, fstest.MapFS{
+		mutation.ListFile:                 {},
+		"broker/event/a.go":               source,
+		"broker/event/internal/core/b.go": source,
+		"broker/message/c.go":             source,
+		"broker/assign/d.go":              source,
+		"broker/assign/e.go":              source,
+	}))
+	files := func(paths ...string) (files []string) {
+		sources, err := (&mutateFlags{paths: paths}).sources(root)
+		require.NoError(t, err)
+		for _, s := range sources {
+			require.NotEmpty(t, s.mutants, s.system)
+			for _, m := range s.mutants {
+				files = append(files, m.File)
+			}
+		}
+		return files
+	}
+	assert.Len(t, files(), 5)
+	assert.Equal(t, []string{"broker/event/a.go"}, files("./broker/event/"))
+	assert.Equal(t, []string{"broker/event/internal/core/b.go", "broker/assign/e.go"}, files("broker/assign/e.go", "broker/event/internal/core"))
+
+	_, err := (&mutateFlags{paths: []string{"broker/event", "broker/typo"}}).sources(root)
+	assert.ErrorContains(t, err, `--path: there is no source to change in "broker/typo"`)
+}

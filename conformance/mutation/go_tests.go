@@ -1,0 +1,96 @@
+package mutation
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// slowTests matches the Go tests that take too long to run on every survivor. Most of them make random calls.
+var slowTests = regexp.MustCompile(`Agrees|Churn|Linearizable|Random|Storm|IsNotStarved|MalformedImage`)
+
+// rapidVariables make the tests with random inputs short and repeatable, and keep them from writing to the checkout.
+var rapidVariables = []string{"RAPID_SEED=1", "RAPID_CHECKS=20", "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true"}
+
+// testedPackages returns the folders whose tests run: the system's package, its internal packages, and the
+// packages of the mutants.
+func (j *Judge) testedPackages(mutants []Mutant) ([]string, error) {
+	checkout := os.DirFS(j.Root)
+	var folders []string
+	err := fs.WalkDir(checkout, j.Folder, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() || !hasTests(checkout, name) {
+			return err
+		}
+		isMutated := slices.ContainsFunc(mutants, func(m Mutant) bool { return m.Package() == name })
+		if isMutated || name == j.Folder || isIn(name, j.Folder+"/internal") {
+			folders = append(folders, name)
+		}
+		return nil
+	})
+	return folders, err
+}
+
+// testStages returns the stages that run the test programs in dir: the quick tests, and then the slow ones.
+func (j *Judge) testStages(ctx context.Context, dir string, folders []string) ([]*stage, error) {
+	quick := &stage{name: "tests"}
+	slow := &stage{name: "slow tests", isSlow: true}
+	var tests []goTest
+	for _, folder := range folders {
+		program := testProgram(dir, folder)
+		names, err := exec.CommandContext(ctx, program, "-test.list", "^(Test|Example|Fuzz)").Output()
+		if err != nil {
+			return nil, fmt.Errorf("the tests of %s: %w", folder, err)
+		}
+		for name := range strings.FieldsSeq(string(names)) {
+			s := quick
+			if slowTests.MatchString(name) {
+				s = slow
+			}
+			s.checks = append(s.checks, &check{name: folder + " " + name, index: len(tests)})
+			tests = append(tests, goTest{program, filepath.Join(j.Root, folder), name})
+		}
+	}
+	stages := slices.DeleteFunc([]*stage{quick, slow}, func(s *stage) bool { return len(s.checks) == 0 })
+	for _, s := range stages {
+		s.timeout = j.Timeout
+		s.hasThreads = true
+		s.isTests = true
+		s.start = func(_ context.Context, env []string) session { return testSession{tests, env} }
+	}
+	return stages, nil
+}
+
+// A goTest is one test function.
+type goTest struct{ program, dir, name string }
+
+// A testSession runs each test in a process of its own.
+type testSession struct {
+	tests []goTest
+	env   []string
+}
+
+func (s testSession) run(ctx context.Context, index int) (Fate, error) {
+	t := s.tests[index]
+	cmd := exec.CommandContext(ctx, "sh", "-c", limits+`exec "$@"`, "sh",
+		t.program, "-test.short", "-test.failfast", "-test.timeout=10m", "-test.run", "^"+t.name+"$")
+	cmd.Dir = t.dir
+	cmd.Env = slices.Concat(s.env, rapidVariables)
+	err := cmd.Run()
+	var failed *exec.ExitError
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return TimedOut, nil
+	case errors.As(err, &failed):
+		return Killed, nil
+	}
+	return Survived, err
+}
+
+func (testSession) close(context.Context) error { return nil }
