@@ -7,6 +7,16 @@
 #
 # `conform mutate --path FOLDER` prints the entries that are missing, and names those that are stale.
 
+broker/assign:
+  functions:
+    Member.Compare: {survivors: 2, why: only the sign of the result counts}
+    subscribers: {survivors: 1, why: "with 0 partitions, no member gets any"}
+    reader.int16: {survivors: 1, why: callers ignore the result after an error}
+    reader.int32: {survivors: 1, why: callers ignore the result after an error}
+    reader.count: {survivors: 1, why: callers ignore the result after an error}
+    writer.count: {survivors: 2, why: "a case would need 2,147,483,647 items"}
+    writer.nullableBytes: {survivors: 1, why: a case would need 2 GiB of bytes}
+
 broker/assign/cmd/rangeassign:
   package: {why: it is a command that no adapter calls, tests: [broker/assign/cmd/rangeassign]}
 
