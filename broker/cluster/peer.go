@@ -16,7 +16,7 @@ const sameLogAdvice = "check that all replicas use the same servers (in NATS: on
 
 // A Peer is what another replica of the cluster has announced.
 type Peer struct {
-	Name   string // for messages
+	Name   string // names the replica in errors and in the log output
 	Digest LogDigest
 	Leads  bool // if the digests differ, this replica stops; true on one side only
 }

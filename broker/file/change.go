@@ -91,7 +91,7 @@ func (c *client) advance(end int64, needsSync bool) {
 	c.wrote = true
 }
 
-// checkpoint commits the state of the local state as a new checkpoint. If it succeeds, it drops the local state, whose
+// checkpoint commits the local state as a new checkpoint. If it succeeds, it drops the local state, whose
 // records are in blocks now. Otherwise it changes nothing.
 func (c *client) checkpoint(to *saver, needsSync bool) error {
 	local := c.local

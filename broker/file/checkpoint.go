@@ -144,7 +144,7 @@ func (s *saver) Sizes() (complete, small int64) {
 	return s.tuning.block, max(s.tuning.block/16, 128)
 }
 
-// save writes the state of the local state, and returns the new segment. No link or header names it yet.
+// save writes the local state, and returns the new segment. No link or header names it yet.
 func (s *saver) save(local *localState) (next segment, err error) {
 	saved := checkpoint{
 		Start:    local.segment.Start + local.segment.Room,

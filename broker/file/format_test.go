@@ -22,7 +22,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
-// The list has everything that a file stores beside the calls and the state of its state machine.
+// The list has everything that a file stores beside the calls and the saved state machine.
 func TestFileFormat_Layout(t *testing.T) {
 	s, _ := storeWith(t, nil)
 	b := segment{Checkpoint: remote.Block{Offset: 0x400, Size: 0x20, Sum: 0x1112131415161718}, Start: 0x21, Room: 0x31}
@@ -48,7 +48,7 @@ func TestFileFormat_Layout(t *testing.T) {
 	})
 }
 
-// Processes of two versions share the shared page and the locks. No sample has them, because they end with the
+// Processes of two versions use the same shared page and the locks. No sample has them, because they end with the
 // processes.
 func TestFileFormat_SharedPage(t *testing.T) {
 	const rule = "any change but a field at the end needs a new sharedPageVersion"

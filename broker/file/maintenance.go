@@ -15,7 +15,7 @@ const (
 
 // The methods in this file take their locks themselves.
 
-// maintain runs until the connection is closed. After changes it moves the header, and gives free space back to
+// maintain runs until the connection is closed. After changes it advances the header, and gives free space back to
 // the system. It tries again after the next change if it fails.
 func (c *client) maintain() {
 	for {
@@ -41,7 +41,7 @@ func (c *client) maintain() {
 	}
 }
 
-// isIdle reports whether no connection has made a change since the header has moved.
+// isIdle reports whether no connection has made a change since the header has advanced.
 func (c *client) isIdle() (idle bool) {
 	catchFault(func() { idle = c.shared.end.Load() == c.shared.headerEnd() })
 	return idle

@@ -7,7 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// writeNew writes a file with the state of the local state, over whatever the store has. It returns the header and the
+// writeNew writes a file with the local state, over whatever the store has. It returns the header and the
 // size. Until the end, the file counts as empty.
 func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, size int64, err error) {
 	to := &saver{store: s, tuning: t, copyFrom: local.store}
@@ -106,7 +106,7 @@ func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	return true, nil
 }
 
-// finish makes the file end with the last call, and moves the header there. It returns the size of the file.
+// finish makes the file end with the last call, and advances the header to it. It returns the size of the file.
 func (r *recovery) finish(size int64) (int64, error) {
 	size, err := r.store.fill(size, r.segment.extent().end()) // a loss of power may have undone its growth
 	if err == nil {

@@ -27,7 +27,7 @@ type dataFile struct{ *os.File }
 // A store reads and writes the bytes of a file. Any number of goroutines may use it.
 type store struct {
 	device device
-	path   string // for errors
+	path   string // names the file in errors
 }
 
 func newStore(file *os.File, path string, t *tuning) *store {

@@ -26,7 +26,7 @@ const (
 
 var errLostOnTheWay = errors.New("an entry was lost between the server and the replica")
 
-// entryHeader is the header of our entries. Replicas of 0.1.0 neither set nor read it.
+// entryHeader marks the entries that replicas append. Replicas of 0.1.0 neither set nor read it.
 var entryHeader = nats.Header{entryHeaderKey: {"1"}}
 
 const entryHeaderKey = "EB"
