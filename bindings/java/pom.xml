@@ -6,7 +6,7 @@
     <version>0.2.0</version>
 
     <name>EventBroker</name>
-    <description>An in-process event broker: bounded partitioned logs with consumer groups</description>
+    <description>An event broker in memory, in a file or on a cluster: bounded partitioned logs with consumer groups</description>
     <url>https://github.com/eventbroker/eventbroker</url>
     <licenses>
         <license>

@@ -1,4 +1,7 @@
-/** In-process message brokers. Start Java with {@code --enable-native-access=io.github.eventbroker}. */
+/**
+ * Message brokers in memory, in a file or on a cluster.
+ * Start Java with {@code --enable-native-access=io.github.eventbroker}.
+ */
 module io.github.eventbroker {
     exports io.github.eventbroker;
 }

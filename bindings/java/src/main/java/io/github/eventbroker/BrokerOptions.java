@@ -32,8 +32,8 @@ public final class BrokerOptions {
     }
 
     /**
-     * Sets the number of stored bytes at which the broker is full. A record counts its payload, its key and headers, and
-     * a few bytes more. The default, 0, means no limit. A {@link PubSub} does not take this limit.
+     * Sets the number of stored bytes at which the broker is full. A record counts its payload, its key and headers,
+     * and a few bytes more. The default, 0, means no limit. A {@link PubSub} does not take this limit.
      */
     public BrokerOptions maxBytes(long maxBytes) {
         this.maxBytes = maxBytes;

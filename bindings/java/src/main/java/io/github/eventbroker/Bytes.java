@@ -47,7 +47,9 @@ public final class Bytes {
         return new String(chars);
     }
 
-    /** Returns the bytes that a string stands for. It must be a valid text, or come from a broker or {@link #asString}. */
+    /**
+     * Returns the bytes that a string stands for. It must be a valid text, or come from a broker or {@link #asString}.
+     */
     public static byte[] of(String text) {
         return encode("text", Check.notNull("text", text));
     }

@@ -38,15 +38,15 @@ final class Call extends Abi {
 
     private final long block; // the output, and then the arguments
     private final List<Long> extraBlocks = new ArrayList<>(); // for larger data; freed after the call
-    private long used; // bytes of block
+    private long used; // the bytes of block that are in use
     private long handle;
     private long output;
     private long outputSize;
-    private int items; // that the output has room for
+    private int items; // the number of items that the output has room for
     private long copiedLength;
     private boolean allowsFull;
     private long log; // address of an eb_log, or 0
-    private Throwable cause; // of its entry
+    private Throwable cause; // the exception that is logged with the entry, or null
 
     private Call() throws Throwable {
         block = Libc.malloc(BLOCK_SIZE);
@@ -108,7 +108,10 @@ final class Call extends Abi {
         return address;
     }
 
-    /** Returns the address of an eb_log. Its entry is logged when the body has ended, with the cause unless that is null. */
+    /**
+     * Returns the address of an eb_log. Its entry is logged when the body has ended, with the cause unless that is
+     * null.
+     */
     long log(Throwable cause) throws Throwable {
         this.cause = cause;
         log = allocate(16 + LOG_SIZE);

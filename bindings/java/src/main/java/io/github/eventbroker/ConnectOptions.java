@@ -28,7 +28,9 @@ public final class ConnectOptions {
         return this;
     }
 
-    /** Sets how long members stay after their process has died, from 2 seconds to an hour. The default is 10 seconds. */
+    /**
+     * Sets how long members stay after their process has died, from 2 seconds to an hour. The default is 10 seconds.
+     */
     public ConnectOptions lease(Duration lease) {
         this.lease = Check.positiveMillis("lease", lease);
         return this;

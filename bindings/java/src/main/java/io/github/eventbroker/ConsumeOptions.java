@@ -28,7 +28,7 @@ public final class ConsumeOptions {
         return this;
     }
 
-    /** Sets the rest after a failed attempt, like {@link ServeOptions#backoff(Duration)}. */
+    /** Sets the back-off after a failed attempt, like {@link ServeOptions#backoff(Duration)}. */
     public ConsumeOptions backoff(Duration backoff) {
         service.backoff(backoff);
         return this;

@@ -23,7 +23,10 @@ public final class Consumer implements AutoCloseable {
         RELEASE,
         /** Nothing changes: the result says whether the delivery is still in flight. */
         KEEP,
-        /** The attempt has failed, and the rules of {@link EventBroker#joinWith} decide what follows. It takes no rest. */
+        /**
+         * The attempt has failed, and the rules of {@link EventBroker#joinWith} decide what follows. Its {@code rest}
+         * must be zero.
+         */
         FAIL
     }
 
@@ -33,7 +36,7 @@ public final class Consumer implements AutoCloseable {
      * @param rest how long the partition then delivers nothing to the group; zero with {@link Outcome#KEEP}
      */
     public record Settlement(int partition, long delivery, Outcome outcome, Duration rest) {
-        /** Settles the delivery of a record, without a rest. */
+        /** Settles the delivery of a record, without a back-off. */
         public Settlement(ConsumerRecord record, Outcome outcome) {
             this(record, outcome, Duration.ZERO);
         }
@@ -168,9 +171,9 @@ public final class Consumer implements AutoCloseable {
         try {
             return first != null ? first : Wait.inSlices(handle, deadline, this::takeRebalance);
         } catch (IllegalArgumentException | IllegalStateException _) { // the end has come between two slices
-            List<Integer> rest = partitions(owned);
+            List<Integer> remaining = partitions(owned);
             owned = 0;
-            return rest.isEmpty() || handle.wasClosed() ? null : new Rebalance(rest, List.of());
+            return remaining.isEmpty() || handle.wasClosed() ? null : new Rebalance(remaining, List.of());
         }
     }
 

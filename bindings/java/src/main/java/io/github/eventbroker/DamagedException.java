@@ -1,8 +1,8 @@
 package io.github.eventbroker;
 
 /**
- * The file is damaged or does not belong to a broker. It has not changed. On a cluster: the log was replaced or has lost
- * its end. The connection has ended for good.
+ * The file is damaged or does not belong to a broker. It has not changed. On a cluster: the log was replaced or has
+ * lost its end. The connection has ended for good.
  */
 public final class DamagedException extends StorageException {
     private static final long serialVersionUID = 1;

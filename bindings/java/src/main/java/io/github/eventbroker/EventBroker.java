@@ -266,7 +266,8 @@ public final class EventBroker implements AutoCloseable {
 
     /**
      * Adds a new member like {@link #join}, with rules; its name must not be in the group yet. If a partition
-     * moves between two members with rules, a delivery from {@link Consumer#next} goes on, and the new owner waits for it.
+     * moves between two members with rules, a delivery from {@link Consumer#next} goes on, and the new owner waits for
+     * it.
      */
     public int[] joinWith(String topic, String group, String member, JoinRules rules) {
         return handle.call(c -> {

@@ -60,7 +60,10 @@ public final class HeldRecord implements Bytes.Payload {
         return settle(Abi.EVENT_ACK, 0, null);
     }
 
-    /** Counts a failed attempt. The record comes again after the back-off, or becomes a dead letter if it has no attempt left. */
+    /**
+     * Counts a failed attempt. The record comes again after the back-off, or becomes a dead letter if it has no attempt
+     * left.
+     */
     public boolean retry() {
         return settle(Abi.EVENT_FAIL, 0, null);
     }
@@ -70,7 +73,7 @@ public final class HeldRecord implements Bytes.Payload {
         return settle(Abi.EVENT_FAIL, 0, Check.reason(reason));
     }
 
-    /** Counts a failed attempt, with this rest instead of the back-off. */
+    /** Counts a failed attempt, with {@code rest} instead of the usual back-off. */
     public boolean retry(Duration rest) {
         return settle(Abi.EVENT_RETRY, Check.millis("rest", rest), null);
     }
@@ -95,7 +98,7 @@ public final class HeldRecord implements Bytes.Payload {
         return release(Duration.ZERO);
     }
 
-    /** Gives the record back without counting an attempt. It comes again after the rest. */
+    /** Gives the record back without counting an attempt. It comes again after the time {@code rest}. */
     public boolean release(Duration rest) {
         return settle(Abi.EVENT_RELEASE, Check.millis("rest", rest), null);
     }

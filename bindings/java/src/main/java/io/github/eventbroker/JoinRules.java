@@ -20,7 +20,9 @@ public final class JoinRules {
         return this;
     }
 
-    /** Sets the rest after {@link Consumer.Outcome#FAIL}, like {@link ServeOptions#backoff}. The default is zero. */
+    /**
+     * Sets the back-off after {@link Consumer.Outcome#FAIL}, like {@link ServeOptions#backoff}. The default is zero.
+     */
     public JoinRules backoff(Duration backoff) {
         this.backoff = Check.millis("backoff", backoff);
         return this;
@@ -39,8 +41,8 @@ public final class JoinRules {
     }
 
     /**
-     * Sets how long after its beginning a delivery may hold up the new owner of its partition. Zero selects the default,
-     * five minutes.
+     * Sets how long after its beginning a delivery may hold up the new owner of its partition. Zero selects the
+     * default, five minutes.
      */
     public JoinRules handOver(Duration handOver) {
         this.handOver = Check.millis("hand_over", handOver);

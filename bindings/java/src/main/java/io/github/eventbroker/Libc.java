@@ -119,8 +119,8 @@ final class Libc {
     }
 
     /**
-     * Waits until the eventfd is readable or a signal arrives, and empties the eventfd. Returns false after the timeout.
-     * It overwrites 8 bytes at the address scratch.
+     * Waits until the eventfd is readable or a signal arrives, and empties the eventfd. Returns false after the
+     * timeout. It overwrites 8 bytes at the address scratch.
      */
     static boolean await(int eventfd, int millis, long scratch) throws Throwable {
         MEMORY.set(JAVA_INT_UNALIGNED, scratch, eventfd); // a struct pollfd

@@ -11,11 +11,14 @@ final class Log {
     private static final Thread EXIT =
             Wait.daemon("eventbroker-exit").unstarted(() -> Call.run(0, Call::reportUnhandledAtExit));
 
-    private static int handles; // that are open; guarded by the class
+    private static int handles; // the number of open handles; guarded by the class
 
     private Log() {}
 
-    /** Counts the open handles. The hook is registered only while there are any, because it keeps the class loader alive. */
+    /**
+     * Counts the open handles. The hook is registered only while there are any, because it keeps the class loader
+     * alive.
+     */
     static synchronized void countHandles(int change) {
         handles += change;
         try {

@@ -15,7 +15,10 @@ final class Member {
         this.broker = broker.root();
         this.topic = topic;
         this.group = group;
-        Call.Body<?> open = c -> recordSize = c.eventService(topic, group, options.write(c, flags), c.output());
+        Call.Body<?> open = c -> {
+            recordSize = c.eventService(topic, group, options.write(c, flags), c.output());
+            return recordSize;
+        };
         handle = new Handle(broker.call(Handle.numberFrom(open)), null, c -> {
             try {
                 if (c.eventServiceRunning() == 1) { // only for the garbage collector, because close stops first
@@ -39,7 +42,7 @@ final class Member {
         }
     }
 
-    /** Ends the turn of a loop, and settles the rest of its record or batch. The reason may be null. */
+    /** Ends an iteration of a loop, and settles its unsettled records. The reason may be null. */
     void finish(long delivery, long outcome, String reason) {
         call(c -> c.eventServiceFinish(delivery, outcome, reason, c.log(null)));
     }
@@ -59,7 +62,10 @@ final class Member {
             try {
                 long delivery = Call.run(handle, c -> {
                     long step = c.eventServiceSupervise(Deadline.NO_LIMIT, c.output(), c.log(null));
-                    return step == Abi.EVENT_OVERDUE ? c.read().int64() : step == Abi.EVENT_END ? 0 : -1;
+                    if (step == Abi.EVENT_OVERDUE) {
+                        return c.read().int64();
+                    }
+                    return step == Abi.EVENT_END ? 0L : -1L;
                 });
                 if (delivery >= 0) {
                     return delivery;
@@ -73,7 +79,7 @@ final class Member {
     /** The position of a worker or a loop in the records of its member. */
     static class Cursor {
         final Member member;
-        volatile long delivery; // of the last record, even if that did not fit into the heap
+        volatile long delivery; // the number of the last delivery, even if its record did not fit into the heap
         HeldRecord record;
 
         Cursor(Member member) {

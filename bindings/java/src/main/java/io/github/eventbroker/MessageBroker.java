@@ -28,15 +28,15 @@ public final class MessageBroker implements AutoCloseable {
         }
     }
 
-    private interface Maker<T> {
-        T make(String topic, long offset, String payload, int attempts);
+    private interface Factory<T> {
+        T create(String topic, long offset, String payload, int attempts);
     }
 
     private final Handle handle;
 
     /**
-     * Creates a broker without topics. It delivers a message to a group at most {@code maxAttempts} times, which must be
-     * at least 1.
+     * Creates a broker without topics. It delivers a message to a group at most {@code maxAttempts} times, which must
+     * be at least 1.
      */
     public MessageBroker(int maxAttempts) {
         this(maxAttempts, new BrokerOptions());
@@ -64,7 +64,10 @@ public final class MessageBroker implements AutoCloseable {
         return new MessageBroker(Wait.offCarrier(() -> Handle.open(connect, Call::messageClose)));
     }
 
-    /** Takes {@code maxAttempts} and the limits from the cluster, like {@link EventBroker#connectExisting(String, String)}. */
+    /**
+     * Takes {@code maxAttempts} and the limits from the cluster, like {@link EventBroker#connectExisting(String,
+     * String)}.
+     */
     public static MessageBroker connectExisting(String url, String name) {
         return connectExisting(url, name, new ConnectOptions());
     }
@@ -140,13 +143,13 @@ public final class MessageBroker implements AutoCloseable {
     }
 
     /** Reads eb_message_header. */
-    private static <T> List<T> read(String topic, long count, Call c, Maker<T> maker) {
+    private static <T> List<T> read(String topic, long count, Call c, Factory<T> factory) {
         FrameReader headers = c.read();
         FrameReader payloads = headers.after(16 * count);
         return FrameReader.repeat(count, () -> {
             long offset = headers.int64();
             int attempts = headers.int32();
-            return maker.make(topic, offset, payloads.text(headers.int32()), attempts);
+            return factory.create(topic, offset, payloads.text(headers.int32()), attempts);
         });
     }
 }

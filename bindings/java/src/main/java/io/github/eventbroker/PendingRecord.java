@@ -19,6 +19,6 @@ public sealed interface PendingRecord permits Watching.PendingRecord {
     /** Returns when the record in flight was delivered, or null. {@code poll} sets no time. */
     Instant since();
 
-    /** Returns when the rest ends or has ended, or null if the record is in flight or has no rest. */
+    /** Returns when the back-off ends or has ended, or null if the record is in flight or has no back-off. */
     Instant restsUntil();
 }

@@ -203,7 +203,7 @@ public final class PubSub implements AutoCloseable {
      * its message again. An {@link Error} of a handler is also thrown on to you. An interrupt, or an {@link
      * InterruptedException} of a handler, ends the call before the next message; the interrupt remains set.
      *
-     * <p>With lanes and pool, it returns 0 at once, and ends the rests after failures; see {@link #waitIdle}.
+     * <p>With lanes and pool, it returns 0 at once, and ends the back-offs after failures; see {@link #waitIdle}.
      */
     public int drain() {
         return owned().drain();

@@ -80,8 +80,8 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
     }
 
     /**
-     * Returns the same loop with 1 through {@code size} records in each turn, at most 64. A batch has the records that
-     * can be taken at once: at most one of each partition, or of each key if that is the group's order.
+     * Returns the same loop with 1 through {@code size} records in each iteration, at most 64. A batch has the records
+     * that can be taken at once: at most one of each partition, or of each key if that is the group's order.
      *
      * {@snippet :
      * try (var orders = broker.consume("orders", "billing")) {
@@ -96,11 +96,13 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
         return batches(size, Duration.ZERO);
     }
 
-    /** Does the same as {@link #batches(int)}, but the first record of a batch waits this long for the batch to fill. */
+    /**
+     * Does the same as {@link #batches(int)}, but the first record of a batch waits this long for the batch to fill.
+     */
     public Iterable<Batch> batches(int size, Duration wait) {
         var cursor = new Member.BatchCursor(
                 member, Check.range("size", size, 1, Abi.EVENT_MAX_RECORDS), Check.millis("wait", wait));
-        return new Turns<>(cursor, () -> cursor.batch);
+        return new Loop<>(cursor, () -> cursor.batch);
     }
 
     /** Ends the loop when its body has finished, and the record is acknowledged. Any thread may call it. */
@@ -123,17 +125,17 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
         }
     }
 
-    private Turns<HeldRecord> singly() {
+    private Loop<HeldRecord> singly() {
         var cursor = new Member.Cursor(member);
-        return new Turns<>(cursor, () -> cursor.record);
+        return new Loop<>(cursor, () -> cursor.record);
     }
 
     /** The records or the batches of a cursor. current returns what the cursor has taken last. */
-    private final class Turns<T> implements Iterable<T> {
+    private final class Loop<T> implements Iterable<T> {
         private final Member.Cursor cursor;
         private final Supplier<T> current;
 
-        Turns(Member.Cursor cursor, Supplier<T> current) {
+        Loop(Member.Cursor cursor, Supplier<T> current) {
             this.cursor = cursor;
             this.current = current;
         }
@@ -149,7 +151,10 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
                 @Override
                 public boolean hasNext() {
                     try {
-                        return ahead = ahead || take();
+                        if (!ahead) {
+                            ahead = take();
+                        }
+                        return ahead;
                     } finally {
                         if (!ahead) {
                             close();
@@ -187,9 +192,9 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
         @Override
         public void forEach(java.util.function.Consumer<? super T> action) {
             Check.notNull("action", action);
-            for (T turn : this) {
+            for (T element : this) {
                 try {
-                    action.accept(turn);
+                    action.accept(element);
                 } catch (Throwable e) {
                     member.finish(cursor.delivery, Abi.EVENT_FAIL, Log.describe(e));
                     close();
@@ -198,7 +203,7 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
             }
         }
 
-        /** Finishes the last turn, and waits for the next turn. Returns false at the end of the loop. */
+        /** Finishes the last record or batch, and waits for the next. Returns false at the end of the loop. */
         private boolean take() {
             Deadline deadline = timeout == Deadline.NO_LIMIT ? Deadline.NEVER : Deadline.after(timeout);
             Thread thread = Thread.currentThread();

@@ -41,7 +41,9 @@ public final class SendOptions {
         return this;
     }
 
-    /** Sets the time of the record, from 1970 through 9999, truncated to milliseconds. The default is the current time. */
+    /**
+     * Sets the time of the record, from 1970 through 9999, truncated to milliseconds. The default is the current time.
+     */
     public SendOptions time(Instant time) {
         this.time = Check.millis("time", time);
         return this;

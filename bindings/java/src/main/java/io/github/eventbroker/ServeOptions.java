@@ -45,7 +45,7 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets how long a record rests after its first failed attempt. The default is 100 ms. The rest doubles with each
+     * Sets the back-off after a record's first failed attempt. The default is 100 ms. The back-off doubles with each
      * further attempt, up to {@link #maxBackoff}.
      */
     public ServeOptions backoff(Duration backoff) {
@@ -87,8 +87,8 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets a function that the worker calls if the handler throws, before it settles the record. By default, the service
-     * logs a warning.
+     * Sets a function that the worker calls if the handler throws, before it settles the record. By default, the
+     * service logs a warning.
      */
     public ServeOptions onError(BiConsumer<HeldRecord, Throwable> onError) {
         this.onError = Check.notNull("on_error", onError);

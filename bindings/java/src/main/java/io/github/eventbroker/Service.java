@@ -9,11 +9,12 @@ import java.util.function.BiConsumer;
 /**
  * Platform threads that call a handler with the records of a topic, from {@link EventBroker#serve}. They share one
  * member of the group, and keep the JVM alive until you stop the service or close the broker. A service also ends, and
- * logs why, if its member is removed, its topic is deleted, too many handlers hang, or the heap is exhausted outside the
- * handler. Neither its methods nor the JVM wait for a handler that has exceeded {@link ServeOptions#handlerTimeout}.
+ * logs why, if its member is removed, its topic is deleted, too many handlers hang, or the heap is exhausted outside
+ * the handler. Neither its methods nor the JVM wait for a handler that has exceeded {@link
+ * ServeOptions#handlerTimeout}.
  *
  * <p>Handlers and listeners may stop their own service. Then {@link #stop}, {@link #drain} and {@link #close} do not
- * wait, and the service leaves the group when its handlers have finished. Likewise, handlers of two services that stop
+ * wait, and the service leaves the group when its handlers have finished. Handlers of two services that stop
  * each other's service do not wait for each other.
  */
 public final class Service implements AutoCloseable {
@@ -48,8 +49,8 @@ public final class Service implements AutoCloseable {
     private final boolean limited; // whether handlers have a time limit
     private final List<Worker> workers = new CopyOnWriteArrayList<>(); // without the overdue workers
     private int created; // the number of workers so far; after the constructor, only the supervisor uses it
-    private volatile Throwable crash; // for EB_EVENT_CRASHED
-    private volatile Throwable failure; // for EB_EVENT_FAILED
+    private volatile Throwable crash; // the error that has ended the service, for EB_EVENT_CRASHED
+    private volatile Throwable failure; // the first failure since the last waitIdle, for EB_EVENT_FAILED
 
     Service(Handle broker, String topic, String group, ServeOptions options, Handler handler) {
         this.handler = handler;
@@ -114,7 +115,8 @@ public final class Service implements AutoCloseable {
      * Waits until the group has settled every record. Use it in tests, before you check the work of your handler.
      * If you expect the handler to fail, use {@link EventBroker#waitIdle} instead.
      *
-     * @throws CompletionException as soon as a handler or listener has thrown, with the first exception since the last call
+     * @throws CompletionException as soon as a handler or listener has thrown, with the first exception since the last
+     *     call
      * @throws TimedOutException after the timeout; the message says how many records are left. Also as soon as a
      *     handler has exceeded its time limit
      * @throws IllegalArgumentException if the member was removed, or its group or topic deleted
@@ -140,9 +142,9 @@ public final class Service implements AutoCloseable {
     }
 
     /**
-     * Stops the service, and waits for its running handlers without limit. Unlike an executor, it leaves the records that
-     * wait; see {@link #drain}. An interrupt has the same effect as the timeout of {@link #stop(Duration)}, and remains
-     * set. Closing twice is allowed.
+     * Stops the service, and waits for its running handlers without limit. Unlike an executor, it leaves the records
+     * that wait; see {@link #drain}. An interrupt has the same effect as the timeout of {@link #stop(Duration)}, and
+     * remains set. Closing twice is allowed.
      */
     @Override
     public void close() {
@@ -168,9 +170,11 @@ public final class Service implements AutoCloseable {
                 Call::eventWaiterClose);
         try {
             long slice = timeout == 0 ? Deadline.NO_LIMIT : 0;
-            long flags;
-            while ((flags = waiter.call(c -> c.eventWaiterWait(slice, c.log(null)))) == Abi.EVENT_AGAIN) {
+            Call.Body<Long> result = c -> c.eventWaiterWait(slice, c.log(null));
+            long flags = waiter.call(result);
+            while (flags == Abi.EVENT_AGAIN) {
                 Poller.await(waiter.number, Deadline.after(Deadline.NO_LIMIT));
+                flags = waiter.call(result);
             }
             if ((flags & (Abi.EVENT_FAILED | Abi.EVENT_CRASHED)) != 0) {
                 String message = "a worker of group " + member.group + " of " + member.topic + " has failed";

@@ -11,7 +11,10 @@ public final class SubscribeOptions {
     /** Creates the default options. */
     public SubscribeOptions() {}
 
-    /** Adds the subscription to a group. Each message goes to one member, in turn. A group keeps its offset without members. */
+    /**
+     * Adds the subscription to a group. Each message goes to one member, in turn. A group keeps its offset without
+     * members.
+     */
     public SubscribeOptions group(String group) {
         this.group = Check.notNull("group", group);
         return this;

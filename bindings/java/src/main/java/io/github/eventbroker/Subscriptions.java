@@ -25,14 +25,14 @@ final class Subscriptions {
 
     /**
      * The delivery that a thread has taken. It must be settled even if the thread runs out of heap or stack, otherwise
-     * its subscription stands still and close waits forever. Such a thread only marks its hand as dropped.
+     * its subscription stands still and close waits forever. Such a thread only marks its slot as dropped.
      */
-    private static final class Hand {
+    private static final class Slot {
         long token; // 0 after the delivery is settled
-        long walk; // of drain, which holds the turn of a subscription until it is ended; 0 on a thread of the broker
+        long walk; // the walk of drain, which holds a subscription until it is ended; 0 on a thread of the broker
         boolean called; // whether the handler or its filter got the message
         int outcome;
-        Throwable thrown; // by the handler, or null
+        Throwable thrown; // what the handler has thrown, or null
         volatile boolean dropped;
     }
 
@@ -53,8 +53,8 @@ final class Subscriptions {
 
     private final Handle broker;
     private final boolean lanes;
-    private final Set<Hand> hands = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger missingThreads = new AtomicInteger(); // of the pool, because they could not be started
+    private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
 
     // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
     // creates a spare before its first handler can change them.
@@ -118,39 +118,41 @@ final class Subscriptions {
         }
     }
 
-    /** Calls the handlers on this thread. If the file fails, it goes on with the other subscriptions and throws later. */
+    /**
+     * Calls the handlers on this thread. If the file fails, it goes on with the other subscriptions and throws later.
+     */
     int drain() {
-        var hand = new Hand();
+        var slot = new Slot();
         try {
-            hands.add(hand);
+            slots.add(slot);
             settleDropped();
-            hand.walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
-            return hand.walk == 0 ? 0 : drain(hand);
+            slot.walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
+            return slot.walk == 0 ? 0 : drain(slot);
         } finally {
-            hand.dropped = true;
+            slot.dropped = true;
             settleDropped();
             Reference.reachabilityFence(broker);
         }
     }
 
-    private int drain(Hand hand) {
+    private int drain(Slot slot) {
         int confirmed = 0;
         StorageException failure = null;
         while (!Thread.currentThread().isInterrupted()) { // otherwise handlers that wait would use up their attempts
             try {
-                Delivery delivery = take(hand.walk, Call::pubsubNext, hand);
+                Delivery delivery = take(slot.walk, Call::pubsubNext, slot);
                 if (delivery == null) {
                     break;
                 }
-                callHandler(delivery, hand);
-                settle(hand);
-                confirmed += hand.outcome == Abi.PUBSUB_CONFIRMED ? 1 : 0;
+                callHandler(delivery, slot);
+                settle(slot);
+                confirmed += slot.outcome == Abi.PUBSUB_CONFIRMED ? 1 : 0;
             } catch (StorageException e) {
                 failure = failure == null ? e : failure;
             } catch (IllegalStateException _) { // the broker was closed meanwhile
                 break;
             }
-            if (hand.thrown instanceof Error error) {
+            if (slot.thrown instanceof Error error) {
                 throw error;
             }
         }
@@ -162,25 +164,25 @@ final class Subscriptions {
 
     /** Settles the deliveries and ends the walks that calls of drain have left behind. */
     void settleDropped() {
-        for (Hand hand : hands) {
-            if (hand.dropped) {
-                if (hand.token != 0) {
-                    settleOrLog(hand);
+        for (Slot slot : slots) {
+            if (slot.dropped) {
+                if (slot.token != 0) {
+                    settleOrLog(slot);
                 }
-                Call.run(hand.walk, Call::pubsubEnd);
-                hands.remove(hand);
+                Call.run(slot.walk, Call::pubsubEnd);
+                slots.remove(slot);
             }
         }
     }
 
     /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
     private void work(long worker) {
-        var hand = new Hand();
+        var slot = new Slot();
         while (true) {
             try {
-                if (hand.token == 0) {
-                    serve(worker, hand);
-                } else if (!settleOrLog(hand) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
+                if (slot.token == 0) {
+                    serve(worker, slot);
+                } else if (!settleOrLog(slot) && missingThreads.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
                     return;
                 }
             } catch (OutOfMemoryError _) {
@@ -193,8 +195,8 @@ final class Subscriptions {
     }
 
     /** Waits for a delivery and calls its handler, on a thread of the broker. */
-    private void serve(long worker, Hand hand) {
-        Delivery delivery = take(worker, c -> c.pubsubWait(WAIT), hand);
+    private void serve(long worker, Slot slot) {
+        Delivery delivery = take(worker, c -> c.pubsubWait(WAIT), slot);
         if (delivery == null) {
             return;
         }
@@ -207,35 +209,37 @@ final class Subscriptions {
             }
         }
         Thread.interrupted(); // an interrupt that came too late for the last handler would make this attempt fail
-        callHandler(delivery, hand);
+        callHandler(delivery, slot);
         Thread.interrupted(); // otherwise the logger and the pauses for memory would be interrupted
-        if (hand.thrown instanceof Error error) { // drain throws it, but this thread has no caller
+        if (slot.thrown instanceof Error error) { // drain throws it, but this thread has no caller
             Log.warn("a handler of topic " + delivery.topic + " has failed", error);
         }
     }
 
     /** Returns the eb_pubsub_delivery that the call writes, or null. */
-    private Delivery take(long source, Call.Body<Long> call, Hand hand) {
+    private Delivery take(long source, Call.Body<Long> call, Slot slot) {
         Ended since = lastEnded;
-        hand.outcome = Abi.PUBSUB_FAILED;
-        hand.thrown = null;
-        hand.called = false;
+        slot.outcome = Abi.PUBSUB_FAILED;
+        slot.thrown = null;
+        slot.called = false;
         return Call.run(source, c -> {
             if (call.apply(c) == 0) {
                 return null;
             }
-            hand.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
-            return readOrWaitForMemory(c, since, hand);
+            slot.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
+            return readOrWaitForMemory(c, since, slot);
         });
     }
 
-    /** Reads the delivery. If the heap is full, a thread of the broker waits, because giving up counts as an attempt. */
-    private Delivery readOrWaitForMemory(Call c, Ended since, Hand hand) {
+    /**
+     * Reads the delivery. If the heap is full, a thread of the broker waits, because giving up counts as an attempt.
+     */
+    private Delivery readOrWaitForMemory(Call c, Ended since, Slot slot) {
         for (int pauses = 1; ; pauses = Math.min(2 * pauses, 32)) { // each try collects the garbage
             try {
                 return read(c.read().skip(8), since);
             } catch (OutOfMemoryError e) {
-                if (hand.walk != 0 || broker.isClosed()) {
+                if (slot.walk != 0 || broker.isClosed()) {
                     throw e;
                 }
             }
@@ -259,19 +263,19 @@ final class Subscriptions {
         return new Delivery(subscription, startWorker, topic, message);
     }
 
-    private static void callHandler(Delivery delivery, Hand hand) {
+    private static void callHandler(Delivery delivery, Slot slot) {
         Subscription subscription = delivery.subscription;
         boolean nested = isInsideHandler();
         INSIDE_HANDLER.set(true);
-        hand.called = true;
+        slot.called = true;
         try {
             if (subscription.filter != null && !subscription.filter.test(delivery.message)) {
-                hand.outcome = Abi.PUBSUB_FILTERED;
+                slot.outcome = Abi.PUBSUB_FILTERED;
             } else if (subscription.handler.onMessage(delivery.topic, delivery.message)) {
-                hand.outcome = Abi.PUBSUB_CONFIRMED;
+                slot.outcome = Abi.PUBSUB_CONFIRMED;
             }
         } catch (Throwable thrown) {
-            hand.thrown = thrown;
+            slot.thrown = thrown;
             if (thrown instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
@@ -281,21 +285,21 @@ final class Subscriptions {
     }
 
     /** Reports the outcome, and returns whether the library still needs this thread. */
-    private static boolean settle(Hand hand) {
-        String text = hand.outcome == Abi.PUBSUB_FAILED ? describeFailure(hand) : null;
+    private static boolean settle(Slot slot) {
+        String text = slot.outcome == Abi.PUBSUB_FAILED ? describeFailure(slot) : null;
         try {
-            boolean needed = Call.run(hand.token, c -> c.pubsubSettle(hand.outcome, text) == 1);
-            hand.token = 0;
+            boolean needed = Call.run(slot.token, c -> c.pubsubSettle(slot.outcome, text) == 1);
+            slot.token = 0;
             return needed;
         } catch (RuntimeException e) { // the library has answered, so the token is used up
-            hand.token = 0;
+            slot.token = 0;
             throw e;
         }
     }
 
-    private static boolean settleOrLog(Hand hand) {
+    private static boolean settleOrLog(Slot slot) {
         try {
-            return settle(hand);
+            return settle(slot);
         } catch (StorageException e) {
             Log.warn("the result of a handler was not saved, so its message comes again", e);
         } catch (IllegalStateException _) {
@@ -305,11 +309,11 @@ final class Subscriptions {
     }
 
     /** Returns a valid text for any exception, because a delivery must always be settled. */
-    private static String describeFailure(Hand hand) {
-        if (hand.thrown != null) {
-            return Log.describe(hand.thrown);
+    private static String describeFailure(Slot slot) {
+        if (slot.thrown != null) {
+            return Log.describe(slot.thrown);
         }
-        return hand.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
+        return slot.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
     }
 
     private Subscription find(long cookie, Ended since) {
@@ -323,7 +327,8 @@ final class Subscriptions {
     private void forget(Subscription ended) {
         if (ended != null) {
             lastEnded.subscription = ended;
-            lastEnded = lastEnded.next = new Ended();
+            lastEnded.next = new Ended();
+            lastEnded = lastEnded.next;
             byCookie.remove(ended.cookie);
         }
     }

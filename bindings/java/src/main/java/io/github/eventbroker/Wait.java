@@ -82,8 +82,8 @@ final class Wait {
     }
 
     /**
-     * Waits until a sender is done, at most until the deadline. A platform thread spends the first slice in the library,
-     * because room mostly comes soon, and the poller wakes a thread by way of two other threads.
+     * Waits until a sender is done, at most until the deadline. A platform thread spends the first slice in the
+     * library, because room mostly comes soon, and the poller wakes a thread by way of two other threads.
      */
     static void forRoom(long sender, Deadline deadline) throws InterruptedException {
         if (Thread.currentThread().isVirtual()

@@ -4,8 +4,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Implements the results of {@link EventBroker#inspect} and {@link EventBroker#pending}. The records are hidden, because
- * a public record cannot get more components. They have the names of their interfaces, which {@code toString} shows.
+ * Implements the results of {@link EventBroker#inspect} and {@link EventBroker#pending}. The records are hidden,
+ * because a public record cannot get more components. They have the names of their interfaces, which {@code toString}
+ * shows.
  */
 final class Watching {
     record TopicStatus(

@@ -1,5 +1,6 @@
 /**
- * In-process message brokers that behave the same in Go, C, Python, C++ and Java.
+ * Message brokers that behave the same in Go, C, Python, C++ and Java. An event broker keeps its records in memory, in
+ * a file or on a cluster.
  *
  * <ul>
  *   <li>{@link EventBroker}: topics with bounded partitions, which the members of a consumer group divide among them
@@ -8,8 +9,8 @@
  *   <li>{@link Assign}: Kafka's range assignment
  * </ul>
  *
- * <p><b>Errors.</b> Methods throw {@link IllegalArgumentException} if an argument is malformed or out of range, or if it
- * is null and its description does not allow that. Brokers, topics and consumers throw {@link IllegalStateException}
+ * <p><b>Errors.</b> Methods throw {@link IllegalArgumentException} if an argument is malformed or out of range, or if
+ * it is null and its description does not allow that. Brokers, topics and consumers throw {@link IllegalStateException}
  * after {@code close}. Other failures are a {@link BrokerException}. A failed call changes nothing, except in two
  * cases: a call with an {@link UnknownOutcomeException} may still take effect, and {@link PubSub#drain}
  * and {@link PubSub#close} do their work before they throw a {@link StorageException}.

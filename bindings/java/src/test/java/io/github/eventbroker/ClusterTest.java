@@ -98,7 +98,7 @@ class ClusterTest {
     }
 
     /** Repeats a call with a short timeout, because a busy machine looks like an outage. */
-    static <T> T insist(Supplier<T> call) throws InterruptedException {
+    static <T> T retrying(Supplier<T> call) throws InterruptedException {
         while (true) {
             try {
                 return call.get();
@@ -188,10 +188,10 @@ class ClusterTest {
 
     @Test
     void aServiceOutlastsAnOutage() throws Throwable {
-        try (var hasty = insist(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(300))))) {
+        try (var hasty = retrying(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(300))))) {
             var held = new LinkedBlockingQueue<HeldRecord>();
             var silent = new CountDownLatch(1);
-            insist(() -> hasty.serve("t", "g", record -> {
+            retrying(() -> hasty.serve("t", "g", record -> {
                 held.add(record);
                 silent.await();
             }));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An EventBroker in a file. The cases judge its options and backup. */
+/** An EventBroker in a file. The cases test its options and backup. */
 class FileTest {
     final Path path;
     final Path copy;
