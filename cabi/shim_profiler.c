@@ -28,7 +28,8 @@ static int lacks_flag(const struct sigaction *action) {
 /* Writes the action back with the flag. The system has no compare-and-swap for actions, so the
  * write may replace a newer action of the program. The next round then restores that action. */
 static void add_flag(int signal, struct sigaction action) {
-    struct sigaction expected = action, replaced;
+    struct sigaction expected = action;
+    struct sigaction replaced;
     for (;;) {
         if (lacks_flag(&action))
             action.sa_flags |= SA_ONSTACK;

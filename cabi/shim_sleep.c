@@ -39,6 +39,9 @@ int shim_sleep(int64_t nanoseconds) {
 
 int shim_gets_signals(void) { return 0; }
 
-int shim_sleep(int64_t nanoseconds) { return (void)nanoseconds, 1; }
+int shim_sleep(int64_t nanoseconds) {
+    (void)nanoseconds;
+    return 1;
+}
 
 #endif

@@ -6,7 +6,9 @@ _Static_assert(sizeof(eb_pubsub_letter) == 24 && sizeof(struct eb_pubsub_letter)
 _Static_assert(sizeof(eb_pubsub_standing) == 32 && sizeof(struct eb_pubsub_standing) == 32, "with and without struct");
 
 static void test_batches(void) {
-    const uint64_t broker = broker_with_topic(1, 2), topic = topic_of(broker), consumer = consumer_of(topic);
+    const uint64_t broker = broker_with_topic(1, 2);
+    const uint64_t topic = topic_of(broker);
+    const uint64_t consumer = consumer_of(topic);
     struct {
         eb_event_message headers[3];
         char payloads[3];
@@ -35,7 +37,9 @@ static void test_batches(void) {
 }
 
 static void test_packed_calls(void) {
-    const uint64_t broker = broker_with_topic(2, 2), topic = topic_of(broker), consumer = consumer_of(topic);
+    const uint64_t broker = broker_with_topic(2, 2);
+    const uint64_t topic = topic_of(broker);
+    const uint64_t consumer = consumer_of(topic);
     int64_t frame[16];
     int32_t partitions[2];
     const eb_event_record *record = (const eb_event_record *)frame;

@@ -75,8 +75,11 @@ static void kept_options(void) {
 }
 
 static void handles(void) {
-    const uint64_t broker = open_with((eb_file_options){0}), topic = topic_of(broker), consumer = consumer_of(topic);
-    const uint64_t both = EB_CONNECTED | EB_FILE, in_memory = broker_with_topic(1, 1);
+    const uint64_t broker = open_with((eb_file_options){0});
+    const uint64_t topic = topic_of(broker);
+    const uint64_t consumer = consumer_of(topic);
+    const uint64_t both = EB_CONNECTED | EB_FILE;
+    const uint64_t in_memory = broker_with_topic(1, 1);
     CHECK_EQ(broker & topic & consumer & both, both);
     CHECK_EQ(in_memory & both, 0);
     CHECK_EQ(eb_event_close(in_memory), EB_OK);
@@ -116,7 +119,8 @@ static void be_parent(void) {
 
 static void forked_child_keeps_no_member(void) {
     const uint64_t broker = open_with((eb_file_options){0});
-    int input, status = -1;
+    int input;
+    int status = -1;
     CHECK_EQ(join(broker, "m"), 2);
     CHECK(waitpid(start("parent", &input), &status, 0) > 0);
     CHECK_EQ(status, 0);

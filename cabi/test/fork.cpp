@@ -34,7 +34,8 @@ static void check_child(pid_t child) {
 
 /* A child closes the descriptor that locks the file of a broker, and a grandchild closes nothing of the child. */
 static void check_descriptors() {
-    char folder[] = "/tmp/eventbroker-XXXXXX", path[64];
+    char folder[] = "/tmp/eventbroker-XXXXXX";
+    char path[64];
     CHECK(mkdtemp(folder) != NULL);
     const int length = snprintf(path, sizeof path, "%s/broker", folder);
     const eb_pubsub_options options = {sizeof options, 0, 0, 0, 0, 0, 0, path, length, 0, 0, 0};
@@ -43,8 +44,10 @@ static void check_descriptors() {
     const pid_t child = fork();
     if (child == 0) {
         int mine[64];
-        for (int &descriptor : mine)
-            CHECK((descriptor = dup(0)) >= 0);
+        for (int &descriptor : mine) {
+            descriptor = dup(0);
+            CHECK(descriptor >= 0);
+        }
         const pid_t grandchild = fork();
         if (grandchild == 0) {
             for (const int descriptor : mine)

@@ -120,7 +120,8 @@ int main(void) {
     static const char subscription[] = "\0\3\0\0\0\2\0\1a\0\5pay\xc3\xa9\0\0\0\2\0\xff\0\0\0\1\0\1b\0\0\0\3\0\0\0\0"
                                        "\xff\xff\xff\xff\x7f\xff\xff\xff\0\0\0\7\0\4rack";
     static const char assignment[] = "\0\0\0\0\0\1\0\1t\0\0\0\1\0\0\0\0\0\0\0\1x";
-    static const int64_t ends[] = {22, 45, 49}, no_ends[] = {-1, -1, -1};
+    static const int64_t ends[] = {22, 45, 49};
+    static const int64_t no_ends[] = {-1, -1, -1};
     truncated(decode_subscription, S(subscription), ends);
     truncated(decode_assignment, S(assignment), no_ends);
     too_small(decode_subscription, S(subscription));

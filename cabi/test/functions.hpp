@@ -110,7 +110,8 @@ struct Function {
 inline std::vector<Function> read_functions(const char *header) {
     std::ifstream file(header);
     const std::string text{std::istreambuf_iterator<char>(file), {}};
-    const std::regex declaration("int64_t (eb_\\w+)\\(([^)]*)\\);"), parameter("([\\w ]+[ *])(\\w+)");
+    const std::regex declaration("int64_t (eb_\\w+)\\(([^)]*)\\);");
+    const std::regex parameter("([\\w ]+[ *])(\\w+)");
     const std::sregex_iterator end;
     std::vector<Function> functions;
     for (std::sregex_iterator d(text.begin(), text.end(), declaration); d != end; ++d) {
@@ -129,7 +130,10 @@ inline std::vector<Function> read_functions(const char *header) {
 /* Opens a handle of each kind. Every function that writes to a buffer will have something to write. */
 inline std::map<std::string, uint64_t> open_handles() {
     int32_t partitions[4];
-    uint64_t event = broker_with_topic(4, 4), topic = topic_of(event), consumer = consumer_of(topic), other = 0;
+    uint64_t event = broker_with_topic(4, 4);
+    uint64_t topic = topic_of(event);
+    uint64_t consumer = consumer_of(topic);
+    uint64_t other = 0;
     for (int p = 0; p < 4; p++)
         CHECK_EQ(eb_event_publish(event, S("t"), p, S("payload")), 0);
     CHECK_EQ(eb_event_consumer(topic, S("x"), S("x"), &other), EB_OK);
@@ -138,11 +142,13 @@ inline std::map<std::string, uint64_t> open_handles() {
     CHECK_EQ(eb_event_consumer_next_at(other, &settlement, 1, 0, 0, buffer, sizeof buffer), 0);
     CHECK_EQ(settlement.result, 1); /* now it is a dead letter */
 
-    uint64_t poller = 0, sender = 0;
+    uint64_t poller = 0;
+    uint64_t sender = 0;
     CHECK_EQ(eb_event_sender(event, S("t"), 3, S("x"), "", 0, &sender), EB_OK);
     CHECK_EQ(eb_event_poller(open("/dev/null", O_WRONLY | O_NONBLOCK), &poller), EB_OK);
 
-    uint64_t services[2] = {}, waiter = 0; /* a record waits for the first; the second has given up on its handler */
+    uint64_t services[2] = {}; /* a record waits for the first; the second has given up on its handler */
+    uint64_t waiter = 0;
     for (uint64_t &service : services) {
         const bool late = &service != services;
         CHECK(eb_event_service(event, S("t"), late ? "l" : "s", 1, NULL, &service) > 0);
@@ -159,7 +165,8 @@ inline std::map<std::string, uint64_t> open_handles() {
     CHECK_EQ(eb_message_nack(message, S("t"), S("x"), 0, 1), 1);
 
     std::map<int, uint64_t> pubsub;
-    uint64_t walk = 0, worker = 0;
+    uint64_t walk = 0;
+    uint64_t worker = 0;
     struct delivery d;
     for (int dispatcher : {EB_PUBSUB_SYNCHRONOUS, EB_PUBSUB_POOL}) {
         pubsub[dispatcher] = pubsub_broker_with_topic(dispatcher, 1);

@@ -3,11 +3,14 @@
 
 /* The lower half of a handle is a slot, which is used again. */
 static void slots(void) {
-    uint64_t broker = broker_with_topic(1, 1), old_topic = topic_of(broker), old_consumer = consumer_of(old_topic);
+    uint64_t broker = broker_with_topic(1, 1);
+    uint64_t old_topic = topic_of(broker);
+    uint64_t old_consumer = consumer_of(old_topic);
     CHECK_EQ(eb_event_consumer_close(old_consumer), EB_OK);
     CHECK_EQ(eb_event_topic_close(old_topic), EB_OK);
     for (int i = 0; i < 20000; i++) {
-        uint64_t topic = topic_of(broker), consumer = consumer_of(topic);
+        uint64_t topic = topic_of(broker);
+        uint64_t consumer = consumer_of(topic);
         CHECK((uint32_t)topic <= 16 && (uint32_t)consumer <= 16);
         CHECK_EQ(eb_event_topic_close(old_topic), EB_OK);
         CHECK_EQ(eb_event_consumer_close(old_consumer), EB_OK);
@@ -35,7 +38,8 @@ static void memory(void) {
     const eb_event_options options = {.size = sizeof options, .max_payload = EB_EVENT_MAX_PAYLOAD};
     memset(payload, 'x', sizeof payload);
     for (int i = 0; i < 2000; i++) {
-        uint64_t broker = 0, worker = 0;
+        uint64_t broker = 0;
+        uint64_t worker = 0;
         CHECK_EQ(eb_event_new(1000, &options, &broker), EB_OK);
         CHECK_EQ(eb_event_create(broker, S("t"), 64), 1);
         CHECK_EQ(eb_event_publish(broker, S("t"), 0, payload, sizeof payload), 0);

@@ -2,7 +2,10 @@
 #include "check.h"
 
 static void copied(void) {
-    char topic[] = "topic", group[] = "group", member[] = "member", payload[] = "payload";
+    char topic[] = "topic";
+    char group[] = "group";
+    char member[] = "member";
+    char payload[] = "payload";
     struct {
         eb_event_message header;
         char payload[8];

@@ -77,7 +77,8 @@ static void buffers(void) {
     int32_t partitions[PARTITIONS];
     eb_event_settlement done[PARTITIONS] = {0};
     const eb_event_consumer_record *record = (const eb_event_consumer_record *)buf;
-    uint64_t broker = broker_with_topic(1, PARTITIONS), consumer = consumer_of(topic_of(broker));
+    uint64_t broker = broker_with_topic(1, PARTITIONS);
+    uint64_t consumer = consumer_of(topic_of(broker));
     memset(payload, 'x', sizeof payload);
     CHECK_EQ(eb_event_consumer_join(consumer, partitions, PARTITIONS), PARTITIONS);
     for (int p = 0; p < PARTITIONS; p++)
@@ -101,7 +102,8 @@ static void buffers(void) {
 static void arguments(void) {
     eb_event_settlement done[1025];
     int32_t partition;
-    uint64_t broker = broker_with_topic(1, 1), consumer = consumer_of(topic_of(broker));
+    uint64_t broker = broker_with_topic(1, 1);
+    uint64_t consumer = consumer_of(topic_of(broker));
     CHECK_EQ(eb_event_consumer_join(consumer, &partition, 1), 1);
     for (int i = 0; i < 1025; i++)
         done[i] = (eb_event_settlement){.delivery = 1};
@@ -122,7 +124,8 @@ static void arguments(void) {
     }
     done[0] = (eb_event_settlement){.delivery = 1, .rest_ms = INT64_MAX};
     CHECK_REFUSES(eb_event_consumer_next(consumer, done, 1, 1, 0, buf, sizeof buf), "settlements");
-    uint64_t revoked = 2, assigned = 3;
+    uint64_t revoked = 2;
+    uint64_t assigned = 3;
     CHECK_EQ(eb_event_consumer_leave(consumer), 1);
     CHECK_REFUSES(eb_event_consumer_next_rebalance(consumer, 0, &revoked, &assigned), "member");
     CHECK(revoked == 2 && assigned == 3);

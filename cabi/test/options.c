@@ -51,7 +51,8 @@ static void switches(const struct system *system) {
     static const int64_t wrong[] = {-1, 2, WIDE, WIDE + 1, INT64_MIN};
     static const char *const names[] = {"binary", "kafka_limits"};
     for (int64_t i = 0; i < 2; i++) {
-        int64_t options[16] = {0}, *option = &options[system->binary + (size_t)i];
+        int64_t options[16] = {0};
+        int64_t *option = &options[system->binary + (size_t)i];
         uint64_t broker;
         for (size_t w = 0; w < sizeof wrong / sizeof *wrong; w++) {
             *option = wrong[w];

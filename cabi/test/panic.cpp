@@ -15,7 +15,8 @@ static void in_a_constructor() {
 
 /* Threads that wait in an unusable broker end when it is closed. */
 static void beside_a_lane() {
-    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1), worker = 0;
+    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
+    uint64_t worker = 0;
     CHECK_EQ(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, &worker), EB_OK);
     std::thread lane([&] {
         struct delivery d;
@@ -48,7 +49,9 @@ static uint64_t take(uint64_t *broker) {
 
 /* A thread whose handler ends in an unusable broker is no longer inside a handler, so it waits in other brokers. */
 static void inside_a_handler() {
-    uint64_t broker = 0, other = 0, token = take(&broker);
+    uint64_t broker = 0;
+    uint64_t other = 0;
+    uint64_t token = take(&broker);
     CHECK_EQ(eb_test_panic(broker), EB_INTERNAL);
     CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_CONFIRMED, NULL, 0), EB_INTERNAL);
     CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_CONFIRMED, NULL, 0), EB_INTERNAL);

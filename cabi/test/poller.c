@@ -13,9 +13,11 @@ static uint64_t ready(void) {
     struct pollfd reading = {.fd = ends[0], .events = POLLIN};
     uint64_t handles[2] = {0};
     char bytes[64];
-    int count;
-    while ((count = poll(&reading, 1, 60000)) < 0) /* a signal of the Go runtime has ended the wait */
+    int count = poll(&reading, 1, 60000);
+    while (count < 0) { /* a signal of the Go runtime has ended the wait */
         CHECK_EQ(errno, EINTR);
+        count = poll(&reading, 1, 60000);
+    }
     CHECK_EQ(count, 1);
     while (read(ends[0], bytes, sizeof bytes) > 0) {
     }
@@ -41,7 +43,8 @@ static void watch_sender(void) {
 int main(void) {
     int64_t buf[256];
     int32_t partition;
-    uint64_t broker = broker_with_topic(9, 1), consumer = consumer_of(topic_of(broker));
+    uint64_t broker = broker_with_topic(9, 1);
+    uint64_t consumer = consumer_of(topic_of(broker));
     CHECK_EQ(eb_event_consumer_join(consumer, &partition, 1), 1);
     CHECK_EQ(pipe(ends), 0);
     CHECK_REFUSES(eb_event_poller(-1, &poller), "fd");

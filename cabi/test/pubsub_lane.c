@@ -20,7 +20,10 @@ static void *run_lane(void *argument) {
     struct lane *lane = argument;
     struct delivery d;
     int64_t taken;
-    while ((taken = eb_pubsub_wait(lane->worker, 100, &d, sizeof d)) >= 0) {
+    for (;;) {
+        taken = eb_pubsub_wait(lane->worker, 100, &d, sizeof d);
+        if (taken < 0)
+            break;
         if (taken == 0)
             continue; /* no message within 100 ms */
         handle(lane, d.text + d.header.topic_len, d.header.payload_len);
@@ -48,7 +51,8 @@ static void wait_for_offset(uint64_t broker, const char *name, int64_t name_len,
 int main(void) {
     enum { MESSAGES = 1000 };
     struct lane billing, email;
-    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1), walk = 7;
+    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
+    uint64_t walk = 7;
     start(broker, S("billing"), &billing);
     start(broker, S("email"), &email);
     for (int i = 0; i < MESSAGES; i++)

@@ -25,7 +25,8 @@ static void take(uint64_t worker, struct delivery *d) { CHECK_EQ(eb_pubsub_wait(
 
 /* A handler that exceeds handler_timeout has failed, and another thread replaces its thread. */
 static void time_out(void) {
-    uint64_t worker = 0, broker = pool_of(1, 1, 0, &worker);
+    uint64_t worker = 0;
+    uint64_t broker = pool_of(1, 1, 0, &worker);
     struct delivery lost, other;
     subscribe(broker, S("lost"), EB_PUBSUB_DROP);
     subscribe(broker, S("other"), EB_PUBSUB_DROP);
@@ -66,7 +67,8 @@ static void *close_there(void *broker) {
 
 /* eb_pubsub_close waits for handlers on other threads, until the timeout. */
 static void closing(void) {
-    uint64_t worker = 0, broker = pool_of(1, 0, 0, &worker);
+    uint64_t worker = 0;
+    uint64_t broker = pool_of(1, 0, 0, &worker);
     subscribe(broker, S("n"), EB_PUBSUB_DROP);
     CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), 0);
     uint64_t token = taken_elsewhere(worker);
@@ -91,7 +93,8 @@ static void *publish_waiting(void *broker) {
 static void blocking(void) {
     struct delivery d;
     pthread_t publisher;
-    uint64_t worker = 0, broker = pool_of(1, 0, 1, &worker);
+    uint64_t worker = 0;
+    uint64_t broker = pool_of(1, 0, 1, &worker);
     subscribe(broker, S("n"), EB_PUBSUB_BLOCK);
     CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), 0);
     CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), EB_TIMED_OUT);

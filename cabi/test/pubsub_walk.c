@@ -11,7 +11,9 @@ static uint64_t take(uint64_t walk, int64_t offset) {
 
 int main(void) {
     struct delivery d;
-    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_SYNCHRONOUS, 1), outer = 0, inner = 0;
+    uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_SYNCHRONOUS, 1);
+    uint64_t outer = 0;
+    uint64_t inner = 0;
     CHECK_EQ(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, NULL), EB_OK);
     for (int i = 0; i < 3; i++)
         CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), i);

@@ -16,7 +16,8 @@ static void attributes(void) {
     int64_t buf[256];
     int32_t partition;
     const eb_event_consumer_record *record = (const eb_event_consumer_record *)buf;
-    const uint64_t broker = broker_with_topic(10, 1), consumer = consumer_of(topic_of(broker));
+    const uint64_t broker = broker_with_topic(10, 1);
+    const uint64_t consumer = consumer_of(topic_of(broker));
     CHECK_EQ(eb_event_consumer_join(consumer, &partition, 1), 1);
     CHECK_EQ(eb_event_send(broker, S("t"), -1, S("sent"), ATTRIBUTES(frame), 0, &offset), 0);
     CHECK_EQ(offset, 0);
@@ -46,7 +47,8 @@ static void independent(void) {
     int32_t partitions[2];
     const eb_event_consumer_record *records = (const eb_event_consumer_record *)buf;
     const char *text = (const char *)(records + 2);
-    const uint64_t broker = broker_with_topic(10, 2), consumer = consumer_of(topic_of(broker));
+    const uint64_t broker = broker_with_topic(10, 2);
+    const uint64_t consumer = consumer_of(topic_of(broker));
     CHECK_EQ(eb_event_consumer_join(consumer, partitions, 2), 2);
     CHECK_EQ(eb_event_send(broker, S("t"), 1, S("early"), ATTRIBUTES(frame), 0, &offset), 1);
     CHECK_EQ(eb_event_send(broker, S("t"), -1, S("later"), ATTRIBUTES(plain), 0, &offset), 0);
@@ -60,8 +62,12 @@ static void independent(void) {
 
 /* frames.c tests malformed frames. Nothing is published, and offset does not change. */
 static void arguments(void) {
-    static const int64_t null_key[] = {7, -1, 0}, null_name[] = {7, 0, 1, -1, 0}, null_value[] = {7, 0, 1, 0, -1};
-    static const int64_t not_utf8[] = {7, 1, 0xff, 0}, early[] = {-1, 0, 0}, late[] = {INT64_MAX, 0, 0};
+    static const int64_t null_key[] = {7, -1, 0};
+    static const int64_t null_name[] = {7, 0, 1, -1, 0};
+    static const int64_t null_value[] = {7, 0, 1, 0, -1};
+    static const int64_t not_utf8[] = {7, 1, 0xff, 0};
+    static const int64_t early[] = {-1, 0, 0};
+    static const int64_t late[] = {INT64_MAX, 0, 0};
     static const int64_t partitions[] = {-2, 2, INT64_MIN, INT64_MAX, INT64_C(1) << 32};
     static const int64_t timeouts[] = {-2, EB_PUBSUB_MAX_TIMEOUT + 1, INT64_MIN, INT64_MAX};
     const uint64_t broker = broker_with_topic(10, 2);
@@ -134,10 +140,13 @@ static uint64_t sender_of(uint64_t broker, const char *payload) {
 /* Senders keep their place while no call waits for them. */
 static void senders(void) {
     int64_t buf[256];
-    const uint64_t broker = broker_with_topic(1, 1), consumer = consumer_of(topic_of(broker));
+    const uint64_t broker = broker_with_topic(1, 1);
+    const uint64_t consumer = consumer_of(topic_of(broker));
     int32_t partition;
     CHECK_EQ(eb_event_consumer_join(consumer, &partition, 1), 1);
-    const uint64_t first = sender_of(broker, "0"), stopped = sender_of(broker, "x"), second = sender_of(broker, "1");
+    const uint64_t first = sender_of(broker, "0");
+    const uint64_t stopped = sender_of(broker, "x");
+    const uint64_t second = sender_of(broker, "1");
     offset = 42;
     CHECK_REFUSES(eb_event_sender(broker, S("other"), 0, S("x"), NONE, &(uint64_t){0}), "topic");
     CHECK_REFUSES(eb_event_sender_wait(second, -2), "timeout");
@@ -154,7 +163,8 @@ static void senders(void) {
         CHECK_EQ(eb_event_sender_stop(sender, &offset), 0); /* published before */
         CHECK_EQ(offset, i);
     }
-    const uint64_t room = sender_of(broker, "2"), waits = sender_of(broker, "3");
+    const uint64_t room = sender_of(broker, "2");
+    const uint64_t waits = sender_of(broker, "3");
     CHECK_EQ(eb_event_close(broker), EB_OK);
     CHECK_EQ(eb_event_sender_wait(waits, -1), EB_CLOSED);
     CHECK_EQ(eb_event_sender_stop(waits, &offset), EB_CLOSED);

@@ -37,7 +37,8 @@ static uint64_t almost_full(void) {
     CHECK_EQ(eb_event_join(broker, S("t"), S("g"), S("m"), &partition, 1), 1);
     CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("first")), 0);
     CHECK_EQ(eb_event_poll(broker, S("t"), S("g"), S("m"), 1, buf, sizeof buf), 1);
-    positions[0].offset = positions[1].offset = positions[2].offset = 42;
+    for (int i = 0; i < 3; i++)
+        positions[i].offset = 42;
     return broker;
 }
 
@@ -45,7 +46,8 @@ static void make_room(uint64_t broker) { CHECK_EQ(eb_event_ack(broker, S("t"), S
 
 /* Nothing is published, and positions does not change. */
 static void refusals(void) {
-    static const int64_t null_payload[] = {-1, 0, 7, 0, 0, -1, -1, 7, 0, 0}, null_name[] = {-1, 0, 7, 0, 1, -1, 0};
+    static const int64_t null_payload[] = {-1, 0, 7, 0, 0, -1, -1, 7, 0, 0};
+    static const int64_t null_name[] = {-1, 0, 7, 0, 1, -1, 0};
     const uint64_t broker = almost_full();
     CHECK_FAILS(eb_event_send_many(broker, S("t"), null_payload, sizeof null_payload, 2, 0, positions),
                 EB_INVALID_ARGUMENT, "invalid argument: records: payload of record 1: is null");
@@ -82,7 +84,8 @@ static void waiting(void) {
 static void senders(void) {
     int64_t buf[16];
     uint64_t stopped, sender, other;
-    struct frame changed = batch, later = {0};
+    struct frame changed = batch;
+    struct frame later = {0};
     const uint64_t broker = almost_full();
     CHECK_EQ(eb_event_sender_many(broker, S("t"), FRAME(batch), &stopped), EB_OK);
     CHECK_EQ(eb_event_sender_many(broker, S("t"), FRAME(changed), &sender), EB_OK);

@@ -1,4 +1,5 @@
-/* What only C has of services: the defaults, wrong calls, entries for the log, and waiters. Cases judge the rules. */
+/* The parts of services that only C has: the defaults, wrong calls, entries for the log, and waiters. Cases test the
+ * rules. */
 #include "check.h"
 
 static struct {
@@ -28,7 +29,8 @@ static uint64_t busy_service_with(uint64_t broker, const eb_event_service_option
 static uint64_t busy_service(uint64_t broker) { return busy_service_with(broker, NULL); }
 
 static void test_defaults_and_entries(void) {
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service(broker);
     static char error[5000];
     memset(error, '\n', sizeof error);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, S("no\n\xff"), &entry), EB_EVENT_COUNTED_FIRST);
@@ -54,7 +56,8 @@ static void test_defaults_and_entries(void) {
 static void test_a_batch_outlasts_slices_and_small_buffers(void) {
     const uint64_t broker = broker_with_topic(4, 2);
     const eb_event_service_options options = {.size = sizeof options, .flags = EB_EVENT_LOOP};
-    const int64_t day = 86400000, needed = 2 * sizeof record.header + 3;
+    const int64_t day = 86400000;
+    const int64_t needed = 2 * sizeof record.header + 3;
     uint64_t loop = 0;
     int64_t batch = 0;
     CHECK(eb_event_service(broker, S("t"), S("g"), &options, &loop) > 0);
@@ -77,7 +80,8 @@ static void test_a_batch_outlasts_slices_and_small_buffers(void) {
 }
 
 static void test_wrong_calls_change_nothing(void) {
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service(broker);
     const eb_event_service_options options = {.size = sizeof options, .flags = 128};
     uint64_t out = 0;
     CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "flags");
@@ -101,7 +105,8 @@ static void test_wrong_calls_change_nothing(void) {
 
 /* Closing a waiter is not its limit: the record of the running handler still counts. */
 static void test_an_abandoned_stop_waits_for_the_handler(void) {
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service(broker);
     uint64_t waiter = 0;
     CHECK_EQ(eb_event_service_waiter(service, 0, EB_EVENT_UNTIL_STOPPED, 60000, 0, 0, &waiter), EB_OK);
     CHECK_EQ(eb_event_service_running(service), 0);
@@ -116,7 +121,8 @@ static void test_an_abandoned_stop_waits_for_the_handler(void) {
 
 /* The worker can no longer finish its record. */
 static void test_closing_the_service_ends_its_waits(void) {
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service(broker);
     uint64_t waiter = 0;
     CHECK_EQ(eb_event_service_waiter(service, 0, EB_EVENT_UNTIL_ENDED, -1, 0, 0, &waiter), EB_OK);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
@@ -126,7 +132,8 @@ static void test_closing_the_service_ends_its_waits(void) {
 }
 
 static void test_a_worker_that_cannot_go_on(void) {
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service(broker);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service(broker);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_WORKER, 1, S("no memory"), &entry), EB_EVENT_COUNTED);
     CHECK_EQ(entry.level, EB_LOG_ERROR);
     CHECK_EQ(eb_event_service_wait(service, 0, EB_EVENT_UNTIL_ENDED, -1, 0, 0, NULL), EB_EVENT_CRASHED);
@@ -142,7 +149,8 @@ static void test_a_worker_that_cannot_go_on(void) {
 
 static void test_jitter(void) {
     const eb_event_service_options options = {.size = sizeof options, .backoff_ms = 1000, .jitter = 1};
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service_with(broker, &options);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service_with(broker, &options);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, NULL, 0, &entry), EB_EVENT_COUNTED_FIRST);
     CHECK(strstr(entry.text, " backoff=691ms ") != NULL);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
@@ -152,7 +160,8 @@ static void test_jitter(void) {
 static void test_a_supervisor_gets_the_overdue_delivery(void) {
     const eb_event_service_options options = {
         .size = sizeof options, .max_attempts = 1, .flags = EB_EVENT_SUPERVISED, .handler_timeout_ms = 1};
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service_with(broker, &options);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service_with(broker, &options);
     int64_t delivery = 0;
     CHECK_REFUSES(eb_event_service_supervise(service, -2, &delivery, &entry), "slice");
     CHECK_EQ(eb_event_service_supervise(service, -1, &delivery, &entry), EB_EVENT_OVERDUE);
@@ -175,7 +184,8 @@ static void test_a_time_limit_without_a_supervisor(void) {
     int ends[2];
     char line[200] = "";
     CHECK(pipe(ends) == 0 && dup2(ends[1], STDERR_FILENO) >= 0);
-    const uint64_t broker = broker_with_topic(4, 1), service = busy_service_with(broker, &options);
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service_with(broker, &options);
     const ssize_t length = read(ends[0], line, sizeof line - 1);
     CHECK(dup2(original, STDERR_FILENO) >= 0 && length > 0);
     CHECK(strstr(line, "eventbroker: handler timed out: ") == line);
@@ -191,7 +201,8 @@ static void test_a_time_limit_without_a_supervisor(void) {
 static void test_numbers_stand_for_threads(void) {
     eb_event_service_options options = {.size = sizeof options, .flags = EB_EVENT_LOOP, .member = "b", .member_len = 1};
     const uint64_t broker = broker_with_topic(4, 1);
-    uint64_t before = 0, after = 0;
+    uint64_t before = 0;
+    uint64_t after = 0;
     CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("a")), 0);
     CHECK(eb_event_service(broker, S("t"), S("g"), &options, &before) > 0);
     options.member = "a"; /* takes the partition */

@@ -117,7 +117,8 @@ static void close_brokers(void) {
 
 /* Sends every signal to every thread again and again. A timer sends SIGALRM to any thread. */
 static void storm(const pthread_t *threads, int count) {
-    const struct itimerval every_ms = {{0, 1000}, {0, 1000}}, never = {{0, 0}, {0, 0}};
+    const struct itimerval every_ms = {{0, 1000}, {0, 1000}};
+    const struct itimerval never = {{0, 0}, {0, 0}};
     CHECK_EQ(setitimer(ITIMER_REAL, &every_ms, NULL), 0);
     while (running > 0) {
         for (int i = 0; i < count * SIGNALS; i++)

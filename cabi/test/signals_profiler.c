@@ -114,7 +114,8 @@ static void adapted_without_a_call(void) {
 
 int main(void) {
     broker = broker_with_topic(1, 1);
-    only_main = is_main = 1;
+    is_main = 1;
+    only_main = 1;
     untouched(SIG_DFL, 0);
     untouched(SIG_IGN, 0);
     untouched(sample, SA_ONSTACK);

@@ -18,7 +18,8 @@ struct worker {
 
 static int64_t publish_batch(void) {
     eb_event_message batch[BATCH];
-    int64_t offsets[BATCH], published = 0;
+    int64_t offsets[BATCH];
+    int64_t published = 0;
     for (int i = 0; i < BATCH; i++)
         batch[i] = (eb_event_message){i % THREADS, 0};
     CHECK_EQ(eb_event_publish_many(broker, S("t"), batch, sizeof batch, BATCH, offsets), EB_OK);
@@ -33,7 +34,8 @@ static int64_t poll_and_ack(void) {
     eb_event_record frame[64];
     eb_event_position positions[64];
     uint8_t acked[64];
-    int64_t acknowledged = 0, count = eb_event_consumer_poll(consumer, 64, frame, sizeof frame);
+    int64_t acknowledged = 0;
+    int64_t count = eb_event_consumer_poll(consumer, 64, frame, sizeof frame);
     CHECK(count >= 0);
     for (int64_t i = 0; i < count; i++)
         positions[i] = (eb_event_position){frame[i].partition, frame[i].offset};
@@ -67,7 +69,8 @@ static void use_messages(struct worker *w) {
     eb_message_header frame[8];
     if (eb_message_poll(messages, S("t"), S("g"), frame, sizeof frame) == 0)
         return;
-    const int64_t offset = frame[0].offset, attempt = frame[0].attempts;
+    const int64_t offset = frame[0].offset;
+    const int64_t attempt = frame[0].attempts;
     if (offset % 2 == 0)
         w->messages_acknowledged += eb_message_ack(messages, S("t"), S("g"), offset, attempt);
     else
@@ -143,9 +146,9 @@ static void close_with_many_topics(void) {
 
 int main(void) {
     static eb_message_header frame[2 * THREADS * EACH];
-    struct worker workers[THREADS], all = {0};
+    struct worker workers[THREADS];
+    struct worker all = {0};
     int32_t partitions[THREADS];
-    int64_t some;
     broker = broker_with_topic(1000, THREADS);
     topic = topic_of(broker);
     consumer = consumer_of(topic);
@@ -160,7 +163,7 @@ int main(void) {
         use_messages(&all);
     eb_event_consumer_leave(consumer); /* the records in flight are delivered again */
     CHECK_EQ(eb_event_consumer_join(consumer, partitions, THREADS), THREADS);
-    while ((some = poll_and_ack()) > 0)
+    for (int64_t some = poll_and_ack(); some > 0; some = poll_and_ack())
         all.acknowledged += some;
     for (int i = 0; i < THREADS; i++) {
         all.published += workers[i].published;

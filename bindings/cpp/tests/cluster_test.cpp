@@ -40,7 +40,7 @@ pid_t start(const char *variable, Arguments... arguments) {
 
 /// Repeats a call with a short timeout, because a busy machine looks like an outage.
 template <typename Call>
-auto insist(Call call) {
+auto retrying(Call call) {
     for (const auto end = std::chrono::steady_clock::now() + hang_limit; std::chrono::steady_clock::now() < end;) {
         try {
             return call();
@@ -90,7 +90,7 @@ class Cluster : public testing::Test {
     }
 
     EventBroker connect(std::chrono::milliseconds timeout) const {
-        return insist([&] { return EventBroker::connect(url, "n", 2, {{}, timeout, 1h}); });
+        return retrying([&] { return EventBroker::connect(url, "n", 2, {{}, timeout, 1h}); });
     }
 
     template <typename Call>
@@ -186,7 +186,7 @@ TEST_F(Cluster, AServiceOutlastsAnOutage) {
         EXPECT_FALSE(record.revoked());
         asked.set();
     };
-    const Service service = insist([&] { return hasty.serve("t", "g", handle); });
+    const Service service = retrying([&] { return hasty.serve("t", "g", handle); });
     began.wait();
     while_silent([&] {
         silent.set();

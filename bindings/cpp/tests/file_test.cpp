@@ -1,4 +1,4 @@
-// An EventBroker in a file. The cases judge its options and backup.
+// An EventBroker in a file. The cases test its options and backup.
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -17,7 +17,8 @@ class File : public testing::Test {
     ~File() override { std::filesystem::remove_all(folder); }
 
     std::string folder = testing::TempDir() + "fileXXXXXX";
-    const std::string path = mkdtemp(folder.data()) + std::string("/broker"), copy = folder + "/copy";
+    const std::string path = mkdtemp(folder.data()) + std::string("/broker");
+    const std::string copy = folder + "/copy";
 };
 
 TEST_F(File, BatchesHaveTheLimitOfTheFile) {

@@ -209,8 +209,10 @@ TEST(Memory, TooLargeArgumentsAreRefusedWithoutACopy) {
     broker.create("t", 1);
     eventbroker::Topic topic = broker.topic("t");
     eventbroker::Consumer consumer = topic.join("g", "m");
-    const std::string fits(1024, 'x'), too_long(1 << 20, 'x');
-    const std::vector<eventbroker::BrokerMessage> long_payloads(1024, {0, too_long}), many(10000, {0, fits});
+    const std::string fits(1024, 'x');
+    const std::string too_long(1 << 20, 'x');
+    const std::vector<eventbroker::BrokerMessage> long_payloads(1024, {0, too_long});
+    const std::vector<eventbroker::BrokerMessage> many(10000, {0, fits});
     const std::vector<eventbroker::BrokerPosition> positions(300000, {0, 0});
     const std::vector<eventbroker::Settlement> settlements(300000, {0, 1});
     const eventbroker::SendOptions long_key{std::string(5 << 20, 'k')}, many_headers{"", {5000, {"n", fits}}};

@@ -142,7 +142,8 @@ TEST(Send, CancelledSendersPublishNothing) {
     eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
     broker.send("t", "first");
     (void)broker.start_send("t", "destroyed");
-    eventbroker::Sender stopped = broker.start_send("t", "stopped"), second = broker.start_send("t", "second", {"k"});
+    eventbroker::Sender stopped = broker.start_send("t", "stopped");
+    eventbroker::Sender second = broker.start_send("t", "second", {"k"});
     EXPECT_NE(thrown<full_error>([&] { stopped.stop(); }), "");
     EXPECT_NE(thrown<eventbroker::closed_error>([&] { stopped.stop(); }), "");
     EXPECT_FALSE(second.wait_for(1ms));

@@ -160,7 +160,9 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
 }
 
 TEST(Value, PrintsOnlyTheBeginningOfLongTexts) {
-    const std::string fits(100, 'x'), longer(5000, 'x'), cut = '"' + fits + "\"... (5000 bytes)";
+    const std::string fits(100, 'x');
+    const std::string longer(5000, 'x');
+    const std::string cut = '"' + fits + "\"... (5000 bytes)";
     EXPECT_EQ(printed(BrokerRecord{"t", 0, 1, fits}), "BrokerRecord(\"t\", 0, 1, \"" + fits + "\")");
     EXPECT_EQ(printed(Header{"n", fits.substr(1) + "ä"}), "Header(\"n\", \"" + fits.substr(1) + "\"... (101 bytes))");
     std::vector<std::string> lines{

@@ -131,7 +131,8 @@ class Consumer : public detail::DeprecatedConsumer {
         : DeprecatedConsumer(handle, true), topic_(std::move(topic)) {}
 
     Rebalance wait_for_rebalance(std::int64_t timeout) {
-        std::uint64_t revoked = 0, assigned = 0;
+        std::uint64_t revoked = 0;
+        std::uint64_t assigned = 0;
         detail::check(eb_event_consumer_next_rebalance(handle(), timeout, &revoked, &assigned));
         return {detail::partitions_of(revoked), detail::partitions_of(assigned)};
     }
@@ -141,8 +142,8 @@ class Consumer : public detail::DeprecatedConsumer {
         const std::int64_t limit = max_records.value("max_records");
         const auto count = static_cast<std::int64_t>(settlements.size());
         Taken taken;
-        taken.settled.resize(
-            detail::count_to_copy(settlements.size())); // before the call, whose results must not get lost
+        // Allocates before the call, whose results must not get lost.
+        taken.settled.resize(detail::count_to_copy(settlements.size()));
         detail::Scratch<eb_event_settlement, EB_EVENT_MAX_RECORDS> list(taken.settled.size());
         std::transform(settlements.data(), settlements.data() + taken.settled.size(), list.data(),
                        [](const Settlement &s) {
@@ -186,7 +187,7 @@ class Consumer : public detail::DeprecatedConsumer {
         }
     }
 
-    std::string topic_; // for the records
+    std::string topic_; // the name of the topic, which each record gets
 
     /// Size in bytes of the longest record, or 0 until the library has said it.
     detail::MovableNumber longest_{0};

@@ -62,7 +62,7 @@ struct Settlement {
         : Settlement(record.partition, record.delivery, how, rest_time) {}
 
     std::int64_t partition;
-    std::int64_t delivery; ///< from ConsumerRecord
+    std::int64_t delivery; ///< the number of the delivery, from ConsumerRecord::delivery
     Outcome outcome;
 
     /// How long Consumer::next then takes nothing from the partition for this group, up to 24 h. With
@@ -90,10 +90,11 @@ namespace detail {
 
 /// Appends the partitions whose bits are set to the list, and returns it.
 inline std::vector<std::int32_t> partitions_of(std::uint64_t set, std::vector<std::int32_t> list = {}) {
-    for (std::int32_t p = 0; set != 0; ++p, set >>= 1U) {
+    for (std::int32_t p = 0; set != 0; ++p) {
         if ((set & 1U) != 0) {
             list.push_back(p);
         }
+        set >>= 1U;
     }
     return list;
 }

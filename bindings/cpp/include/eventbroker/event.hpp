@@ -53,9 +53,9 @@ namespace detail {
 }
 } // namespace detail
 
-/// An in-process event broker. A topic consists of partitions, which are bounded logs. The members of a
-/// consumer group divide the partitions among them, poll records in order, and acknowledge them or have them
-/// delivered again. A group keeps its progress when members join or leave.
+/// An event broker in memory, in a file or on a cluster. A topic consists of partitions, which are bounded logs. The
+/// members of a consumer group divide the partitions among them, poll records in order, and acknowledge them or have
+/// them delivered again. A group keeps its progress when members join or leave.
 ///
 /// Every call can throw these errors, and has then changed nothing:
 ///
@@ -163,9 +163,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Does the same as join() for a new member that has rules for failed attempts. In Consumer::next, Outcome::fail
-    /// then retries a record after the back-off, and Outcome::retry after its own rest. In the last attempt, both make
-    /// the record a dead letter. If a partition moves to another member with rules, its delivery goes on, and the new
-    /// owner waits for it. Throws std::invalid_argument if the member is already in the group.
+    /// then retries a record after the back-off, and Outcome::retry after Settlement::rest. In the last attempt, both
+    /// make the record a dead letter. If a partition moves to another member with rules, its delivery goes on, and the
+    /// new owner waits for it. Throws std::invalid_argument if the member is already in the group.
     std::vector<std::int32_t> join_with(Text topic, Text group, Text member, const JoinOptions &options = {}) {
         std::vector<std::int32_t> partitions;
         partitions.reserve(EB_EVENT_MAX_PARTITIONS); // otherwise std::bad_alloc could hide that the member has joined
@@ -367,7 +367,10 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
                              std::optional<std::chrono::milliseconds> now = std::nullopt) {
         eb_event_settlement given{settlement.partition, settlement.delivery,
                                   static_cast<std::int64_t>(settlement.outcome), settlement.rest.count(), 0};
-        const std::int64_t time = !now ? -1 : now->count() == -1 ? -2 : now->count(); // only C gives -1 a meaning
+        std::int64_t time = -1; // the current time
+        if (now) {
+            time = now->count() == -1 ? -2 : now->count(); // the library must refuse -1 ms, too
+        }
         detail::check(eb_event_settle_with(handle(), topic.data(), topic.size(), group.data(), group.size(),
                                            member.data(), member.size(), &given, reason.data(), reason.size(), time));
         return static_cast<std::int32_t>(given.result);

@@ -17,7 +17,7 @@ namespace eventbroker {
 
 /// A dead letter with its cause, returned by EventBroker::failures.
 struct Failure {
-    ConsumerRecord record; ///< as in EventBroker::dead_letters
+    ConsumerRecord record; ///< the record as it was last delivered
     std::string reason;    ///< UTF-8, at most 512 bytes; empty if no reason was given
     std::string member;    ///< the member that had the record
 
@@ -38,11 +38,11 @@ inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
 }
 
 /// Returns the delivery numbers of dead letters, for EventBroker::redeliver and EventBroker::discard.
-[[nodiscard]] inline std::vector<std::int64_t> deliveries(const std::vector<ConsumerRecord> &letters) {
+[[nodiscard]] inline std::vector<std::int64_t> deliveries(const std::vector<ConsumerRecord> &dead_letters) {
     std::vector<std::int64_t> numbers;
-    numbers.reserve(letters.size());
-    for (const ConsumerRecord &letter : letters) {
-        numbers.push_back(letter.delivery);
+    numbers.reserve(dead_letters.size());
+    for (const ConsumerRecord &record : dead_letters) {
+        numbers.push_back(record.delivery);
     }
     return numbers;
 }

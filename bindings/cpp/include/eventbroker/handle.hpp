@@ -135,8 +135,12 @@ class Owner : public Handle<Close> {
     /// Returns options that point into given and log.
     static eb_connect_options to_options(const ConnectOptions &given, Integer max_bytes, Log &log) {
         require_abi(eb_abi_version());
-        const Text credentials = given.credentials, ca = given.ca, certificate = given.certificate, key = given.key;
-        const std::int64_t timeout = given.timeout.count(), lease = given.lease.count();
+        const Text credentials = given.credentials;
+        const Text ca = given.ca;
+        const Text certificate = given.certificate;
+        const Text key = given.key;
+        const std::int64_t timeout = given.timeout.count();
+        const std::int64_t lease = given.lease.count();
         if (timeout == 0 || lease == 0) { // the library would take the default
             refuse(timeout == 0 ? "timeout" : "lease", "must be more than 0");
         }

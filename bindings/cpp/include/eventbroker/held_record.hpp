@@ -57,8 +57,8 @@ class HeldRecord {
     /// Acknowledges the record: it is done.
     bool ack() const { return settle(Outcome::ack); }
 
-    /// Counts a failed attempt: the record is delivered again after the back-off, or after the rest, up to 24 h. If
-    /// this was the last attempt, it becomes a dead letter.
+    /// Counts a failed attempt: the record is delivered again after the back-off, or after the time `rest`, up to 24 h.
+    /// If this was the last attempt, it becomes a dead letter.
     bool retry() const { return settle(Outcome::fail); }
     bool retry(std::chrono::milliseconds rest) const { return settle(Outcome::retry, rest); }
 
@@ -74,7 +74,7 @@ class HeldRecord {
     /// Does the same as reject(). EventBroker::failures returns the record with the reason.
     bool reject_because(Text reason) const { return settle(Outcome::reject, {}, reason); }
 
-    /// Gives the record back without counting an attempt. It is delivered again after the rest, up to 24 h.
+    /// Gives the record back without counting an attempt. It is delivered again after the time `rest`, up to 24 h.
     bool release(std::chrono::milliseconds rest = {}) const { return settle(Outcome::release, rest); }
 
   private:
@@ -108,12 +108,14 @@ template <typename Next>
 bool await_step(std::int64_t timeout, Next next) {
     using std::chrono::steady_clock;
     const auto began = timeout > 0 ? steady_clock::now() : steady_clock::time_point();
-    std::int64_t left = timeout, step = 0;
-    while ((step = next(left)) == EB_EVENT_AGAIN) {
+    std::int64_t left = timeout;
+    std::int64_t step = next(left);
+    while (step == EB_EVENT_AGAIN) {
         if (timeout > 0) {
             const std::int64_t spent = (steady_clock::now() - began) / std::chrono::milliseconds(1);
             left = std::max<std::int64_t>(0, timeout - spent);
         }
+        step = next(left);
     }
     return step != EB_CLOSED && check(step) != EB_EVENT_END;
 }
@@ -173,7 +175,8 @@ class RecordBuffer {
         std::vector<HeldRecord> records(static_cast<std::size_t>(count), blank);
         const char *text = reinterpret_cast<const char *>(frame + count);
         for (HeldRecord &record : records) {
-            read(*frame++, text, record);
+            read(*frame, text, record);
+            ++frame;
         }
         return records;
     }

@@ -28,7 +28,7 @@ struct Worker {
     ~Worker() { eb_pubsub_end(handle); }
 
     std::uint64_t handle = 0;
-    std::shared_ptr<const Subscriber> subscriber; ///< of the lane; null for the pool
+    std::shared_ptr<const Subscriber> subscriber; ///< the subscriber of the lane; null for the pool
 };
 
 /// A broker with its handlers and threads. The threads share this object, because it may outlive its PubSub: a
@@ -60,14 +60,14 @@ class Host : public std::enable_shared_from_this<Host> {
             subscribe_lane(topic, name, subscriber, options);
             return;
         }
-        const auto place = cookies_.try_emplace({topic.string(), name.string()}, 0).first;
+        const auto entry = cookies_.try_emplace({topic.string(), name.string()}, 0).first;
         try {
             const std::uint64_t cookie = subscribe_cookie(topic, name, subscriber, options, free);
             // Removes the handler of an earlier subscription with this name, which may have been disconnected.
-            handlers_.remove(std::exchange(place->second, cookie), free);
+            handlers_.remove(std::exchange(entry->second, cookie), free);
         } catch (...) {
-            if (place->second == 0) {
-                cookies_.erase(place);
+            if (entry->second == 0) {
+                cookies_.erase(entry);
             }
             throw;
         }
@@ -79,9 +79,9 @@ class Host : public std::enable_shared_from_this<Host> {
         const std::lock_guard registration(registration_);
         const bool ended =
             check(eb_pubsub_unsubscribe(broker_, topic.data(), topic.size(), name.data(), name.size())) == 1;
-        if (const auto place = cookies_.find(key); place != cookies_.end()) {
-            handlers_.remove(place->second, free);
-            cookies_.erase(place);
+        if (const auto entry = cookies_.find(key); entry != cookies_.end()) {
+            handlers_.remove(entry->second, free);
+            cookies_.erase(entry);
         }
         return ended;
     }
@@ -133,7 +133,7 @@ class Host : public std::enable_shared_from_this<Host> {
 
         DeliveryFrame frame;
         Handlers::Taker taker;
-        Settled settled; // of the last call
+        Settled settled; // the result of the last call
     };
 
     /// How long a thread waits for a delivery, in milliseconds. Threads of a pool wake up regularly to destroy the
@@ -152,8 +152,8 @@ class Host : public std::enable_shared_from_this<Host> {
 
     std::uint64_t subscribe_cookie(Text topic, Text name, const std::shared_ptr<const Subscriber> &subscriber,
                                    const eb_pubsub_subscription &options, Handlers::Entries &free) {
-        const std::uint64_t cookie =
-            handlers_.add(subscriber); // before subscribing, because a delivery may come at once
+        // Before subscribing, because a delivery may come at once.
+        const std::uint64_t cookie = handlers_.add(subscriber);
         try {
             check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(), cookie, &options,
                                       nullptr));
@@ -171,7 +171,7 @@ class Host : public std::enable_shared_from_this<Host> {
         });
     }
 
-    /// Starts another thread. If the system has none left, is_missed() will keep an existing thread instead.
+    /// Starts another thread. If the system has none left, replaces_missing() will keep an existing thread instead.
     void start_another(const std::shared_ptr<Worker> &worker) noexcept {
         threads_.reap();
         try {
@@ -200,8 +200,8 @@ class Host : public std::enable_shared_from_this<Host> {
         workspace.taker.begin();
         const std::int64_t taken =
             eb_pubsub_wait(worker->handle, lane ? lane_wait : pool_wait, workspace.frame.data(), DeliveryFrame::size());
-        thread.calling =
-            taken == 1; // before end(), because close() removes all handlers and then joins threads that call none
+        // Before end(), because close() removes all handlers and then joins the threads that call no handler.
+        thread.calling = taken == 1;
         std::shared_ptr<const Subscriber> subscriber = workspace.taker.end(taken == 1 ? workspace.frame->cookie : 0);
         if (taken != 1) {
             return taken == 0;
@@ -213,7 +213,7 @@ class Host : public std::enable_shared_from_this<Host> {
             const Calling calling(thread);
             return call_subscriber(lane ? std::shared_ptr(worker->subscriber) : std::move(subscriber), workspace.frame);
         });
-        return workspace.settled.status != 0 || is_missed();
+        return workspace.settled.status != 0 || replaces_missing();
     }
 
     /// Resets Thread::calling when the handler has returned.
@@ -229,7 +229,7 @@ class Host : public std::enable_shared_from_this<Host> {
     };
 
     /// Returns whether this thread, which the library no longer needs, must replace one that could not be started.
-    bool is_missed() noexcept {
+    bool replaces_missing() noexcept {
         for (int missing = missing_; missing > 0;) {
             if (missing_.compare_exchange_weak(missing, missing - 1)) {
                 return true;

@@ -45,8 +45,10 @@ struct Member {
     template <typename AddWorker>
     void supervise(AddWorker add_worker) {
         supervisor.start([service = handle, add_worker](Threads::Thread &) {
-            std::int64_t delivery = 0, step = 0;
-            while ((step = eb_event_service_supervise(service, -1, &delivery, Log().entry())) > EB_EVENT_END) {
+            std::int64_t delivery = 0;
+            std::int64_t step = EB_EVENT_AGAIN;
+            while (step > EB_EVENT_END) {
+                step = eb_event_service_supervise(service, -1, &delivery, Log().entry());
                 if (step == EB_EVENT_OVERDUE) {
                     add_worker();
                 }
@@ -57,7 +59,11 @@ struct Member {
     /// Closes the handle, which ends the supervisor.
     void close() noexcept {
         eb_event_service_close(handle);
-        supervisor.is_forked() ? supervisor.forget() : supervisor.finish();
+        if (supervisor.is_forked()) {
+            supervisor.forget();
+        } else {
+            supervisor.finish();
+        }
     }
 
     const std::string topic;

@@ -53,7 +53,7 @@ inline std::ostream &operator<<(std::ostream &out, const Delivery &delivery) {
                << detail::Excerpt{delivery.payload} << ", " << delivery.attempt << ")";
 }
 
-/// An in-process message broker. A topic is a log that keeps every message. Each group reads it from the
+/// A message broker in memory or on a cluster. A topic is a log that keeps every message. Each group reads it from the
 /// beginning, one message at a time, and acknowledges the message (ack) or rejects it (nack). A rejected message
 /// is delivered again, up to a maximum number of attempts; then it becomes a dead letter of the group.
 ///

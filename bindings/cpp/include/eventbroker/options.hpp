@@ -46,10 +46,10 @@ struct FileOptions {
     /// How many records a partition can hold. The default is 1,000,000, or 1,000 without kafka_limits.
     std::optional<std::int64_t> capacity_per_partition{};
 
-    std::optional<std::int64_t> max_payload{}; ///< see BrokerOptions; 0 means not set; the default is 1,048,576
-    std::optional<bool> binary{};              ///< see BrokerOptions; the default is false
-    std::optional<bool> kafka_limits{};        ///< see BrokerOptions; the default is true
-    std::optional<std::int64_t> max_bytes{};   ///< see EventBroker; 0 means not set; the default is no limit
+    std::optional<std::int64_t> max_payload{}; ///< bytes of a payload; 0 means not set; the default is 1,048,576
+    std::optional<bool> binary{};              ///< allows payloads of any bytes; the default is false
+    std::optional<bool> kafka_limits{};        ///< allows Kafka's names and large partitions; the default is true
+    std::optional<std::int64_t> max_bytes{};   ///< limit of stored bytes; 0 means not set; the default is none
 
     /// If false, a missing or empty file is an invalid argument.
     bool create = true;
@@ -67,8 +67,8 @@ struct JoinOptions {
     /// How often a record may fail before it becomes a dead letter. The default, 0, means no limit.
     std::int64_t max_attempts = 0;
 
-    /// How long a record rests after the first failed attempt, up to 24 h. It doubles with each further one, up to
-    /// max_backoff. By default there is no rest.
+    /// The back-off after the first failed attempt, up to 24 h. It doubles with each further one, up to
+    /// max_backoff. By default there is no back-off.
     std::chrono::milliseconds backoff{0};
 
     /// Where the doubling ends, from backoff through 24 h. The default, 0, means ten seconds or backoff, if that is

@@ -24,7 +24,7 @@ struct PendingRecord : private detail::Extensible {
 
     std::string member;               ///< the member that holds the record; empty if it is not in flight
     detail::OptionalTime since;       ///< when the record in flight was delivered; poll() sets none
-    detail::OptionalTime rests_until; ///< when the rest of a record that is not in flight ends, or has ended
+    detail::OptionalTime rests_until; ///< when the back-off of a record that is not in flight ends, or has ended
 };
 
 [[nodiscard]] inline bool operator==(const PendingRecord &a, const PendingRecord &b) {

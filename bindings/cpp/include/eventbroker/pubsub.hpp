@@ -77,8 +77,9 @@ struct PubSubOptions {
     /// Whether the file also survives a power failure. This makes changes slower.
     bool sync = false;
 
-    /// See BrokerOptions.
+    /// Allows payloads of any bytes. By default they must be valid UTF-8.
     bool binary = false;
+    /// Allows the names that Kafka allows for topics: 1 to 249 characters, also with dots, except for "." and "..".
     bool kafka_limits = false;
 };
 

@@ -29,7 +29,7 @@ struct ConsumeOptions {
     /// How often a record may fail before it becomes a dead letter. 0 means no limit.
     std::int64_t max_attempts = 3;
 
-    /// How long a record rests after the first failed attempt, up to 24 h. It doubles with each further one, up to
+    /// The back-off after the first failed attempt, up to 24 h. It doubles with each further one, up to
     /// max_backoff.
     std::chrono::milliseconds backoff{100};
 
@@ -44,9 +44,12 @@ struct ConsumeOptions {
     /// goes on when the body has finished. The default, 0, means no limit.
     std::chrono::milliseconds handler_timeout{0};
 
-    std::chrono::milliseconds max_backoff{0}; ///< as in JoinOptions
-    bool jitter = false;                      ///< as in JoinOptions
-    Order order = Order::partition;           ///< must be that of the group, if the group exists
+    /// The longest back-off, from backoff through 24 h. The default, 0, means ten seconds or backoff, if that is
+    /// longer.
+    std::chrono::milliseconds max_backoff{0};
+    /// Shortens each back-off by up to a half, so that records that have failed together return at different times.
+    bool jitter = false;
+    Order order = Order::partition; ///< must be that of the group, if the group exists
 };
 
 /// The records of a topic for a new member of a group, returned by EventBroker::consume. Use it as the range of a `for`

@@ -82,7 +82,11 @@ std::int64_t call_with(const SendOptions &options, Function function) {
         }
     };
     attributes.number(options.time ? options.time->since_1970().count() : EB_EVENT_NOW);
-    options.key.text() ? write(*options.key.text()) : attributes.number(WordWriter::null);
+    if (options.key.text()) {
+        write(*options.key.text());
+    } else {
+        attributes.number(WordWriter::null);
+    }
     attributes.list(options.headers, [&](const Header &header) {
         write(header.name);
         write(header.value);

@@ -118,7 +118,7 @@ class Workers : public std::enable_shared_from_this<Workers> {
     /// A worker has one thread at a time. If code of the user ends the thread, another thread continues.
     struct Worker {
         std::optional<RecordBuffer> buffer; // the worker for on_assigned and on_revoked has none
-        std::exception_ptr error;           // until it is reported
+        std::exception_ptr error;           // the error of the last call, until it is reported
         eb_event_source source = EB_EVENT_IN_HANDLER;
 
         [[nodiscard]] std::int64_t delivery() const noexcept { return buffer ? buffer->delivery() : -1; }
@@ -159,8 +159,14 @@ class Workers : public std::enable_shared_from_this<Workers> {
         }
     }
 
+    /// Waits until start() has ended, and returns whether the service has joined its group.
+    bool has_joined() {
+        const std::lock_guard guard(mutex_);
+        return joined_;
+    }
+
     void work(Threads::Thread &thread, const std::shared_ptr<Worker> &worker) {
-        if (const std::lock_guard guard(mutex_); !joined_) {
+        if (!has_joined()) {
             return;
         }
         current_service = handle();
@@ -170,7 +176,7 @@ class Workers : public std::enable_shared_from_this<Workers> {
             do {
                 report(*worker); // also if the previous thread has ended
             } while (worker->buffer ? handle_record(thread, *worker) : handle_rebalance(*worker));
-        } catch (const std::exception &) { // of the library
+        } catch (const std::exception &) { // an error of the library
             crash(worker->delivery());
         } catch (...) { // the thread ends
             thread.calling = false;
@@ -262,8 +268,11 @@ class Workers : public std::enable_shared_from_this<Workers> {
 
     /// Ends the service with the current exception, because the worker with this delivery cannot go on.
     void crash(std::int64_t delivery) noexcept {
-        if (const std::lock_guard guard(mutex_); !crash_) {
-            crash_ = std::current_exception();
+        {
+            const std::lock_guard guard(mutex_);
+            if (!crash_) {
+                crash_ = std::current_exception();
+            }
         }
         fail(delivery, EB_EVENT_IN_WORKER, std::current_exception());
     }
@@ -278,8 +287,8 @@ class Workers : public std::enable_shared_from_this<Workers> {
 
     std::mutex mutex_; // guards everything below
     bool joined_ = false;
-    std::exception_ptr failure_; // for EB_EVENT_FAILED
-    std::exception_ptr crash_;   // for EB_EVENT_CRASHED
+    std::exception_ptr failure_; // the exception that a wait throws for EB_EVENT_FAILED
+    std::exception_ptr crash_;   // the exception that has ended the service, for EB_EVENT_CRASHED
 };
 
 } // namespace eventbroker::detail
