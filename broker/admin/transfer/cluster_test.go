@@ -61,9 +61,9 @@ func fillMessages(t *testing.T, b *message.Broker) {
 }
 
 func requireMessages(t *testing.T, b *message.Broker) {
-	letters := must(b.DeadLetters("m", "g"))
-	require.Len(t, letters, 1)
-	require.Equal(t, "dead", letters[0].Payload)
+	deadLetters := must(b.DeadLetters("m", "g"))
+	require.Len(t, deadLetters, 1)
+	require.Equal(t, "dead", deadLetters[0].Payload)
 	require.Equal(t, message.Delivery{Topic: "m", Offset: 1, Payload: "failed once", Attempt: 2}, poll(t, b))
 	require.True(t, must(b.Ack("m", "g", 1, 2)))
 	require.Equal(t, message.Delivery{Topic: "m", Offset: 2, Payload: "waits", Attempt: 1}, poll(t, b))

@@ -148,8 +148,8 @@ func (w *workload) step(group string) {
 	case n < 98:
 		w.note(w.Redeliver("t", group, event.Deliveries(must(w.DeadLetters("t", group)))))
 	case n < 99:
-		letters := event.Deliveries(must(w.DeadLetters("t", group)))
-		w.note(w.Discard("t", group, letters[:len(letters)/2]))
+		deadLetters := event.Deliveries(must(w.DeadLetters("t", group)))
+		w.note(w.Discard("t", group, deadLetters[:len(deadLetters)/2]))
 	default:
 		w.note(w.Seek("t", group, 0, must(w.Describe("t")).Partitions[0].Next))
 	}

@@ -19,12 +19,12 @@ import (
 // A meter is a connection to a broker in memory that counts the calls, and the bytes of their answers.
 type meter struct {
 	remote.Client // nil
-	machine       remote.Machine
+	stateMachine  remote.Machine
 	calls, bytes  int
 }
 
 func (m *meter) Call(_ context.Context, call []byte, _ bool) ([]byte, error) {
-	result := m.machine.Apply(1, time.Now(), codec.Latest, call)
+	result := m.stateMachine.Apply(1, time.Now(), codec.Latest, call)
 	m.calls++
 	m.bytes += len(result.Value)
 	if result.Error != nil {
@@ -43,9 +43,9 @@ func (m *meter) cost(work func()) (calls, bytes int) {
 
 // newMetered returns a fixture with the group billing. It has no home, so commands cannot open it.
 func newMetered(t *testing.T) (*fixture, *meter) {
-	machine, err := event.NewMachine(event.MaxCapacity, event.Options{})
+	stateMachine, err := event.NewMachine(event.MaxCapacity, event.Options{})
 	require.NoError(t, err)
-	m := &meter{machine: machine}
+	m := &meter{stateMachine: stateMachine}
 	f := &fixture{
 		Broker: event.NewRemote(m, broker.Limits{MaxPayload: broker.DefaultMaxPayload}),
 		t:      t,
@@ -90,7 +90,7 @@ func TestChooseNumbers_ReadsFewDeadLetters(t *testing.T) {
 	_, first := m.cost(func() { _, _ = f.FailuresAfter("orders", "billing", 0, 2) })
 	calls, bytes := choose("", "50")
 	assert.Equal(t, 1, calls)
-	assert.Less(t, bytes, first, "it must read only this letter")
+	assert.Less(t, bytes, first, "it must read only this dead letter")
 
 	var many []string
 	for n := 50; n > 0; n-- {

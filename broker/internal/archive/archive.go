@@ -57,7 +57,7 @@ type Head struct {
 // Names returns the names of the brokers, sorted.
 func (h *Head) Names() []string { return slices.Sorted(maps.Keys(h.Settings)) }
 
-// NewMachine returns a machine without topics for the broker of this name.
+// NewMachine returns a state machine without topics for the broker of this name.
 func NewMachine(name string, s remote.Settings) (remote.Machine, error) {
 	switch name {
 	case Event:

@@ -25,7 +25,7 @@ type memoryTopic struct {
 
 type memoryCursor struct {
 	progress    engine.Progress
-	deadLetters map[int64]engine.DeadLetter // ID => letter
+	deadLetters map[int64]engine.DeadLetter // ID => dead letter
 }
 
 var _ engine.Journal = (*memory)(nil)

@@ -242,7 +242,7 @@ func TestMigrate_WrongRecords(t *testing.T) {
 	for why, edit := range map[string]func(*bbolt.Tx){
 		"a gap between messages": func(tx *bbolt.Tx) { putSealed(tx, "messages", numbers(1, 99), nil) },
 		"a short cursor":         func(tx *bbolt.Tx) { putSealed(tx, "cursors", cursor, numbers(5, 0)) },
-		"a short letter": func(tx *bbolt.Tx) {
+		"a short dead letter": func(tx *bbolt.Tx) {
 			putSealed(tx, "letters", slices.Concat(cursor, numbers(1)), numbers(0, 1))
 		},
 		"a short key":           func(tx *bbolt.Tx) { putSealed(tx, "letters", []byte{1}, make([]byte, 25)) },

@@ -18,8 +18,8 @@ func (j letterJournal) Save(topic string, id CursorID, progress Progress, put []
 	var add []Letter
 	replacements := map[int64]Letter{}
 	for _, l := range put {
-		letters := j.find(topic).find(id).Letters
-		if slices.ContainsFunc(letters, func(stored Letter) bool { return stored.ID == l.ID }) {
+		deadLetters := j.find(topic).find(id).Letters
+		if slices.ContainsFunc(deadLetters, func(stored Letter) bool { return stored.ID == l.ID }) {
 			replacements[l.ID] = l
 		} else {
 			add = append(add, l)
@@ -32,7 +32,7 @@ func (j letterJournal) Save(topic string, id CursorID, progress Progress, put []
 	}
 	c := j.find(topic).find(id)
 	for id, l := range replacements {
-		c.Letters[c.letter(id)] = l
+		c.Letters[c.deadLetterIndex(id)] = l
 	}
 	return nil
 }
@@ -42,7 +42,7 @@ type progressJournal struct{ *memoryJournal }
 
 func (j progressJournal) Save(topic string, id CursorID, progress Progress, add []DeadLetter, drop []int64) error {
 	if slices.ContainsFunc(add, func(l DeadLetter) bool { return l.Again }) {
-		panic("the journal cannot store a marked letter")
+		panic("the journal cannot store a marked dead letter")
 	}
 	return j.memoryJournal.Save(topic, id, progress, add, drop)
 }
@@ -115,9 +115,9 @@ func (s *session) play(seed uint64, store *memoryJournal, restarts bool) []strin
 			s.restart()
 		}
 		store.failOn(0)
-		letters, err := s.DeadLetters("t", "s")
+		deadLetters, err := s.DeadLetters("t", "s")
 		require.NoError(s.t, err)
-		for _, l := range letters {
+		for _, l := range deadLetters {
 			s.note("dead ", l.Payload, " ", l.Attempts, l.Error, l.Again)
 		}
 	}
@@ -142,10 +142,10 @@ func TestJournalsOfReleases(t *testing.T) {
 
 // storedDeadLetters returns a journal with the dead letters "a" and "b", of which the first may be marked.
 func storedDeadLetters(marked bool) letterJournal {
-	letters := []Letter{{ID: 1, Payload: "a", Attempts: 1, Again: marked}, {ID: 2, Payload: "b", Attempts: 3}}
+	deadLetters := []Letter{{ID: 1, Payload: "a", Attempts: 1, Again: marked}, {ID: 2, Payload: "b", Attempts: 3}}
 	return letterJournal{&memoryJournal{topics: []*KeptTopic{{
 		Name:    "t",
-		Cursors: []KeptCursor{{ID: CursorID{Name: "s"}, Letters: letters}},
+		Cursors: []KeptCursor{{ID: CursorID{Name: "s"}, Letters: deadLetters}},
 	}}}}
 }
 
@@ -170,7 +170,7 @@ func TestUnmarkedLettersAreDeadAgain(t *testing.T) {
 	s.restart()
 	s.deliver(Confirmed)
 	require.Equal(t, []string{"2 <nil>", "a attempt 1 <nil>"}, s.log)
-	letters, err := s.DeadLetters("t", "s")
+	deadLetters, err := s.DeadLetters("t", "s")
 	require.NoError(t, err)
-	require.Equal(t, []Letter{{ID: 2, Payload: "b", Attempts: 3}}, letters)
+	require.Equal(t, []Letter{{ID: 2, Payload: "b", Attempts: 3}}, deadLetters)
 }

@@ -91,16 +91,16 @@ func (c *cursor) checkDeadLetters(limit int) error {
 	last := int64(noDeadLetter)
 	for _, l := range c.deadLetters {
 		if l.ID <= last || l.ID > c.lastID {
-			return fmt.Errorf("letter %+v after %d, the last one being %d", l, last, c.lastID)
+			return fmt.Errorf("dead letter %+v after %d, the last one being %d", l, last, c.lastID)
 		}
 		if l.Attempts != limit {
-			return fmt.Errorf("letter %+v with a limit of %d attempts", l, limit)
+			return fmt.Errorf("dead letter %+v with a limit of %d attempts", l, limit)
 		}
 		last = l.ID
 	}
 	p := c.progress
 	if p.Again < 0 || p.Again > c.lastID || p.Retries < 0 || p.Retries >= limit || p.Retries > 0 && !c.hasRedelivery() {
-		return fmt.Errorf("%+v, the last letter being %d, with a limit of %d attempts", p, c.lastID, limit)
+		return fmt.Errorf("%+v, the last dead letter being %d, with a limit of %d attempts", p, c.lastID, limit)
 	}
 	return nil
 }

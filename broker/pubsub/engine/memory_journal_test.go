@@ -117,7 +117,7 @@ func (r *memoryJournal) Save(topic string, id CursorID, progress Progress, add [
 	c := r.find(topic).find(id)
 	c.Progress = progress
 	for _, gone := range drop {
-		i := c.letter(gone)
+		i := c.deadLetterIndex(gone)
 		c.Letters = slices.Delete(c.Letters, i, i+1)
 	}
 	c.Letters = append(c.Letters, add...)
@@ -157,6 +157,6 @@ func (t *KeptTopic) find(id CursorID) *KeptCursor {
 	return &t.Cursors[i]
 }
 
-func (c *KeptCursor) letter(id int64) int {
+func (c *KeptCursor) deadLetterIndex(id int64) int {
 	return slices.IndexFunc(c.Letters, func(l DeadLetter) bool { return l.ID == id })
 }

@@ -572,7 +572,7 @@ func (m *stateMachine) compareName(t *rapid.T, topic *naiveTopic, name string) {
 	must(t, err)
 	offset, err := m.engine.Offset(topic.name, name)
 	must(t, err)
-	letters, err := m.engine.DeadLetters(topic.name, name)
+	deadLetters, err := m.engine.DeadLetters(topic.name, name)
 	must(t, err)
 	same(t, topic.reasons[name], status.Reason != "", name)
 	status.Reason = ""
@@ -585,7 +585,7 @@ func (m *stateMachine) compareName(t *rapid.T, topic *naiveTopic, name string) {
 	}
 	same(t, want, status, name)
 	same(t, want.Offset, offset, name)
-	same(t, dead, letters, name, cmpopts.EquateEmpty(), cmpopts.IgnoreFields(DeadLetter{}, "ID"))
+	same(t, dead, deadLetters, name, cmpopts.EquateEmpty(), cmpopts.IgnoreFields(DeadLetter{}, "ID"))
 }
 
 // finish closes the engine and settles the remaining calls.

@@ -47,14 +47,14 @@ type naiveCursor struct {
 // A naiveCall is a delivery that is not settled.
 type naiveCall struct {
 	*Delivery
-	of        *naiveCursor
-	sub       *naiveSub
-	letter    *DeadLetter // nil if the message comes from the log
-	seeks     int
-	walk      *naiveWalk
-	limit     time.Duration // time of its timeout; 0 for none
-	late      bool          // whether it has timed out
-	continues bool
+	of         *naiveCursor
+	sub        *naiveSub
+	deadLetter *DeadLetter // nil if the message comes from the log
+	seeks      int
+	walk       *naiveWalk
+	limit      time.Duration // time of its timeout; 0 for none
+	late       bool          // whether it has timed out
+	continues  bool
 }
 
 type naiveWalk struct {
@@ -195,10 +195,10 @@ func (c *naiveCursor) expected() naiveCall {
 	call := naiveCall{of: c, sub: c.turn, seeks: c.seeks}
 	d := Delivery{Topic: c.topic.name, Tag: call.sub.name}
 	if len(c.again) > 0 {
-		call.letter = c.again[0]
-		d.Offset = call.letter.Offset
-		d.Payload = call.letter.Payload
-		d.Attempt = call.letter.Attempts + 1
+		call.deadLetter = c.again[0]
+		d.Offset = call.deadLetter.Offset
+		d.Payload = call.deadLetter.Payload
+		d.Attempt = call.deadLetter.Attempts + 1
 	} else {
 		d.Offset = c.progress.Next
 		d.Attempt = c.progress.Attempts + 1
@@ -227,8 +227,8 @@ func (n *naive) settle(call *naiveCall, outcome Outcome, text string, kept bool)
 		call.continues = false
 	case call.Attempt < n.options.MaxAttempts:
 		call.continues = false
-		if call.letter != nil {
-			call.letter.Attempts = call.Attempt
+		if call.deadLetter != nil {
+			call.deadLetter.Attempts = call.Attempt
 		} else {
 			c.progress.Attempts = call.Attempt
 		}
@@ -242,8 +242,8 @@ func (n *naive) settle(call *naiveCall, outcome Outcome, text string, kept bool)
 
 func (call *naiveCall) take() {
 	c := call.of
-	if call.letter != nil {
-		c.again = slices.DeleteFunc(c.again, func(l *DeadLetter) bool { return l == call.letter })
+	if call.deadLetter != nil {
+		c.again = slices.DeleteFunc(c.again, func(l *DeadLetter) bool { return l == call.deadLetter })
 	} else if call.seeks == c.seeks {
 		c.progress.Next = call.Offset + 1
 		c.progress.Attempts = 0
