@@ -13,7 +13,8 @@ import (
 	"strings"
 )
 
-// slowTests matches the Go tests that take too long to run on every survivor. Most of them make random calls.
+// slowTests matches the Go tests that take too long to run on every survivor. Most of them make random calls,
+// and detect a mutant in their first rounds.
 var slowTests = regexp.MustCompile(`Agrees|Churn|Linearizable|Random|Storm|IsNotStarved|MalformedImage`)
 
 // rapidVariables make the tests with random inputs short and repeatable, and keep them from writing to the checkout.
@@ -40,7 +41,7 @@ func (j *Judge) testedPackages(mutants []Mutant) ([]string, error) {
 // testStages returns the stages that run the test programs in dir: the quick tests, and then the slow ones.
 func (j *Judge) testStages(ctx context.Context, dir string, folders []string) ([]*stage, error) {
 	quick := &stage{name: "tests"}
-	slow := &stage{name: "slow tests", isSlow: true}
+	slow := &stage{name: "slow tests", isSlow: true, budget: j.Timeout / 10}
 	var tests []goTest
 	for _, folder := range folders {
 		program := testProgram(dir, folder)

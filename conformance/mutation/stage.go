@@ -19,6 +19,9 @@ type stage struct {
 	name    string
 	timeout time.Duration // for a case
 
+	// budget is how long a check may run on a mutant. It passes if it has not failed by then. 0 means no budget.
+	budget time.Duration
+
 	// start returns a session whose processes have this environment.
 	start func(ctx context.Context, env []string) session
 
@@ -184,14 +187,11 @@ func (s *stage) explainBreak(ctx context.Context, mutant int, checks []*check) (
 	return fate, checks[at].name, nil
 }
 
-// firstFailure runs checks in one session, and returns the index of the first that fails. A check gets a part of
-// the timeout and a multiple of its usual time, because many mutants never end.
+// firstFailure runs checks in one session, and returns the index of the first that fails.
 func (s *stage) firstFailure(ctx context.Context, mutant int, checks []*check) (fate Fate, at int, err error) {
 	err = s.withSession(ctx, mutant, "", func(running session) (err error) {
 		for i, c := range checks {
-			limited, cancel := context.WithTimeout(ctx, s.timeout/5+10*c.took)
-			fate, err = running.run(limited, c.index)
-			cancel()
+			fate, err = s.runLimited(ctx, running, c)
 			if err != nil || fate != Survived {
 				at = i
 				return err
@@ -203,6 +203,17 @@ func (s *stage) firstFailure(ctx context.Context, mutant int, checks []*check) (
 		err = ctx.Err()
 	}
 	return fate, at, err
+}
+
+// runLimited gives a check a part of the timeout and a multiple of its usual time, because many mutants never end.
+func (s *stage) runLimited(ctx context.Context, running session, c *check) (Fate, error) {
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(s.budget, s.timeout/5+10*c.took))
+	defer cancel()
+	fate, err := running.run(ctx, c.index)
+	if fate == TimedOut && s.budget > 0 {
+		fate = Survived
+	}
+	return fate, err
 }
 
 // moveToFront makes a check the first, because a check that detected a mutant often detects the next one, too.

@@ -66,6 +66,16 @@ func TestStage_Detect(t *testing.T) {
 	}
 }
 
+func TestStage_ACheckPassesAtTheEndOfItsBudget(t *testing.T) {
+	s := stageOf(&script{TimedOut, Killed})
+	s.timeout = time.Hour
+	s.budget = time.Millisecond
+	fate, by, err := s.detect(t.Context(), 0, s.reaching(0))
+	require.NoError(t, err)
+	assert.Equal(t, Killed, fate)
+	assert.Equal(t, "b", by)
+}
+
 func TestStage_SurveyNeedsCasesThatPass(t *testing.T) {
 	assert.EqualError(t, stageOf(&script{Survived, Killed}).survey(t.Context(), 1, io.Discard), "killed, by go: b")
 }
