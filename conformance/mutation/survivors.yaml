@@ -25,5 +25,5 @@ broker/event/service:
 
 broker/message:
   files:
-    move.go: {why: it copies a broker between clusters, tests: [broker/admin/transfer]}
+    copy.go: {why: it copies a broker between clusters, tests: [broker/admin/transfer]}
     remote.go: {why: it carries calls to a cluster, tests: [broker/cluster]}
