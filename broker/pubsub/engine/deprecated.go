@@ -14,8 +14,8 @@ type Letter = DeadLetter
 // field Again. The dead letters are in ascending order of ID, and the marked ones come first.
 //
 // Deprecated: Store Again and Retries of [Progress] instead of marking dead letters.
-func (p Progress) WithLetters(deadLetters []Letter) Progress {
-	for i, l := range deadLetters {
+func (p Progress) WithLetters(letters []Letter) Progress {
+	for i, l := range letters {
 		if l.ID <= p.Again { // the progress already has this redelivery
 			continue
 		}

@@ -38,10 +38,10 @@ inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
 }
 
 /// Returns the delivery numbers of dead letters, for EventBroker::redeliver and EventBroker::discard.
-[[nodiscard]] inline std::vector<std::int64_t> deliveries(const std::vector<ConsumerRecord> &dead_letters) {
+[[nodiscard]] inline std::vector<std::int64_t> deliveries(const std::vector<ConsumerRecord> &letters) {
     std::vector<std::int64_t> numbers;
-    numbers.reserve(dead_letters.size());
-    for (const ConsumerRecord &record : dead_letters) {
+    numbers.reserve(letters.size());
+    for (const ConsumerRecord &record : letters) {
         numbers.push_back(record.delivery);
     }
     return numbers;
