@@ -101,9 +101,11 @@ func (p pageProgram) source(t *testing.T) string {
 	return p.text
 }
 
-// check runs the program. It must print what the page shows after it, or in its comments.
+// check runs the program in a new folder, because it may create files. It must print what the page
+// shows after it, or in its comments.
 func (p pageProgram) check(t *testing.T, c *exec.Cmd) {
 	stdout, stderr := stoppingOutput{command: c, stop: p.Stop}, bytes.Buffer{}
+	c.Dir = t.TempDir()
 	c.Stdin, c.Stdout, c.Stderr = strings.NewReader(p.input), &stdout, &stderr
 	require.NoError(t, c.Start())
 	limit, cancel := context.WithTimeout(t.Context(), 5*time.Minute)

@@ -26,14 +26,20 @@ var overruledOutputs = map[string][2]string{
 	"cb97c13/bindings/cpp/README.md:107":   {"Letter(", `DeadLetter("orders", `},
 }
 
-// The pages of cb97c13 have this many programs. Fewer would mean that pagePrograms misses some.
+// The pages of these releases have this many programs. Fewer would mean that pagePrograms misses some.
 func TestPrograms_Found(t *testing.T) {
+	counts := map[string]map[string]int{
+		"cb97c13": {"go": 12, "python": 11, "c": 5, "cpp": 10},
+		"a94940a": {"go": 6, "python": 26, "c": 4, "cpp": 4, "java": 7},
+	}
 	var found []string
-	for language, count := range map[string]int{"go": 12, "python": 11, "c": 5, "cpp": 10} {
-		programs := pagePrograms(t, releaseTrees(t)[0], language)
-		assert.Len(t, programs, count, language)
-		for _, p := range programs {
-			found = append(found, p.where)
+	for _, release := range releaseTrees(t) {
+		for language, count := range counts[release.name] {
+			programs := pagePrograms(t, release, language)
+			assert.Len(t, programs, count, "%s in %s", language, release.name)
+			for _, p := range programs {
+				found = append(found, p.where)
+			}
 		}
 	}
 	for where := range overruledOutputs {
