@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -81,10 +82,17 @@ func (tr tree) run(t *testing.T, name string, args ...string) string {
 	return output
 }
 
-// build builds the Go program in a folder of the tree, and returns its path.
+// builds maps the path of a program to the function that builds it once.
+var builds sync.Map
+
+// build builds the Go program in a folder of the tree, and returns its path. All tests share it.
 func (tr tree) build(t *testing.T, folder string) string {
-	program := filepath.Join(t.TempDir(), filepath.Base(folder))
-	tr.run(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", program, "./"+folder)
+	program := filepath.Join(os.Getenv("EVENTBROKER_RELEASES"), "programs", tr.name, folder)
+	once, _ := builds.LoadOrStore(program, sync.OnceValue(func() error {
+		_, err := standardOutput(tr.command(t, "go", "build", "-buildvcs=false", "-ldflags=-s", "-o", program, "./"+folder))
+		return err
+	}))
+	require.NoError(t, once.(func() error)())
 	return program
 }
 
