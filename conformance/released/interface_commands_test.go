@@ -1,18 +1,25 @@
 package released_test
 
 import (
+	"fmt"
 	"maps"
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// Compares the commands and the flags that --help shows.
+const (
+	commandFolder = "broker/cmd/eventbroker"
+	replicaFolder = "broker/cluster/cmd/eventbroker-replica"
+)
+
+// Compares the commands, the arguments and the flags that --help shows.
 func TestInterface_Commands(t *testing.T) {
 	t.Parallel()
-	for _, folder := range []string{"conformance/cmd/conform", "broker/assign/cmd/rangeassign", "broker/cluster/cmd/eventbroker-replica"} {
+	for _, folder := range []string{"conformance/cmd/conform", "broker/assign/cmd/rangeassign", commandFolder, replicaFolder} {
 		t.Run(path.Base(folder), func(t *testing.T) {
 			t.Parallel()
 			released := api{} // of all releases, which compareAPIs lists first
@@ -54,12 +61,43 @@ func listCommand(t *testing.T, tr tree, program string, words ...string) api {
 			}
 		}
 	}
-	for _, list := range submatches(`(?m)^Available Commands:\n((?:  .*\n)+)`, help) {
-		for _, command := range submatches(`(?m)^  (\S+)`, list) {
-			maps.Copy(a, listCommand(t, tr, program, append(words, command)...))
+	if filepath.Base(program) == path.Base(commandFolder) { // it checks its arguments against this line
+		for _, usage := range submatches(`\nUsage:\n  `+name+`(.*)`, help) {
+			addArguments(a, name, usage)
 		}
 	}
+	for _, command := range subcommands(help) {
+		maps.Copy(a, listCommand(t, tr, program, append(words, command)...))
+	}
 	return a
+}
+
+// addArguments adds how many arguments a command takes, by a text such as "BROKER [NUMBER...] [flags]".
+func addArguments(a api, command, usage string) {
+	arguments := strings.Fields(strings.TrimSuffix(usage, "[flags]"))
+	for count := len(arguments); count >= 0; count-- {
+		a.add(command, fmt.Sprintf("takes %d arguments", count))
+		if count > 0 && !strings.HasPrefix(arguments[count-1], "[") {
+			break
+		}
+	}
+	if strings.Contains(usage, "...") {
+		a.add(command, "takes more arguments")
+	}
+}
+
+// helpSection matches a heading and the indented lines after it.
+var helpSection = regexp.MustCompile(`(?m)^(\S.*):\n((?:  .*\n)+)`)
+
+// subcommands returns the commands that a help lists after its usage, under whatever headings.
+func subcommands(help string) (commands []string) {
+	_, sections, _ := strings.Cut(help, "\nUsage:\n")
+	for _, section := range helpSection.FindAllStringSubmatch(sections, -1) {
+		if !slices.Contains([]string{"Aliases", "Examples", "Flags", "Global Flags"}, section[1]) {
+			commands = append(commands, submatches(`(?m)^  (\S+)`, section[2])...)
+		}
+	}
+	return commands
 }
 
 // addHiddenFlags adds the released flags that the program accepts although its help leaves them
