@@ -29,11 +29,15 @@ def describe(name: str, value: object) -> Facts:
         yield from describe_function(name, value)
     else:
         yield name, "attribute"
+        if name.rpartition(".")[2].isupper():
+            yield name, f"constant {value!r}"
 
 
 def describe_class(name: str, kind: type) -> Facts:
     """Yield the base classes, the fields and the members, also the inherited ones."""
     yield name, "class"
+    if name == f"{kind.__module__}.{kind.__qualname__}":
+        yield name, "is pickled under this name"
     if hasattr(kind, "_fields"):  # programs unpack a named tuple, so a new field breaks them
         yield name, f"has exactly the fields {kind._fields}"
     for base in kind.__mro__[1:]:
