@@ -104,7 +104,7 @@ func (l outputLister) listFileCommands() {
 		"redeliver shop.db orders billing 6",
 		"discard shop.db orders billing",
 		"send shop.db mails first second --key k",
-		"send shop.db mails later --delay 1h",
+		"send shop.db mails later --delay 1h --partition 1",
 		"send shop.db orders full",
 		"seek shop.db orders audit --to end",
 		"delete shop.db orders audit",
@@ -137,8 +137,7 @@ func (l outputLister) serve(command string) (addresses map[string]string) {
 	return addresses
 }
 
-// request adds the status and the type of an answer, and its keys if it is JSON. It returns the body.
-func (l outputLister) request(name, method, address, token string) string {
+func (l outputLister) send(method, address, token string) (status int, kind, text string) {
 	request, err := http.NewRequestWithContext(l.t.Context(), method, address, nil)
 	require.NoError(l.t, err)
 	request.Header.Set("Eventbroker-Token", token)
@@ -146,13 +145,25 @@ func (l outputLister) request(name, method, address, token string) string {
 	require.NoError(l.t, err)
 	body, err := io.ReadAll(answer.Body)
 	require.NoError(l.t, errors.Join(err, answer.Body.Close()))
+	kind, _, _ = strings.Cut(answer.Header.Get("Content-Type"), ";")
+	return answer.StatusCode, kind, string(body)
+}
 
-	kind, _, _ := strings.Cut(answer.Header.Get("Content-Type"), ";")
-	l.api.add(name, fmt.Sprint("status ", answer.StatusCode, " with ", kind))
+// request adds the status and the type of an answer, and its keys if it is JSON. It returns the body.
+// It repeats a GET that has met a time limit of the program.
+func (l outputLister) request(name, method, address, token string) (body string) {
+	var status int
+	var kind string
+	l.await(name, func() bool {
+		status, kind, body = l.send(method, address, token)
+		late := status >= http.StatusServiceUnavailable || strings.Contains(body, "\neventbroker_up 0")
+		return method != http.MethodGet || !late
+	})
+	l.api.add(name, fmt.Sprint("status ", status, " with ", kind))
 	if kind == "application/json" {
-		addJSON(l.t, l.api, name, string(body))
+		addJSON(l.t, l.api, name, body)
 	}
-	return string(body)
+	return body
 }
 
 func (l outputLister) listMonitor(program, metricsURL string) {

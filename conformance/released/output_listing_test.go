@@ -46,7 +46,8 @@ func addValue(a api, name string, value any) {
 			a.add(name, "string")
 		}
 	default:
-		a.add(name, fmt.Sprintf("%T %[1]v", value))
+		text, _ := json.Marshal(value) // of a number, a truth value or null
+		a.add(name, string(text))
 	}
 }
 
