@@ -94,7 +94,6 @@ func listGo(packages goPackages, typeNames []string) api {
 		}
 	}
 	for name, object := range packages.public() {
-		l.api.add(name[:strings.Index(name, ".")], "package")
 		l.declare(name, object)
 	}
 	return l.api
