@@ -52,7 +52,7 @@ func nextLevel(t *testing.T) string {
 			{"type polled struct {", "type polled struct {" + field},
 		},
 		"broker/cluster/state.go": {
-			{"type metadata struct {", "type ledger struct {" + field},
+			{"type metadata struct {", "type metadata struct {" + field},
 			{"s.Opened++", fmt.Sprintf("s.Opened++\nif level > %d { s.Probe += \"opened\" }", level)},
 		},
 		"broker/event/cluster_client.go": {
