@@ -11,7 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/surface"
 )
 
-// caseStages returns the stages that run cases on the build in dir, the cheapest first. Go detects nearly all
+// caseStages returns the stages that run cases on the build in dir. Go detects nearly all
 // mutants. Handles remember members, and C uses buffers with fixed sizes.
 func (j *Judge) caseStages(dir string) []*stage {
 	inGo := "'" + filepath.Join(dir, adapterFile) + "'"

@@ -38,7 +38,7 @@ func (j *Judge) testedPackages(mutants []Mutant) ([]string, error) {
 	return folders, err
 }
 
-// testStages returns the stages that run the test programs in dir: the quick tests, and then the slow ones.
+// testStages returns the stages that run the test programs in dir: the quick tests and the slow tests.
 func (j *Judge) testStages(ctx context.Context, dir string, folders []string) ([]*stage, error) {
 	quick := &stage{name: "tests"}
 	slow := &stage{name: "slow tests", isSlow: true, budget: j.Timeout / 10}

@@ -96,6 +96,9 @@ func (j *Judge) prepare(ctx context.Context, p *program, dir string) ([]*stage, 
 		return nil, fmt.Errorf("could not run: %w", err)
 	}
 	stages := append(j.caseStages(dir), tests...)
+	slices.SortFunc(stages, func(a, b *stage) int {
+		return slices.Index(stageOrder, a.name) - slices.Index(stageOrder, b.name)
+	})
 	for _, s := range stages {
 		if err := s.survey(ctx, len(p.mutants), cmp.Or(j.Log, io.Discard)); err != nil {
 			return nil, err

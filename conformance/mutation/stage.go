@@ -14,6 +14,10 @@ import (
 	"time"
 )
 
+// stageOrder has the names of the stages in the order in which they run. Those that detect the most mutants for
+// their time come first.
+var stageOrder = []string{"go", "services", "tests", "go-handles", "c", "file", "services on a file", "slow tests"}
+
 // A stage is a group of cases on one surface, or a group of Go tests.
 type stage struct {
 	name    string

@@ -42,9 +42,9 @@ func (p *scorePage) add(s mutation.Score, results []mutation.Result) {
 	}
 }
 
-const scoreHead = `# How much the corpus finds by itself
+const scoreHead = `# How much the cases and the Go tests find
 
-Mutants that do not compile are not counted. A survivor is equivalent if no case can detect it.
+Mutants that do not compile are not counted. A survivor is equivalent if no case or test can detect it.
 
 | system | mutants | killed | timed out | survived | of these equivalent | found, of those not equivalent |
 | - | -: | -: | -: | -: | -: | -: |

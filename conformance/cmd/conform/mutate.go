@@ -22,9 +22,10 @@ const mutateLong = `Make small changes in the Go source of the brokers, one at a
 that a case or a Go test detects each of them. A change goes through these
 stages until one detects it, and runs only what reaches its statement:
 
-  1  the cases in memory: in Go by names and by handles, and in C
-  2  the cases of services, and the cases on the surface file
-  3  the Go tests of the broker's package and of its internal packages
+  1  the cases in Go, in memory, and then those of services
+  2  the Go tests of the broker's package and of its internal packages
+  3  the cases on the surfaces go-handles, c and file
+  4  for code that only services, files or clusters reach: the slow Go tests
 
 conformance/mutation/survivors.yaml lists the functions with changes that cannot
 be detected: how many, and why. For other survivors, the command prints the
@@ -61,7 +62,7 @@ func mutateCommand() *cobra.Command {
 	var f mutateFlags
 	cmd := &cobra.Command{
 		Use:     "mutate",
-		Short:   "check that the cases detect changes in the source",
+		Short:   "check that cases and tests detect changes in the source",
 		Long:    mutateLong,
 		Example: "  conform mutate --system event\n  conform mutate --path broker/assign/range.go\n  conform mutate --sample 20",
 		Args:    cobra.NoArgs,
