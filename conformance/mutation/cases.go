@@ -58,8 +58,9 @@ func (s caseSession) run(ctx context.Context, index int) (Fate, error) {
 		return "", s.session.Report.Broken
 	}
 	verdict := s.session.Judge(ctx, &s.cases[index]).Verdict
+	isLate := ctx.Err() != nil
 	switch {
-	case verdict == runner.Timeout || verdict == runner.Incomplete && ctx.Err() != nil:
+	case verdict == runner.Timeout || verdict == runner.Incomplete && isLate:
 		return TimedOut, nil
 	case verdict.Failed():
 		return Killed, nil

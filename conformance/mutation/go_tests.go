@@ -84,9 +84,10 @@ func (s testSession) run(ctx context.Context, index int) (Fate, error) {
 	cmd.Dir = t.dir
 	cmd.Env = slices.Concat(s.env, rapidVariables)
 	err := cmd.Run()
+	isLate := err != nil && ctx.Err() != nil
 	var failed *exec.ExitError
 	switch {
-	case err != nil && ctx.Err() != nil:
+	case isLate:
 		return TimedOut, nil
 	case errors.As(err, &failed):
 		return Killed, nil
