@@ -2,6 +2,7 @@ package mutation
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 
@@ -58,7 +59,7 @@ func (s caseSession) run(ctx context.Context, index int) (Fate, error) {
 		return "", s.session.Report.Broken
 	}
 	verdict := s.session.Judge(ctx, &s.cases[index]).Verdict
-	isLate := ctx.Err() != nil
+	isLate := errors.Is(ctx.Err(), context.DeadlineExceeded)
 	switch {
 	case verdict == runner.Timeout || verdict == runner.Incomplete && isLate:
 		return TimedOut, nil
