@@ -77,7 +77,7 @@ func TestUnknownStructsAreRefused(t *testing.T) {
 		"double a;":               "a is not an integer",
 		"int64_t a[EB_COUNT];":    "a is not an integer",
 		"int64_t size; double a;": "a has the type double",
-		"int32_t a; int64_t b;":   "C adds padding before b",
+		"int32_t a; int64_t b;":   "there is padding before b",
 		"int64_t a; int32_t b;":   "12 bytes is not a multiple of 8",
 	} {
 		_, err := pythonStructs("struct eb_wrong { " + members + " };")

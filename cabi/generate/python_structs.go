@@ -86,7 +86,7 @@ func writePythonLayout(out *strings.Builder, s structure) error {
 			return fmt.Errorf("%s is not an integer of 32 or 64 bits", m.name)
 		}
 		if offset%code.size != 0 {
-			return fmt.Errorf("C adds padding before %s", m.name)
+			return fmt.Errorf("there is padding before %s", m.name)
 		}
 		names = append(names, m.name)
 		format += code.letter
