@@ -45,7 +45,8 @@ func parseFunctions(code string) ([]function, error) {
 	for _, f := range functions {
 		for _, p := range append(f.params, param{f.result, "the result"}) {
 			if !p.isPointer() && p.ctype != "int64_t" && p.ctype != "uint64_t" {
-				return nil, fmt.Errorf("%s: %s has the type %s, but only int64_t, uint64_t and pointers are allowed", f.name, p.name, p.ctype)
+				return nil, fmt.Errorf("%s: %s has the type %s, but only int64_t, uint64_t and pointers are allowed",
+					f.name, p.name, p.ctype)
 			}
 		}
 	}
