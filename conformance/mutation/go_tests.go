@@ -15,7 +15,7 @@ import (
 
 // slowTests matches the Go tests that take too long to run on every survivor. Most of them make random calls,
 // and detect a mutant in their first rounds.
-var slowTests = regexp.MustCompile(`Agrees|Churn|Linearizable|Random|Storm|IsNotStarved|MalformedImage`)
+var slowTests = regexp.MustCompile(`Agrees|Churn|Linearizable|Random|Storm|IsNotStarved|RefusesAMalformed`)
 
 // rapidVariables make the tests with random inputs short and repeatable, and keep them from writing to the checkout.
 var rapidVariables = []string{"RAPID_SEED=1", "RAPID_CHECKS=20", "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true"}
