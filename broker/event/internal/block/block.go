@@ -1,0 +1,36 @@
+// Package block keeps lists of items in the blocks of a file. An item is a string of bytes; package stored says
+// what the bytes mean. This package reaches the disk only through [remote.BlockReader] and [remote.BlockWriter].
+//
+// A block has its items, and then for each item the 32-bit number of the bytes up to its end.
+package block
+
+import (
+	"encoding/binary"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// ItemOverhead is the number of bytes that a block needs for an item beside its content.
+const ItemOverhead = 4
+
+// Item returns item i of a block that has this content and this number of items.
+func Item(content string, count, i int) string {
+	ends := content[len(content)-ItemOverhead*count:]
+	start := 0
+	if i > 0 {
+		start = readEnd(ends, i-1)
+	}
+	return content[start:readEnd(ends, i)]
+}
+
+func readEnd(ends string, i int) int {
+	return int(binary.LittleEndian.Uint32([]byte(ends[ItemOverhead*i:][:ItemOverhead])))
+}
+
+// Must returns the value. If err is not nil, it ends the call with a panic of type [remote.BlockError].
+func Must[T any](value T, err error) T {
+	if err != nil {
+		panic(remote.BlockError{Err: err})
+	}
+	return value
+}

@@ -1,0 +1,92 @@
+package block
+
+import (
+	"sort"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Queue is a queue of items in blocks. It has the items with the numbers from First up to, but not
+// including, End. Files store this type; see [codec.Level] before you change it.
+type Queue struct {
+	First, End int64
+	Blocks     []Span // the first block may begin before First
+	Freed      int    // bytes that a budget has counted off for the records of the first block before First
+}
+
+// A Span is a block of a [Queue].
+type Span struct {
+	remote.Block
+	First int64 // number of its first item
+	Count int   // number of items
+}
+
+// End returns the number of the first item after the block.
+func (s *Span) End() int64 { return s.First + int64(s.Count) }
+
+// Len returns the number of items.
+func (q *Queue) Len() int { return int(q.End - q.First) }
+
+// Size returns the number of bytes of the blocks.
+func (q *Queue) Size() int64 {
+	var size int64
+	for i := range q.Blocks {
+		size += q.Blocks[i].Size
+	}
+	return size
+}
+
+// SpanOf returns the block that has the item with this number.
+func (q *Queue) SpanOf(number int64) *Span {
+	return &q.Blocks[sort.Search(len(q.Blocks), func(i int) bool { return q.Blocks[i].End() > number })]
+}
+
+// At returns the item with this number.
+func (q *Queue) At(from remote.BlockReader, number int64) (string, error) {
+	s := q.SpanOf(number)
+	content, err := from.Get(s.Block)
+	if err != nil {
+		return "", err
+	}
+	return Item(content, s.Count, int(number-s.First)), nil
+}
+
+// DropBefore removes the items before this number.
+func (q *Queue) DropBefore(number int64) {
+	q.First = number
+	for len(q.Blocks) > 0 && q.Blocks[0].End() <= number {
+		q.Blocks = q.Blocks[1:]
+		q.Freed = 0
+	}
+}
+
+// Extend returns a queue for the new state of a file. It has the items of q, and count new items, which
+// appendItem encodes. Extend does not change q.
+func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) []byte) Queue {
+	kept := q.Blocks
+	first := q.End // the first item that is written
+	if last := len(kept) - 1; count > 0 && last >= 0 && w.ShouldRewrite(kept[last].Block) {
+		first = max(kept[last].First, q.First)
+		kept = kept[:last]
+	}
+	extended := Queue{First: q.First, End: q.End + int64(count), Blocks: make([]Span, 0, len(kept)+1)}
+	if len(kept) > 0 {
+		extended.Freed = q.Freed
+	}
+	for _, s := range kept {
+		s.Block = w.Keep(s.Block)
+		extended.Blocks = append(extended.Blocks, s)
+	}
+	rewritten := int(q.End - first)
+	next := first
+	w.Write(rewritten+count, func(dst []byte, i int) []byte {
+		if i < rewritten {
+			return append(dst, Must(q.At(w.From, first+int64(i)))...)
+		}
+		return appendItem(dst, i-rewritten)
+	}, func(b remote.Block, items int) {
+		extended.Blocks = append(extended.Blocks, Span{Block: b, First: next, Count: items})
+		next += int64(items)
+	})
+	return extended
+}

@@ -1,0 +1,55 @@
+package block
+
+import (
+	"encoding/binary"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Writer writes the blocks of a new state of a file. Its methods fail like [Must].
+type Writer struct {
+	From remote.BlockReader // reads the blocks of the old state
+	To   remote.BlockWriter
+
+	data, ends []byte                        // the two parts of the block that is being filled
+	kept       map[remote.Block]remote.Block // an old block => where it is now
+}
+
+// Keep says that the new state needs an old block, and returns where the block is now. It may be repeated for a block.
+func (w *Writer) Keep(old remote.Block) remote.Block {
+	if now, found := w.kept[old]; found {
+		return now
+	}
+	if w.kept == nil {
+		w.kept = map[remote.Block]remote.Block{}
+	}
+	w.kept[old] = Must(w.To.Keep(old))
+	return w.kept[old]
+}
+
+// ShouldRewrite reports whether the items of an old block should be written again, together with the items after
+// them. Otherwise a slow topic would get a block for each record.
+func (w *Writer) ShouldRewrite(old remote.Block) bool {
+	if _, small := w.To.Sizes(); old.Size >= small {
+		return false
+	}
+	_, err := w.From.Get(old)
+	return err == nil // a damaged block must not stop all checkpoints
+}
+
+// Write writes count items into new blocks. appendItem encodes item i. After each block, Write calls
+// written with the block and its number of items.
+func (w *Writer) Write(count int, appendItem func(dst []byte, i int) []byte, written func(remote.Block, int)) {
+	for i := range count {
+		w.data = appendItem(w.data, i)
+		w.ends = binary.LittleEndian.AppendUint32(w.ends, uint32(len(w.data)))
+		complete, _ := w.To.Sizes()
+		if int64(len(w.data)+len(w.ends)) < complete && i < count-1 {
+			continue
+		}
+		w.data = append(w.data, w.ends...)
+		written(Must(w.To.Put(w.data)), len(w.ends)/ItemOverhead)
+		w.data = w.data[:0]
+		w.ends = w.ends[:0]
+	}
+}
