@@ -1,0 +1,35 @@
+package base
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// Invalid returns a [*broker.ArgumentError] with a formatted reason.
+//
+// The compiler moves a string that you pass to the heap. If it comes from the caller of a frequent
+// call, pass [strconv.Quote] of it with %s, and not the string with %q.
+func Invalid(argument, format string, args ...any) error {
+	return &broker.ArgumentError{Argument: argument, Reason: fmt.Sprintf(format, args...)}
+}
+
+// InvalidItem converts the error about an item of a list into an error about the list, which names the item's index.
+func InvalidItem(err error, argument, item string, index int) error {
+	invalid, _ := errors.AsType[*broker.ArgumentError](err) // validations return no other type
+	return Invalid(argument, "%s of %s %d: %s", invalid.Argument, item, index, invalid.Reason)
+}
+
+// ErrDelayed ends a wait for an idle group that must not wait for delayed records.
+var ErrDelayed = errors.New("the topic has delayed records")
+
+// NotIdle returns the error of a wait for an idle group. cause is the error of its context, and backlog
+// describes the records that are left.
+func NotIdle(cause error, backlog string) error {
+	if errors.Is(cause, context.DeadlineExceeded) {
+		cause = broker.ErrTimedOut
+	}
+	return fmt.Errorf("%w: %s", cause, backlog)
+}

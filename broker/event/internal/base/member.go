@@ -1,0 +1,80 @@
+package base
+
+import (
+	"cmp"
+	"math"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// An Order says which records a group handles one after the other. The zero value means [ByPartition].
+type Order string
+
+// The orders; package event explains them.
+const (
+	ByPartition Order = "partition"
+	ByKey       Order = "key"
+)
+
+// CheckOrder validates an order.
+func CheckOrder(o Order) error {
+	if o == "" || o == ByPartition || o == ByKey {
+		return nil
+	}
+	return Invalid("order", "%.64q is not partition or key", string(o))
+}
+
+// Rules has the fields of event.Rules, where they are explained. The two types convert to each other.
+type Rules struct {
+	MaxAttempts int
+	Backoff     time.Duration
+	MaxBackoff  time.Duration `level:"3"`
+	Jitter      bool          `level:"3"`
+	HandOver    time.Duration `level:"3"`
+	Order       Order         `level:"4"`
+}
+
+// Check validates the rules.
+func (r *Rules) Check() error {
+	err := cmp.Or(
+		broker.CheckRange("max_attempts", r.MaxAttempts, 0, math.MaxInt32),
+		CheckWait("backoff", r.Backoff),
+		CheckWait("max_backoff", r.MaxBackoff),
+		CheckWait("hand_over", r.HandOver),
+		CheckOrder(r.Order),
+	)
+	if err == nil && r.MaxBackoff != 0 && r.MaxBackoff < r.Backoff {
+		return Invalid("max_backoff", "%v is less than the backoff, %v", r.MaxBackoff, r.Backoff)
+	}
+	return err
+}
+
+// A Member names a member of a group in a file or a cluster.
+type Member struct {
+	Topic, Group, Name string
+
+	Joined int64  // the number of the call that added the member, or 0 for any member with this name
+	Rules  *Rules // with which that call added it, or nil
+}
+
+// Added is the result of a call that adds a member.
+type Added struct {
+	Joined int64  // the number of the call; 0 in memory
+	Owned  uint64 // set of the member's partitions
+
+	Partitions int `level:"3"` // number of partitions of the topic
+}
+
+// Ownership says which partitions a member has in a file or a cluster.
+type Ownership struct {
+	Owned uint64 // set of the member's partitions
+	Moved uint64 // set of the partitions that changed their owner after the earlier call
+	Stamp int64  // the number of this call
+}
+
+// A Rebalance is a change of the partitions that a member owns, both in ascending order.
+type Rebalance struct {
+	Revoked  []int // now belong to another member, or have done so meanwhile
+	Assigned []int // now belong to this member
+}

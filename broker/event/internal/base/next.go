@@ -1,0 +1,117 @@
+package base
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// An Outcome is what a worker did with a record.
+type Outcome string
+
+// The outcomes; package event explains them.
+const (
+	Ack     Outcome = "ack"
+	Retry   Outcome = "retry"
+	Reject  Outcome = "reject"
+	Release Outcome = "release"
+	Keep    Outcome = "keep"
+	Fail    Outcome = "fail"
+)
+
+// The results of settlements; package event explains them.
+const (
+	Settled      = 1
+	Late         = 0
+	NoRoom       = -1
+	DeadLettered = 2
+)
+
+// A Settlement ends a delivery, except with [Keep].
+type Settlement struct {
+	Partition int
+	Delivery  int64 // from [ConsumerRecord]
+	Outcome   Outcome
+	// Rest is how long Next then takes nothing from the partition for this group, for example before the
+	// next attempt. With [ByKey], only the record rests. It is at most [MaxWait], rounded up to milliseconds.
+	// With [Keep] and [Fail] it must be 0.
+	Rest time.Duration
+}
+
+// CheckSettlement validates everything except the partition. hasRules says whether the member has [Rules].
+func CheckSettlement(s *Settlement, hasRules bool) error {
+	if err := CheckDelivery(s.Delivery); err != nil {
+		return err
+	}
+	switch o := s.Outcome; {
+	case o == Ack, o == Retry, o == Reject, o == Release:
+	case o == Keep, o == Fail && hasRules:
+		if s.Rest != 0 {
+			return Invalid("rest", "%v is not 0, but the outcome is %s", s.Rest, strings.Clone(string(o)))
+		}
+	case o == Fail:
+		return Invalid("outcome", `"fail" is only for members that have joined with rules (join_with)`)
+	case hasRules:
+		return Invalid("outcome", "%s is not ack, fail, retry, reject, release or keep", strconv.Quote(string(o)))
+	default:
+		return Invalid("outcome", "%s is not ack, retry, reject, release or keep", strconv.Quote(string(o)))
+	}
+	return CheckWait("rest", s.Rest)
+}
+
+// Taken is what Next returns.
+type Taken struct {
+	Settled []int // for each settlement [Settled], [Late], [NoRoom] or [DeadLettered]
+	Records []ConsumerRecord
+}
+
+// NextOptions has the fields of event.NextOptions, where they are explained. The two types convert to each other.
+type NextOptions struct {
+	Timeout     time.Duration
+	Room        int
+	Now         time.Time
+	Reason      string
+	BlockThread bool
+}
+
+// CheckNext validates the arguments of Next that do not depend on the topic.
+func CheckNext(maxRecords int, o *NextOptions) error {
+	if err := CheckTime("now", o.Now); err != nil {
+		return err
+	}
+	if err := broker.CheckRange("max_records", maxRecords, 0, MaxRecords); err != nil {
+		return err
+	}
+	return CheckTimeout(o.Timeout)
+}
+
+// A Batch is what a call of Next must know about the batch of a loop (SV-21). The zero value is for all other calls.
+type Batch struct {
+	State BatchState
+	// Failed says that the settlements are those of a failed batch, so no record is known to be at fault.
+	Failed bool
+	// Closed is set by a call for a [BegunBatch] that ends because a record cannot join the batch.
+	Closed bool
+}
+
+// A BatchState says whether a call takes records for a batch.
+type BatchState int
+
+// The states of a batch.
+const (
+	NoBatch    BatchState = iota
+	EmptyBatch            // the batch has no record yet
+	BegunBatch            // the batch has a record in its first attempt
+)
+
+// NextResult is the result of Next in a file or a cluster, where no call waits. Without records, it says
+// what the client should do instead of waiting.
+type NextResult struct {
+	Settled []int
+	Records []ConsumerRecord
+
+	Repeat bool `level:"4"` // the call has moved records, and another call may take one (EX-23)
+	Return bool `level:"4"` // a record is available, but not for this call, for example because it does not fit
+}
