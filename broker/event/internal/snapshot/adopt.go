@@ -1,0 +1,248 @@
+package snapshot
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// maxCount is the highest offset, number or time in a state. Sums of two stay far from an overflow.
+const maxCount = 1 << 60
+
+// anyName allows the names of every broker.
+var anyName = broker.Limits{KafkaLimits: true}
+
+// Adopt prepares a state that comes from outside, such as a backup, for the core, which trusts what it restores.
+// It validates every number that the core uses as an index or relies on, removes what clients hold, and derives the
+// counts anew. It fails with [broker.ErrDamaged] if the state is malformed.
+//
+// The error does not depend on the order of maps, because replicas store it.
+func Adopt(state *stored.State) error {
+	if err := adoptState(state); err != nil {
+		return fmt.Errorf("%w: the event broker is malformed: %s", broker.ErrDamaged, err.Error())
+	}
+	return nil
+}
+
+func malformed(part string) error { return fmt.Errorf("it has a wrong %s", part) }
+
+func adoptState(state *stored.State) error {
+	state.Stamp = 0
+	state.Senders = nil
+	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
+		if err := anyName.CheckName("topic", name); err != nil {
+			return err
+		}
+		t := state.Topics[name]
+		if err := adoptTopic(&t, scope{name, len(t.Partitions), state.Deliveries}); err != nil {
+			return fmt.Errorf("topic %q: %w", name, err)
+		}
+		state.Topics[name] = t
+	}
+	if !areCounts(state.Deliveries) {
+		return malformed("number of deliveries")
+	}
+	return nil
+}
+
+// A scope has the facts that the groups of a topic must agree with.
+type scope struct {
+	topic        string
+	partitions   int
+	lastDelivery int64
+}
+
+func adoptTopic(t *stored.Topic, s scope) error {
+	if s.partitions < 1 || s.partitions > base.MaxPartitions || t.Turn < 0 || t.Turn > s.partitions {
+		return malformed("number of partitions")
+	}
+	t.CrampedUntil = 0
+	for _, name := range slices.Sorted(maps.Keys(t.Groups)) {
+		if err := anyName.CheckName("group", name); err != nil {
+			return err
+		}
+		g := t.Groups[name]
+		if err := adoptGroup(&g, s); err != nil {
+			return fmt.Errorf("group %q: %w", name, err)
+		}
+		t.Groups[name] = g
+	}
+	for i := range t.Partitions {
+		if err := checkPartition(t, i); err != nil {
+			return fmt.Errorf("partition %d: %w", i, err)
+		}
+	}
+	if t.Delays != nil && !validDelays(t.Delays, s.partitions) {
+		return malformed("delayed record")
+	}
+	return nil
+}
+
+func checkPartition(t *stored.Topic, partition int) error {
+	p := t.Partitions[partition]
+	if slices.ContainsFunc(p.Records, isMalformed) {
+		return malformed("record")
+	}
+	var committed []int64
+	for _, g := range t.Groups {
+		committed = append(committed, g.Places[partition].Committed)
+	}
+	end := p.Base + int64(len(p.Records))
+	if !areCounts(p.Base) || len(committed) > 0 && (slices.Min(committed) != p.Base || slices.Max(committed) > end) {
+		return malformed("offset")
+	}
+	return nil
+}
+
+func validDelays(d *stored.Delays, partitions int) bool {
+	var filled uint64
+	for i, q := range d.Partitions {
+		for _, r := range q.Records {
+			filled |= base.Bit(i)
+			if isMalformed(r.Record) || !areCounts(r.Time.Due, r.Time.Number) || r.Time.Number > d.Last {
+				return false
+			}
+		}
+		if len(q.Runs) > 0 || !slices.IsSortedFunc(q.Records, stored.CompareDelayed) {
+			return false
+		}
+	}
+	return len(d.Partitions) == partitions && areCounts(d.Last) && filled != 0 && d.Blocked&^filled == 0
+}
+
+func adoptGroup(g *stored.Group, s scope) error {
+	if len(g.Places) != s.partitions || len(g.Windows) != 0 && len(g.Windows) != s.partitions {
+		return malformed("number of partitions")
+	}
+	g.Members = nil
+	g.Kept = nil
+	g.Claims = stored.NewClaims(s.partitions)
+	g.InFlight = 0
+	g.Redelivered = 0
+	g.Offered = 0
+	for i := range g.Places {
+		if err := adoptProgress(g, i, s); err != nil {
+			return fmt.Errorf("partition %d: %w", i, err)
+		}
+	}
+	listed := make(map[int64]bool, len(g.Dead))
+	for _, r := range g.Dead {
+		if !s.allows(r) || listed[r.Delivery] || !validCause(g.Causes[r.Delivery]) {
+			return malformed("dead letter")
+		}
+		listed[r.Delivery] = true
+		g.Places[r.Partition].Letters++
+	}
+	if sets := g.Numbered | g.Resting | g.Suspects | g.SuspectLetters; sets>>s.partitions != 0 {
+		return malformed("set of partitions")
+	}
+	if c := g.Tally; c != nil && (!areCounts(c.Acknowledged, c.Failed, c.FailedAt) || !isReason(c.Reason)) {
+		return malformed("counter")
+	}
+	return nil
+}
+
+func adoptProgress(g *stored.Group, partition int, s scope) error {
+	p := &g.Places[partition]
+	p.Letters = len(p.Offered)
+	for _, r := range p.Offered {
+		g.Offered |= base.Bit(partition)
+		if !s.allows(r) || r.Partition != partition || !isFailureCount(r.Attempt) {
+			return malformed("dead letter")
+		}
+	}
+	if !areCounts(p.Committed, p.Delivery, p.Since, p.Rests) || p.Delivery > s.lastDelivery || !isFailureCount(p.Failures) {
+		return malformed("delivery")
+	}
+	if len(g.Windows) == 0 {
+		return nil
+	}
+	return adoptWindow(&g.Windows[partition], p)
+}
+
+// allows reports whether the record can be a dead letter of the topic.
+func (s scope) allows(r base.ConsumerRecord) bool {
+	return r.Topic == s.topic &&
+		0 <= r.Partition && r.Partition < s.partitions &&
+		areCounts(r.Offset) &&
+		base.ValidAttributes(r.Attributes) &&
+		0 <= r.Attempt && r.Attempt <= math.MaxInt32 &&
+		1 <= r.Delivery && r.Delivery <= s.lastDelivery
+}
+
+// adoptWindow also adds the window's redeliveries to the dead letters that p counts.
+func adoptWindow(w *stored.Window, p *stored.Progress) error {
+	w.Records = 0
+	w.Bytes = 0
+	hasHead := map[uint64]bool{} // by the hash of a key
+	var last int64               // number of the last entry
+	for i := range w.Slots {
+		e := &w.Slots[i]
+		s := &e.State
+		if !validEntry(e) || s.Number <= last {
+			return malformed("record in its window")
+		}
+		last = s.Number
+		resetEntry(e)
+		if s.Letter {
+			p.Letters++
+		} else {
+			w.Records++
+			w.Bytes += s.Size
+		}
+		if hasHead[s.Key] && (!s.Letter || len(e.Backlog) > 0) || !s.Letter && s.Offset >= p.Committed {
+			return malformed("order in its window")
+		}
+		hasHead[s.Key] = s.Key != 0
+		for _, h := range e.Backlog {
+			if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || h.Number < 0 || h.Number >= p.Committed {
+				return malformed("record in its window")
+			}
+			w.Records++
+			w.Bytes += h.Record.Size()
+		}
+	}
+	if len(w.Slots) > base.MaxHeads || last > w.Last || !areCounts(w.Last) {
+		return malformed("number of records in its window")
+	}
+	return nil
+}
+
+func validEntry(e *stored.Entry) bool {
+	s := &e.State
+	inBlocks := s.Stored != nil || e.Shelved != nil
+	return !isMalformed(e.Record) && !inBlocks && areCounts(s.Offset, s.Rests) && isFailureCount(s.Failures)
+}
+
+// resetEntry ends the delivery of the entry, and derives its key and size anew.
+func resetEntry(e *stored.Entry) {
+	e.Holder = 0
+	e.State.Delivery = 0
+	e.State.Since = 0
+	e.State.Claim = stored.DeliveryClaim{}
+	e.State.Key = e.Record.KeyHash()
+	e.State.Size = e.Record.Size()
+}
+
+func isMalformed(r stored.Record) bool {
+	return r.Attributes < 0 || int(r.Attributes) > len(r.Text) || !base.ValidAttributes(r.Frame())
+}
+
+func validCause(c stored.Cause) bool {
+	return isReason(c.Reason) && areCounts(c.Time) && (c.Member == "" || anyName.CheckName("member", c.Member) == nil)
+}
+
+func isReason(text string) bool {
+	return len(text) <= base.MaxReason && broker.CheckUTF8("reason", text) == nil
+}
+
+func areCounts(numbers ...int64) bool {
+	return !slices.ContainsFunc(numbers, func(n int64) bool { return n < 0 || n > maxCount })
+}
+
+func isFailureCount(n int) bool { return 0 <= n && n < math.MaxInt32 }

@@ -1,0 +1,172 @@
+package snapshot
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// ReadBlocks returns the state with all records and dead letters in it, as the replica of a cluster has it. It
+// changes file, but not the queues and lists of blocks that file shares with a running broker.
+func ReadBlocks(file *stored.File, from remote.BlockReader) *stored.State {
+	for name, t := range file.Image.Topics {
+		r := topicReader{name, t, file.Shelved[name], from}
+		for i := range t.Partitions {
+			t.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: slices.Collect(r.log(i))}
+			if t.Delays != nil {
+				records := slices.SortedFunc(r.delayed(i), stored.CompareDelayed)
+				t.Delays.Partitions[i] = stored.DelayQueue{Records: records}
+			}
+		}
+		for group := range t.Groups {
+			t.Groups[group] = r.wholeGroup(group)
+		}
+	}
+	return file.Image
+}
+
+// A topicReader reads the parts of a topic that are in blocks together with those in memory. Its iterators
+// hold one block at a time.
+type topicReader struct {
+	name   string
+	topic  stored.Topic
+	blocks stored.TopicBlocks
+	from   remote.BlockReader // nil for a cluster, which has no blocks
+}
+
+// wholeGroup returns the group with all its records and dead letters.
+func (r *topicReader) wholeGroup(name string) stored.Group {
+	g := r.topic.Groups[name]
+	g.Dead = nil
+	for f := range r.deadLetters(name) {
+		g.AddDeadLetter(f)
+	}
+	for i := range g.Places {
+		g.Places[i].Offered = slices.Collect(r.redeliveries(name, i))
+	}
+	for _, w := range g.Windows {
+		for i := range w.Slots {
+			e := &w.Slots[i]
+			e.Record = r.entryRecord(e)
+			e.Backlog = slices.Collect(r.heldBack(e))
+			e.State.Stored = nil
+			e.Shelved = nil
+		}
+	}
+	return g
+}
+
+// earliest returns the offset of the partition's earliest record, or its end if it is empty.
+func (r *topicReader) earliest(partition int) int64 {
+	return r.topic.Partitions[partition].Base - int64(r.blocks.Log(partition).Len())
+}
+
+// retained returns the number of records in the partition.
+func (r *topicReader) retained(partition int) int {
+	return r.blocks.Log(partition).Len() + len(r.topic.Partitions[partition].Records)
+}
+
+// log yields the records of the partition in their order.
+func (r *topicReader) log(partition int) iter.Seq[stored.Record] {
+	q := r.blocks.Log(partition)
+	read := func(offset int64) stored.Record { return stored.ReadRecord(r.from, q, r.name, partition, offset) }
+	return concat(between(q.First, q.End, read), slices.Values(r.topic.Partitions[partition].Records))
+}
+
+// delayedCount returns the number of the partition's delayed records.
+func (r *topicReader) delayedCount(partition int) int {
+	if r.topic.Delays == nil {
+		return 0
+	}
+	q := &r.topic.Delays.Partitions[partition]
+	count := len(q.Records)
+	for i := range q.Runs {
+		count += q.Runs[i].Records.Len()
+	}
+	return count
+}
+
+// delayed yields the delayed records of the partition, unsorted.
+func (r *topicReader) delayed(partition int) iter.Seq[stored.Delayed] {
+	var parts []iter.Seq[stored.Delayed]
+	if r.topic.Delays != nil {
+		q := &r.topic.Delays.Partitions[partition]
+		parts = append(parts, slices.Values(q.Records))
+		for i := range q.Runs {
+			parts = append(parts, runRecords(&q.Runs[i], r.from))
+		}
+	}
+	return concat(parts...)
+}
+
+func runRecords(run *stored.Run, from remote.BlockReader) iter.Seq[stored.Delayed] {
+	read := func(number int64) stored.Delayed { return run.Read(from, number) }
+	return between(run.Records.First, run.Records.End, read)
+}
+
+// deadLetters yields the dead letters of the group in their order.
+func (r *topicReader) deadLetters(group string) iter.Seq[base.Failure] {
+	g := r.topic.Groups[group]
+	inMemory := func(i int64) base.Failure { return g.Causes[g.Dead[i].Delivery].Failure(g.Dead[i]) }
+	return concat(r.blocks.Letters[group].All(r.from), between(0, int64(len(g.Dead)), inMemory))
+}
+
+// redeliveries yields the group's redeliveries of the partition in their order.
+func (r *topicReader) redeliveries(group string, partition int) iter.Seq[base.ConsumerRecord] {
+	inMemory := r.topic.Groups[group].Places[partition].Offered
+	blocks := r.blocks.Letters[group]
+	count := blocks.Redeliveries(partition)
+	if count == 0 {
+		return slices.Values(inMemory)
+	}
+	read := func(i int64) base.ConsumerRecord {
+		record := blocks.Redelivery(r.from, partition, int(i))
+		if i == 0 {
+			record.Attempt = inMemory[0].Attempt // of the placeholder
+		}
+		return record
+	}
+	return concat(between(0, int64(count), read), slices.Values(inMemory[1:]))
+}
+
+func (r *topicReader) entryRecord(e *stored.Entry) stored.Record {
+	if e.State.Stored != nil {
+		return e.State.Stored.Read(r.from)
+	}
+	return e.Record
+}
+
+// heldBack yields the records that are held back behind the entry, in their order.
+func (r *topicReader) heldBack(e *stored.Entry) iter.Seq[stored.Numbered] {
+	q := cmp.Or(e.Shelved, &block.Queue{})
+	read := func(number int64) stored.Numbered { return stored.ReadNumbered(r.from, q, number) }
+	return concat(between(q.First, q.End, read), slices.Values(e.Backlog))
+}
+
+// between yields the results of read for the numbers from first up to, but not including, end.
+func between[T any](first, end int64, read func(int64) T) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		for number := first; number < end; number++ {
+			if !yield(read(number)) {
+				return
+			}
+		}
+	}
+}
+
+func concat[T any](parts ...iter.Seq[T]) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		for _, part := range parts {
+			for value := range part {
+				if !yield(value) {
+					return
+				}
+			}
+		}
+	}
+}

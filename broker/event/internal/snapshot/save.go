@@ -1,0 +1,171 @@
+// Package snapshot works on a whole copy of a broker's state, in the forms of package stored. It moves the
+// copy's records into the blocks of a file and back, validates a copy that comes from outside, and checks whether
+// a copy fits other settings. It never touches a running broker.
+//
+// A function that reads or writes blocks fails like [block.Must].
+package snapshot
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// mergedBlocks is the most blocks of delayed records that one checkpoint merges for a partition, so that the
+// checkpoint stays short.
+const mergedBlocks = 32
+
+// WriteBlocks moves all records and dead letters of the state into blocks. It changes file, but not the queues and
+// lists of blocks that file shares with a running broker.
+func WriteBlocks(file *stored.File, w *block.Writer, level codec.Level) {
+	state := file.Image
+	for _, name := range slices.Sorted(maps.Keys(state.Topics)) { // so that the blocks of a topic stay together
+		file.Shelved[name] = writeTopic(state.Topics[name], file.Shelved[name], w, level)
+	}
+	for number, s := range state.Senders {
+		if !s.Waiting { // its record is in a block now, or not needed
+			s.Record = stored.Record{}
+			state.Senders[number] = s
+		}
+	}
+}
+
+// writeTopic empties the lists of the topic, and returns its new blocks.
+func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level codec.Level) stored.TopicBlocks {
+	written := old
+	written.Records = writeLogs(t.Partitions, &old, w)
+	written.Letters = map[string]*stored.DeadLetterBlocks{}
+	groups := slices.Sorted(maps.Keys(t.Groups))
+	for i := range t.Partitions {
+		writeEntries(entriesOf(t, groups, i), written.Log(i), w)
+	}
+	if t.Delays != nil {
+		for i := range t.Delays.Partitions {
+			writeDelayed(&t.Delays.Partitions[i], w)
+		}
+	}
+	for _, name := range groups {
+		g := t.Groups[name]
+		if blocks := writeDeadLetters(&g, old.Letters[name], w, level); blocks != nil {
+			written.Letters[name] = blocks
+		}
+		t.Groups[name] = g
+	}
+	return written
+}
+
+// writeLogs returns the blocks of each partition, or nil if all partitions are empty.
+func writeLogs(partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer) []block.Queue {
+	var logs []block.Queue
+	for i, p := range partitions {
+		log := old.Log(i)
+		if log.Len() == 0 {
+			if len(p.Records) == 0 {
+				continue
+			}
+			log = &block.Queue{First: p.Base, End: p.Base}
+		}
+		if logs == nil {
+			logs = make([]block.Queue, len(partitions))
+		}
+		logs[i] = extend(log, w, p.Records)
+		partitions[i] = stored.Partition{Base: logs[i].End}
+	}
+	return logs
+}
+
+// extend is [block.Queue.Extend] for a list of items.
+func extend[Item interface{ AppendItem([]byte) []byte }](q *block.Queue, w *block.Writer, items []Item) block.Queue {
+	return q.Extend(w, len(items), func(dst []byte, i int) []byte { return items[i].AppendItem(dst) })
+}
+
+// entriesOf returns the entries of these groups' windows for one partition.
+func entriesOf(t stored.Topic, groups []string, partition int) []*stored.Entry {
+	var entries []*stored.Entry
+	for _, name := range groups {
+		windows := t.Groups[name].Windows
+		if len(windows) == 0 {
+			continue
+		}
+		for i := range windows[partition].Slots {
+			entries = append(entries, &windows[partition].Slots[i])
+		}
+	}
+	return entries
+}
+
+// writeEntries moves the records of one partition's entries into blocks. log has the new blocks of that
+// partition. Each record is written once, however many groups have it.
+func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
+	var records []stored.Record
+	var unsaved []*stored.Entry
+	index := map[int64]int64{} // offset => index in records
+	for _, e := range entries {
+		if len(e.Backlog) > 0 || e.Shelved != nil {
+			e.Shelved = new(extend(cmp.Or(e.Shelved, &block.Queue{}), w, e.Backlog))
+		}
+		switch offset := e.State.Offset; {
+		case log.First <= offset && offset < log.End:
+			e.State.Stored = stored.Locate(log, offset, stored.RecordItem)
+		case e.State.Stored != nil:
+			location := *e.State.Stored
+			location.Block = w.Keep(location.Block)
+			e.State.Stored = &location
+		default:
+			if _, found := index[offset]; !found {
+				index[offset] = int64(len(records))
+				records = append(records, e.Record)
+			}
+			unsaved = append(unsaved, e)
+		}
+		e.Record = stored.Record{}
+		e.Backlog = nil
+	}
+	written := extend(&block.Queue{}, w, records)
+	for _, e := range unsaved {
+		e.State.Stored = stored.Locate(&written, index[e.State.Offset], stored.RecordItem)
+	}
+}
+
+// writeDelayed moves the records into a new run. It merges the runs that are not much longer into that run, so a
+// record is written again only when its run doubles.
+func writeDelayed(q *stored.DelayQueue, w *block.Writer) {
+	complete, small := w.To.Sizes()
+	records := q.Records
+	var size int64
+	for i := range records {
+		size += int64(len(records[i].Record.Text) + stored.MovedOverhead)
+	}
+	slices.SortStableFunc(q.Runs, func(a, b stored.Run) int { return cmp.Compare(a.Records.Size(), b.Records.Size()) })
+	var runs []stored.Run
+	for _, r := range q.Runs {
+		runSize := r.Records.Size()
+		isShort := runSize <= max(size+size/2, small) && size+runSize <= mergedBlocks*complete
+		if size == 0 || small == 0 || !isShort || !isReadable(&r.Records, w.From) {
+			runs = append(runs, stored.Run{Next: r.Next, Records: r.Records.Extend(w, 0, nil)})
+			continue
+		}
+		records = slices.AppendSeq(records, runRecords(&r, w.From))
+		size += runSize
+	}
+	if len(records) > 0 {
+		slices.SortFunc(records, stored.CompareDelayed)
+		runs = append(runs, stored.Run{Next: records[0].Time, Records: extend(&block.Queue{}, w, records)})
+	}
+	*q = stored.DelayQueue{Runs: runs}
+}
+
+// isReadable reports whether all blocks of the queue can be read. A damaged block must not stop all checkpoints.
+func isReadable(q *block.Queue, from remote.BlockReader) bool {
+	for _, s := range q.Blocks {
+		if _, err := from.Get(s.Block); err != nil {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,41 @@
+package stored
+
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Claims say which sessions hold the members and the deliveries of a group.
+type Claims struct {
+	Members    map[string]MemberClaim // by name; includes the members of absent clients
+	Partitions []PartitionClaim
+	Changed    int64 // number of the last call that revoked deliveries, or set or dropped a member's claim
+}
+
+// A MemberClaim says which session holds a member.
+type MemberClaim struct {
+	Session remote.Session // that joined last
+	Joined  int64          // number of the call that added the member; it tells members of one name apart
+	Rules   *base.Rules    `level:"2"` // kept here, so that the member has them when its client comes back
+}
+
+// A PartitionClaim says which session has taken the last record of a partition, and who owns the partition.
+type PartitionClaim struct {
+	Session remote.Session // that took the last record
+	Taken   int64          // number of that call
+	Owner   int64          // MemberClaim.Joined of the owner, or 0
+	Moved   int64          // number of the last call that changed the owner
+	Paused  int64          `level:"3"` // milliseconds of outages since the last record was taken
+}
+
+// A DeliveryClaim says which session has taken a record of a group ordered by key.
+type DeliveryClaim struct {
+	Session remote.Session
+	Taken   int64 // number of the call
+	Paused  int64 // milliseconds of outages since then
+}
+
+// NewClaims returns the claims of a group in which no session holds anything.
+func NewClaims(partitions int) Claims {
+	return Claims{Members: map[string]MemberClaim{}, Partitions: make([]PartitionClaim, partitions)}
+}

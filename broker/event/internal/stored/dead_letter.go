@@ -1,0 +1,250 @@
+package stored
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Cause says why a record has become a dead letter. It is empty if a client of version 0.1.0 has rejected the record.
+type Cause struct {
+	Reason, Member string
+	Time           int64 // in milliseconds since 1970
+}
+
+// Failure returns the dead letter with this cause.
+func (c Cause) Failure(record base.ConsumerRecord) base.Failure {
+	if c.Member == "" {
+		return base.Failure{Record: record}
+	}
+	return base.Failure{Record: record, Reason: c.Reason, Member: c.Member, Time: time.UnixMilli(c.Time)}
+}
+
+// AddDeadLetter appends a dead letter to Dead, and its cause to Causes.
+func (g *Group) AddDeadLetter(f base.Failure) {
+	g.Dead = append(g.Dead, f.Record)
+	if f.Member != "" {
+		g.Causes[f.Record.Delivery] = Cause{Reason: f.Reason, Member: f.Member, Time: f.Time.UnixMilli()}
+	}
+}
+
+// A DeadLetter is a dead letter in a block. There, it is the 64-bit number of its delivery, one byte for a
+// level, and this struct at that level.
+type DeadLetter struct {
+	Record base.ConsumerRecord
+	Cause  Cause
+}
+
+// AppendItem appends the dead letter as an item of a block.
+func (d *DeadLetter) AppendItem(dst []byte, level codec.Level) []byte {
+	dst = appendNumber(dst, d.Record.Delivery)
+	dst = append(dst, byte(level))
+	return level.Append(dst, d)
+}
+
+func decodeDeadLetter(item string) base.Failure {
+	var d DeadLetter
+	err := codec.Level(item[numberBytes]).Decode([]byte(item[numberBytes+1:]), &d)
+	return block.Must(d.Cause.Failure(d.Record), err)
+}
+
+// An EncodedDeadLetter is the item of a [DeadLetter].
+type EncodedDeadLetter string
+
+// Delivery returns the number of the dead letter's delivery.
+func (e EncodedDeadLetter) Delivery() int64 { return decodeNumber(string(e)) }
+
+// Before implements [pqueue.Element].
+func (e EncodedDeadLetter) Before(other EncodedDeadLetter) bool {
+	return e.Delivery() < other.Delivery()
+}
+
+// DeadLetterBlocks are the dead letters of a group that are in blocks. All methods accept nil, except
+// Redelivery. Those that read a block fail like [block.Must].
+type DeadLetterBlocks struct {
+	// Dead has the dead letters that are older than those in memory.
+	Dead []DeadLetterBlock
+	// Offered has the older redeliveries, by partition. If a queue is not empty, the partition's redeliveries in
+	// memory begin with a placeholder: an empty record that has the Attempt of the first item.
+	Offered map[int]*block.Queue
+	// Bytes is what Dead and Offered count for the budget.
+	Bytes int
+}
+
+// A DeadLetterBlock is a block of dead letters.
+type DeadLetterBlock struct {
+	remote.Block
+	Count     int    // number of items
+	Low, High int64  // the range of their delivery numbers
+	Left      int    // number of items that are not removed
+	Removed   []byte // a bit for each item; empty if no item is removed
+}
+
+// Items yields the dead letters that are not removed, with their indexes in the block.
+func (b *DeadLetterBlock) Items(from remote.BlockReader) iter.Seq2[int, EncodedDeadLetter] {
+	return func(yield func(int, EncodedDeadLetter) bool) {
+		content := mustReadDeadLetters(from.Get(b.Block))
+		for i := range b.Count {
+			isRemoved := len(b.Removed) > 0 && b.Removed[i/8]&(1<<(i%8)) != 0
+			if !isRemoved && !yield(i, EncodedDeadLetter(block.Item(content, b.Count, i))) {
+				return
+			}
+		}
+	}
+}
+
+func mustReadDeadLetters(content string, err error) string {
+	if err != nil {
+		err = fmt.Errorf("%w; that part has dead letters", err)
+	}
+	return block.Must(content, err)
+}
+
+func (b *DeadLetterBlock) remove(i int) {
+	if len(b.Removed) == 0 {
+		b.Removed = make([]byte, (b.Count+7)/8)
+	}
+	b.Removed[i/8] |= 1 << (i % 8)
+	b.Left--
+}
+
+// All yields the dead letters in the order in which they were added.
+func (d *DeadLetterBlocks) All(from remote.BlockReader) iter.Seq[base.Failure] {
+	return func(yield func(base.Failure) bool) {
+		if d == nil {
+			return
+		}
+		for i := range d.Dead {
+			for _, item := range d.Dead[i].Items(from) {
+				if !yield(decodeDeadLetter(string(item))) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// After yields the dead letters whose delivery numbers are above this number, in the order of these numbers. It
+// reads a block only when the next dead letter may be in it.
+func (d *DeadLetterBlocks) After(from remote.BlockReader, delivery int64) iter.Seq[base.Failure] {
+	return func(yield func(base.Failure) bool) {
+		if d == nil {
+			return
+		}
+		unread := slices.DeleteFunc(slices.Clone(d.Dead), func(b DeadLetterBlock) bool { return b.High <= delivery })
+		slices.SortFunc(unread, func(a, b DeadLetterBlock) int { return cmp.Compare(a.Low, b.Low) })
+		var read pqueue.Queue[EncodedDeadLetter]
+		for len(unread)+len(read) > 0 {
+			if len(unread) == 0 || len(read) > 0 && read[0].Delivery() < unread[0].Low {
+				if !yield(decodeDeadLetter(string(read.RemoveFirst()))) {
+					return
+				}
+				continue
+			}
+			for _, item := range unread[0].Items(from) {
+				if item.Delivery() > delivery {
+					read.Add(item)
+				}
+			}
+			unread = unread[1:]
+		}
+	}
+}
+
+// Remove removes the dead letters with these delivery numbers, and returns them in the order in which they were
+// added. It writes nothing, so it also works on a full disk.
+func (d *DeadLetterBlocks) Remove(from remote.BlockReader, deliveries []int64) []base.ConsumerRecord {
+	if d == nil {
+		return nil
+	}
+	var removed []base.ConsumerRecord
+	deliveries = slices.Sorted(slices.Values(deliveries))
+	for k := range d.Dead {
+		b := &d.Dead[k]
+		if first, _ := slices.BinarySearch(deliveries, b.Low); first == len(deliveries) || deliveries[first] > b.High {
+			continue
+		}
+		for i, item := range b.Items(from) {
+			if _, found := slices.BinarySearch(deliveries, item.Delivery()); found {
+				record := decodeDeadLetter(string(item)).Record
+				removed = append(removed, record)
+				d.Bytes -= base.BudgetSize(&record)
+				b.remove(i)
+			}
+		}
+	}
+	d.Dead = slices.DeleteFunc(d.Dead, func(b DeadLetterBlock) bool { return b.Left == 0 })
+	return removed
+}
+
+// Redeliveries returns the number of the partition's redeliveries.
+func (d *DeadLetterBlocks) Redeliveries(partition int) int {
+	if d == nil || d.Offered[partition] == nil {
+		return 0
+	}
+	return d.Offered[partition].Len()
+}
+
+// Redelivery returns the partition's redelivery at this index. The placeholder has the Attempt for index 0.
+func (d *DeadLetterBlocks) Redelivery(from remote.BlockReader, partition, index int) base.ConsumerRecord {
+	q := d.Offered[partition]
+	return decodeDeadLetter(mustReadDeadLetters(q.At(from, q.First+int64(index)))).Record
+}
+
+// LocateRedelivery returns the location of the partition's first redelivery, or nil if the blocks have none.
+func (d *DeadLetterBlocks) LocateRedelivery(partition int) *Location {
+	if d.Redeliveries(partition) == 0 {
+		return nil
+	}
+	q := d.Offered[partition]
+	return Locate(q, q.First, DeadLetterItem)
+}
+
+// DropRedelivery removes the partition's first redelivery, which has this size, if the blocks have it. It reports
+// whether the blocks have more redeliveries of the partition.
+func (d *DeadLetterBlocks) DropRedelivery(partition, size int) bool {
+	if d.Redeliveries(partition) == 0 {
+		return false
+	}
+	q := d.Offered[partition]
+	q.DropBefore(q.First + 1)
+	d.Bytes -= size
+	return q.Len() > 0
+}
+
+// BudgetSize returns the bytes that the budget counts for the dead letters, less those of the placeholders.
+func (d *DeadLetterBlocks) BudgetSize() int {
+	if d == nil {
+		return 0
+	}
+	size := d.Bytes
+	for _, q := range d.Offered {
+		if q.Len() > 0 {
+			size -= base.BudgetSize(&base.ConsumerRecord{})
+		}
+	}
+	return size
+}
+
+// Size returns the number of bytes of the blocks.
+func (d *DeadLetterBlocks) Size() int64 {
+	if d == nil {
+		return 0
+	}
+	var size int64
+	for i := range d.Dead {
+		size += d.Dead[i].Size
+	}
+	for _, q := range d.Offered {
+		size += q.Size()
+	}
+	return size
+}

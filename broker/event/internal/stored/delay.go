@@ -1,0 +1,67 @@
+package stored
+
+import (
+	"cmp"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Delays has the delayed records of a topic.
+type Delays struct {
+	Partitions []DelayQueue
+	Last       int64  // number of the last record
+	Blocked    uint64 // set of the partitions whose first record is due, and has found no room
+}
+
+// A DelayQueue has the delayed records of a partition.
+type DelayQueue struct {
+	Records []Delayed // those that are not in blocks, sorted
+	Runs    []Run     // those in blocks
+}
+
+// A DueTime is the place of a delayed record in its queue.
+type DueTime struct {
+	Due    int64 // in milliseconds since 1970
+	Number int64 // tells which record was sent first
+}
+
+// Compare orders delayed records.
+func (a DueTime) Compare(b DueTime) int {
+	return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Number, b.Number))
+}
+
+// A Delayed is a delayed record. In a block, it is the 64-bit due time, the 64-bit number, and a [Record].
+type Delayed struct {
+	Time   DueTime
+	Record Record
+}
+
+// CompareDelayed orders delayed records, for package slices.
+func CompareDelayed(a, b Delayed) int { return a.Time.Compare(b.Time) }
+
+// Before implements [pqueue.Element].
+func (d *Delayed) Before(other *Delayed) bool { return d.Time.Compare(other.Time) < 0 }
+
+// AppendItem appends the record as an item of a block.
+func (d Delayed) AppendItem(dst []byte) []byte {
+	dst = appendNumber(dst, d.Time.Due)
+	dst = appendNumber(dst, d.Time.Number)
+	return d.Record.AppendItem(dst)
+}
+
+// A Run has delayed records of one partition in blocks, sorted. Each checkpoint adds a run, and merges short runs.
+type Run struct {
+	Next    DueTime // of the first record
+	Records block.Queue
+}
+
+// Before implements [pqueue.Element].
+func (r *Run) Before(other *Run) bool { return r.Next.Compare(other.Next) < 0 }
+
+// Read returns the record with this number in the run. It fails like [block.Must].
+func (r *Run) Read(from remote.BlockReader, number int64) Delayed {
+	item := block.Must(r.Records.At(from, number))
+	rest := decodeNumbered(item[numberBytes:])
+	return Delayed{Time: DueTime{Due: decodeNumber(item), Number: rest.Number}, Record: rest.Record}
+}

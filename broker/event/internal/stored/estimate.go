@@ -1,0 +1,86 @@
+package stored
+
+import "github.com/eventbroker/eventbroker/broker/event/internal/base"
+
+// An Estimate is an upper bound of the disk that the next checkpoint of a file needs. The file reserves that room
+// before it accepts a call, so a full disk never stops a checkpoint.
+type Estimate struct {
+	Unsaved int64 // bytes that the checkpoint adds to the blocks
+	Growth  int64 // bytes by which the rest of the state can exceed the state that was loaded
+
+	freeEntries int // entries that Growth has counted, and that no window has now
+}
+
+// The most bytes that each of these takes beside its texts.
+const (
+	nameBytes       = 64                  // a topic, group, member or sender
+	partitionBytes  = 64                  // each partition of a topic or group
+	entryBytes      = 160                 // an entry of a window, its backlog, or a run of delayed records
+	countersBytes   = base.MaxReason + 40 // the counters of a group, with their reason
+	deadLetterBytes = 128                 // a dead letter in a block
+)
+
+// AddLoaded counts by how much a loaded state can grow without a call that needs disk: numbers and times get
+// longer, and each window gets an entry.
+func (e *Estimate) AddLoaded(state *State) {
+	for _, t := range state.Topics {
+		for _, g := range t.Groups {
+			e.Growth += int64(partitionBytes * len(t.Partitions))
+			for _, w := range g.Windows {
+				e.Growth += int64(entryBytes + entryBytes/2*len(w.Slots))
+			}
+			if g.Tally != nil {
+				e.Growth += countersBytes
+			}
+		}
+	}
+}
+
+// AddNames counts a new topic, group or member. Names that are not new may be empty.
+func (e *Estimate) AddNames(topic, group, member string, partitions int) {
+	e.Growth += int64(nameBytes + 2*(len(topic)+len(group)+len(member)) + partitionBytes*partitions)
+}
+
+// AddCounters counts the counters of a group.
+func (e *Estimate) AddCounters() { e.Growth += countersBytes }
+
+// AddWindows counts a first entry for each window of a group.
+func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
+
+// AddEntries notes that windows have got entries, or lost them if n is negative. An entry counts only if the windows
+// have more entries than ever since the state was loaded.
+func (e *Estimate) AddEntries(n int) {
+	e.freeEntries -= n
+	if e.freeEntries < 0 {
+		e.freeEntries = 0
+		e.Growth += entryBytes
+	}
+}
+
+// AddSender counts a sender that waits with records of this many bytes.
+func (e *Estimate) AddSender(topic string, bytes int) {
+	e.Growth += int64(nameBytes + len(topic) + bytes)
+}
+
+// AddRun counts a new run of delayed records in a topic with this many partitions.
+func (e *Estimate) AddRun(partitions int) { e.Growth += int64(entryBytes + partitions) }
+
+// AddMoved counts a record that must be written again, because it has moved to a backlog or to the log.
+func (e *Estimate) AddMoved(r Record, beginsBacklog bool) {
+	e.Unsaved += int64(MovedOverhead + len(r.Text))
+	if beginsBacklog {
+		e.Growth += entryBytes
+	}
+}
+
+// AddDeadLetter counts a new dead letter, or a new redelivery, which has no cause.
+func (e *Estimate) AddDeadLetter(f *base.Failure) {
+	r := &f.Record
+	texts := len(r.Topic) + len(r.Payload) + len(r.Attributes) + len(f.Reason) + len(f.Member)
+	e.Unsaved += int64(deadLetterBytes + texts)
+}
+
+// Exceeds reports whether e needs more disk than an earlier estimate.
+func (e *Estimate) Exceeds(earlier *Estimate) bool {
+	return e.Unsaved > earlier.Unsaved || e.Growth > earlier.Growth
+}

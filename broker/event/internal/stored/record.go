@@ -1,0 +1,110 @@
+package stored
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Record is the content of a record. Its payload and its attributes share a string, so that a record without
+// attributes takes no memory for them.
+//
+// In a block, it is the 32-bit length of its attributes, and its text.
+type Record struct {
+	Text       string // the payload, and then the attributes
+	Attributes int32  // length of the attributes
+}
+
+const (
+	lengthBytes = 4 // in a block, of the length of the attributes
+	numberBytes = 8 // in a block, of an offset, a time or another number
+
+	// RecordOverhead is the number of bytes that a [Record] takes in a block beside its text.
+	RecordOverhead = lengthBytes + block.ItemOverhead
+	// MovedOverhead is the most bytes that a [Delayed] or [Numbered] record takes in a block beside its text.
+	MovedOverhead = RecordOverhead + 2*numberBytes
+)
+
+// RecordOf returns the content of a dead letter.
+func RecordOf(r *base.ConsumerRecord) Record {
+	return Record{Text: r.Payload + string(r.Attributes), Attributes: int32(len(r.Attributes))}
+}
+
+// Payload returns the first part of the text.
+func (r Record) Payload() string { return r.Text[:len(r.Text)-int(r.Attributes)] }
+
+// Frame returns the second part of the text.
+func (r Record) Frame() base.Attributes {
+	return base.Attributes(r.Text[len(r.Text)-int(r.Attributes):])
+}
+
+// Size returns the number of bytes that the option MaxBytes counts for the record (OP-03).
+func (r Record) Size() int { return broker.RecordBytes + len(r.Text) }
+
+// KeyHash returns the FNV-1a hash of the record's key, or 0 if it has no key. A window keeps only the hash,
+// because keys may be long. Keys with the same hash wait for each other, which keeps both in order.
+func (r Record) KeyHash() uint64 {
+	key := r.Frame().Key()
+	if key == "" {
+		return 0
+	}
+	hash := uint64(14695981039346656037)
+	for i := range len(key) {
+		hash = (hash ^ uint64(key[i])) * 1099511628211
+	}
+	return max(hash, 1)
+}
+
+// AppendItem appends the record as an item of a block.
+func (r Record) AppendItem(dst []byte) []byte {
+	dst = binary.LittleEndian.AppendUint32(dst, uint32(r.Attributes))
+	return append(dst, r.Text...)
+}
+
+func decodeRecord(item string) Record {
+	attributes := binary.LittleEndian.Uint32([]byte(item[:lengthBytes]))
+	return Record{Text: item[lengthBytes:], Attributes: int32(attributes)}
+}
+
+// ReadRecord returns a record of a partition's log. It fails like [block.Must]; the error names the topic and
+// the partition.
+func ReadRecord(from remote.BlockReader, log *block.Queue, topic string, partition int, offset int64) Record {
+	item, err := log.At(from, offset)
+	if err != nil {
+		err = fmt.Errorf("%w; a seek to offset %d of partition %d of topic %q skips these records",
+			err, log.SpanOf(offset).End(), partition, topic)
+	}
+	return decodeRecord(block.Must(item, err))
+}
+
+// A Numbered is a record with its offset. In a block, it is the 64-bit offset and a [Record].
+type Numbered struct {
+	Number int64
+	Record Record
+}
+
+// AppendItem appends the record as an item of a block.
+func (n Numbered) AppendItem(dst []byte) []byte {
+	return n.Record.AppendItem(appendNumber(dst, n.Number))
+}
+
+func decodeNumbered(item string) Numbered {
+	return Numbered{Number: decodeNumber(item), Record: decodeRecord(item[numberBytes:])}
+}
+
+// ReadNumbered returns an item of a queue of [Numbered] records. It fails like [block.Must].
+func ReadNumbered(from remote.BlockReader, q *block.Queue, number int64) Numbered {
+	return decodeNumbered(block.Must(q.At(from, number)))
+}
+
+func appendNumber(dst []byte, n int64) []byte {
+	return binary.LittleEndian.AppendUint64(dst, uint64(n))
+}
+
+func decodeNumber(item string) int64 {
+	return int64(binary.LittleEndian.Uint64([]byte(item[:numberBytes])))
+}
