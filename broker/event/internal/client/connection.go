@@ -1,0 +1,169 @@
+// Package client makes the calls of a broker in a file or a cluster. It encodes calls, keeps huge arguments out of
+// them, and waits. It decides nothing about a record, and never touches the core.
+//
+// No call waits in a file or a cluster. To wait, the client watches until the call is worth making again.
+package client
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Connection is a broker in a file or a cluster. Any number of goroutines may use it.
+type Connection struct {
+	Limits broker.Limits // of the broker; never changes
+
+	client  remote.Client
+	closed  atomic.Bool
+	senders sync.Map // set of the *Sender that wait, or have waited, and are not stopped yet
+}
+
+// New returns a connection that hands its calls to the client.
+func New(client remote.Client, limits broker.Limits) *Connection {
+	return &Connection{Limits: limits, client: client}
+}
+
+// CheckOpen returns [broker.ErrClosed] after Close.
+func (n *Connection) CheckOpen() error {
+	if n.closed.Load() {
+		return broker.ErrClosed
+	}
+	return nil
+}
+
+// Close stops the senders, because their results end with the session, and then ends the session.
+func (n *Connection) Close() {
+	n.closed.Store(true)
+	ctx, cancel := context.WithTimeout(context.Background(), remote.Grace)
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { n.client.Close(ctx) })() // ends the calls of the senders
+	var stops sync.WaitGroup
+	for s := range n.senders.Range {
+		stops.Go(func() { _, _ = s.(*Sender).Stop() })
+	}
+	stops.Wait()
+	n.client.Close(ctx)
+}
+
+// A File is the client of package file.
+type File interface{ Backup(path string) error }
+
+// File returns the client of the file, or nil for a cluster.
+func (n *Connection) File() File {
+	file, _ := n.client.(File)
+	return file
+}
+
+// Home returns "file" or "cluster".
+func (n *Connection) Home() string {
+	if n.File() != nil {
+		return "file"
+	}
+	return "cluster"
+}
+
+// Ask makes a call that has no context. Result must be the type that package machine returns for the operation.
+func Ask[Result any](n *Connection, op *protocol.Operation, c protocol.Call) (Result, error) {
+	return AskUntil[Result](context.Background(), n, op, c)
+}
+
+// AskUntil is [Ask] with a context.
+func AskUntil[Result any](ctx context.Context, n *Connection, op *protocol.Operation, c protocol.Call) (Result, error) {
+	c.Op = op.Name
+	if err := cmp.Or(n.CheckOpen(), n.checkLengths(&c)); err != nil {
+		var zero Result
+		return zero, err
+	}
+	if op.Kind == protocol.Queries {
+		if querier, ok := n.client.(remote.Querier); ok {
+			return remote.Query[Result](ctx, querier, &c)
+		}
+	}
+	// If these calls were dropped, their partitions would be blocked as long as the client lives.
+	keepTrying := op.Kind == protocol.Releases || slices.ContainsFunc(c.Settlements, endsDelivery)
+	return remote.Call[Result](ctx, n.client, &c, keepTrying)
+}
+
+func endsDelivery(s base.Settlement) bool { return s.Outcome != base.Keep }
+
+// checkLengths keeps huge arguments out of the log. The core validates the rest.
+func (n *Connection) checkLengths(c *protocol.Call) error {
+	l := &n.Limits
+	err := cmp.Or(
+		remote.CheckLength(l, "topic", c.Topic),
+		remote.CheckLength(l, "group", c.Group),
+		remote.CheckLength(l, "member", c.Member),
+		l.CheckPayload(c.Payload),
+		broker.CheckCount("settlements", len(c.Settlements), base.MaxBatch),
+		broker.CheckCount("deliveries", len(c.Deliveries), base.MaxDeadLetters),
+	)
+	if err != nil {
+		return err
+	}
+	if c.Send != nil {
+		return base.CheckTexts(l, c.Payload, c.Send.Key, c.Send.Headers)
+	}
+	for i := range c.Messages {
+		if err := l.CheckPayload(c.Messages[i].Payload); err != nil {
+			return base.InvalidItem(err, "messages", "message", i)
+		}
+	}
+	for i := range c.Records {
+		r := &c.Records[i]
+		if err := base.CheckTexts(l, r.Payload, r.Key, r.Headers); err != nil {
+			return base.InvalidItem(err, "records", "record", i)
+		}
+	}
+	return nil
+}
+
+// watch waits until the call is worth making. It fails only if ctx or the connection ends.
+func (n *Connection) watch(ctx context.Context, op *protocol.Operation, c protocol.Call) error {
+	c.Op = op.Name
+	return n.client.Watch(ctx, codec.Latest.Append(nil, &c))
+}
+
+// onHeap copies a list for a call. Otherwise the compiler would move the caller's list to the
+// heap, also for a broker in memory.
+func onHeap[T any](items []T) []T { return append([]T(nil), items...) }
+
+// PublishMany publishes the messages, and appends their offsets to dst.
+func (n *Connection) PublishMany(dst []int64, topic string, messages []base.Message) ([]int64, error) {
+	if err := cmp.Or(n.CheckOpen(), broker.CheckCount("messages", len(messages), base.MaxBatch)); err != nil {
+		return dst, err
+	}
+	offsets, err := Ask[[]int64](n, protocol.PublishMany, protocol.Call{Topic: topic, Messages: onHeap(messages)})
+	return append(dst, offsets...), err
+}
+
+// WaitIdle waits until the group has settled every record. With untilDelayed, it returns [base.ErrDelayed] as soon
+// as the topic has a delayed record.
+func (n *Connection) WaitIdle(ctx context.Context, topic, group string, untilDelayed bool) error {
+	c := protocol.Call{Topic: topic, Group: group, UntilDelayed: untilDelayed}
+	for {
+		ended := ctx.Err()
+		backlog, err := AskUntil[string](ctx, n, protocol.Backlog, c)
+		switch {
+		case remote.IsOutage(err):
+			backlog = "the " + n.Home() + " does not answer"
+			ended = ctx.Err()
+		case backlog == "":
+			return err
+		case backlog == base.ErrDelayed.Error():
+			return base.ErrDelayed
+		}
+		if ended != nil {
+			return base.NotIdle(ended, backlog)
+		}
+		_ = n.watch(ctx, protocol.Backlog, c)
+	}
+}

@@ -1,0 +1,242 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Consumer makes the calls of one member. Any number of goroutines may use it.
+type Consumer struct {
+	Connection *Connection
+
+	member   base.Member
+	hurried  context.Context    // ends with Hurry
+	hurry    context.CancelFunc // nil if the consumer is only for one call
+	watching chan struct{}      // full while a call of Next watches, so that a record wakes only one call
+
+	mu    sync.Mutex     // guards known
+	known base.Ownership // at the last call of NextRebalance
+}
+
+// Consumer returns a consumer that keeps these names.
+func (n *Connection) Consumer(topic, group, member string) *Consumer {
+	return n.newConsumer(base.Member{Topic: topic, Group: group, Name: member})
+}
+
+// ConsumerForCall returns a cheaper consumer for one call that does not wait.
+func (n *Connection) ConsumerForCall(topic, group, member string) *Consumer {
+	names := base.Member{Topic: topic, Group: group, Name: member}
+	return &Consumer{Connection: n, member: names, hurried: context.Background()}
+}
+
+func (n *Connection) newConsumer(member base.Member) *Consumer {
+	c := &Consumer{Connection: n, member: member, watching: make(chan struct{}, 1)}
+	c.hurried, c.hurry = context.WithCancel(context.Background())
+	return c
+}
+
+// AddMember adds a new member, and returns a consumer that stands only for this member. If rules is nil, the
+// result does not say what the member owns.
+func (n *Connection) AddMember(
+	ctx context.Context, topic, group, member string, rules *base.Rules,
+) (c *Consumer, added base.Added, err error) {
+	c = n.newConsumer(base.Member{Topic: topic, Group: group, Name: member, Rules: rules})
+	if rules == nil {
+		added.Joined, err = AskUntil[int64](ctx, n, protocol.JoinNew, c.named(protocol.Call{}))
+	} else if err = base.CheckOrder(rules.Order); err == nil { // keeps a long text out of the log
+		added, err = AskUntil[base.Added](ctx, n, protocol.JoinWith, c.named(protocol.Call{}))
+	}
+	c.member.Joined = added.Joined
+	return c, added, err
+}
+
+// Clone returns a consumer for the same member, which is not in a hurry.
+func (c *Consumer) Clone() *Consumer { return c.Connection.newConsumer(c.member) }
+
+// Hurry limits how long Leave and Next wait for an answer.
+func (c *Consumer) Hurry() { c.hurry() }
+
+// named adds the member to a call.
+func (c *Consumer) named(call protocol.Call) protocol.Call {
+	call.Topic = c.member.Topic
+	call.Group = c.member.Group
+	call.Member = c.member.Name
+	call.Joined = c.member.Joined
+	call.Rules = c.member.Rules
+	return call
+}
+
+// Join adds the member, unless the topic has more partitions than room. It returns the member's partitions, and the
+// number of all partitions.
+func (c *Consumer) Join(room int) (partitions []int, need int, err error) {
+	joined, err := Ask[protocol.Sized[int]](c.Connection, protocol.Join, c.named(protocol.Call{Room: room}))
+	if err == nil && joined.Items == nil {
+		joined.Items = []int{}
+	}
+	return joined.Items, joined.Need, err
+}
+
+// Leave removes the member, and reports whether it existed.
+func (c *Consumer) Leave() (bool, error) {
+	return AskUntil[bool](c.hurried, c.Connection, protocol.Leave, c.named(protocol.Call{}))
+}
+
+// Poll appends the member's next records to dst, and returns the room that they need.
+func (c *Consumer) Poll(dst []base.Record, maxRecords, room int) (records []base.Record, need int, err error) {
+	call := c.named(protocol.Call{Count: maxRecords, Room: room})
+	polled, err := Ask[protocol.Sized[base.Record]](c.Connection, protocol.Poll, call)
+	return append(dst, polled.Items...), polled.Need, err
+}
+
+// Settle acknowledges a polled record, or retries it if commit is false. It reports whether the record was in flight.
+func (c *Consumer) Settle(partition int, offset int64, commit bool) (bool, error) {
+	op := protocol.Retry
+	if commit {
+		op = protocol.Ack
+	}
+	return Ask[bool](c.Connection, op, c.named(protocol.Call{Partition: partition, Offset: offset}))
+}
+
+// AckMany acknowledges polled records, and appends the results to dst.
+func (c *Consumer) AckMany(dst []bool, positions []base.Position) ([]bool, error) {
+	n := c.Connection
+	if err := cmp.Or(n.CheckOpen(), broker.CheckCount("positions", len(positions), base.MaxBatch)); err != nil {
+		return dst, err
+	}
+	acked, err := Ask[[]bool](n, protocol.AckMany, c.named(protocol.Call{Positions: onHeap(positions)}))
+	return append(dst, acked...), err
+}
+
+// Next settles deliveries, and takes records or waits for them. It appends the results to dst.
+func (c *Consumer) Next(
+	ctx context.Context, dst base.Taken, settlements []base.Settlement, maxRecords int,
+	o *base.NextOptions, batch *base.Batch,
+) (base.Taken, error) {
+	if err := cmp.Or(c.Connection.CheckOpen(), base.CheckNext(maxRecords, o)); err != nil {
+		return dst, err
+	}
+	if ctx.Err() != nil {
+		maxRecords = 0
+	}
+	take := c.named(protocol.Call{Count: maxRecords, Room: o.Room, Batch: batch.State})
+	first := take
+	first.Settlements = onHeap(settlements)
+	first.Now = o.Now
+	first.Reason = base.CutReason(o.Reason)
+	first.Shared = batch.Failed
+	result, err := c.askNext(ctx, first)
+	dst.Settled = append(dst.Settled, result.Settled...)
+	for result.Repeat && o.Now.IsZero() && ctx.Err() == nil {
+		result, _ = c.askNext(ctx, take) // the settlements have counted, so the following call reports an error
+	}
+	if err == nil && len(result.Records) == 0 && maxRecords > 0 && o.Timeout != 0 && !result.Return {
+		result = c.waitAndTake(ctx, take, o.Timeout)
+	}
+	if batch.State == base.BegunBatch {
+		batch.Closed = result.Return
+	}
+	dst.Records = append(dst.Records, result.Records...)
+	return dst, err
+}
+
+// askNext treats Hurry like the end of ctx.
+func (c *Consumer) askNext(ctx context.Context, next protocol.Call) (base.NextResult, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(c.hurried, cancel)()
+	return AskUntil[base.NextResult](ctx, c.Connection, protocol.Next, next)
+}
+
+// waitAndTake makes the call whenever it is worth making, until it takes records or the time is over.
+func (c *Consumer) waitAndTake(ctx context.Context, next protocol.Call, timeout time.Duration) base.NextResult {
+	if timeout != base.Forever {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
+	select {
+	case c.watching <- struct{}{}:
+		defer func() { <-c.watching }()
+	case <-ctx.Done():
+		return base.NextResult{}
+	}
+	for c.Connection.watch(ctx, protocol.Next, next) == nil {
+		if result, err := c.askNext(ctx, next); len(result.Records) > 0 || isFinal(err) || result.Return {
+			return result
+		}
+	}
+	return base.NextResult{}
+}
+
+// isFinal reports whether an error ends a wait. An outage does not.
+func isFinal(err error) bool { return err != nil && !remote.IsOutage(err) }
+
+// Wait waits until the member may have a record, and takes nothing.
+func (c *Consumer) Wait(ctx context.Context) error {
+	call := c.named(protocol.Call{})
+	if _, err := AskUntil[base.NextResult](ctx, c.Connection, protocol.Next, call); isFinal(err) {
+		return err
+	}
+	_ = c.Connection.watch(ctx, protocol.Next, call)
+	return ctx.Err()
+}
+
+// NextRebalance waits until the member's partitions change, and returns the changes since the last call.
+func (c *Consumer) NextRebalance(ctx context.Context) (base.Rebalance, error) {
+	for waited := false; ; waited = true {
+		before, now, err := c.updateOwnership(ctx)
+		kept := before.Owned & now.Owned &^ now.Moved
+		revoked := before.Owned &^ kept
+		assigned := now.Owned &^ kept
+		if revoked|assigned != 0 || waited && isFinal(err) {
+			return base.Rebalance{Revoked: base.Partitions(revoked), Assigned: base.Partitions(assigned)}, nil
+		}
+		if isFinal(err) {
+			return base.Rebalance{}, err
+		}
+		if c.watchOwnership(ctx, now) != nil && ctx.Err() != nil {
+			return base.Rebalance{}, ctx.Err()
+		}
+	}
+}
+
+// updateOwnership asks what the member owns. During an outage, it assumes that nothing has changed.
+func (c *Consumer) updateOwnership(ctx context.Context) (before, now base.Ownership, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	before = c.known
+	call := c.named(protocol.Call{Stamp: before.Stamp})
+	now, err = AskUntil[base.Ownership](ctx, c.Connection, protocol.Ownership, call)
+	if remote.IsOutage(err) {
+		now = base.Ownership{Owned: before.Owned, Stamp: before.Stamp}
+	}
+	c.known = now
+	return before, now, err
+}
+
+// watchOwnership waits until a later call has revoked deliveries or changed the members.
+func (c *Consumer) watchOwnership(ctx context.Context, known base.Ownership) error {
+	return c.Connection.watch(ctx, protocol.Ownership, c.named(protocol.Call{Stamp: known.Stamp}))
+}
+
+// WatchDeliveries returns a channel that is closed when another call may have ended deliveries of the member, or nil
+// if the member has left. Its goroutine ends at the latest when ctx ends, the member leaves or the broker is closed.
+func (c *Consumer) WatchDeliveries(ctx context.Context) <-chan struct{} {
+	now, err := AskUntil[base.Ownership](c.hurried, c.Connection, protocol.Ownership, c.named(protocol.Call{}))
+	if isFinal(err) {
+		return nil
+	}
+	changed := make(chan struct{})
+	go func() {
+		defer close(changed)
+		_ = c.watchOwnership(ctx, now)
+	}()
+	return changed
+}

@@ -1,0 +1,110 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A Sender is the result of a send, or a send that waits for room in the file or cluster.
+type Sender struct {
+	done chan struct{} // closed when the wait ends; nil if there was room at once
+	stop func() ([]base.Position, error)
+}
+
+// Done returns a channel that is closed when the wait has ended, or nil if there was room at once.
+func (s *Sender) Done() <-chan struct{} { return s.done }
+
+// Stop ends the wait. It returns the positions of the records, or an error if they were not published.
+func (s *Sender) Stop() ([]base.Position, error) { return s.stop() }
+
+// StartSend returns the position of the record, or a sender if the record waits for room. Without mayWait, it fails
+// if the partition is full.
+func (n *Connection) StartSend(
+	ctx context.Context, topic, payload string, o base.SendOptions, mayWait bool,
+) (base.Position, *Sender, error) {
+	op := protocol.Send
+	if mayWait {
+		op = protocol.StartSend
+	}
+	sent, err := AskUntil[base.Sent](ctx, n, op, protocol.Call{Topic: topic, Payload: payload, Send: &o})
+	if err != nil {
+		return base.Position{}, nil, err
+	}
+	if sent.Waiting == 0 {
+		return sent.Position, nil, nil
+	}
+	return base.Position{}, n.newSender(ctx, sent.Waiting, false), nil
+}
+
+// StartSendMany returns a sender for the batch. If the timeout is 0, it fails unless there is room.
+func (n *Connection) StartSendMany(
+	ctx context.Context, topic string, records []base.ProducerRecord, timeout time.Duration,
+) (*Sender, error) {
+	if err := cmp.Or(n.CheckOpen(), base.CheckSendMany(len(records), timeout)); err != nil {
+		return nil, err
+	}
+	op := protocol.SendMany
+	if timeout != 0 {
+		op = protocol.StartSendMany
+	}
+	sent, err := AskUntil[base.Sent](ctx, n, op, protocol.Call{Topic: topic, Records: onHeap(records)})
+	if err != nil {
+		return nil, err
+	}
+	if sent.Waiting == 0 {
+		return &Sender{stop: func() ([]base.Position, error) { return sent.Positions, nil }}, nil
+	}
+	return n.newSender(ctx, sent.Waiting, true), nil
+}
+
+// newSender returns the sender that has begun to wait in the call with this number.
+func (n *Connection) newSender(ctx context.Context, number int64, isBatch bool) *Sender {
+	s := &Sender{done: make(chan struct{})}
+	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: number}
+	watching, cancel := context.WithCancel(context.Background())
+	s.stop = sync.OnceValues(func() ([]base.Position, error) {
+		defer n.senders.Delete(s)
+		cancel()
+		<-s.done
+		positions, err := n.stopSend(ctx, &stop, isBatch)
+		return positions, n.explainStop(err)
+	})
+	n.senders.Store(s, nil)
+	go func() {
+		defer close(s.done)
+		_ = n.watch(watching, protocol.StopSend, stop)
+	}()
+	return s
+}
+
+// stopSend does not call [AskUntil], because it must also work while the connection closes.
+func (n *Connection) stopSend(ctx context.Context, stop *protocol.Call, isBatch bool) ([]base.Position, error) {
+	if isBatch {
+		return remote.Call[[]base.Position](ctx, n.client, stop, true)
+	}
+	position, err := remote.Call[base.Position](ctx, n.client, stop, true)
+	if err != nil {
+		return nil, err
+	}
+	return []base.Position{position}, nil
+}
+
+// explainStop returns the error of a stopped sender. It differs from err only if the connection is closed.
+func (n *Connection) explainStop(err error) error {
+	switch {
+	case errors.Is(err, broker.ErrClosed):
+		return fmt.Errorf("%w: the broker was closed while the record waited for room", broker.ErrUnknownOutcome)
+	case errors.Is(err, broker.ErrFull):
+		return cmp.Or(n.CheckOpen(), err)
+	}
+	return err
+}

@@ -1,0 +1,65 @@
+package protocol
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// An effectRule returns what a call has done to a file. A call without an effect gets no entry in the journal,
+// so a rule may overstate the effect, but must never return [remote.Nothing] for a change. always is safe.
+type effectRule func(c *Call, result any) remote.Effect
+
+func always(effect remote.Effect) effectRule {
+	return func(*Call, any) remote.Effect { return effect }
+}
+
+// ifTrue is for an operation that reports whether it has changed something.
+func ifTrue(effect remote.Effect) effectRule {
+	return func(_ *Call, result any) remote.Effect { return effectIf(result.(bool), effect) }
+}
+
+// ifPositive is for an operation that returns how many things it has changed.
+func ifPositive(effect remote.Effect) effectRule {
+	return func(_ *Call, result any) remote.Effect { return effectIf(result.(int) > 0, effect) }
+}
+
+func effectIf(happened bool, effect remote.Effect) remote.Effect {
+	if happened {
+		return effect
+	}
+	return remote.Nothing
+}
+
+func isPublished(offset int64) bool { return offset != base.Full }
+
+func publishEffect(_ *Call, result any) remote.Effect {
+	return effectIf(isPublished(result.(int64)), remote.Added)
+}
+
+func publishManyEffect(_ *Call, result any) remote.Effect {
+	return effectIf(slices.ContainsFunc(result.([]int64), isPublished), remote.Added)
+}
+
+func sendManyEffect(c *Call, _ any) remote.Effect {
+	return effectIf(len(c.Records) > 0, remote.Added)
+}
+
+func pollEffect(_ *Call, result any) remote.Effect {
+	return effectIf(len(result.(Sized[base.Record]).Items) > 0, remote.Took)
+}
+
+func ackManyEffect(_ *Call, result any) remote.Effect {
+	return effectIf(slices.Contains(result.([]bool), true), remote.Changed)
+}
+
+func nextEffect(c *Call, result any) remote.Effect {
+	next := result.(base.NextResult)
+	for i, settled := range next.Settled {
+		if settled != base.Late && c.Settlements[i].Outcome != base.Keep {
+			return remote.Changed
+		}
+	}
+	return effectIf(len(next.Records) > 0, remote.Took)
+}

@@ -1,0 +1,120 @@
+package protocol
+
+import (
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// The table of operations. Each line has the level that added the operation, its stored name, its kind, and
+// its effect on a file. A new operation needs a level that has no samples yet; see [codec.Level].
+var (
+	Create      = define(1, "create", Changes, ifTrue(remote.Added))
+	DeleteTopic = define(1, "delete_topic", Changes, ifTrue(remote.Changed))
+	CreateGroup = define(3, "create_group", Changes, ifTrue(remote.Joined))
+	DeleteGroup = define(1, "delete_group", Changes, ifTrue(remote.Changed))
+	Seek        = define(1, "seek", Changes, ifTrue(remote.Changed))
+	Redeliver   = define(1, "redeliver", Changes, ifPositive(remote.DeadLettered))
+	Discard     = define(1, "discard", Changes, ifPositive(remote.Changed))
+
+	Join     = define(1, "join", Changes, always(remote.Joined))
+	JoinNew  = define(1, "join_new", Changes, always(remote.Joined))
+	JoinWith = define(2, "join_with", Changes, always(remote.Joined))
+	Leave    = define(1, "leave", Releases, always(remote.Changed))
+
+	Publish       = define(1, "publish", Flows, publishEffect)
+	PublishMany   = define(1, "publish_many", Flows, publishManyEffect)
+	Send          = define(1, "send", Flows, always(remote.Added))
+	StartSend     = define(1, "start_send", Flows, always(remote.Added))
+	SendMany      = define(4, "send_many", Flows, sendManyEffect)
+	StartSendMany = define(4, "start_send_many", Flows, sendManyEffect)
+	StopSend      = define(1, "stop_send", Releases, always(remote.Changed))
+
+	Poll     = define(1, "poll", Flows, pollEffect)
+	Ack      = define(1, "ack", Flows, ifTrue(remote.Changed))
+	AckMany  = define(1, "ack_many", Flows, ackManyEffect)
+	Retry    = define(1, "retry", Flows, ifTrue(remote.Changed))
+	Next     = define(1, "next", Flows, nextEffect)
+	GiveBack = define(1, "give_back", Changes, always(remote.Changed))
+
+	Topic       = define(1, "topic", Reads, nil)
+	Topics      = define(1, "topics", Reads, nil)
+	Groups      = define(1, "groups", Reads, nil)
+	Describe    = define(1, "describe", Reads, nil)
+	Details     = define(4, "details", Reads, nil)
+	DeadLetters = define(1, "dead_letters", Reads, nil)
+	Failures    = define(3, "failures", Reads, nil)
+	Backlog     = define(1, "backlog", Reads, nil)
+	Ownership   = define(1, "ownership", Reads, nil)
+	Paused      = define(3, "paused", Reads, nil)
+	Progress    = define(4, "progress", Reads, nil)
+
+	Inspect       = define(4, "inspect", Queries, nil)
+	InspectAll    = define(4, "inspect_all", Queries, nil)
+	Pending       = define(4, "pending", Queries, nil)
+	Peek          = define(4, "peek", Queries, nil)
+	FailuresAfter = define(4, "failures_after", Queries, nil)
+)
+
+// An Operation is a line of the table.
+type Operation struct {
+	Name string
+	Kind Kind
+
+	level  codec.Level
+	effect effectRule // nil if the operation only reads
+}
+
+// A Kind says how a file and a cluster treat the calls of an operation.
+type Kind int
+
+const (
+	// Changes is for an operation that may change anything. In a file, it wakes all waiting processes.
+	Changes Kind = iota
+	// Flows is for an operation that only publishes, takes or settles records of its topic. In a file, it does not
+	// wake the processes that wait for other changes.
+	Flows
+	// Releases is for an operation that gives up something that its client holds. It has its effect even if it
+	// fails, and the client repeats it after an outage.
+	Releases
+	// Reads is for an operation that changes nothing. A cluster still passes it through the log, so it sees the
+	// calls of all clients.
+	Reads
+	// Queries is for an operation that changes nothing, and that a replica answers without an entry in the log.
+	Queries
+)
+
+// operations has the table by name.
+var operations = map[string]*Operation{}
+
+func define(level codec.Level, name string, kind Kind, effect effectRule) *Operation {
+	operations[name] = &Operation{Name: name, Kind: kind, level: level, effect: effect}
+	return operations[name]
+}
+
+// Find returns the operation with this name, or nil if it does not exist at this level.
+func Find(name string, level codec.Level) *Operation {
+	if op := operations[name]; op != nil && op.level <= level {
+		return op
+	}
+	return nil
+}
+
+// Names returns the names of the operations that each level added.
+func Names() codec.Operations {
+	names := codec.Operations{}
+	for _, op := range operations {
+		names[op.level] = append(names[op.level], op.Name)
+	}
+	return names
+}
+
+// OnlyReads reports whether the operation changes nothing, whatever the state is.
+func (op *Operation) OnlyReads() bool { return op.Kind == Reads || op.Kind == Queries }
+
+// Effect returns what a call with this result or error has done to a file.
+func (op *Operation) Effect(c *Call, result any, err error) remote.Effect {
+	if op.OnlyReads() || err != nil && op.Kind != Releases {
+		return remote.Nothing
+	}
+	return op.effect(c, result)
+}
