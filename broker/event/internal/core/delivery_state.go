@@ -1,0 +1,102 @@
+package core
+
+import (
+	"math"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A deliveryState is the part of a group's state that only Next needs. A group that only polls and acknowledges
+// has none. A redelivery is a dead letter that Redeliver has put before the other records of its partition.
+type deliveryState struct {
+	progress []partitionProgress // by partition
+
+	dead       deadLetterList           // the dead letters in memory
+	deadOnDisk *stored.DeadLetterBlocks // the older dead letters and redeliveries of a file, or nil
+
+	// Sets of partitions.
+	numbered            uint64 // the record in flight has a delivery number, because Next returned it
+	redelivering        uint64 // the record in flight is a redelivery
+	toRedeliver         uint64 // the partition has redeliveries
+	backingOff          uint64 // the partition has a back-off; backoffEnd says whether it is over
+	inHandOver          uint64 // the record in flight is being handed over
+	suspects            uint64 // the record at the committed offset is a suspect (CL-05)
+	suspectRedeliveries uint64 // the first redelivery is a suspect
+
+	served bool // a service or loop of this process has been a member; it is not stored
+}
+
+// A partitionProgress is the delivery state of one partition.
+type partitionProgress struct {
+	failures     int                   // failed attempts of the record at the committed offset
+	delivery     int64                 // number of the last delivery by Next
+	since        int64                 // when that delivery began
+	backoffEnd   int64                 // when the back-off ends
+	deadLetters  int                   // number of dead letters, including the redeliveries
+	redeliveries []base.ConsumerRecord // in their order; their Attempt is the number of failed attempts
+	holder       *member               // that hands over the delivery, or nil
+}
+
+// ensureDeliveries returns the group's delivery state, which it creates if necessary.
+func (g *group) ensureDeliveries() *deliveryState {
+	if g.deliveries == nil {
+		g.deliveries = &deliveryState{progress: make([]partitionProgress, len(g.committed))}
+	}
+	return g.deliveries
+}
+
+// failuresOf returns the count of failed attempts of the first redelivery, or of the record at the committed offset.
+func (p *partitionProgress) failuresOf(isRedelivery bool) *int {
+	if isRedelivery {
+		return &p.redeliveries[0].Attempt
+	}
+	return &p.failures
+}
+
+// failAttempt counts a failed attempt. The count stops before Attempt exceeds the largest int32 (EX-05).
+func failAttempt(failures *int) {
+	*failures = min(*failures+1, math.MaxInt32-1)
+}
+
+// attempt returns the attempt of the partition's record in flight.
+func (d *deliveryState) attempt(partition int) int {
+	return *d.progress[partition].failuresOf(d.redelivering&base.Bit(partition) != 0) + 1
+}
+
+// setBackoff starts a back-off of this many milliseconds, or ends the back-off if that is 0.
+func (d *deliveryState) setBackoff(partition int, now, backoff int64) {
+	d.progress[partition].backoffEnd = now + backoff
+	d.backingOff &^= base.Bit(partition)
+	if backoff > 0 {
+		d.backingOff |= base.Bit(partition)
+	}
+}
+
+// firstRedelivery returns the partition's first redelivery.
+func (t *topicState) firstRedelivery(d *deliveryState, partition int) base.ConsumerRecord {
+	first := d.progress[partition].redeliveries[0]
+	if d.deadOnDisk.Redeliveries(partition) == 0 {
+		return first
+	}
+	onDisk := d.deadOnDisk.Redelivery(t.replicated.blocks, partition, 0)
+	onDisk.Attempt = first.Attempt // first is only a placeholder
+	return onDisk
+}
+
+// dropRedelivery removes the partition's first redelivery, and returns the bytes that the budget counts for it.
+func (t *topicState) dropRedelivery(d *deliveryState, partition int) int {
+	first := t.firstRedelivery(d, partition)
+	size := base.BudgetSize(&first)
+	p := &d.progress[partition]
+	p.redeliveries[0] = base.ConsumerRecord{} // frees the payload, or is the placeholder of the next redelivery
+	if !d.deadOnDisk.DropRedelivery(partition, size) {
+		p.redeliveries = p.redeliveries[1:]
+	}
+	p.deadLetters--
+	d.suspectRedeliveries &^= base.Bit(partition)
+	if len(p.redeliveries) == 0 {
+		d.toRedeliver &^= base.Bit(partition)
+	}
+	return size
+}

@@ -1,0 +1,200 @@
+package core
+
+import (
+	"cmp"
+	"iter"
+	"sort"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A GroupView is the part of a [View] for one group.
+type GroupView struct {
+	topic *topicState
+	group *group
+}
+
+// Counters returns the counters of the group's settlements.
+func (v GroupView) Counters() stored.Counters {
+	if !v.group.hasCounters {
+		return stored.Counters{}
+	}
+	return v.group.counters
+}
+
+// DeadLettersAfter returns the dead letters whose delivery numbers are above this number, in two lists. Each list is
+// sorted by these numbers.
+func (v GroupView) DeadLettersAfter(delivery int64) (inMemory, onDisk iter.Seq[base.Failure]) {
+	d := cmp.Or(v.group.deliveries, &deliveryState{})
+	inMemory = func(yield func(base.Failure) bool) {
+		for listed := range d.dead.after(delivery) {
+			if !yield(listed.Failure) {
+				return
+			}
+		}
+	}
+	return inMemory, d.deadOnDisk.After(v.topic.replicated.blockReader(), delivery)
+}
+
+// First returns the first record of the partition that the group has not settled, or an empty record. committed
+// is the offset that [View.Describe] has returned. First is faster than [GroupView.Unsettled] for a full window.
+func (v GroupView) First(partition int, committed int64) base.ConsumerRecord {
+	if k := v.group.keys; k != nil {
+		for _, e := range k.windows[partition].entries {
+			if !e.Letter && e.Offset == committed {
+				return v.topic.consumerRecord(partition, committed, v.topic.entryRecord(e))
+			}
+		}
+	}
+	for record := range v.Unsettled(partition, committed) {
+		return record
+	}
+	return base.ConsumerRecord{}
+}
+
+// Unsettled yields the partition's records from the offset on that the group has not settled, without redeliveries.
+func (v GroupView) Unsettled(partition int, from int64) iter.Seq[base.ConsumerRecord] {
+	return func(yield func(base.ConsumerRecord) bool) {
+		if k := v.group.keys; k != nil {
+			for r := range v.topic.windowRecords(&k.windows[partition], from) {
+				if !yield(v.topic.consumerRecord(partition, r.Number, r.Record)) {
+					return
+				}
+			}
+		}
+		View{v.topic}.Retained(partition, max(from, v.group.committed[partition]))(yield)
+	}
+}
+
+// A keyCursor is at a record of an entry or of its backlog.
+type keyCursor struct {
+	entry  *entry
+	index  int             // in the backlog, or -1 for the entry's own record
+	record stored.Numbered // has only the offset if index is -1
+}
+
+func (c *keyCursor) Before(other *keyCursor) bool { return c.record.Number < other.record.Number }
+
+// windowRecords merges the records of all keys from the offset on, by their offsets.
+func (t *topicState) windowRecords(w *window, from int64) iter.Seq[stored.Numbered] {
+	return func(yield func(stored.Numbered) bool) {
+		var cursors pqueue.Queue[*keyCursor]
+		addHeldBack := func(e *entry, index int) {
+			if index < e.backlog.len() {
+				cursors.Add(&keyCursor{e, index, t.heldBackAt(e.backlog, index)})
+			}
+		}
+		for _, e := range w.entries {
+			if !e.Letter && e.Offset >= from {
+				cursors.Add(&keyCursor{e, -1, stored.Numbered{Number: e.Offset}})
+				continue
+			}
+			isWanted := func(i int) bool { return t.heldBackAt(e.backlog, i).Number >= from }
+			addHeldBack(e, sort.Search(e.backlog.len(), isWanted))
+		}
+		for len(cursors) > 0 {
+			c := cursors.RemoveFirst()
+			if c.index < 0 {
+				c.record.Record = t.entryRecord(c.entry)
+			}
+			if !yield(c.record) {
+				return
+			}
+			addHeldBack(c.entry, c.index+1)
+		}
+	}
+}
+
+// A Pending is the state of a record that is in flight, or that has a failed attempt and is not settled.
+type Pending struct {
+	Partition    int
+	Offset       int64
+	IsRedelivery bool
+	Number       int64  // tells which entry of a window came first
+	Failures     int    // number of failed attempts
+	Member       string // that has it in flight, or empty
+	Delivery     int64  // 0 unless Next has put it in flight
+	Since        int64  // when that delivery began
+	BackoffEnd   int64  // 0 if it is in flight or has no back-off
+
+	entry *entry // nil unless the group is ordered by key
+}
+
+// Pending yields the pending records of the group, in no order. [GroupView.Read] returns their content.
+func (v GroupView) Pending() iter.Seq[Pending] {
+	return func(yield func(Pending) bool) {
+		for p := range v.candidates {
+			if (p.Member != "" || p.Failures > 0) && !yield(p) {
+				return
+			}
+		}
+	}
+}
+
+// candidates yields the state of each record that could be in flight.
+func (v GroupView) candidates(yield func(Pending) bool) {
+	g := v.group
+	if g.keys != nil {
+		for i := range g.keys.windows {
+			for _, e := range g.keys.windows[i].entries {
+				if !yield(e.pending()) {
+					return
+				}
+			}
+		}
+		return
+	}
+	d := g.ensureDeliveries()
+	for i := range g.committed {
+		if !yield(v.pendingOf(i, false)) || d.toRedeliver&base.Bit(i) != 0 && !yield(v.pendingOf(i, true)) {
+			return
+		}
+	}
+}
+
+func (e *entry) pending() Pending {
+	p := Pending{
+		Partition: e.partition, Offset: e.Offset, IsRedelivery: e.Letter, Number: e.Number, Failures: e.Failures,
+		Delivery: e.Delivery, Since: e.Since, BackoffEnd: e.Rests, entry: e,
+	}
+	if e.holder != nil {
+		p.Member = e.holder.name
+	}
+	return p
+}
+
+// pendingOf returns the state of the partition's first redelivery, or of the record at the committed offset.
+func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
+	g := v.group
+	d := g.deliveries
+	progress := &d.progress[partition]
+	p := Pending{Partition: partition, Offset: g.committed[partition], IsRedelivery: isRedelivery}
+	p.Failures = *progress.failuresOf(isRedelivery)
+	if isRedelivery {
+		p.Offset = v.topic.firstRedelivery(d, partition).Offset
+	}
+	switch mask := base.Bit(partition); {
+	case g.inFlight&mask != 0 && isRedelivery == (d.redelivering&mask != 0):
+		p.Member = g.holder(partition).name
+		if d.numbered&mask != 0 {
+			p.Delivery = progress.delivery
+			p.Since = progress.since
+		}
+	case d.backingOff&mask != 0:
+		p.BackoffEnd = progress.backoffEnd
+	}
+	return p
+}
+
+// Read returns a pending record with the attempt of its current or next delivery.
+func (v GroupView) Read(p Pending) base.ConsumerRecord {
+	if p.entry != nil {
+		return v.topic.readEntry(p.entry)
+	}
+	var r base.ConsumerRecord
+	v.topic.readNext(&r, v.group, p.Partition, p.IsRedelivery)
+	r.Delivery = p.Delivery
+	return r
+}

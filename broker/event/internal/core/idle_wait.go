@@ -1,0 +1,120 @@
+package core
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// WaitIdle waits until the group has settled every record. With untilDelayed, it returns [base.ErrDelayed] as soon
+// as the topic has a delayed record.
+func (b *Broker) WaitIdle(ctx context.Context, topic, group string, untilDelayed bool) error {
+	for {
+		t, g, err := b.lockGroup(topic, group)
+		if err != nil {
+			return err
+		}
+		if t.stale.Load() { // deleted since it was found
+			t.mu.Unlock()
+			continue
+		}
+		if g == nil {
+			t.mu.Unlock()
+			return unknownGroup(group)
+		}
+		if untilDelayed && t.delays != nil {
+			t.mu.Unlock()
+			return base.ErrDelayed
+		}
+		wait := t.watchIdle(g)
+		t.mu.Unlock()
+		select {
+		case <-wait.over:
+		case <-ctx.Done():
+			if err := t.checkIdleWait(g, wait, ctx.Err()); err != nil {
+				return err
+			}
+		}
+		if !wait.repeat {
+			return nil
+		}
+	}
+}
+
+func unknownGroup(group string) error {
+	return base.Invalid("group", "%s does not exist", strconv.Quote(group))
+}
+
+// An idleWait ends when a group has settled every record.
+type idleWait struct {
+	over   chan struct{} // closed at the end
+	repeat bool          // the calls must check again, for example because the group is deleted; set before the end
+}
+
+// isIdle reports whether the group has settled every record. The group must have its deliveries.
+func (t *topicState) isIdle(g *group) bool {
+	return g.ready|g.deliveries.toRedeliver == 0 && t.delays == nil && !g.keys.hasRecords()
+}
+
+// watchIdle returns a wait that ends when the group is idle, perhaps at once.
+func (t *topicState) watchIdle(g *group) *idleWait {
+	if g.idle == nil {
+		g.ensureDeliveries()
+		g.idle = &idleWait{over: make(chan struct{})}
+	}
+	wait := g.idle
+	if t.isIdle(g) {
+		g.endIdleWait(false)
+	}
+	return wait
+}
+
+// endIdleWait ends the calls of WaitIdle, or makes them check again.
+func (g *group) endIdleWait(repeat bool) {
+	if g.idle != nil {
+		g.idle.repeat = repeat
+		close(g.idle.over)
+		g.idle = nil
+	}
+}
+
+// checkIdleWait returns an error that says which records are left, unless the wait has ended just now. It takes
+// the lock.
+func (t *topicState) checkIdleWait(g *group, wait *idleWait, cause error) error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if g.idle != wait {
+		return nil
+	}
+	return base.NotIdle(cause, t.describeBacklog(g))
+}
+
+// lag returns the number of records that the group has not settled, including the delayed records.
+func (t *topicState) lag(g *group) int {
+	records := t.delays.len()
+	for _, p := range t.describeGroup(g).Partitions {
+		records += p.Lag
+	}
+	return records
+}
+
+// describeBacklog describes the unsettled records of a busy group.
+func (t *topicState) describeBacklog(g *group) string {
+	text := fmt.Sprintf("group %q has not settled all records of topic %q: %d left", g.name, t.name, t.lag(g))
+	if t.delays != nil {
+		text += fmt.Sprintf(", %d of them delayed", t.delays.count)
+	}
+	for i, p := range t.describeGroup(g).Partitions {
+		if p.Lag == 0 {
+			continue
+		}
+		first := base.ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1}
+		if g.keys == nil {
+			t.readNext(&first, g, i, g.deliveries.toRedeliver&base.Bit(i) != 0)
+		}
+		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d", i, first.Offset, first.Attempt)
+	}
+	return text
+}

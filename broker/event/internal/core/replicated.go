@@ -1,0 +1,194 @@
+package core
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Replicated is a broker of which each replica of a cluster, or each process of a file, has a copy. All copies get
+// the same calls in the same order, and must have the same results. It adds to a [Broker] the facts of the current
+// call, and claims, which say what the session of each client holds.
+//
+// Only one goroutine may use it, so it reads the broker's state without locks. Make each call between
+// [Replicated.Begin] and [Replicated.End]. A call that concerns no claim goes directly to Broker.
+type Replicated struct {
+	Broker   Broker
+	Estimate stored.Estimate // only a file reads it
+
+	blocks      remote.BlockReader    // nil for a cluster
+	senders     map[int64]ownedSender // by the number of their call: senders that had to wait, and are not stopped yet
+	revocations revocations           // of the current call
+
+	call           Call        // the current or last call
+	number         int64       // of that call; it identifies the member, the deliveries or the sender that it adds
+	lastNumber     int64       // of the call before it
+	topic          *topicState // that Call.Topic names, or nil
+	progressBefore int         // the progressCount of that topic when the call began
+}
+
+// A Call has the facts beside its arguments on which the result of a call depends.
+type Call struct {
+	Session remote.Session
+	Time    time.Time
+	Level   codec.Level // of the client; a call of an older level keeps its old result
+
+	// The rest is only for a file.
+	Topic         string // whose records the call may move, or empty
+	DiskFull      bool   // the call must add no dead letter, and must move few records (FI-06)
+	SkipsPayloads bool   // the call treats records on the disk as empty, so that it need not read them
+}
+
+// revocations has the groups in which the current call has revoked deliveries, each with
+// the set of partitions that have a new owner.
+type revocations map[*group]uint64
+
+// NewReplicated returns a broker without topics. blocks is nil for a cluster. It fails like [Broker.Init].
+func NewReplicated(capacity int, options broker.Options, blocks remote.BlockReader) (*Replicated, error) {
+	r := &Replicated{blocks: blocks, senders: map[int64]ownedSender{}, revocations: revocations{}}
+	r.Broker.replicated = r
+	if err := r.Broker.Init(capacity, options); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// Begin begins a call, and gives it the next number.
+func (r *Replicated) Begin(c Call) {
+	c.Time = time.UnixMilli(min(max(c.Time.UnixMilli(), 0), 1000*base.MaxSeconds))
+	r.call = c
+	r.lastNumber = r.number
+	r.number++
+	r.topic = nil
+	if c.Topic != "" {
+		r.topic, _ = r.Broker.topics.find(c.Topic)
+	}
+	if t := r.topic; t != nil {
+		r.progressBefore = t.progressCount
+		if c.DiskFull && t.movesRecords() {
+			t.diskFullUntil = r.time() + noRoomBackoff
+			t.progressCount++
+		}
+	}
+}
+
+// movesRecords reports whether calls move records of the topic, which needs room on the disk.
+func (t *topicState) movesRecords() bool {
+	for _, g := range t.groups {
+		if g.keys != nil {
+			return true
+		}
+	}
+	return t.delays != nil
+}
+
+// Number returns the number of the current call.
+func (r *Replicated) Number() int64 { return r.number }
+
+// DropNumber gives the current call the number of the call before it, because the other copies will not get this call.
+func (r *Replicated) DropNumber() { r.number = r.lastNumber }
+
+// HasProgressed reports whether the current call has changed the topic of [Call.Topic] in a way that its result may
+// not show, for example by moving a record into a window.
+func (r *Replicated) HasProgressed() bool {
+	return r.topic != nil && r.topic.progressCount != r.progressBefore
+}
+
+// HasRevoked reports whether the current call has revoked deliveries, or has changed the members of a group.
+func (r *Replicated) HasRevoked() bool { return len(r.revocations) > 0 }
+
+// End ends the call. It notes the call's revocations in the claims of their groups, where waiting clients see them.
+func (r *Replicated) End() {
+	for g, moved := range r.revocations {
+		g.claims.Changed = r.number
+		for _, i := range base.Partitions(moved) {
+			p := &g.claims.Partitions[i]
+			p.Moved = r.number
+			p.Owner = 0
+			if owner := g.owner(i); owner != nil {
+				p.Owner = g.claims.Members[owner.name].Joined
+			}
+		}
+	}
+	clear(r.revocations)
+}
+
+// orCallTime replaces the zero time by the time of the call; otherwise the broker would read the clock.
+func (r *Replicated) orCallTime(given time.Time) time.Time {
+	if given.IsZero() {
+		return r.call.Time
+	}
+	return given
+}
+
+// findGroup returns the topic and the group. Either is nil if it does not exist.
+func (r *Replicated) findGroup(topic, name string) (*topicState, *group) {
+	t, err := r.Broker.topics.find(topic)
+	if err != nil {
+		return nil, nil
+	}
+	return t, t.groups[name]
+}
+
+// allGroups yields the groups of all topics, in no order.
+func (r *Replicated) allGroups(yield func(*group) bool) {
+	for _, t := range r.Broker.topics.all() {
+		for _, g := range t.groups {
+			if !yield(g) {
+				return
+			}
+		}
+	}
+}
+
+// EstimateNames adds a new topic, or a new group or member of an existing topic, to Estimate.
+func (r *Replicated) EstimateNames(m base.Member) {
+	t, g := r.findGroup(m.Topic, m.Group)
+	r.Estimate.AddNames(m.Topic, m.Group, m.Name, len(t.partitions))
+	if g != nil && g.hasCounters {
+		r.Estimate.AddCounters()
+	}
+	if g != nil && g.keys != nil {
+		r.Estimate.AddWindows(len(t.partitions))
+	}
+}
+
+// The rules that all homes share call the following methods. r is nil for a broker in memory.
+
+// hasLevel reports whether the current call has the behaviour of this level. In memory, every call has.
+func (r *Replicated) hasLevel(level codec.Level) bool { return r == nil || r.call.Level >= level }
+
+// time returns the time of the current or last call, or 0 in memory.
+func (r *Replicated) time() int64 {
+	if r == nil {
+		return 0
+	}
+	return max(r.call.Time.UnixMilli(), 0)
+}
+
+func (r *Replicated) isFile() bool { return r != nil && r.blocks != nil }
+
+func (r *Replicated) isDiskFull() bool { return r != nil && r.call.DiskFull }
+
+func (r *Replicated) blockReader() remote.BlockReader {
+	if r == nil {
+		return nil
+	}
+	return r.blocks
+}
+
+func (r *Replicated) estimateDeadLetter(f *base.Failure) {
+	if r != nil {
+		r.Estimate.AddDeadLetter(f)
+	}
+}
+
+func (r *Replicated) estimateEntries(added int) {
+	if r != nil {
+		r.Estimate.AddEntries(added)
+	}
+}

@@ -1,0 +1,227 @@
+package core
+
+import (
+	"context"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Join is [Consumer.Join], and claims the member for the session.
+func (r *Replicated) Join(m base.Member, room int) (partitions []int, need int, err error) {
+	isNew := !r.isNameTaken(m)
+	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
+	if err != nil {
+		return nil, 0, err
+	}
+	partitions, need, err = c.Join(room)
+	if err == nil && need <= room {
+		r.claimMember(m, isNew)
+	}
+	return partitions, need, err
+}
+
+// JoinNew is [Consumer.JoinNew], and claims the member for the session.
+func (r *Replicated) JoinNew(m base.Member, rules *base.Rules) (base.Added, error) {
+	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
+	if err != nil {
+		return base.Added{}, err
+	}
+	if r.isNameTaken(m) && !r.isFile() {
+		const format = "%s is already in the group %s; if its process has died, wait until its lease ends"
+		return base.Added{}, c.memberError(format)
+	}
+	added, err := c.JoinNew(rules)
+	if err != nil {
+		return base.Added{}, err
+	}
+	r.claimMember(m, true)
+	added.Joined = r.number
+	return added, nil
+}
+
+// isNameTaken reports whether the group has a member with this name.
+func (r *Replicated) isNameTaken(m base.Member) bool {
+	_, g := r.findGroup(m.Topic, m.Group)
+	return g != nil && g.byName[m.Name] != nil
+}
+
+// findCurrent returns the topic and the group of the member. The group is nil if it does not exist, or if m stands
+// for an earlier member than the member that has the name now.
+func (r *Replicated) findCurrent(m base.Member) (*topicState, *group) {
+	t, g := r.findGroup(m.Topic, m.Group)
+	if g != nil && m.Joined != 0 && m.Joined != g.claims.Members[m.Name].Joined {
+		return t, nil
+	}
+	return t, g
+}
+
+func (r *Replicated) claimMember(m base.Member, isNew bool) {
+	_, g := r.findGroup(m.Topic, m.Group)
+	claim := stored.MemberClaim{Session: r.call.Session, Joined: r.number, Rules: g.byName[m.Name].rules}
+	if !isNew {
+		claim.Joined = g.claims.Members[m.Name].Joined
+	}
+	g.claims.Members[m.Name] = claim
+	g.claims.Changed = r.number
+	if !g.hasCounters && r.hasLevel(countersLevel) {
+		g.counters = stored.Counters{}
+		g.hasCounters = true
+	}
+}
+
+func (r *Replicated) dropClaim(g *group, member string) {
+	delete(g.claims.Members, member)
+	g.claims.Changed = r.number
+}
+
+// consumer returns a consumer for one call. If m stands for an earlier member, the consumer finds no member.
+func (r *Replicated) consumer(m base.Member) (Consumer, error) {
+	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
+	_, g := r.findCurrent(m)
+	c.pinned = g == nil
+	return c, err
+}
+
+// Leave is [Consumer.Leave], and drops the claim, also that of a member whose client is absent.
+func (r *Replicated) Leave(m base.Member) (bool, error) {
+	c, err := r.consumer(m)
+	if err != nil {
+		return false, err
+	}
+	left, err := c.Leave()
+	if _, g := r.findCurrent(m); g != nil {
+		r.dropClaim(g, m.Name)
+	}
+	return left, err
+}
+
+// Settle is [Consumer.Settle].
+func (r *Replicated) Settle(m base.Member, partition int, offset int64, commit bool) (bool, error) {
+	c, err := r.consumer(m)
+	if err != nil {
+		return false, err
+	}
+	return c.Settle(partition, offset, commit)
+}
+
+// Poll is [Consumer.Poll], and claims the records for the session.
+func (r *Replicated) Poll(m base.Member, maxRecords, room int) (records []base.Record, need int, err error) {
+	c, err := r.consumer(m)
+	if err != nil {
+		return nil, 0, err
+	}
+	records, need, err = c.Poll(nil, maxRecords, room)
+	for i := range records {
+		r.claimDelivery(c.cached.group, records[i].Partition, 0)
+	}
+	return records, need, err
+}
+
+// Next is [Consumer.Next] without a timeout, and claims the records for the session.
+func (r *Replicated) Next(
+	m base.Member, settlements []base.Settlement, maxRecords int, o base.NextOptions, batch base.Batch,
+) (base.NextResult, error) {
+	c, err := r.consumer(m)
+	if err != nil {
+		return base.NextResult{}, err
+	}
+	if c.pinned && r.isNameTaken(m) {
+		const format = "%s was removed from the group %s or lost its lease, and a new member has the name"
+		return base.NextResult{}, c.memberError(format)
+	}
+	if m.Rules != nil && !r.isNameTaken(m) { // the error must not blame the outcome Fail
+		return base.NextResult{}, c.notMemberError()
+	}
+	t := c.topic.state
+	progress := t.progressCount
+	o.Now = r.orCallTime(o.Now)
+	taken, err := c.Next(context.Background(), base.Taken{}, settlements, maxRecords, &o, &batch)
+	result := base.NextResult{Settled: taken.Settled, Records: taken.Records}
+	if err != nil || maxRecords == 0 {
+		return result, err
+	}
+	taker := c.cached
+	for i := range taken.Records {
+		r.claimDelivery(taker.group, taken.Records[i].Partition, taken.Records[i].Delivery)
+	}
+	if k := taker.group.keys; k != nil && !r.isFile() {
+		k.turns.note(taker, len(taken.Records) > 0, r.time())
+	}
+	if now := o.Now.UnixMilli(); len(taken.Records) == 0 && t.readyAt(taker, now) <= now {
+		hasSmallBuffer := o.Room != 0 && o.Room < c.MaxRecord()
+		result.Repeat = t.progressCount != progress
+		result.Return = !result.Repeat && (batch.State == base.BegunBatch || hasSmallBuffer)
+	}
+	return result, nil
+}
+
+func (r *Replicated) claimDelivery(g *group, partition int, delivery int64) {
+	if g.keys != nil {
+		g.keys.inFlight[delivery].Claim = stored.DeliveryClaim{Session: r.call.Session, Taken: r.number}
+		return
+	}
+	p := &g.claims.Partitions[partition]
+	p.Session = r.call.Session
+	p.Taken = r.number
+	p.Paused = 0
+}
+
+// GiveBack ends the deliveries that the session has taken in the call with this number, because its caller is gone.
+func (r *Replicated) GiveBack(topic, group string, number int64) {
+	if _, g := r.findGroup(topic, group); g != nil {
+		g.giveBack(func(session remote.Session, taken int64) bool {
+			return session == r.call.Session && taken == number
+		})
+	}
+}
+
+// giveBack ends the chosen deliveries without counting an attempt. It is only for deliveries that
+// no worker handles, because their call was abandoned or their client is away.
+func (g *group) giveBack(chosen func(session remote.Session, taken int64) bool) {
+	g.keys.release(func(e *entry) bool { return chosen(e.Claim.Session, e.Claim.Taken) })
+	for i, p := range g.claims.Partitions {
+		if chosen(p.Session, p.Taken) {
+			g.endDeliveries(base.Bit(i))
+		}
+	}
+}
+
+// Ownership returns the member's partitions, and the partitions that have moved after the call with this number.
+func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, error) {
+	c, err := r.consumer(m)
+	if err != nil {
+		return base.Ownership{}, err
+	}
+	found := c.topic.state.find(&c)
+	if found == nil {
+		return base.Ownership{}, c.notMemberError()
+	}
+	o := base.Ownership{Owned: found.owned, Stamp: r.number}
+	for i, p := range found.group.claims.Partitions {
+		if p.Moved > after {
+			o.Moved |= base.Bit(i)
+		}
+	}
+	return o, nil
+}
+
+// Backlog describes the records that the group has not settled, or returns "" if it is idle. With untilDelayed,
+// it returns the text of [base.ErrDelayed] if the topic has a delayed record.
+func (r *Replicated) Backlog(topic, group string, untilDelayed bool) (string, error) {
+	t, g, err := r.Broker.lockGroup(topic, group)
+	if err != nil {
+		return "", err
+	}
+	defer t.mu.Unlock()
+	switch {
+	case g == nil:
+		return "", unknownGroup(group)
+	case t.isIdle(g):
+		return "", nil
+	case untilDelayed && t.delays != nil:
+		return base.ErrDelayed.Error(), nil
+	}
+	return t.describeBacklog(g), nil
+}

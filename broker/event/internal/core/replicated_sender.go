@@ -1,0 +1,93 @@
+package core
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// An ownedSender is a sender with the session that may stop it.
+type ownedSender struct {
+	*Sender
+	session remote.Session
+}
+
+// Send is [Topic.StartSend]. If the record has no room, it fails, or with mayWait it keeps the sender for the session.
+func (r *Replicated) Send(topic, payload string, o base.SendOptions, mayWait bool) (base.Sent, error) {
+	t, err := r.Broker.Topic(topic)
+	if err != nil {
+		return base.Sent{}, err
+	}
+	o.Time = r.orCallTime(o.Time)
+	position, s, err := t.StartSend(payload, &o)
+	switch {
+	case s == nil:
+		return base.Sent{Position: position}, err
+	case mayWait:
+		return r.claimSender(s), nil
+	}
+	_, err = s.Stop() // says why there is no room
+	return base.Sent{}, err
+}
+
+// SendMany is [Replicated.Send] for a batch. It sets the times of the records that have none.
+func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWait bool) (base.Sent, error) {
+	t, err := r.Broker.Topic(topic)
+	if err != nil {
+		return base.Sent{}, err
+	}
+	for i := range records {
+		records[i].Time = r.orCallTime(records[i].Time)
+	}
+	var timeout time.Duration
+	if mayWait {
+		timeout = base.Forever
+	}
+	s, err := t.StartSendMany(records, timeout)
+	switch {
+	case err != nil:
+		return base.Sent{}, err
+	case s.isWaiting():
+		return r.claimSender(s), nil
+	}
+	return base.Sent{Positions: s.positions()}, nil
+}
+
+func (r *Replicated) claimSender(s *Sender) base.Sent {
+	r.senders[r.number] = ownedSender{s, r.call.Session}
+	return base.Sent{Waiting: r.number}
+}
+
+// StopSend is [Sender.Stop] for the session's sender of the call with this number. It also reports whether the
+// sender has a batch.
+func (r *Replicated) StopSend(number int64) (positions []base.Position, isBatch bool, err error) {
+	s, found := r.senders[number]
+	if !found || s.session != r.call.Session {
+		const format = "%w: the cluster has forgotten the record that waited for room"
+		return nil, false, fmt.Errorf(format, broker.ErrUnknownOutcome)
+	}
+	delete(r.senders, number)
+	positions, err = s.Stop()
+	return positions, s.batch != nil, err
+}
+
+// HasSenders reports whether a sender had to wait, and is not stopped yet.
+func (r *Replicated) HasSenders() bool { return len(r.senders) > 0 }
+
+// dropSenders forgets the senders of the session. It reports whether that has ended the reservation of a batch.
+func (r *Replicated) dropSenders() (freed bool) {
+	for number, s := range r.senders {
+		if s.session != r.call.Session {
+			continue
+		}
+		if s.batch != nil && s.isWaiting() {
+			freed = true
+		}
+		s.state.dequeue(s.Sender)
+		delete(r.senders, number)
+	}
+	return freed
+}

@@ -1,0 +1,70 @@
+package core
+
+import "github.com/eventbroker/eventbroker/broker/event/internal/base"
+
+// The methods whose names end with Due return the time at which a waiting client should repeat its call if no other
+// call comes: 0 for now, or [base.Never]. They are no calls, and change no result.
+
+// SenderDue is for a client whose sender of the call with this number waits for room.
+func (r *Replicated) SenderDue(number int64) int64 {
+	s, found := r.senders[number]
+	return neverIf(found && s.isWaiting())
+}
+
+// BacklogDue is for a client that waits for an idle group.
+func (r *Replicated) BacklogDue(m base.Member, untilDelayed bool) int64 {
+	t, g := r.findCurrent(m)
+	return neverIf(g != nil && !t.isIdle(g) && (!untilDelayed || t.delays == nil))
+}
+
+// OwnershipDue is for a client that waits for a change of the group after the call with this number.
+func (r *Replicated) OwnershipDue(m base.Member, after int64) int64 {
+	_, g := r.findCurrent(m)
+	return neverIf(g != nil && g.claims.Changed <= after)
+}
+
+func neverIf(waits bool) int64 {
+	if waits {
+		return base.Never
+	}
+	return 0
+}
+
+// NextDue is for a client that waits for a record.
+func (r *Replicated) NextDue(m base.Member) int64 {
+	t, g := r.findCurrent(m)
+	if g == nil || g.byName[m.Name] == nil {
+		return 0
+	}
+	taker := g.byName[m.Name]
+	now := r.time() // of the last call; if it is too early, the client makes one call in vain
+	at := t.readyAt(taker, now)
+	if g.keys != nil {
+		at = g.keys.turns.postpone(taker, at, now)
+	}
+	if at > now {
+		return at
+	}
+	return 0
+}
+
+// IsOrderedByKey reports whether the group exists and is ordered by key.
+func (r *Replicated) IsOrderedByKey(topic, group string) bool {
+	_, g := r.findGroup(topic, group)
+	return g != nil && g.keys != nil
+}
+
+// ActiveKeyGroups yields the names of the groups ordered by key that have a record to take, now or later. They are
+// those of the topic of [Call.Topic], which must exist.
+func (r *Replicated) ActiveKeyGroups(yield func(group string) bool) {
+	t := r.topic
+	for _, g := range t.groups {
+		if g.keys == nil {
+			continue
+		}
+		isActive := len(g.keys.suspects) > 0 || t.delays != nil || t.windowsReadyAt(g) != base.Never
+		if isActive && !yield(g.name) {
+			return
+		}
+	}
+}

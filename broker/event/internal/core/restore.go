@@ -1,0 +1,217 @@
+package core
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// Restore gives a broker without topics the state of [Replicated.Snapshot]. It trusts the state, and keeps parts of it.
+// The numbers of calls and deliveries never decrease, because clients may still know them.
+func (r *Replicated) Restore(state *stored.State) {
+	b := &r.Broker
+	r.number = max(r.number, state.Stamp)
+	b.lastDelivery.Store(max(b.lastDelivery.Load(), state.Deliveries))
+	for name, saved := range state.Topics {
+		t := b.newTopicState(name, len(saved.Partitions))
+		t.restore(saved)
+		_, _ = b.topics.add(t) // the broker is open, and the name is new
+	}
+	for _, number := range slices.Sorted(maps.Keys(state.Senders)) { // the order of the queues
+		saved := state.Senders[number]
+		r.senders[number] = ownedSender{b.restoreSender(saved), saved.Session}
+	}
+}
+
+// RestoreFile is [Replicated.Restore] for a file whose records and dead letters are all in blocks.
+func (r *Replicated) RestoreFile(file *stored.File) {
+	r.Restore(file.Image)
+	r.Estimate.AddLoaded(file.Image)
+	for _, t := range r.Broker.topics.all() {
+		blocks := file.Shelved[t.name]
+		t.onDisk = blocks.Records
+		for name, deadLetters := range blocks.Letters {
+			t.groups[name].deliveries.deadOnDisk = deadLetters
+		}
+		t.countDeadLetters(int(blocks.OfLetters - t.usage.deadLetters))
+		t.count(int(blocks.Bytes - t.usage.all))
+	}
+}
+
+// Recount takes the counts of bytes from a result of [Replicated.SnapshotFile] in which they were counted anew. After
+// that, the broker must get no further call.
+func (r *Replicated) Recount(file *stored.File) {
+	for _, t := range r.Broker.topics.all() {
+		blocks := file.Shelved[t.name]
+		t.onDisk = blocks.Records
+		t.usage = usage{all: blocks.Bytes, deadLetters: blocks.OfLetters}
+	}
+}
+
+func (b *Broker) restoreSender(saved stored.Sender) *Sender {
+	s := &Sender{
+		record:    saved.Record,
+		partition: saved.Partition,
+		position:  [1]base.Position{saved.Position},
+		done:      make(chan struct{}),
+		published: saved.Published,
+	}
+	if batch := saved.Batch; batch != nil {
+		s.batch = &sendBatch{records: batch.Records, partitions: batch.Partitions, positions: batch.Positions}
+		s.batch.countShares()
+	}
+	if saved.Waiting {
+		s.state, _ = b.topics.find(saved.Topic)
+		s.state.enqueue(s)
+	} else {
+		s.state = staleTopic(saved.Topic)
+	}
+	s.topic = Topic{b, s.state}
+	return s
+}
+
+// staleTopic returns a topic that has only a name, as if it were deleted.
+func staleTopic(name string) *topicState {
+	t := &topicState{name: name}
+	t.mu = &t.ownLock
+	t.stale.Store(true)
+	return t
+}
+
+func (t *topicState) restore(saved stored.Topic) {
+	t.turn = saved.Turn
+	t.diskFullUntil = saved.CrampedUntil
+	if saved.Delays != nil {
+		t.restoreDelays(saved.Delays)
+	}
+	for i, p := range saved.Partitions {
+		log := &t.partitions[i].log
+		log.StartAt(p.Base)
+		for _, record := range p.Records {
+			log.Append(logRecord{text: record.Text, attributes: record.Attributes})
+			t.count(record.Size())
+		}
+	}
+	for name, group := range saved.Groups {
+		g := t.restoreGroup(name, group)
+		g.revocations = t.replicated.revocations // only now, because the restored joins revoke nothing
+		for i := range t.partitions {
+			t.partitions[i].addGroup(g, g.committed[i], base.Bit(i))
+		}
+		t.groups[name] = g
+		records, deadLetters := g.budgetSize()
+		t.count(records)
+		t.countDeadLetters(deadLetters)
+	}
+}
+
+func (t *topicState) restoreDelays(saved *stored.Delays) {
+	d := &delays{partitions: make([]delayQueue, len(saved.Partitions)), last: saved.Last, blocked: saved.Blocked}
+	for i, savedQueue := range saved.Partitions {
+		q := &d.partitions[i]
+		for _, delayed := range savedQueue.Records { // a sorted list is a valid queue
+			q.inMemory = append(q.inMemory, &delayed)
+			t.count(delayed.Record.Size())
+		}
+		q.count = len(q.inMemory)
+		for _, run := range savedQueue.Runs {
+			q.runs.Add(&run)
+			q.count += run.Records.Len()
+		}
+		d.count += q.count
+	}
+	d.findFirst()
+	t.delays = d
+}
+
+func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
+	order := base.ByPartition
+	if len(saved.Windows) > 0 {
+		order = base.ByKey
+	}
+	g := t.newGroup(name, order)
+	g.claims = new(saved.Claims)
+	if saved.Tally != nil {
+		g.counters = *saved.Tally
+		g.hasCounters = true
+	}
+	for i, p := range saved.Places {
+		g.committed[i] = p.Committed
+	}
+	for member, next := range saved.Members { // before the deliveries, which a rebalance would end
+		g.join(member, saved.Claims.Members[member].Rules).next = next
+	}
+	g.inFlight = saved.InFlight
+	g.deliveries = restoreDeliveries(&saved)
+	for member, partitions := range saved.Kept {
+		for _, i := range base.Partitions(partitions) {
+			g.deliveries.beginHandOver(i, g.byName[member])
+		}
+	}
+	members := slices.Sorted(maps.Keys(saved.Members))
+	for i := range saved.Windows {
+		g.restoreWindow(i, &saved.Windows[i], members)
+	}
+	return g
+}
+
+// restoreDeliveries sets the fields of deliveryState and partitionProgress without their names, so that it stops
+// compiling when they get a field. A new field must be stored, or be derived here.
+func restoreDeliveries(saved *stored.Group) *deliveryState {
+	var progress []partitionProgress
+	for _, p := range saved.Places {
+		progress = append(progress, partitionProgress{p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered, nil})
+	}
+	var dead deadLetterList
+	for _, record := range saved.Dead {
+		dead.add(saved.Causes[record.Delivery].Failure(record))
+	}
+	return &deliveryState{
+		progress,
+		dead,
+		nil, // RestoreFile sets deadOnDisk
+		saved.Numbered,
+		saved.Redelivered,
+		saved.Offered,
+		saved.Resting,
+		0, // beginHandOver sets inHandOver
+		saved.Suspects,
+		saved.SuspectLetters,
+		false, // served
+	}
+}
+
+// restoreWindow follows the joins of the members, whose names are sorted.
+func (g *group) restoreWindow(partition int, saved *stored.Window, members []string) {
+	w := &g.keys.windows[partition]
+	w.records = saved.Records
+	w.bytes = saved.Bytes
+	w.last = saved.Last
+	for i := range saved.Slots {
+		e := restoreEntry(partition, &saved.Slots[i])
+		if e.Letter {
+			w.redeliveries++
+		}
+		isHead := w.insert(e)
+		if holder := saved.Slots[i].Holder; holder != 0 {
+			g.keys.beginDelivery(e, g.byName[members[holder-1]])
+		} else if isHead {
+			g.keys.enqueue(e)
+		}
+	}
+}
+
+func restoreEntry(partition int, saved *stored.Entry) *entry {
+	e := &entry{EntryState: saved.State, partition: partition, record: saved.Record}
+	if saved.Shelved != nil {
+		e.backlog = &backlog{onDisk: *saved.Shelved}
+	} else if len(saved.Backlog) > 0 {
+		e.backlog = &backlog{}
+	}
+	for _, held := range saved.Backlog {
+		e.backlog.log.Append(held)
+	}
+	return e
+}

@@ -1,0 +1,223 @@
+package core
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Snapshot returns a copy of the state in memory. Later calls do not change the copy.
+func (r *Replicated) Snapshot() *stored.State {
+	state := &stored.State{
+		Stamp:      r.number,
+		Deliveries: r.Broker.lastDelivery.Load(),
+		Topics:     map[string]stored.Topic{},
+		Senders:    map[int64]stored.Sender{},
+	}
+	for _, t := range r.Broker.topics.all() {
+		state.Topics[t.name] = t.snapshot()
+	}
+	for number, s := range r.senders {
+		state.Senders[number] = s.snapshot()
+	}
+	return state
+}
+
+func (s ownedSender) snapshot() stored.Sender {
+	copied := stored.Sender{
+		Session:   s.session,
+		Topic:     s.state.name,
+		Partition: s.partition,
+		Record:    s.record,
+		Position:  s.position[0],
+		Waiting:   s.isWaiting(),
+		Published: s.published,
+	}
+	if b := s.batch; b != nil { // the copy shares the lists, because their elements never change
+		copied.Batch = &stored.Batch{Records: b.records, Partitions: b.partitions, Positions: b.positions}
+	}
+	return copied
+}
+
+func (t *topicState) snapshot() stored.Topic {
+	copied := stored.Topic{
+		Groups:       map[string]stored.Group{},
+		Turn:         t.turn,
+		Delays:       t.delays.snapshot(),
+		CrampedUntil: t.diskFullUntil,
+	}
+	for i := range t.partitions {
+		log := &t.partitions[i].log
+		records := make([]stored.Record, log.Len())
+		for k := range records {
+			records[k] = log.At(log.Base() + int64(k)).content()
+		}
+		copied.Partitions = append(copied.Partitions, stored.Partition{Base: log.Base(), Records: records})
+	}
+	for name, g := range t.groups {
+		copied.Groups[name] = g.snapshot()
+	}
+	return copied
+}
+
+// snapshot returns nil if d is nil.
+func (d *delays) snapshot() *stored.Delays {
+	if d == nil {
+		return nil
+	}
+	copied := &stored.Delays{Partitions: make([]stored.DelayQueue, len(d.partitions)), Last: d.last, Blocked: d.blocked}
+	for i := range d.partitions {
+		q := &copied.Partitions[i]
+		for _, delayed := range d.partitions[i].inMemory {
+			q.Records = append(q.Records, *delayed)
+		}
+		slices.SortFunc(q.Records, stored.CompareDelayed)
+		for _, run := range d.partitions[i].runs {
+			q.Runs = append(q.Runs, *run)
+		}
+	}
+	return copied
+}
+
+func (g *group) snapshot() stored.Group {
+	d := g.deliveries
+	copied := stored.Group{
+		Members:        map[string]int{},
+		Claims:         *g.claims,
+		InFlight:       g.inFlight,
+		Numbered:       d.numbered,
+		Redelivered:    d.redelivering,
+		Offered:        d.toRedeliver,
+		Resting:        d.backingOff,
+		Kept:           map[string]uint64{},
+		Causes:         map[int64]stored.Cause{},
+		Suspects:       d.suspects,
+		SuspectLetters: d.suspectRedeliveries,
+	}
+	copied.Claims.Members = maps.Clone(g.claims.Members)
+	copied.Claims.Partitions = slices.Clone(g.claims.Partitions)
+	if g.hasCounters {
+		copied.Tally = new(g.counters)
+	}
+	for name, m := range g.byName {
+		copied.Members[name] = m.next
+		if m.handingOver != 0 {
+			copied.Kept[name] = m.handingOver
+		}
+	}
+	for _, listed := range inOrderAdded(d.dead.all()) {
+		copied.AddDeadLetter(listed.Failure)
+	}
+	for i, p := range d.progress {
+		copied.Places = append(copied.Places, stored.Progress{
+			Committed: g.committed[i],
+			Delivery:  p.delivery,
+			Since:     p.since,
+			Rests:     p.backoffEnd,
+			Failures:  p.failures,
+			Letters:   p.deadLetters,
+			Offered:   slices.Clone(p.redeliveries),
+		})
+	}
+	members := slices.Sorted(maps.Keys(g.byName))
+	for _, w := range g.keys.allWindows() {
+		copied.Windows = append(copied.Windows, w.snapshot(members))
+	}
+	return copied
+}
+
+// snapshot needs the sorted names of the group's members.
+func (w *window) snapshot(members []string) stored.Window {
+	copied := stored.Window{Records: w.records, Bytes: w.bytes, Last: w.last}
+	for _, e := range w.sorted() {
+		copied.Slots = append(copied.Slots, e.snapshot(members))
+	}
+	return copied
+}
+
+func (e *entry) snapshot(members []string) stored.Entry {
+	copied := stored.Entry{State: e.EntryState, Record: e.record}
+	if e.holder != nil {
+		i, _ := slices.BinarySearch(members, e.holder.name)
+		copied.Holder = i + 1
+	}
+	if b := e.backlog; b != nil {
+		for i := b.log.Base(); i < b.log.Next(); i++ {
+			copied.Backlog = append(copied.Backlog, *b.log.At(i))
+		}
+		if b.onDisk.Len() > 0 {
+			copied.Shelved = new(b.onDisk)
+		}
+	}
+	return copied
+}
+
+// SnapshotFile returns [Replicated.Snapshot] with the blocks of each topic. The copy shares the queues and lists of
+// blocks with the broker, so it is valid only until the next call.
+func (r *Replicated) SnapshotFile() *stored.File {
+	file := &stored.File{Image: r.Snapshot(), Shelved: map[string]stored.TopicBlocks{}}
+	for _, t := range r.Broker.topics.all() {
+		blocks := stored.TopicBlocks{
+			Records:   t.onDisk,
+			Letters:   map[string]*stored.DeadLetterBlocks{},
+			Bytes:     t.usage.all,
+			OfLetters: t.usage.deadLetters,
+		}
+		for name, g := range t.groups {
+			if g.deliveries.deadOnDisk != nil {
+				blocks.Letters[name] = g.deliveries.deadOnDisk
+			}
+		}
+		file.Shelved[t.name] = blocks
+	}
+	return file
+}
+
+// BlockBytes returns the size of the blocks in use. A block that a window shares with the log counts twice.
+func (r *Replicated) BlockBytes() int64 {
+	var size int64
+	for _, t := range r.Broker.topics.all() {
+		for i := range t.onDisk {
+			size += t.onDisk[i].Size()
+		}
+		size += t.delays.blockBytes()
+		for _, g := range t.groups {
+			size += g.deliveries.deadOnDisk.Size() + g.keys.blockBytes()
+		}
+	}
+	return size
+}
+
+// blockBytes returns the size of the runs. d may be nil.
+func (d *delays) blockBytes() int64 {
+	if d == nil {
+		return 0
+	}
+	var size int64
+	for i := range d.partitions {
+		for _, run := range d.partitions[i].runs {
+			size += run.Records.Size()
+		}
+	}
+	return size
+}
+
+// blockBytes returns the size of the blocks that the windows need. k may be nil.
+func (k *keyState) blockBytes() int64 {
+	var size int64
+	seen := map[remote.Block]bool{}
+	for _, w := range k.allWindows() {
+		for _, e := range w.entries {
+			if e.backlog != nil {
+				size += e.backlog.onDisk.Size()
+			}
+			if e.Stored != nil && !seen[e.Stored.Block] {
+				seen[e.Stored.Block] = true
+				size += e.Stored.Block.Size
+			}
+		}
+	}
+	return size
+}

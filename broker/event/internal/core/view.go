@@ -1,0 +1,222 @@
+package core
+
+import (
+	"iter"
+	"maps"
+	"math/bits"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// A View reads a topic at one instant, and changes no result of a later call. It holds the topic's lock, so use
+// it briefly, and do not use it or its iterators after [View.Close].
+type View struct{ topic *topicState }
+
+// View locks the topic and returns its view. It fails if the topic does not exist.
+func (b *Broker) View(topic string) (View, error) {
+	t, err := b.topics.find(topic)
+	if err != nil {
+		return View{}, err
+	}
+	t.mu.Lock()
+	return View{t}, nil
+}
+
+// EachView calls read with the name and the view of each topic, one after the other, and closes the views.
+func (b *Broker) EachView(read func(topic string, v View)) error {
+	for _, t := range b.topics.all() {
+		func() {
+			t.mu.Lock()
+			defer t.mu.Unlock()
+			read(t.name, View{t})
+		}()
+	}
+	return b.CheckOpen()
+}
+
+// Close releases the topic's lock.
+func (v View) Close() { v.topic.mu.Unlock() }
+
+// Capacity returns the number of records that a partition can hold.
+func (v View) Capacity() int { return v.topic.capacity }
+
+// CheckPosition returns an error if the topic has no such partition, or if the offset is negative.
+func (v View) CheckPosition(partition int, offset int64) error {
+	return v.topic.checkPosition(partition, offset)
+}
+
+// Group returns the view of a group, and whether the group exists.
+func (v View) Group(name string) (GroupView, bool) {
+	g := v.topic.groups[name]
+	return GroupView{v.topic, g}, g != nil
+}
+
+// Retained yields the partition's records from the offset on.
+func (v View) Retained(partition int, from int64) iter.Seq[base.ConsumerRecord] {
+	t := v.topic
+	return func(yield func(base.ConsumerRecord) bool) {
+		for offset := max(from, t.earliest(partition)); offset < t.partitions[partition].log.Next(); offset++ {
+			if !yield(t.consumerRecord(partition, offset, t.record(partition, offset))) {
+				return
+			}
+		}
+	}
+}
+
+// consumerRecord returns a record without an attempt and a delivery.
+func (t *topicState) consumerRecord(partition int, offset int64, r stored.Record) base.ConsumerRecord {
+	return base.ConsumerRecord{
+		Topic: t.name, Partition: partition, Offset: offset, Payload: r.Payload(), Attributes: r.Frame(),
+	}
+}
+
+// Describe returns the state of the partitions and the groups.
+func (v View) Describe() base.TopicDescription {
+	t := v.topic
+	d := base.TopicDescription{Partitions: make([]base.PartitionDescription, len(t.partitions))}
+	for i := range t.partitions {
+		d.Partitions[i] = base.PartitionDescription{
+			Earliest: t.earliest(i), Next: t.partitions[i].log.Next(), Retained: t.retained(i),
+		}
+	}
+	for _, g := range t.sortedGroups() {
+		d.Groups = append(d.Groups, t.describeGroup(g))
+	}
+	return d
+}
+
+func (t *topicState) describeGroup(g *group) base.GroupDescription {
+	members := slices.Sorted(maps.Keys(g.byName))
+	partitions := make([]base.GroupPartition, len(t.partitions))
+	for i := range partitions {
+		p := &partitions[i]
+		p.Committed = g.committed[i]
+		p.Lag = int(t.partitions[i].log.Next() - p.Committed)
+		p.InFlight = g.inFlight&base.Bit(i) != 0
+		if len(members) > 0 && g.keys == nil {
+			p.Owner = &members[i%len(members)]
+		}
+		if g.deliveries != nil {
+			g.deliveries.describe(p, i)
+		}
+		if g.keys != nil {
+			t.describeWindow(p, &g.keys.windows[i])
+		}
+	}
+	return base.GroupDescription{Name: g.name, Members: members, Partitions: partitions}
+}
+
+// describe sets the fields that only workers change.
+func (d *deliveryState) describe(p *base.GroupPartition, partition int) {
+	progress := &d.progress[partition]
+	redeliveries := len(progress.redeliveries)
+	if onDisk := d.deadOnDisk.Redeliveries(partition); onDisk > 0 {
+		redeliveries += onDisk - 1 // the first has a placeholder in memory
+	}
+	p.Lag += redeliveries
+	p.Attempts = progress.failures
+	p.DeadLetters = progress.deadLetters - redeliveries
+	if p.InFlight && d.numbered&base.Bit(partition) != 0 {
+		p.Since = time.UnixMilli(progress.since)
+	}
+}
+
+// describeWindow corrects the description of a partition for a group ordered by key (EX-25).
+func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
+	p.Lag += w.records + w.redeliveries
+	p.DeadLetters -= w.redeliveries
+	since := int64(base.Never)
+	for _, e := range w.entries {
+		if e.holder != nil {
+			p.InFlight = true
+			since = min(since, e.Since)
+		}
+		switch {
+		case !e.Letter && e.Offset < p.Committed:
+			p.Committed = e.Offset
+			p.Attempts = e.Failures
+		case e.Letter && e.backlog.len() > 0:
+			if offset := t.heldBackAt(e.backlog, 0).Number; offset < p.Committed {
+				p.Committed = offset
+				p.Attempts = 0
+			}
+		}
+	}
+	if p.InFlight {
+		p.Since = time.UnixMilli(since)
+	}
+}
+
+// Details returns the numbers of delayed records, and of the records that each group is working on.
+func (v View) Details() base.TopicDetails {
+	t := v.topic
+	d := base.TopicDetails{Delayed: t.delays.len(), NextDue: t.delays.firstDue()}
+	for _, g := range t.sortedGroups() {
+		d.Groups = append(d.Groups, g.details())
+	}
+	return d
+}
+
+func (g *group) details() base.GroupDetails {
+	d := base.GroupDetails{Name: g.name, Order: g.order(), InFlight: bits.OnesCount64(g.inFlight)}
+	switch {
+	case g.keys != nil:
+		d.InFlight = len(g.keys.inFlight)
+		for i := range g.keys.windows {
+			w := &g.keys.windows[i]
+			d.HeldBack += w.records + w.redeliveries - len(w.heads)
+			for _, e := range w.entries {
+				d.Retrying += min(e.Failures, 1)
+				if e.Key == 0 { // it is a head, but heads does not have it
+					d.HeldBack--
+				}
+			}
+		}
+	case g.deliveries != nil:
+		for _, p := range g.deliveries.progress {
+			d.Retrying += min(p.failures, 1)
+			if len(p.redeliveries) > 0 {
+				d.Retrying += min(p.redeliveries[0].Attempt, 1)
+			}
+		}
+	}
+	return d
+}
+
+// Progress returns what a service needs to know about its group. It fails if the group does not exist.
+func (b *Broker) Progress(topic, group string) (base.Progress, error) {
+	t, g, err := b.lockGroup(topic, group)
+	if err != nil {
+		return base.Progress{}, err
+	}
+	defer t.mu.Unlock()
+	if g == nil {
+		return base.Progress{}, unknownGroup(group)
+	}
+	p := base.Progress{
+		Group:    t.describeGroup(g),
+		InFlight: make([]int, len(t.partitions)),
+		Delayed:  t.delays.len(),
+		NextDue:  t.delays.firstDue(),
+	}
+	for _, i := range base.Partitions(g.inFlight) {
+		p.InFlight[i] = 1
+	}
+	for i, w := range g.keys.allWindows() {
+		refused := t.opensAt(g, i) == base.Never
+		for _, e := range w.entries {
+			if e.holder != nil {
+				p.InFlight[i]++
+			}
+			isHead := e.Key == 0 || w.heads[e.Key] == e
+			refused = refused && (e.Refused || !isHead)
+		}
+		if refused {
+			p.Refused |= base.Bit(i)
+		}
+	}
+	return p, nil
+}

@@ -1,0 +1,289 @@
+package core
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/offsetlog"
+)
+
+// Limits of EX-23 and EX-28 for each partition. They keep each call short.
+const (
+	maxMovedRecords = 256       // that one call holds back, or publishes because they are due
+	maxMovedBytes   = 256 << 10 // of these records
+)
+
+// A moveCount counts the records of a partition that a call has moved.
+type moveCount struct{ records, bytes int }
+
+func (c *moveCount) add(size int) {
+	c.records++
+	c.bytes += size
+}
+
+func (c *moveCount) isEnough() bool { return c.records >= maxMovedRecords || c.bytes >= maxMovedBytes }
+
+// A window has the records of one partition that a group ordered by key has read from the log, and has not
+// settled (EX-23). They need not stay in the log, so a record in a back-off does not make the partition full.
+//
+// The first record of each key is its head, and so is every record without a key. Only heads are delivered.
+type window struct {
+	entries []*entry          // the heads, and the redeliveries behind them, in no order
+	heads   map[uint64]*entry // hash of a key => its head
+
+	// Each head that is not in flight is in one of these two queues, or in keyState.suspects.
+	ready, backingOff entryQueue
+
+	records, bytes int   // in entries and backlogs, without redeliveries
+	redeliveries   int   // number of entries that are redeliveries
+	last           int64 // number of the last entry
+}
+
+// An entry is a head, or a redelivery that waits behind a head.
+type entry struct {
+	stored.EntryState
+	partition int
+	index     int           // in window.entries
+	record    stored.Record // empty if EntryState.Stored says where it is
+	holder    *member       // nil unless it is in flight
+	next      *entry        // the redelivery of the same key that follows, or nil
+	backlog   *backlog      // of a head; may be nil
+}
+
+type entryQueue = pqueue.Queue[*entry]
+
+// Before gives the order of EX-23, both for entries in a back-off and for the others.
+func (e *entry) Before(other *entry) bool {
+	return cmp.Or(
+		cmp.Compare(e.Rests, other.Rests),
+		cmp.Compare(e.Offset, other.Offset),
+		cmp.Compare(e.Number, other.Number),
+		cmp.Compare(e.partition, other.partition),
+	) < 0
+}
+
+// A backlog has the records that are held back behind a head, with their offsets, and without the redeliveries.
+type backlog struct {
+	onDisk block.Queue // in a file: the older records
+	log    offsetlog.Log[stored.Numbered]
+}
+
+// len returns the number of records. b may be nil.
+func (b *backlog) len() int {
+	if b == nil {
+		return 0
+	}
+	return b.onDisk.Len() + b.log.Len()
+}
+
+// heldBackAt returns the record at this index of the backlog.
+func (t *topicState) heldBackAt(b *backlog, i int) stored.Numbered {
+	if i < b.onDisk.Len() {
+		return stored.ReadNumbered(t.replicated.blocks, &b.onDisk, b.onDisk.First+int64(i))
+	}
+	return *b.log.At(b.log.Base() + int64(i-b.onDisk.Len()))
+}
+
+// entryRecord returns the record of an entry.
+func (t *topicState) entryRecord(e *entry) stored.Record {
+	if e.Stored != nil && !t.replicated.call.SkipsPayloads {
+		return e.Stored.Read(t.replicated.blocks)
+	}
+	return e.record
+}
+
+// sorted returns the entries in the order in which they came.
+func (w *window) sorted() []*entry {
+	return slices.SortedFunc(slices.Values(w.entries), func(a, b *entry) int { return cmp.Compare(a.Number, b.Number) })
+}
+
+// insert adds an entry, and reports whether it is a head. Otherwise it goes behind the other entries of its key.
+func (w *window) insert(e *entry) bool {
+	if w.heads == nil {
+		w.heads = map[uint64]*entry{}
+	}
+	e.index = len(w.entries)
+	w.entries = append(w.entries, e)
+	last := w.heads[e.Key]
+	if last == nil {
+		if e.Key != 0 {
+			w.heads[e.Key] = e
+		}
+		return true
+	}
+	for last.next != nil {
+		last = last.next
+	}
+	last.next = e
+	return false
+}
+
+// opensAt returns the time from which a record can enter the window. Unless a disk is full, that is 0 or [base.Never].
+func (t *topicState) opensAt(g *group, partition int) int64 {
+	w := &g.keys.windows[partition]
+	mask := base.Bit(partition)
+	hasNext := g.deliveries.toRedeliver&mask != 0 || g.ready&mask != 0 && w.records < t.capacity
+	switch {
+	case !hasNext || len(w.entries) >= base.MaxHeads:
+		return base.Never
+	case len(w.entries) > 0:
+		return t.diskFullUntil
+	}
+	return 0
+}
+
+// admit moves the partition's next record into the window. It returns the size of the record if the record is held
+// back, and otherwise 0.
+func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
+	w := &g.keys.windows[partition]
+	e := t.nextEntry(g, partition)
+	t.progressCount++
+	if e.Letter {
+		t.dropRedelivery(g.deliveries, partition)
+		g.deliveries.progress[partition].deadLetters++ // it keeps its place among the dead letters
+		w.redeliveries++
+	} else {
+		w.records++
+		w.bytes += e.Size
+		t.count(e.Size)
+		t.commit(g, partition)
+		if head := w.heads[e.Key]; head != nil {
+			t.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
+			return e.Size
+		}
+	}
+	if e.Stored != nil {
+		e.record = stored.Record{}
+	}
+	w.last++
+	e.Number = w.last
+	t.replicated.estimateEntries(1)
+	added := g.keys.newEntry()
+	*added = e
+	if !w.insert(added) {
+		return e.Size
+	}
+	g.keys.enqueue(added)
+	return 0
+}
+
+// nextEntry returns an entry for the partition's first redelivery, or for its next record if it has no redelivery.
+func (t *topicState) nextEntry(g *group, partition int) entry {
+	e := entry{partition: partition}
+	e.Offset = g.committed[partition]
+	switch d := g.deliveries; {
+	case d.toRedeliver&base.Bit(partition) != 0:
+		first := t.firstRedelivery(d, partition)
+		e.Letter = true
+		e.Offset = first.Offset
+		e.record = stored.RecordOf(&first)
+		e.Stored = d.deadOnDisk.LocateRedelivery(partition)
+	case t.partitions[partition].log.Has(e.Offset):
+		e.record = t.partitions[partition].log.At(e.Offset).content()
+	default:
+		e.record = t.readFromDisk(partition, e.Offset)
+		e.Stored = stored.Locate(&t.onDisk[partition], e.Offset, stored.RecordItem)
+	}
+	e.Key = e.record.KeyHash()
+	e.Size = e.record.Size()
+	return e
+}
+
+func (t *topicState) holdBack(head *entry, held stored.Numbered) {
+	if head.backlog == nil {
+		head.backlog = &backlog{}
+	}
+	if t.replicated.isFile() {
+		held.Record.Text = strings.Clone(held.Record.Text) // otherwise it would keep its whole block in memory
+		t.replicated.Estimate.AddMoved(held.Record, head.backlog.log.Len() == 0)
+	}
+	head.backlog.log.Append(held)
+}
+
+// removeHead takes a head that is not in flight out of the window, and reuses its entry. It reports whether another
+// record has become a head.
+func (t *topicState) removeHead(g *group, e *entry) bool {
+	k := g.keys
+	w := &k.windows[e.partition]
+	if e.Letter {
+		w.redeliveries--
+		g.deliveries.progress[e.partition].deadLetters--
+		t.countDeadLetters(-e.Size)
+	} else {
+		w.records--
+		w.bytes -= e.Size
+		t.count(-e.Size)
+	}
+	if e.next == nil && e.backlog.len() > 0 { // the entry goes on with the next record of its key
+		e.EntryState = stored.EntryState{Number: e.Number, Key: e.Key}
+		t.popBacklog(e)
+		k.enqueue(e)
+		return true
+	}
+	last := len(w.entries) - 1
+	w.entries[last].index = e.index
+	w.entries[e.index] = w.entries[last]
+	w.entries = slices.Delete(w.entries, last, last+1)
+	t.replicated.estimateEntries(-1)
+	next := e.next
+	if next == nil {
+		delete(w.heads, e.Key)
+	} else {
+		w.heads[e.Key] = next
+		next.backlog = e.backlog
+		k.enqueue(next)
+	}
+	*e = entry{}
+	k.unused = e
+	return next != nil
+}
+
+// popBacklog moves the first record of the entry's backlog into the entry.
+func (t *topicState) popBacklog(e *entry) {
+	b := e.backlog
+	first := t.heldBackAt(b, 0)
+	e.Offset = first.Number
+	e.Size = first.Record.Size()
+	if q := &b.onDisk; q.Len() > 0 {
+		e.record = stored.Record{}
+		e.Stored = stored.Locate(q, q.First, stored.NumberedItem)
+		q.DropBefore(q.First + 1)
+		return
+	}
+	e.record = first.Record
+	b.log.TrimFront()
+	b.log.Shrink()
+}
+
+// clearWindow removes all records except the redeliveries, and ends their deliveries (EX-24).
+func (t *topicState) clearWindow(g *group, partition int) {
+	k := g.keys
+	w := &k.windows[partition]
+	entries := w.sorted()
+	t.count(-w.bytes)
+	*w = window{redeliveries: w.redeliveries, last: w.last}
+	suspects := k.suspects
+	k.suspects = nil
+	for _, e := range suspects {
+		if e.partition != partition {
+			k.suspects.Add(e)
+		}
+	}
+	for _, e := range entries {
+		e.next = nil
+		e.backlog = nil
+		if !e.Letter {
+			k.endDelivery(e)
+			t.replicated.estimateEntries(-1)
+			continue
+		}
+		if isHead := w.insert(e); isHead && e.holder == nil {
+			k.enqueue(e)
+		}
+	}
+}

@@ -1,0 +1,112 @@
+// Package inspect answers the questions of operators: it sums up, chooses and pages what a [core.View] shows. It
+// changes nothing. Package event explains the results.
+package inspect
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/core"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Describe returns the state of the topic's partitions and groups.
+func Describe(b *core.Broker, topic string) (base.TopicDescription, error) {
+	return read(b, topic, core.View.Describe)
+}
+
+// Details returns the facts about the topic that [Describe] leaves out.
+func Details(b *core.Broker, topic string) (base.TopicDetails, error) {
+	return read(b, topic, core.View.Details)
+}
+
+// Status sums up the topic and its groups (EX-29).
+func Status(b *core.Broker, topic string) (base.TopicStatus, error) {
+	return read(b, topic, topicStatus)
+}
+
+// StatusOfAll returns [Status] of all topics, by name.
+func StatusOfAll(b *core.Broker) (map[string]base.TopicStatus, error) {
+	all := map[string]base.TopicStatus{}
+	if err := b.EachView(func(topic string, v core.View) { all[topic] = topicStatus(v) }); err != nil {
+		return nil, err
+	}
+	return all, nil
+}
+
+func read[Result any](b *core.Broker, topic string, from func(core.View) Result) (Result, error) {
+	v, err := b.View(topic)
+	if err != nil {
+		var zero Result
+		return zero, err
+	}
+	defer v.Close()
+	return from(v), nil
+}
+
+func topicStatus(v core.View) base.TopicStatus {
+	description := v.Describe()
+	details := v.Details()
+	s := base.TopicStatus{
+		Partitions: len(description.Partitions),
+		Capacity:   v.Capacity(),
+		Delayed:    details.Delayed,
+		NextDue:    details.NextDue,
+	}
+	for _, p := range description.Partitions {
+		s.Retained += p.Retained
+		s.Sent += p.Next
+		if p.Retained >= s.Capacity {
+			s.Full++
+		}
+	}
+	for i := range description.Groups {
+		g, _ := v.Group(description.Groups[i].Name)
+		s.Groups = append(s.Groups, groupStatus(g, &description.Groups[i], &details.Groups[i]))
+	}
+	return s
+}
+
+func groupStatus(g core.GroupView, description *base.GroupDescription, details *base.GroupDetails) base.GroupStatus {
+	counters := g.Counters()
+	s := base.GroupStatus{
+		Name:         description.Name,
+		Order:        details.Order,
+		Members:      description.Members,
+		InFlight:     details.InFlight,
+		Retrying:     details.Retrying,
+		Acknowledged: counters.Acknowledged,
+		Failed:       counters.Failed,
+		Reason:       counters.Reason,
+	}
+	if s.Reason != "" {
+		s.FailedAt = time.UnixMilli(counters.FailedAt)
+	}
+	for i, p := range description.Partitions {
+		s.Lag += p.Lag
+		s.DeadLetters += p.DeadLetters
+		s.Oldest = earlier(s.Oldest, firstTime(g, i, p.Committed))
+		s.Since = earlier(s.Since, p.Since)
+	}
+	return s
+}
+
+// firstTime returns the time of the group's first record that is not settled. The time is zero if a file cannot
+// read the record, because operators need the other numbers most when a file is damaged.
+func firstTime(g core.GroupView, partition int, committed int64) time.Time {
+	defer func() {
+		p := recover()
+		if _, unreadable := p.(remote.BlockError); p != nil && !unreadable {
+			panic(p)
+		}
+	}()
+	return g.First(partition, committed).Time()
+}
+
+// earlier returns the earlier of two times. It ignores a zero time.
+func earlier(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
