@@ -1,0 +1,185 @@
+package machine
+
+import (
+	"cmp"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// apply hands a call to the core. It has a case for each operation of the table. The type of a result is stored
+// in logs, and is the type that the client asks for.
+func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, error) {
+	r := m.core
+	b := &r.Broker
+	switch op {
+	case protocol.Create:
+		return b.Create(c.Topic, c.Count)
+	case protocol.DeleteTopic:
+		return b.DeleteTopic(c.Topic)
+	case protocol.CreateGroup:
+		return b.CreateGroup(c.Topic, c.Group, c.Order)
+	case protocol.DeleteGroup:
+		return b.DeleteGroup(c.Topic, c.Group)
+	case protocol.Seek:
+		return b.Seek(c.Topic, c.Group, c.Partition, c.Offset)
+	case protocol.Redeliver:
+		return b.Redeliver(c.Topic, c.Group, c.Deliveries)
+	case protocol.Discard:
+		return b.Discard(c.Topic, c.Group, c.Deliveries)
+
+	case protocol.Join:
+		partitions, need, err := r.Join(c.NamedMember(), c.Room)
+		return protocol.Sized[int]{Items: partitions, Need: need}, err
+	case protocol.JoinNew:
+		added, err := m.joinNew(c, nil)
+		return added.Joined, err
+	case protocol.JoinWith:
+		return m.joinNew(c, cmp.Or(c.Rules, &base.Rules{}))
+	case protocol.Leave:
+		return r.Leave(c.NamedMember())
+
+	case protocol.Publish:
+		return m.publish(c)
+	case protocol.PublishMany:
+		return m.publishMany(c)
+	case protocol.Send, protocol.StartSend:
+		return m.send(c, op == protocol.StartSend)
+	case protocol.SendMany, protocol.StartSendMany:
+		return m.undoWait(r.SendMany(c.Topic, c.Records, op == protocol.StartSendMany))
+	case protocol.StopSend:
+		return m.stopSend(c)
+
+	case protocol.Poll:
+		return m.poll(c)
+	case protocol.Ack, protocol.Retry:
+		return r.Settle(c.NamedMember(), c.Partition, c.Offset, op == protocol.Ack)
+	case protocol.AckMany:
+		return m.ackMany(c)
+	case protocol.Next:
+		return m.next(c)
+	case protocol.GiveBack:
+		r.GiveBack(c.Topic, c.Group, c.Stamp)
+		return true, nil
+
+	case protocol.Topic:
+		_, err := b.Topic(c.Topic)
+		return true, err
+	case protocol.Topics:
+		return b.Topics()
+	case protocol.Groups:
+		return b.Groups(c.Topic)
+	case protocol.Describe:
+		return inspect.Describe(b, c.Topic)
+	case protocol.Details:
+		return inspect.Details(b, c.Topic)
+	case protocol.DeadLetters:
+		return b.DeadLetters(c.Topic, c.Group)
+	case protocol.Failures:
+		return b.Failures(c.Topic, c.Group)
+	case protocol.Backlog:
+		return r.Backlog(c.Topic, c.Group, c.UntilDelayed)
+	case protocol.Ownership:
+		return r.Ownership(c.NamedMember(), c.Stamp)
+	case protocol.Paused:
+		return r.Paused(c.Topic, c.Group, c.Partition, c.Delivery), nil
+	case protocol.Progress:
+		return b.Progress(c.Topic, c.Group)
+
+	case protocol.Inspect:
+		return inspect.Status(b, c.Topic)
+	case protocol.InspectAll:
+		return inspect.StatusOfAll(b)
+	case protocol.Pending:
+		return inspect.Pending(b, c.Topic, c.Group, c.Count)
+	case protocol.Peek:
+		return inspect.Peek(b, c.Topic, c.Group, c.Partition, c.Offset, c.Count)
+	case protocol.FailuresAfter:
+		return inspect.FailuresAfter(b, c.Topic, c.Group, c.Delivery, c.Count)
+	}
+	_, err := b.Topic(c.Topic) // the replicas of every release report an unknown topic first
+	return nil, cmp.Or[error](err, remote.ErrMalformed)
+}
+
+func (m *stateMachine) joinNew(c *protocol.Call, rules *base.Rules) (base.Added, error) {
+	added, err := m.core.JoinNew(c.NamedMember(), rules)
+	if err == nil {
+		m.undo = &protocol.Call{
+			Op: protocol.Leave.Name, Topic: c.Topic, Group: c.Group, Member: c.Member, Joined: added.Joined,
+		}
+	}
+	return added, err
+}
+
+func (m *stateMachine) publish(c *protocol.Call) (int64, error) {
+	t, err := m.core.Broker.Topic(c.Topic)
+	if err != nil {
+		return 0, err
+	}
+	return t.Publish(c.Partition, c.Payload)
+}
+
+func (m *stateMachine) publishMany(c *protocol.Call) ([]int64, error) {
+	t, err := m.core.Broker.Topic(c.Topic)
+	if err != nil {
+		return nil, err
+	}
+	return t.PublishMany(nil, c.Messages)
+}
+
+func (m *stateMachine) send(c *protocol.Call, mayWait bool) (base.Sent, error) {
+	if c.Send == nil {
+		return base.Sent{}, remote.ErrMalformed
+	}
+	return m.undoWait(m.core.Send(c.Topic, c.Payload, *c.Send, mayWait))
+}
+
+// undoWait returns its arguments. If the call waits for room, it sets the undo that stops the sender.
+func (m *stateMachine) undoWait(sent base.Sent, err error) (base.Sent, error) {
+	if sent.Waiting != 0 {
+		m.undo = &protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
+	}
+	return sent, err
+}
+
+// stopSend returns a position, or a list of positions for a batch.
+func (m *stateMachine) stopSend(c *protocol.Call) (any, error) {
+	positions, isBatch, err := m.core.StopSend(c.Stamp)
+	if err != nil || isBatch {
+		return positions, err
+	}
+	return positions[0], nil
+}
+
+func (m *stateMachine) poll(c *protocol.Call) (protocol.Sized[base.Record], error) {
+	records, need, err := m.core.Poll(c.NamedMember(), c.Count, c.Room)
+	if len(records) > 0 {
+		m.undoDeliveries(c)
+	}
+	return protocol.Sized[base.Record]{Items: records, Need: need}, err
+}
+
+func (m *stateMachine) ackMany(c *protocol.Call) ([]bool, error) {
+	consumer, err := m.core.Broker.Consumer(c.Topic, c.Group, c.Member)
+	if err != nil {
+		return nil, err
+	}
+	return consumer.AckMany(nil, c.Positions)
+}
+
+func (m *stateMachine) next(c *protocol.Call) (base.NextResult, error) {
+	o := base.NextOptions{Room: c.Room, Now: c.Now, Reason: c.Reason}
+	batch := base.Batch{State: c.Batch, Failed: c.Shared}
+	result, err := m.core.Next(c.NamedMember(), c.Settlements, c.Count, o, batch)
+	if len(result.Records) > 0 {
+		m.undoDeliveries(c)
+	}
+	return result, err
+}
+
+// undoDeliveries sets the undo that gives back the records of the current call.
+func (m *stateMachine) undoDeliveries(c *protocol.Call) {
+	m.undo = &protocol.Call{Op: protocol.GiveBack.Name, Topic: c.Topic, Group: c.Group, Stamp: m.core.Number()}
+}

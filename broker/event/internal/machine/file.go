@@ -1,0 +1,197 @@
+package machine
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/core"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/event/internal/snapshot"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A fileMachine is a [remote.FileMachine].
+type fileMachine struct {
+	stateMachine
+	blocks  remote.BlockReader
+	call    protocol.Call   // the current call; it is reused, because each process decodes the calls of all
+	wakeUps []remote.WakeUp // that the last Try or End causes
+}
+
+// NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
+// empty, the machine has no topics. NewFile fails like [New], and if the state is malformed.
+func NewFile(
+	capacity int, options broker.Options, blocks remote.BlockReader, level codec.Level, state []byte,
+) (remote.FileMachine, error) {
+	replicated, err := core.NewReplicated(capacity, options, blocks)
+	if err != nil {
+		return nil, err
+	}
+	if len(state) > 0 {
+		var file stored.File
+		if err := level.Decode(state, &file); err != nil {
+			return nil, err
+		}
+		replicated.RestoreFile(&file)
+	}
+	return &fileMachine{stateMachine: stateMachine{core: replicated}, blocks: blocks}, nil
+}
+
+func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
+	m.wakeUps = m.wakeUps[:0]
+	value, effect, err := m.applyEntry(&e, false)
+	result := remote.NewResult(e.Level, value, err)
+	if m.undo != nil && e.Undoable {
+		result.Undo = e.Level.Append(nil, m.undo)
+	}
+	return result, effect
+}
+
+func (m *fileMachine) Replay(e remote.Entry) { _, _, _ = m.applyEntry(&e, true) }
+
+func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Effect, error) {
+	m.undo = nil
+	c := &m.call
+	defer func() { *c = protocol.Call{} }() // frees the payloads
+	err := e.Level.Decode(e.Call, c)
+	op := protocol.Find(c.Op, e.Level)
+	if err != nil || op == nil {
+		return nil, remote.Nothing, remote.ErrMalformed
+	}
+	call := core.Call{Session: e.Session, Time: e.Time, Level: e.Level}
+	if op.OnlyReads() {
+		m.core.Begin(call)
+		m.core.DropNumber() // Ownership returns the number, and the next change must have a higher number
+		value, err := m.apply(op, c)
+		return value, remote.Nothing, err
+	}
+	call.Topic = c.Topic
+	call.DiskFull = e.NoRoom
+	call.SkipsPayloads = isReplay && m.needsNoPayloads(op, c)
+	before := m.core.Estimate
+	hadSenders := m.core.HasSenders()
+	m.core.Begin(call)
+	value, err := m.apply(op, c)
+	effect := m.withSideEffects(op.Effect(c, value, err))
+	switch {
+	case effect == remote.Nothing:
+		m.core.DropNumber()
+	case effect == remote.Added || effect == remote.Joined:
+		m.estimateAdded(op, c, value)
+	case !e.NoRoom && m.core.Estimate.Exceeds(&before):
+		effect = remote.DeadLettered
+	}
+	if !isReplay && effect != remote.Nothing {
+		m.addWakeUps(op, c, hadSenders)
+	}
+	m.core.End()
+	return value, effect, err
+}
+
+// withSideEffects raises the effect of the current call for the changes that its result does not show.
+func (m *fileMachine) withSideEffects(effect remote.Effect) remote.Effect {
+	switch {
+	case m.core.HasRevoked(): // for example, a hand-over has ended
+		return max(effect, remote.Changed)
+	case m.core.HasProgressed():
+		return max(effect, remote.Took)
+	}
+	return effect
+}
+
+// needsNoPayloads reports whether a call that has had an effect has the same effect with empty records. Otherwise
+// every process would read every record that any process takes.
+func (m *fileMachine) needsNoPayloads(op *protocol.Operation, c *protocol.Call) bool {
+	if op != protocol.Next {
+		return op == protocol.Poll
+	}
+	fits := c.Room == 0 || c.Room >= c.Count*base.MaxRecordSize(m.core.Broker.Limits())
+	return fits && !slices.ContainsFunc(c.Settlements, mayAddDeadLetter)
+}
+
+func mayAddDeadLetter(s base.Settlement) bool {
+	return s.Outcome != base.Ack && s.Outcome != base.Release && s.Outcome != base.Keep
+}
+
+// estimateAdded adds the call's topic, group, member, records or waiting sender to the estimate.
+func (m *fileMachine) estimateAdded(op *protocol.Operation, c *protocol.Call, result any) {
+	if op == protocol.Create || c.Group != "" {
+		m.core.EstimateNames(c.NamedMember())
+		return
+	}
+	bytes := recordBytes(c)
+	m.core.Estimate.Unsaved += int64(bytes)
+	if sent, _ := result.(base.Sent); sent.Waiting != 0 {
+		m.core.Estimate.AddSender(c.Topic, bytes)
+	}
+}
+
+// recordBytes returns the most bytes that the records of a call take in a file. MovedOverhead includes the numbers
+// of a delayed record, or the position of a record whose batch waits.
+func recordBytes(c *protocol.Call) int {
+	size := stored.RecordOverhead + len(c.Payload)
+	if c.Send != nil {
+		size = stored.MovedOverhead + len(c.Payload) + base.AttributesSize(c.Send.Key, c.Send.Headers)
+	}
+	for i := range c.Messages {
+		size += stored.RecordOverhead + len(c.Messages[i].Payload)
+	}
+	for i := range c.Records {
+		r := &c.Records[i]
+		size += stored.MovedOverhead + len(r.Payload) + base.AttributesSize(r.Key, r.Headers)
+	}
+	return size
+}
+
+func (m *fileMachine) End(e remote.Entry, lost bool) remote.Effect {
+	m.wakeUps = append(m.wakeUps[:0], remote.RareChange)
+	unsaved := m.Unsaved()
+	call := core.Call{Session: e.Session, Time: e.Time, DiskFull: e.NoRoom}
+	if lost {
+		m.core.SetPresence(call, remote.Absent)
+	}
+	m.core.SetPresence(call, remote.Gone)
+	if m.Unsaved() > unsaved && !e.NoRoom {
+		return remote.DeadLettered
+	}
+	return remote.Changed
+}
+
+func (m *fileMachine) Stored() int64 { return m.core.BlockBytes() }
+
+func (m *fileMachine) Unsaved() int64 { return m.core.Estimate.Unsaved }
+
+func (m *fileMachine) Growth() int64 { return m.core.Estimate.Growth }
+
+func (m *fileMachine) Save(level codec.Level, to remote.BlockWriter) (_ []byte, err error) {
+	defer func() {
+		switch p := recover().(type) {
+		case nil:
+		case remote.BlockError: // the broker is unchanged, so the caller may try again
+			err = p.Err
+		default:
+			panic(p)
+		}
+	}()
+	file := m.core.SnapshotFile()
+	snapshot.WriteBlocks(file, &block.Writer{From: m.blocks, To: to}, level)
+	var state bytes.Buffer
+	err = level.Write(&state, file)
+	return state.Bytes(), err
+}
+
+func (m *fileMachine) Export() any { return snapshot.ReadBlocks(m.core.SnapshotFile(), m.blocks) }
+
+func (m *fileMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
+	file := m.core.SnapshotFile()
+	counts, err := snapshot.Fit(file, m.blocks, wanted)
+	if err == nil {
+		m.core.Recount(file)
+	}
+	return counts, err
+}

@@ -1,0 +1,103 @@
+// Package machine has the state machines that packages cluster and file drive. A state machine decodes a call,
+// hands it to the core, and encodes the result. It also says how a call is undone, and for a file what the call
+// has done to the disk. It decides nothing about a record.
+package machine
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/core"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/event/internal/snapshot"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A stateMachine is a [remote.Machine].
+type stateMachine struct {
+	core *core.Replicated
+	undo *protocol.Call // gives back what the current call has taken, or is nil
+}
+
+// New returns the state machine of a cluster's replica. It fails if the capacity or an option is out of range.
+func New(capacity int, options broker.Options) (remote.Machine, error) {
+	replicated, err := core.NewReplicated(capacity, options, nil)
+	if err != nil {
+		return nil, err
+	}
+	return &stateMachine{core: replicated}, nil
+}
+
+func (m *stateMachine) Apply(from remote.Session, now time.Time, level codec.Level, data []byte) remote.Result {
+	var c protocol.Call
+	if level.Decode(data, &c) != nil {
+		return remote.NewResult(level, nil, remote.ErrMalformed)
+	}
+	m.undo = nil
+	m.core.Begin(core.Call{Session: from, Time: now, Level: level})
+	value, err := m.apply(protocol.Find(c.Op, level), &c) // an unknown operation also takes a number
+	m.core.End()
+	result := remote.NewResult(level, value, err)
+	if m.undo != nil {
+		result.Undo = level.Append(nil, m.undo)
+	}
+	return result
+}
+
+func (m *stateMachine) Query(level codec.Level, data []byte) remote.Result {
+	var c protocol.Call
+	err := level.Decode(data, &c)
+	op := protocol.Find(c.Op, level)
+	if err != nil || op == nil || op.Kind != protocol.Queries {
+		return remote.NewResult(level, nil, remote.ErrMalformed)
+	}
+	value, err := m.apply(op, &c)
+	return remote.NewResult(level, value, err)
+}
+
+func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
+	var c protocol.Call
+	_ = level.Decode(condition, &c) // any condition is harmless
+	member := c.NamedMember()
+	switch c.Op {
+	case protocol.StopSend.Name:
+		return func() int64 { return m.core.SenderDue(c.Stamp) }
+	case protocol.Backlog.Name:
+		return func() int64 { return m.core.BacklogDue(member, c.UntilDelayed) }
+	case protocol.Ownership.Name:
+		return func() int64 { return m.core.OwnershipDue(member, c.Stamp) }
+	}
+	return func() int64 { return m.core.NextDue(member) }
+}
+
+func (m *stateMachine) SetPresence(session remote.Session, presence remote.Presence, now time.Time) {
+	m.core.SetPresence(core.Call{Session: session, Time: now}, presence)
+}
+
+func (m *stateMachine) Pause(outage time.Duration) { m.core.Pause(outage) }
+
+func (m *stateMachine) Snapshot() any { return m.core.Snapshot() }
+
+func (m *stateMachine) Restore(state any) { m.core.Restore(state.(*stored.State)) }
+
+func (m *stateMachine) HasTopics() bool {
+	topics, _ := m.core.Broker.Topics() // the broker is never closed
+	return len(topics) > 0
+}
+
+func (m *stateMachine) Export() any { return m.core.Snapshot() }
+
+func (m *stateMachine) Import(from any) error {
+	state := from.(*stored.State)
+	if err := snapshot.Adopt(state); err != nil {
+		return err
+	}
+	m.core.Restore(state)
+	return nil
+}
+
+func (m *stateMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
+	return snapshot.Fit(m.core.SnapshotFile(), nil, wanted)
+}
