@@ -15,7 +15,7 @@ jobs:
         with:
           go-version: "1.26.x"
           check-latest: true
-      - run: go test ./broker/event ./broker/message ./broker/pubsub ./broker/assign
+      - run: go test ./broker/event/... ./broker/message ./broker/pubsub ./broker/assign
   macos-bindings:
     runs-on: macos-15
     steps:

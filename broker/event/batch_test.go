@@ -14,13 +14,13 @@ import (
 // batch changes nothing.
 func TestBatchErrorsNameTheItem(t *testing.T) {
 	b := brokerWithRecords(t)
-	valid := Message{0, "x"}
+	valid := Message{Partition: 0, Payload: "x"}
 	for text, messages := range map[string][]Message{
-		"messages: partition of message 2: 3 is outside 0 through 2":                    {valid, valid, {3, "x"}},
-		"messages: partition of message 0: -1 is outside 0 through 2":                   {{-1, "\xff"}, valid},
+		"messages: partition of message 2: 3 is outside 0 through 2":                    {valid, valid, {Partition: 3, Payload: "x"}},
+		"messages: partition of message 0: -1 is outside 0 through 2":                   {{Partition: -1, Payload: "\xff"}, valid},
 		"messages: has 1025 elements; at most 1024 are allowed":                         make([]Message, MaxBatch+1),
-		"messages: payload of message 1: " + payloadFault(t, "\xff"):                    {valid, {0, "\xff"}},
-		"messages: payload of message 1: " + payloadFault(t, strings.Repeat("x", 1025)): {valid, {0, strings.Repeat("x", 1025)}},
+		"messages: payload of message 1: " + payloadFault(t, "\xff"):                    {valid, {Partition: 0, Payload: "\xff"}},
+		"messages: payload of message 1: " + payloadFault(t, strings.Repeat("x", 1025)): {valid, {Partition: 0, Payload: strings.Repeat("x", 1025)}},
 	} {
 		offsets, err := b.PublishMany("t", messages)
 		assert.Nil(t, offsets)
@@ -28,9 +28,9 @@ func TestBatchErrorsNameTheItem(t *testing.T) {
 		assert.EqualError(t, err, "invalid argument: "+text)
 	}
 	for text, positions := range map[string][]Position{
-		"positions: partition of position 1: 3 is outside 0 through 2": {{0, 0}, {3, 0}},
+		"positions: partition of position 1: 3 is outside 0 through 2": {{Partition: 0, Offset: 0}, {Partition: 3, Offset: 0}},
 		"positions: has 1025 elements; at most 1024 are allowed":       make([]Position, MaxBatch+1),
-		"positions: offset of position 0: -1 is negative":              {{0, -1}},
+		"positions: offset of position 0: -1 is negative":              {{Partition: 0, Offset: -1}},
 	} {
 		acked, err := b.AckMany("t", "absent", "m", positions)
 		assert.Nil(t, acked)
@@ -56,10 +56,10 @@ func payloadFault(t *testing.T, payload string) string {
 
 func TestBatchesAppendToTheirDestination(t *testing.T) {
 	b := brokerWithRecords(t)
-	offsets, err := b.AppendPublishMany([]int64{7}, "t", []Message{{0, "a"}, {1, "b"}})
+	offsets, err := b.AppendPublishMany([]int64{7}, "t", []Message{{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "b"}})
 	require.NoError(t, err)
 	require.Equal(t, []int64{7, 1, 0}, offsets)
-	offsets, err = b.AppendPublishMany([]int64{7}, "t", []Message{{3, "a"}})
+	offsets, err = b.AppendPublishMany([]int64{7}, "t", []Message{{Partition: 3, Payload: "a"}})
 	require.Error(t, err)
 	require.Equal(t, []int64{7}, offsets)
 
@@ -67,10 +67,10 @@ func TestBatchesAppendToTheirDestination(t *testing.T) {
 	require.NoError(t, err)
 	_, err = b.Poll("t", "g", "m", 64)
 	require.NoError(t, err)
-	acked, err := b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{{2, 0}, {2, 0}, {0, 1}})
+	acked, err := b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{{Partition: 2, Offset: 0}, {Partition: 2, Offset: 0}, {Partition: 0, Offset: 1}})
 	require.NoError(t, err)
 	require.Equal(t, []bool{true, true, false, false}, acked)
-	acked, err = b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{{2, -1}})
+	acked, err = b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{{Partition: 2, Offset: -1}})
 	require.Error(t, err)
 	require.Equal(t, []bool{true}, acked)
 }
@@ -79,10 +79,10 @@ func TestBatchesAppendToTheirDestination(t *testing.T) {
 // grow.
 func TestBatchesAllocateNothing(t *testing.T) {
 	b := brokerWithRecords(t)
-	positions := []Position{{0, 9}, {2, 9}}
+	positions := []Position{{Partition: 0, Offset: 9}, {Partition: 2, Offset: 9}}
 	acked := make([]bool, 0, len(positions))
 	assert.Zero(t, testing.AllocsPerRun(100, func() { _, _ = b.AppendAckMany(acked, "t", "g", "m", positions) }))
-	full := []Message{{0, "a"}, {0, "b"}, {0, "c"}, {0, "d"}, {0, "e"}}
+	full := []Message{{Partition: 0, Payload: "a"}, {Partition: 0, Payload: "b"}, {Partition: 0, Payload: "c"}, {Partition: 0, Payload: "d"}, {Partition: 0, Payload: "e"}}
 	offsets := make([]int64, 0, len(full))
 	_, _ = b.AppendPublishMany(offsets, "t", full)
 	assert.Zero(t, testing.AllocsPerRun(100, func() { _, _ = b.AppendPublishMany(offsets, "t", full) }))

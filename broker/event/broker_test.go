@@ -13,28 +13,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-func TestNewValidatesArguments(t *testing.T) {
-	tests := []struct {
-		capacity, maxPayload int
-		argument             string // "" if all are valid
-	}{
-		{1, 0, ""},
-		{1000, 1, ""},
-		{1, 1 << 20, ""},
-		{0, 0, "capacity_per_partition"},
-		{1001, 0, "capacity_per_partition"},
-		{-1, 0, "capacity_per_partition"},
-		{1<<32 + 1, 0, "capacity_per_partition"},
-		{1, -1, "max_payload"},
-		{1, 1<<20 + 1, "max_payload"},
-	}
-	for _, test := range tests {
-		b, err := New(test.capacity, Options{MaxPayload: test.maxPayload})
-		assert.Equal(t, test.argument, argumentOf(err), "%+v", test)
-		assert.Equal(t, test.argument == "", b != nil, "%+v", test)
-	}
-}
-
 // Each call has one invalid argument, which the error must name.
 func TestErrorsNameTheArgument(t *testing.T) {
 	b := newBroker(t, 2)
@@ -114,7 +92,7 @@ func TestAppendPollKeepsWhatWasThere(t *testing.T) {
 	first := Record{Topic: "mine"}
 	records, err := b.AppendPoll([]Record{first}, "t", "g", "m", 64)
 	require.NoError(t, err)
-	require.Equal(t, []Record{first, {"t", 0, 0, "zero"}, {"t", 2, 0, "two"}}, records)
+	require.Equal(t, []Record{first, {Topic: "t", Partition: 0, Offset: 0, Payload: "zero"}, {Topic: "t", Partition: 2, Offset: 0, Payload: "two"}}, records)
 
 	records, err = b.AppendPoll([]Record{first}, "t", "g", "m", 65)
 	require.Error(t, err)
@@ -187,7 +165,7 @@ func TestStoredNamesAreCopied(t *testing.T) {
 	require.NoError(t, err)
 	records, err := b.Poll("a", "b", "c", 1)
 	require.NoError(t, err)
-	require.Equal(t, []Record{{"a", 0, 0, "payload"}}, records)
+	require.Equal(t, []Record{{Topic: "a", Partition: 0, Offset: 0, Payload: "payload"}}, records)
 }
 
 // nameIn returns names of one byte that share the memory of bytes.

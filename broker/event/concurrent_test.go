@@ -84,11 +84,11 @@ func randomCall(callers map[string][]caller, random *rand.Rand) (err error) {
 	case 7:
 		_, err = c.Retry(group, member, partition, offset)
 	case 8:
-		_, err = c.PublishMany([]Message{{partition, "x"}, {(partition + 1) % 5, "y"}})
+		_, err = c.PublishMany([]Message{{Partition: partition, Payload: "x"}, {Partition: (partition + 1) % 5, Payload: "y"}})
 	case 9:
 		_, err = c.DeleteGroup(group)
 	default:
-		err = pollAndAckMany(c, group, member, Position{partition, offset})
+		err = pollAndAckMany(c, group, member, Position{Partition: partition, Offset: offset})
 	}
 	return err
 }
@@ -101,7 +101,7 @@ func pollAndAckMany(c caller, group, member string, more Position) error {
 	}
 	positions := []Position{more}
 	for _, r := range records {
-		positions = append(positions, Position{r.Partition, r.Offset})
+		positions = append(positions, Position{Partition: r.Partition, Offset: r.Offset})
 	}
 	_, err = c.AckMany(group, member, positions)
 	return err
@@ -210,7 +210,7 @@ func TestUnknownTopicDuringCreate(t *testing.T) {
 				found, _ = b.Topic("unknown")
 			}
 		})
-		for i := range firstSlots / 2 {
+		for i := range 8 { // as many as the first table holds
 			_, err := b.Create(fmt.Sprintf("topic%02d", i), 1) // as long as the other name, so it gets the same slot
 			require.NoError(t, err)
 		}

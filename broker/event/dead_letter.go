@@ -1,9 +1,9 @@
 package event
 
 import (
-	"slices"
-
-	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 )
 
 // DeadLetters returns the records that workers of the group have rejected, in the order in
@@ -14,45 +14,28 @@ import (
 // malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) DeadLetters(topic, group string) ([]ConsumerRecord, error) {
 	if b.remote != nil {
-		return ask[[]ConsumerRecord](b.remote, call{Op: "dead_letters", Topic: topic, Group: group})
+		return client.Ask[[]ConsumerRecord](b.remote, protocol.DeadLetters, protocol.Call{Topic: topic, Group: group})
 	}
-	letters, err := b.letters(topic, group)
-	return recordsOf(letters), err
+	return b.local.DeadLetters(topic, group)
 }
 
-// letters returns the dead letters of a group in their order.
-func (b *Broker) letters(topic, group string) (letters []*listedLetter, err error) {
-	t, g, err := b.lockGroup(topic, group)
-	if err != nil {
-		return nil, err
+// Failures is [Broker.DeadLetters] with the cause of each dead letter.
+func (b *Broker) Failures(topic, group string) ([]Failure, error) {
+	if b.remote != nil {
+		return client.Ask[[]Failure](b.remote, protocol.Failures, protocol.Call{Topic: topic, Group: group})
 	}
-	if g != nil && g.work != nil {
-		letters = append(g.work.dead.all(), g.work.shelved.all()...)
-	}
-	t.mu.Unlock()
-	return inOrder(letters), nil
+	return b.local.Failures(topic, group)
 }
 
-func recordsOf(letters []*listedLetter) []ConsumerRecord {
-	records := slices.Grow([]ConsumerRecord(nil), len(letters))
-	for _, letter := range letters {
-		records = append(records, letter.Record)
+// FailuresAfter returns a page of [Broker.Failures]: the dead letters whose delivery numbers are above after, in the
+// order of these numbers. Begin with 0, and go on with the number of the last dead letter until a page is empty. It
+// has the limits and errors of [Broker.Peek].
+func (b *Broker) FailuresAfter(topic, group string, after int64, maxRecords int) ([]Failure, error) {
+	if b.remote != nil {
+		call := protocol.Call{Topic: topic, Group: group, Delivery: after, Count: maxRecords}
+		return client.Ask[[]Failure](b.remote, protocol.FailuresAfter, call)
 	}
-	return records
-}
-
-// letterBytes returns what the dead letters count for the budget, including those that are offered again.
-func (w *work) letterBytes() int {
-	bytes := w.shelved.bytes()
-	for _, letter := range w.dead.all() {
-		bytes += letterSize(&letter.Record)
-	}
-	for _, p := range w.places {
-		for i := range p.offered {
-			bytes += letterSize(&p.offered[i])
-		}
-	}
-	return bytes
+	return inspect.FailuresAfter(&b.local, topic, group, after, maxRecords)
 }
 
 // Redeliver makes [Consumer.Next] return the dead letters with these delivery numbers again,
@@ -65,61 +48,32 @@ func (w *work) letterBytes() int {
 // [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Redeliver(topic, group string, deliveries []int64) (int, error) {
 	if b.remote != nil {
-		return ask[int](b.remote, call{Op: "redeliver", Topic: topic, Group: group, Deliveries: deliveries})
+		call := protocol.Call{Topic: topic, Group: group, Deliveries: deliveries}
+		return client.Ask[int](b.remote, protocol.Redeliver, call)
 	}
-	return b.removeLetters(topic, group, deliveries, offer)
+	return b.local.Redeliver(topic, group, deliveries)
 }
 
 // Discard deletes the dead letters with these delivery numbers, and returns how many it has
 // found. It fails like [Broker.Redeliver].
 func (b *Broker) Discard(topic, group string, deliveries []int64) (int, error) {
 	if b.remote != nil {
-		return ask[int](b.remote, call{Op: "discard", Topic: topic, Group: group, Deliveries: deliveries})
+		call := protocol.Call{Topic: topic, Group: group, Deliveries: deliveries}
+		return client.Ask[int](b.remote, protocol.Discard, call)
 	}
-	return b.removeLetters(topic, group, deliveries, discard)
+	return b.local.Discard(topic, group, deliveries)
 }
 
-// removeLetters takes dead letters off the group's list, calls then with each of them, and
-// returns their number.
-func (b *Broker) removeLetters(topic, name string, deliveries []int64, then func(*topicState, *group, ConsumerRecord)) (int, error) {
-	if err := b.topics.checkOpen(); err != nil {
-		return 0, err
-	}
-	if err := broker.CheckCount("deliveries", len(deliveries), MaxDeadLetters); err != nil {
-		return 0, err
-	}
-	for i, number := range deliveries {
-		if err := checkDelivery(number); err != nil {
-			return 0, batchError(err, "deliveries", "element", i)
+// Deliveries returns the delivery numbers of dead letters, for [Broker.Redeliver] and [Broker.Discard].
+func Deliveries[Letter ConsumerRecord | Failure](letters []Letter) []int64 {
+	numbers := make([]int64, len(letters))
+	for i := range letters {
+		switch letter := any(&letters[i]).(type) {
+		case *ConsumerRecord:
+			numbers[i] = letter.Delivery
+		case *Failure:
+			numbers[i] = letter.Record.Delivery
 		}
 	}
-	t, g, err := b.lockGroup(topic, name)
-	if err != nil {
-		return 0, err
-	}
-	defer t.mu.Unlock()
-	if g == nil || g.work == nil {
-		return 0, nil
-	}
-	letters := append(g.work.shelved.remove(deliveries), g.work.dead.remove(deliveries)...)
-	for _, letter := range letters {
-		then(t, g, letter.Record)
-	}
-	t.finish(g)
-	return len(letters), nil
-}
-
-// offer makes Next deliver a dead letter again.
-func offer(t *topicState, g *group, letter ConsumerRecord) {
-	t.machine.countLetter(&letter, 0)
-	letter.Attempt = 0
-	p := &g.work.places[letter.Partition]
-	p.offered = append(p.offered, letter)
-	g.work.offered |= bit(letter.Partition)
-	g.wake(letter.Partition)
-}
-
-func discard(t *topicState, g *group, letter ConsumerRecord) {
-	g.work.places[letter.Partition].letters--
-	t.countLetters(-letterSize(&letter))
+	return numbers
 }

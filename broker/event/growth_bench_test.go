@@ -68,11 +68,11 @@ func BenchmarkThreads(b *testing.B) {
 	for _, apart := range []bool{false, true} {
 		name := map[bool]string{false: "together", true: "apart"}[apart]
 		curve(b, name, []int{1, 2, 4, 8}, func(b *testing.B, n int) {
-			consumers := threadConsumers(n, apart)
+			topics, consumers := threadConsumers(n, apart)
 			b.ResetTimer()
 			var work sync.WaitGroup
 			for i, c := range consumers {
-				work.Go(func() { workMany(b, c, i, b.N/n) })
+				work.Go(func() { workMany(b, topics[i], c, i, b.N/n) })
 			}
 			work.Wait()
 		})
@@ -80,8 +80,9 @@ func BenchmarkThreads(b *testing.B) {
 }
 
 // threadConsumers joins n members; member i owns partition i.
-func threadConsumers(n int, apart bool) []*Consumer {
+func threadConsumers(n int, apart bool) ([]*Topic, []*Consumer) {
 	broker, _ := New(MaxCapacity, Options{})
+	topics := make([]*Topic, n)
 	consumers := make([]*Consumer, n)
 	for i := range consumers {
 		name := "t"
@@ -89,16 +90,16 @@ func threadConsumers(n int, apart bool) []*Consumer {
 			name = fmt.Sprint("t", i)
 		}
 		_, _ = broker.Create(name, n)
-		topic, _ := broker.Topic(name)
-		consumers[i], _ = topic.Join("g", fmt.Sprint("m", i))
+		topics[i], _ = broker.Topic(name)
+		consumers[i], _ = topics[i].Join("g", fmt.Sprint("m", i))
 	}
-	return consumers
+	return topics, consumers
 }
 
-func workMany(b *testing.B, c *Consumer, partition, rounds int) {
+func workMany(b *testing.B, topic *Topic, c *Consumer, partition, rounds int) {
 	dst := make([]Record, 0, 1)
 	for range rounds {
-		_, _ = c.topic.Publish(partition, payload100)
+		_, _ = topic.Publish(partition, payload100)
 		records, _ := c.AppendPoll(dst, 1)
 		if acked, _ := c.Ack(partition, records[0].Offset); !acked {
 			b.Fail()

@@ -82,12 +82,11 @@ func TestConsumerWorksAfterRejoining(t *testing.T) {
 		require.Equal(t, []int{0, 2}, owned, "late sorts before m")
 		records, err := c.Poll(64)
 		require.NoError(t, err)
-		require.Equal(t, []Record{{"t", 0, 0, "zero"}, {"t", 2, 0, "two"}}, records)
+		require.Equal(t, []Record{{Topic: "t", Partition: 0, Offset: 0, Payload: "zero"}, {Topic: "t", Partition: 2, Offset: 0, Payload: "two"}}, records)
 		require.NoError(t, b.check())
 		left, err := c.Leave()
 		require.NoError(t, err)
 		require.True(t, left)
-		require.Nil(t, c.cached.group, "a member that left is marked in the cache")
 		require.NoError(t, b.check())
 	}
 	assertNotJoined(t, c)

@@ -39,7 +39,7 @@ func TestWaitIdle(t *testing.T) {
 			s.publish(1)
 			_, _ = s.Join("t", "g", "n")
 			_, _ = s.Poll("t", "g", "n", 2)
-			_, _ = s.AckMany("t", "g", "n", []Position{{0, 0}, {1, 0}})
+			_, _ = s.AckMany("t", "g", "n", []Position{{Partition: 0, Offset: 0}, {Partition: 1, Offset: 0}})
 		}, ""},
 		"retry": {func(s *scene) { s.settle(Retry); s.publish(1) },
 			`timed out: group "g" has not settled all records of topic "t": 2 left, the first in partition 0 at offset 0, attempt 2`},
@@ -93,12 +93,12 @@ func TestNextRebalance(t *testing.T) {
 		event func(*scene)
 		want  Rebalance
 	}{
-		"join":           {func(s *scene) { _, _ = s.Join("t", "g", "a") }, Rebalance{[]int{0}, []int{}}},
-		"join and leave": {func(s *scene) { _, _ = s.Join("t", "g", "a"); _, _ = s.Leave("t", "g", "a") }, Rebalance{[]int{0}, []int{0}}},
-		"leave":          {func(s *scene) { _, _ = s.Leave("t", "g", "m") }, Rebalance{[]int{0, 1}, []int{}}},
-		"delete_group":   {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, Rebalance{[]int{0, 1}, []int{}}},
-		"delete_topic":   {func(s *scene) { _, _ = s.DeleteTopic("t") }, Rebalance{[]int{0, 1}, []int{}}},
-		"close":          {func(s *scene) { _ = s.Close() }, Rebalance{[]int{0, 1}, []int{}}},
+		"join":           {func(s *scene) { _, _ = s.Join("t", "g", "a") }, Rebalance{Revoked: []int{0}, Assigned: []int{}}},
+		"join and leave": {func(s *scene) { _, _ = s.Join("t", "g", "a"); _, _ = s.Leave("t", "g", "a") }, Rebalance{Revoked: []int{0}, Assigned: []int{0}}},
+		"leave":          {func(s *scene) { _, _ = s.Leave("t", "g", "m") }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
+		"delete_group":   {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
+		"delete_topic":   {func(s *scene) { _, _ = s.DeleteTopic("t") }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
+		"close":          {func(s *scene) { _ = s.Close() }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -107,7 +107,7 @@ func TestNextRebalance(t *testing.T) {
 				c, _ := topic.Consumer("g", "m")
 				got, err := c.NextRebalance(t.Context())
 				require.NoError(t, err)
-				require.Equal(t, Rebalance{[]int{}, []int{0, 1}}, got, "the first call")
+				require.Equal(t, Rebalance{Revoked: []int{}, Assigned: []int{0, 1}}, got, "the first call")
 				rebalances := make(chan Rebalance, 1)
 				go func() {
 					r, err := c.NextRebalance(t.Context())

@@ -29,7 +29,7 @@ func TestNext_WakesByKey(t *testing.T) {
 		must(b.Send(t.Context(), "t", "new", SendOptions{Key: key, Delay: delay}))
 	}
 	settle := func(b *Broker, outcome Outcome, rest time.Duration) {
-		must(b.SettleWith("t", "g", "busy", Settlement{0, 1, outcome, rest}, "", time.Time{}))
+		must(b.SettleWith("t", "g", "busy", Settlement{Partition: 0, Delivery: 1, Outcome: outcome, Rest: rest}, "", time.Time{}))
 	}
 	for name, tc := range map[string]struct {
 		event func(*Broker)
@@ -87,4 +87,12 @@ func TestNext_WakesForADueRecordThatGetsRoom(t *testing.T) {
 			})
 		})
 	}
+}
+
+// must returns the value, and panics if err is not nil.
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
 }

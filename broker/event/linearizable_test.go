@@ -84,15 +84,15 @@ func runScript(t *testing.T, script history.Script) history.History {
 // contend locks and unlocks the topic until done. A call that wrongly releases
 // the lock halfway is then likely to be interrupted there.
 func contend(b *Broker, done chan struct{}) {
-	topic, _ := b.topics.find("t")
 	for {
 		select {
 		case <-done:
 			return
 		default:
-			topic.mu.Lock()
-			runtime.Gosched()
-			topic.mu.Unlock()
+			if view, err := b.local.View("t"); err == nil {
+				runtime.Gosched()
+				view.Close()
+			}
 		}
 	}
 }

@@ -16,7 +16,7 @@ func BenchmarkRetained(b *testing.B) {
 		{"publish", 0, nil},
 		{"send", len(payload100), &SendOptions{}},
 		{"send-key", len(payload100), &SendOptions{Key: "customer-17"}},
-		{"send-header", len(payload100), &SendOptions{Headers: []Header{{"traceparent", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}}}},
+		{"send-header", len(payload100), &SendOptions{Headers: []Header{{Name: "traceparent", Value: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}}}},
 	} {
 		b.Run(kind.name, func(b *testing.B) {
 			const records = MaxPartitions * MaxCapacity

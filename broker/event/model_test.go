@@ -12,6 +12,9 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
+// check returns an error for the first invariant that does not hold.
+func (b *Broker) check() error { return b.local.CheckInvariants() }
+
 // Random calls must have the same results on the broker and on the reference model,
 // and the invariants must hold after every call.
 func TestBrokerAgreesWithTheModel(t *testing.T) {

@@ -15,6 +15,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
+const anyPartition = -1
+
 // recordsFor returns a record for each partition, which may be anyPartition.
 func recordsFor(partitions ...int) []ProducerRecord {
 	records := make([]ProducerRecord, len(partitions))
@@ -48,7 +50,7 @@ func (l line) start(partitions ...int) *Sender {
 }
 
 func (l line) startOne(partition int) *Sender {
-	return must(l.StartSend("", recordsFor(partition)[0].options()))
+	return must(l.StartSend("", SendOptions{Partition: recordsFor(partition)[0].Partition}))
 }
 
 func (l line) ack(partition int) {
@@ -58,7 +60,7 @@ func (l line) ack(partition int) {
 	require.True(l.t, must(l.b.Ack(l.Name(), "g", "m", partition, offset)))
 }
 
-func waits(s *Sender) bool { return s.place != nil }
+func waits(s *Sender) bool { return s.Wait(ended) != nil }
 
 // requirePublished stops a sender whose wait has ended.
 func requirePublished(t *testing.T, s *Sender, want ...Position) {
@@ -74,8 +76,8 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	batch := l.start(0, 1, 0)
 	l.ack(0)
 	assert.EqualValues(t, Full, must(l.Publish(0, "")))
-	assert.Equal(t, []int64{0, Full}, must(l.b.PublishMany("t", []Message{{1, ""}, {1, ""}})), "the batch needs one of two places")
-	assert.Equal(t, Position{2, 0}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
+	assert.Equal(t, []int64{0, Full}, must(l.b.PublishMany("t", []Message{{Partition: 1, Payload: ""}, {Partition: 1, Payload: ""}})), "the batch needs one of two places")
+	assert.Equal(t, Position{Partition: 2, Offset: 0}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
 	_, err := l.Send(t.Context(), "", SendOptions{Partition: new(0)})
 	require.ErrorContains(t, err, "keeps its room")
 	_, err = l.SendMany(t.Context(), recordsFor(2, 1), SendManyOptions{})
@@ -83,7 +85,7 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.Empty(t, must(l.SendMany(t.Context(), nil, SendManyOptions{})))
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, Position{0, 2}, Position{1, 1}, Position{0, 3})
+	requirePublished(t, batch, Position{Partition: 0, Offset: 2}, Position{Partition: 1, Offset: 1}, Position{Partition: 0, Offset: 3})
 }
 
 func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
@@ -106,7 +108,7 @@ func TestSendMany_ReservesRoomForRecordsWithoutKeys(t *testing.T) {
 	assert.EqualValues(t, 0, must(l.Publish(2, "")), "one of three places is not needed")
 	assert.EqualValues(t, Full, must(l.Publish(1, "")))
 	l.ack(0)
-	requirePublished(t, batch, Position{0, 2}, Position{1, 2}, Position{2, 1})
+	requirePublished(t, batch, Position{Partition: 0, Offset: 2}, Position{Partition: 1, Offset: 2}, Position{Partition: 2, Offset: 1})
 }
 
 func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {
@@ -118,7 +120,7 @@ func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {
 		for range size {
 			require.False(t, slices.ContainsFunc(senders[i:], func(s *Sender) bool { return !waits(s) }), "before sender %d", i)
 			l.ack(0)
-			want, next = append(want, Position{0, next}), next+1
+			want, next = append(want, Position{Partition: 0, Offset: next}), next+1
 		}
 		requirePublished(t, senders[i], want...)
 	}
@@ -130,9 +132,9 @@ func TestSendMany_AStoppedBatchFreesItsRoom(t *testing.T) {
 	require.True(t, waits(single) && waits(second))
 	_, err := first.StopMany()
 	require.EqualError(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": group "g" has not acknowledged offset 0 of partition 0`)
-	requirePublished(t, single, Position{0, 1})
-	requirePublished(t, second, Position{1, 0}, Position{1, 1})
-	assert.Equal(t, Position{1, 0}, must(second.Stop()))
+	requirePublished(t, single, Position{Partition: 0, Offset: 1})
+	requirePublished(t, second, Position{Partition: 1, Offset: 0}, Position{Partition: 1, Offset: 1})
+	assert.Equal(t, Position{Partition: 1, Offset: 0}, must(second.Stop()))
 }
 
 func TestSendMany_InAFullBroker(t *testing.T) {
@@ -144,8 +146,8 @@ func TestSendMany_InAFullBroker(t *testing.T) {
 	other.ack(1)
 	require.True(t, waits(batch))
 	other.ack(0)
-	requirePublished(t, batch, Position{0, 1}, Position{1, 0})
-	requirePublished(t, later, Position{0, 1})
+	requirePublished(t, batch, Position{Partition: 0, Offset: 1}, Position{Partition: 1, Offset: 0})
+	requirePublished(t, later, Position{Partition: 0, Offset: 1})
 }
 
 func TestSendMany_DueRecordsIgnoreReservations(t *testing.T) {
@@ -155,7 +157,7 @@ func TestSendMany_DueRecordsIgnoreReservations(t *testing.T) {
 	l.ack(0)
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, Position{0, 2}, Position{0, 3})
+	requirePublished(t, batch, Position{Partition: 0, Offset: 2}, Position{Partition: 0, Offset: 3})
 }
 
 // Random senders keep the topics full. Each batch must still get its room before later records have taken more than a topic holds.
@@ -163,7 +165,7 @@ func TestSendMany_IsNotStarved(t *testing.T) {
 	const capacity, partitions = 4, 3
 	for seed := range uint64(40) {
 		r := rand.New(rand.NewPCG(seed, 0))
-		b := must(New(capacity, Options{MaxBytes: oneOf[int64](r, 0, 300, 900)}))
+		b := must(New(capacity, Options{MaxBytes: []int64{0, 300, 900}[r.IntN(3)]}))
 		lines := []line{newLine(t, b, "t", partitions), newLine(t, b, "u", partitions)}
 		for range 20 {
 			var batch *Sender
@@ -229,7 +231,7 @@ func TestSendMany_Errors(t *testing.T) {
 	for want, records := range map[string][]ProducerRecord{
 		"records: partition of record 1: 2 is outside 0 through 1":                                     recordsFor(0, 2),
 		"records: key of record 1: is not valid UTF-8 at byte 0":                                       {{}, {Key: "\xff"}},
-		"records: headers of record 0: name of header 1: is not valid UTF-8 at byte 0":                 {{Headers: []Header{{}, {"\xff", ""}}}},
+		"records: headers of record 0: name of header 1: is not valid UTF-8 at byte 0":                 {{Headers: []Header{{}, {Name: "\xff", Value: ""}}}},
 		"records: can never fit: 3 are for partition 0, but capacity_per_partition is 2":               recordsFor(0, 0, 0),
 		`records: can never fit: they are 5, but all partitions of topic "t" together hold 4`:          make([]ProducerRecord, 5),
 		"records: can never fit: the first 2 of 3 count as 1112 bytes, but the option max_bytes is 10": {large, large, {}},
@@ -252,15 +254,15 @@ func TestSendMany_Errors(t *testing.T) {
 func TestSendMany_CopiesItsRecordsAndTakesTheTime(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		l := newLine(t, newBroker(t, 2), "t", 1, 0)
-		records, began := []ProducerRecord{{Payload: "a", Headers: []Header{{"h", "v"}}, Partition: new(0)}, {Time: time.UnixMilli(5)}}, time.Now()
+		records, began := []ProducerRecord{{Payload: "a", Headers: []Header{{Name: "h", Value: "v"}}, Partition: new(0)}, {Time: time.UnixMilli(5)}}, time.Now()
 		batch := must(l.StartSendMany(records))
 		records[0].Payload, records[0].Headers[0].Value, *records[0].Partition = "changed", "changed", 9
 		time.Sleep(time.Minute)
 		l.ack(0)
-		requirePublished(t, batch, Position{0, 1}, Position{0, 2})
+		requirePublished(t, batch, Position{Partition: 0, Offset: 1}, Position{Partition: 0, Offset: 2})
 		got := must(l.b.Peek("t", "", 0, 0, 2))
 		assert.Equal(t, "a", got[0].Payload)
-		assert.Equal(t, NewAttributes("", []Header{{"h", "v"}}, began), got[0].Attributes)
+		assert.Equal(t, NewAttributes("", []Header{{Name: "h", Value: "v"}}, began), got[0].Attributes)
 		assert.Equal(t, time.UnixMilli(5), got[1].Time())
 	})
 }

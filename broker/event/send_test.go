@@ -24,10 +24,10 @@ func TestAttributesReachEveryReader(t *testing.T) {
 	_, err := b.Create("t", 4)
 	require.NoError(t, err)
 	at := time.UnixMilli(1234)
-	headers := []Header{{"traceparent", "00-1"}, {"", ""}, {"traceparent", "again"}}
+	headers := []Header{{Name: "traceparent", Value: "00-1"}, {Name: "", Value: ""}, {Name: "traceparent", Value: "again"}}
 	sent, err := b.Send(t.Context(), "t", "payload", SendOptions{Key: "é", Headers: headers, Time: at})
 	require.NoError(t, err)
-	c, err := b.joinNew(t.Context(), "t", "g", "m")
+	c, err := must(b.Topic("t")).JoinNew("g", "m")
 	require.NoError(t, err)
 	check := func(a Attributes) {
 		t.Helper()
@@ -37,7 +37,7 @@ func TestAttributesReachEveryReader(t *testing.T) {
 		assert.Empty(t, a.Header("other"))
 		var got []Header
 		for name, value := range a.Headers() {
-			got = append(got, Header{name, value})
+			got = append(got, Header{Name: name, Value: value})
 		}
 		assert.Equal(t, headers, got)
 		assert.Equal(t, map[string]string{"": "", "traceparent": "again"}, maps.Collect(a.Headers()))
@@ -51,7 +51,7 @@ func TestAttributesReachEveryReader(t *testing.T) {
 		break
 	}
 	assert.Equal(t, "payload", held.Payload)
-	assert.Equal(t, Position{held.Partition, held.Offset}, sent)
+	assert.Equal(t, Position{Partition: held.Partition, Offset: held.Offset}, sent)
 	check(held.Attributes)
 	letters, err := b.DeadLetters("t", "g")
 	require.NoError(t, err)
@@ -80,7 +80,7 @@ func TestSendTakesTheTime(t *testing.T) {
 		time.Sleep(time.Minute)
 		_, err = b.Send(t.Context(), "t", "", SendOptions{})
 		require.NoError(t, err)
-		c, err := b.joinNew(t.Context(), "t", "g", "m")
+		c, err := must(b.Topic("t")).JoinNew("g", "m")
 		require.NoError(t, err)
 		taken, err := c.Next(t.Context(), nil, 1)
 		require.NoError(t, err)
@@ -96,10 +96,10 @@ func TestSendErrors(t *testing.T) {
 	for want, o := range map[string]SendOptions{
 		"partition: 2 is outside 0 through 1":                            {Partition: &wrong},
 		"key: is not valid UTF-8 at byte 0":                              {Key: "\xff"},
-		"headers: name of header 1: is not valid UTF-8 at byte 0":        {Headers: []Header{{}, {"\xff", ""}}},
-		"headers: value of header 0: is not valid UTF-8 at byte 0":       {Headers: []Header{{"", "\xff"}}},
+		"headers: name of header 1: is not valid UTF-8 at byte 0":        {Headers: []Header{{}, {Name: "\xff", Value: ""}}},
+		"headers: value of header 0: is not valid UTF-8 at byte 0":       {Headers: []Header{{Name: "", Value: "\xff"}}},
 		"key: key and headers count as 1040 bytes and the payload has 7": {Key: strings.Repeat("k", 1017), Headers: []Header{{}}},
-		"headers: key and headers count as 1032 bytes":                   {Headers: []Header{{"", strings.Repeat("k", 1016)}}},
+		"headers: key and headers count as 1032 bytes":                   {Headers: []Header{{Name: "", Value: strings.Repeat("k", 1016)}}},
 		"timeout: -2ns is outside 0 through 24 hours":                    {Timeout: -2},
 		"time: 1969-12-31": {Time: time.Unix(-1, 0)},
 	} {
@@ -128,7 +128,7 @@ func TestSendWaitsForRoom(t *testing.T) {
 		b := newBroker(t, 1)
 		_, err := b.Create("t", 1)
 		require.NoError(t, err)
-		c, err := b.joinNew(t.Context(), "t", "g", "m")
+		c, err := must(b.Topic("t")).JoinNew("g", "m")
 		require.NoError(t, err)
 		_, err = b.Publish("t", 0, "first")
 		require.NoError(t, err)
@@ -258,7 +258,7 @@ func TestStartSend(t *testing.T) {
 		require.NoError(t, err)
 		position, err := s.Stop()
 		require.NoError(t, err)
-		assert.Equal(t, Position{0, int64(i)}, position)
+		assert.Equal(t, Position{Partition: 0, Offset: int64(i)}, position)
 	}
 }
 
@@ -267,13 +267,13 @@ func fullTopic(t *testing.T) (*Topic, *Consumer, []ConsumerRecord) {
 	b := newBroker(t, 1)
 	_, err := b.Create("t", 2)
 	require.NoError(t, err)
-	_, err = b.PublishMany("t", []Message{{0, "a"}, {1, "b"}})
+	_, err = b.PublishMany("t", []Message{{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "b"}})
 	require.NoError(t, err)
-	c, err := b.joinNew(t.Context(), "t", "g", "m")
+	c, err := must(b.Topic("t")).JoinNew("g", "m")
 	require.NoError(t, err)
 	taken, err := c.Next(t.Context(), nil, 2)
 	require.NoError(t, err)
-	return &c.topic, c, taken.Records
+	return must(b.Topic("t")), c, taken.Records
 }
 
 // Room in partition 1 goes to the first sender that can use it.
@@ -304,7 +304,7 @@ func TestSendersFollowTheCallThatMakesRoom(t *testing.T) {
 		require.NoError(t, err)
 		var taken Taken
 		if call == "AckMany" {
-			_, err = topic.broker.AckMany("t", "g", "m", []Position{{1, 0}, {0, 0}})
+			_, err = c.ackMany(nil, []Position{{Partition: 1, Offset: 0}, {Partition: 0, Offset: 0}})
 		} else {
 			taken, err = c.AppendNext(t.Context(), taken, []Settlement{held[1].Settle(Ack), held[0].Settle(Ack)}, 2, &NextOptions{})
 		}
@@ -312,7 +312,7 @@ func TestSendersFollowTheCallThatMakesRoom(t *testing.T) {
 		assert.Empty(t, taken.Records)
 		position, err := s.Stop()
 		require.NoError(t, err)
-		assert.Equal(t, Position{0, 1}, position, "%s: it is the turn of partition 0", call)
+		assert.Equal(t, Position{Partition: 0, Offset: 1}, position, "%s: it is the turn of partition 0", call)
 	}
 }
 

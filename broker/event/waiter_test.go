@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -148,7 +149,7 @@ func TestNext_WaitsForTheEndOfARest(t *testing.T) {
 // returns must pass on what it leaves behind.
 func TestNext_PassesOn(t *testing.T) {
 	rest := func(s *scene, r ConsumerRecord, d time.Duration) {
-		_, err := s.NextAt("t", "g", "m", []Settlement{{r.Partition, r.Delivery, Retry, d}}, 0, time.Now())
+		_, err := s.NextAt("t", "g", "m", []Settlement{{Partition: r.Partition, Delivery: r.Delivery, Outcome: Retry, Rest: d}}, 0, time.Now())
 		require.NoError(s.t, err)
 	}
 	for name, tc := range map[string]struct {
@@ -187,28 +188,6 @@ func TestNext_PassesOn(t *testing.T) {
 				assert.Equal(t, tc.want, []string{<-ends, <-ends, <-ends})
 			})
 		})
-	}
-}
-
-// A call may find its topic just before Close, and begin to wait only after Close has woken all
-// waiters. Nothing would wake this call any more, so it must not begin to wait. The same is true
-// if the topic is deleted or the member leaves.
-func TestWaiter_DoesNotBeginToWaitTooLate(t *testing.T) {
-	for name, end := range map[string]func(*scene){
-		"close":        func(s *scene) { _ = s.Close() },
-		"delete_topic": func(s *scene) { _, _ = s.DeleteTopic("t") },
-		"leave":        func(s *scene) { _, _ = s.Leave("t", "g", "m") },
-	} {
-		s := newScene(t)
-		topic, _ := s.Topic("t")
-		c, _ := topic.Consumer("g", "m")
-		state, m, err := c.lockMember(nil)
-		require.NoError(t, err)
-		state.mu.Unlock()
-		end(s)
-		w := waiter{ctx: context.Background(), consumer: c, topic: state, member: m, want: demand{limit: 1}}
-		_, _, over := w.look(nil, s.now(), endless, false)
-		assert.True(t, over, name)
 	}
 }
 
@@ -309,22 +288,10 @@ func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, ac
 // milliseconds overflow.
 func TestNextAt_RefusesTimes(t *testing.T) {
 	b := brokerWithRecords(t)
-	for _, now := range []time.Time{{}, time.UnixMilli(-1), time.Unix(latest+1, 0), time.Unix(1<<61, 0), time.Unix(-1<<61, 0)} {
+	for _, now := range []time.Time{{}, time.UnixMilli(-1), time.Unix(base.MaxSeconds+1, 0), time.Unix(1<<61, 0), time.Unix(-1<<61, 0)} {
 		_, err := b.NextAt("t", "g", "m", nil, 1, now)
 		assert.Equal(t, "now", argumentOf(err), now)
 	}
-	_, err := b.NextAt("t", "g", "m", nil, 1, time.UnixMilli(1000*latest+999))
+	_, err := b.NextAt("t", "g", "m", nil, 1, time.UnixMilli(1000*base.MaxSeconds+999))
 	assert.NoError(t, err)
-}
-
-// A context that panics leaves the topic usable.
-func TestNext_WithoutContext(t *testing.T) {
-	b := brokerWithRecords(t)
-	topic, err := b.Topic("t")
-	require.NoError(t, err)
-	c, err := topic.Consumer("g", "m")
-	require.NoError(t, err)
-	assert.Panics(t, func() { _, _ = c.Next(nil, nil, 1) }) //nolint:staticcheck // this is the mistake
-	require.True(t, topic.state.mu.TryLock())
-	topic.state.mu.Unlock()
 }

@@ -43,7 +43,7 @@ func BenchmarkWork(b *testing.B) {
 	b.Run("next", func(b *testing.B) {
 		topic, _ := benchBroker(b, 1).Topic("t")
 		consumer, _ := topic.Join("billing", "m")
-		dst := Taken{make([]int, 0, 1), make([]ConsumerRecord, 0, 1)}
+		dst := Taken{Settled: make([]int, 0, 1), Records: make([]ConsumerRecord, 0, 1)}
 		done := make([]Settlement, 0, 1)
 		for b.Loop() {
 			_, _ = topic.Publish(0, payload100)
@@ -75,7 +75,7 @@ type batch struct {
 func newBatch() *batch {
 	w := &batch{}
 	for p := range MaxPartitions {
-		w.messages = append(w.messages, Message{p, payload100})
+		w.messages = append(w.messages, Message{Partition: p, Payload: payload100})
 	}
 	return w
 }
@@ -85,7 +85,7 @@ func (w *batch) work(b *testing.B, events *Broker) {
 	w.records, _ = events.AppendPoll(w.records[:0], "t", "billing", "m", MaxPartitions)
 	w.positions = w.positions[:0]
 	for _, r := range w.records {
-		w.positions = append(w.positions, Position{r.Partition, r.Offset})
+		w.positions = append(w.positions, Position{Partition: r.Partition, Offset: r.Offset})
 	}
 	w.acked, _ = events.AppendAckMany(w.acked[:0], "t", "billing", "m", w.positions)
 	if len(w.acked) != MaxPartitions {

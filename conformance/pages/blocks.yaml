@@ -465,7 +465,7 @@ broker/docs/troubleshooting.md:
   - starts: the file was deleted
     source: broker/file/check.go broker/file/open.go broker/file/disk.go broker/file/client.go
   - starts: its header is cut off
-    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/client.go broker/event/file_record.go
+    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/client.go broker/event/internal/stored/record.go
   - starts: the last calls before a crash
     source: broker/file/open.go
   - starts: 'eventbroker.InUseError: in use: orders.db'

@@ -13,7 +13,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const levelFile = "broker/internal/codec/level.go"
+const (
+	levelFile = "broker/internal/codec/level.go"
+	internal  = "broker/event/internal/"
+)
 
 var latestLevel = regexp.MustCompile(`Latest Level = (\d+)`)
 
@@ -28,6 +31,15 @@ func levelOf(t *testing.T, tr tree) int {
 	require.NoError(t, err)
 	return level
 }
+
+// probeMethod returns what publish appends to a payload from the made-up level on.
+const probeMethod = `func (r *Replicated) Probe() string {
+	if !r.hasLevel(%d) {
+		return ""
+	}
+	r.probe += "#"
+	return r.probe
+}`
 
 // nextLevel returns a file for go build -overlay that raises the level as a later version would.
 // The level has a new operation, and new fields in front of requests, calls, results and the state.
@@ -55,28 +67,30 @@ func nextLevel(t *testing.T) string {
 			{"type metadata struct {", "type metadata struct {" + field},
 			{"s.Opened++", fmt.Sprintf("s.Opened++\nif level > %d { s.Probe += \"opened\" }", level)},
 		},
-		"broker/event/cluster_client.go": {
-			{"Op, Topic, Group, Member, Payload string", "Op string" + field + "\nTopic, Group, Member, Payload string"}, // see IsQuery
-			{"type sent struct {", "type sent struct {" + field},
-			{`c.Op = "start_send"`, `c.Op, c.Probe = "probe", "start_send"`},
+		internal + "base/send.go":     {{"type Sent struct {", "type Sent struct {" + field}},
+		internal + "protocol/call.go": {{"Op string //", "Op string" + field + " //"}}, // Op must stay the first field
+		internal + "protocol/operation.go": {
+			{"var (", fmt.Sprintf("var (\nProbe = define(%d, \"probe\", Flows, always(remote.Added))", level+1)},
 		},
-		"broker/event/cluster_machine.go": {
-			{"codec.Operations{", fmt.Sprintf(`codec.Operations{%d: {"probe"},`, level+1)},
-			{`case "create":`, "case \"probe\":\nc.Op = c.Probe\nreturn m.apply(c)\ncase \"create\":"},
-			{"sent{Position: position}", `sent{Probe: "sent", Position: position}`},
-			{"type machine struct {", "type machine struct {\nprobe string"},
-			{`case "publish":`, fmt.Sprintf("case \"publish\":\nif m.has(%d) { m.probe += \"#\"; c.Payload += m.probe }", level+1)},
+		internal + "client/sender.go": {
+			{"op = protocol.StartSend\n", "op = protocol.Probe\n"},
+			{"Send: &o}", `Send: &o, Probe: "start_send"}`},
 		},
-		"broker/event/file_image.go": {
-			{"type fileImage struct {", "type fileImage struct {" + field},
-			{"fileImage{m.Snapshot()", "fileImage{m.probe, m.Snapshot()"},
-			{"m.Restore(saved.Image)", "m.Restore(saved.Image)\nm.probe = saved.Probe"},
+		internal + "machine/apply.go": {
+			{"switch op {", "switch op {\ncase protocol.Probe:\nreturn m.apply(protocol.Find(c.Probe, 1), c)"},
+			{"t.Publish(c.Partition, c.Payload)", "t.Publish(c.Partition, c.Payload+m.core.Probe())"},
 		},
-		"broker/event/file_letter.go": {
-			{"type letterItem struct {", "type letterItem struct {" + field},
-			{"letterItem{letter, ", `letterItem{"letter", letter, `},
+		internal + "core/replicated.go": {
+			{"type Replicated struct {", "type Replicated struct {\nprobe string"},
+			{"// Number returns", fmt.Sprintf(probeMethod, level+1) + "\n// Number returns"},
 		},
-		"broker/file/checkpoint.go": {{"type checkpoint struct {", "type checkpoint struct {" + field}},
+		internal + "core/replicated_sender.go":     {{"Sent{Position: position}", `Sent{Probe: "sent", Position: position}`}},
+		internal + "core/snapshot.go":              {{"stored.File{", "stored.File{Probe: r.probe, "}},
+		internal + "core/restore.go":               {{"r.Restore(file.Image)", "r.Restore(file.Image)\nr.probe = file.Probe"}},
+		internal + "stored/state.go":               {{"type File struct {", "type File struct {" + field}},
+		internal + "stored/dead_letter.go":         {{"type DeadLetter struct {", "type DeadLetter struct {" + field}},
+		internal + "snapshot/save_dead_letters.go": {{"{Record: record,", `{Probe: "letter", Record: record,`}},
+		"broker/file/checkpoint.go":                {{"type checkpoint struct {", "type checkpoint struct {" + field}},
 	} {
 		source := today.read(t, name)
 		for _, edit := range edits {

@@ -136,6 +136,11 @@ func (n *Connection) watch(ctx context.Context, op *protocol.Operation, c protoc
 // heap, also for a broker in memory.
 func onHeap[T any](items []T) []T { return append([]T(nil), items...) }
 
+// Publish publishes the payload, and returns its offset.
+func (n *Connection) Publish(topic string, partition int, payload string) (int64, error) {
+	return Ask[int64](n, protocol.Publish, protocol.Call{Topic: topic, Partition: partition, Payload: payload})
+}
+
 // PublishMany publishes the messages, and appends their offsets to dst.
 func (n *Connection) PublishMany(dst []int64, topic string, messages []base.Message) ([]int64, error) {
 	if err := cmp.Or(n.CheckOpen(), broker.CheckCount("messages", len(messages), base.MaxBatch)); err != nil {

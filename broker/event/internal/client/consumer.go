@@ -42,19 +42,20 @@ func (n *Connection) newConsumer(member base.Member) *Consumer {
 	return c
 }
 
-// AddMember adds a new member, and returns a consumer that stands only for this member. If rules is nil, the
-// result does not say what the member owns.
-func (n *Connection) AddMember(
-	ctx context.Context, topic, group, member string, rules *base.Rules,
-) (c *Consumer, added base.Added, err error) {
-	c = n.newConsumer(base.Member{Topic: topic, Group: group, Name: member, Rules: rules})
+// JoinNew adds a member whose name is not in the group yet. From then on, the consumer stands only for this member.
+// If rules is nil, the result does not say what the member owns. The consumer must be new.
+func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.Added, err error) {
 	if rules == nil {
-		added.Joined, err = AskUntil[int64](ctx, n, protocol.JoinNew, c.named(protocol.Call{}))
-	} else if err = base.CheckOrder(rules.Order); err == nil { // keeps a long text out of the log
-		added, err = AskUntil[base.Added](ctx, n, protocol.JoinWith, c.named(protocol.Call{}))
+		c.member.Joined, err = AskUntil[int64](ctx, c.Connection, protocol.JoinNew, c.named(protocol.Call{}))
+		return added, err
 	}
+	if err := base.CheckOrder(rules.Order); err != nil { // keeps a long text out of the log
+		return added, err
+	}
+	c.member.Rules = rules
+	added, err = AskUntil[base.Added](ctx, c.Connection, protocol.JoinWith, c.named(protocol.Call{}))
 	c.member.Joined = added.Joined
-	return c, added, err
+	return added, err
 }
 
 // Clone returns a consumer for the same member, which is not in a hurry.

@@ -211,8 +211,7 @@ func (b *Broker) Progress(topic, group string) (base.Progress, error) {
 			if e.holder != nil {
 				p.InFlight[i]++
 			}
-			isHead := e.Key == 0 || w.heads[e.Key] == e
-			refused = refused && (e.Refused || !isHead)
+			refused = refused && (e.Refused || !w.isHead(e))
 		}
 		if refused {
 			p.Refused |= base.Bit(i)

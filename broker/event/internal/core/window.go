@@ -102,6 +102,8 @@ func (w *window) sorted() []*entry {
 	return slices.SortedFunc(slices.Values(w.entries), func(a, b *entry) int { return cmp.Compare(a.Number, b.Number) })
 }
 
+func (w *window) isHead(e *entry) bool { return e.Key == 0 || w.heads[e.Key] == e }
+
 // insert adds an entry, and reports whether it is a head. Otherwise it goes behind the other entries of its key.
 func (w *window) insert(e *entry) bool {
 	if w.heads == nil {

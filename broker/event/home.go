@@ -1,0 +1,52 @@
+package event
+
+import (
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Backup writes the state of a broker of package file to another file, while the broker is in use. The
+// backup has the state of one instant, without members and deliveries in flight. When Backup returns nil, the
+// backup is on the disk. If path names an earlier backup, the new one replaces it when it is complete.
+//
+// It fails with [broker.ErrInvalidArgument] if the broker is not in a file, if no file can be created at
+// path, or if the file there is no unchanged backup; with [broker.ErrInUse] if the file at path
+// is open; and like the other calls of package file.
+func (b *Broker) Backup(path string) error {
+	if err := b.checkOpen(); err != nil {
+		return err
+	}
+	if b.remote == nil || b.remote.File() == nil {
+		return base.Invalid("broker", "is not in a file, so it has no backup")
+	}
+	return b.remote.File().Backup(path)
+}
+
+// NewRemote is for packages cluster and file. It returns a broker that hands all calls to the client.
+func NewRemote(to remote.Client, limits broker.Limits) *Broker {
+	return &Broker{remote: client.New(to, limits)}
+}
+
+// NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
+func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
+	return machine.New(capacityPerPartition, options)
+}
+
+// NewFileMachine is for package file. It returns a state machine with a state that Save has returned at this
+// level, or without topics if the state is empty. It fails like [New].
+func NewFileMachine(
+	capacityPerPartition int, options Options, blocks remote.BlockReader, level codec.Level, state []byte,
+) (remote.FileMachine, error) {
+	return machine.NewFile(capacityPerPartition, options, blocks, level, state)
+}
+
+// IsQuery is for package file. It reports whether a call of this process only reads, whatever the state is.
+func IsQuery(e *remote.Entry) bool {
+	op := protocol.Find(protocol.NameOf(e.Call), codec.Latest)
+	return op != nil && op.OnlyReads()
+}

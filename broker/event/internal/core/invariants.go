@@ -1,0 +1,285 @@
+package core
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// CheckInvariants returns an error for the first invariant that does not hold. It reads the whole state, and is only
+// for the tests of this package and of the packages above it. broker/docs/design.md lists the invariants.
+// The broker must have no blocks.
+func (b *Broker) CheckInvariants() error {
+	slots := b.topics.slots.Load()
+	if slots == nil {
+		return nil
+	}
+	used := 0
+	for i := range *slots {
+		if (*slots)[i].Load() != nil {
+			used++
+		}
+	}
+	for _, t := range b.topics.all() {
+		if err := t.verify(); err != nil {
+			return fmt.Errorf("topic %s: %w", t.name, err)
+		}
+	}
+	if used != b.topics.used || 2*used > len(*slots) {
+		return fmt.Errorf("%d topics in %d slots, counted as %d", used, len(*slots), b.topics.used)
+	}
+	return b.verifyBudget()
+}
+
+// verifyBudget counts the stored bytes anew.
+func (b *Broker) verifyBudget() error {
+	if b.budget == nil {
+		return nil
+	}
+	b.budget.mu.Lock()
+	defer b.budget.mu.Unlock()
+	var records, deadLetters int
+	for _, t := range b.topics.all() {
+		for i := range t.partitions {
+			for offset := t.earliest(i); offset < t.partitions[i].log.Next(); offset++ {
+				records += t.record(i, offset).Size()
+			}
+			if t.delays == nil {
+				continue
+			}
+			for _, delayed := range t.delays.partitions[i].inMemory {
+				records += delayed.Record.Size()
+			}
+		}
+		for _, g := range t.groups {
+			inWindows, dead := g.budgetSize()
+			records += inWindows
+			deadLetters += dead
+		}
+	}
+	if counted := (usage{int64(records + deadLetters), int64(deadLetters)}); counted != b.budget.usage {
+		return fmt.Errorf("%d bytes are stored, but %d counted", counted, b.budget.usage)
+	}
+	return nil
+}
+
+// verify takes the lock.
+func (t *topicState) verify() error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for name, g := range t.groups {
+		if g.name != name {
+			return fmt.Errorf("group %s has the name %s", name, g.name)
+		}
+		if err := t.verifyGroup(g); err != nil {
+			return fmt.Errorf("group %s: %w", name, err)
+		}
+	}
+	if m := t.lastFound; m != nil && m.group != nil && t.member(m.group.name, m.name) != m {
+		return fmt.Errorf("member %s of group %s is cached but does not exist", m.name, m.group.name)
+	}
+	if t.nextSender() != nil {
+		return errors.New("a sender waits for room, but there is room")
+	}
+	for i := range t.partitions {
+		if err := t.verifyPartition(i); err != nil {
+			return fmt.Errorf("partition %d: %w", i, err)
+		}
+	}
+	return nil
+}
+
+func (t *topicState) verifyGroup(g *group) error {
+	if g.idle != nil && t.isIdle(g) {
+		return errors.New("calls wait until it is idle, but it is")
+	}
+	if g.keys != nil {
+		return cmp.Or(t.verifyWindows(g), t.verifyDeliveries(g))
+	}
+	for i := range t.partitions {
+		retained := t.partitions[i].log.Has(g.committed[i])
+		if ready := g.ready&base.Bit(i) != 0; ready != retained {
+			return fmt.Errorf("partition %d: ready is %v with the record at %d retained: %v",
+				i, ready, g.committed[i], retained)
+		}
+	}
+	if err := cmp.Or(g.verifyMembers(), g.verifyWatched()); err != nil || g.deliveries == nil {
+		return err
+	}
+	return t.verifyDeliveries(g)
+}
+
+// verifyMembers checks the order of the members, and that each partition has the right owner.
+func (g *group) verifyMembers() error {
+	for i, m := range g.spares {
+		if m.spareIndex != i || g.spares.Less(i, max(i-1, 0)/2) {
+			return fmt.Errorf("spare %s is out of place", m.name)
+		}
+	}
+	byName := func(a, b *member) int { return compareName(a, b.name) }
+	members := slices.Concat(g.owners, slices.SortedFunc(slices.Values(g.spares), byName))
+	if !slices.IsSortedFunc(members, byName) || len(members) != len(g.byName) {
+		return fmt.Errorf("members are not a sorted set: %d in order, %d by name", len(members), len(g.byName))
+	}
+	if len(members) == 0 && g.inFlight != 0 {
+		return fmt.Errorf("partitions %b are in flight without a member", g.inFlight)
+	}
+	for i, m := range members {
+		if g.byName[m.name] != m {
+			return fmt.Errorf("member %s is not found by its name", m.name)
+		}
+		if m.group != g {
+			return fmt.Errorf("member %s belongs to another group, or is marked as having left", m.name)
+		}
+		var owned uint64
+		for partition := i; partition < len(g.committed); partition += len(members) {
+			owned |= base.Bit(partition)
+		}
+		if m.owned != owned {
+			return fmt.Errorf("member %s owns partitions %b instead of %b", m.name, m.owned, owned)
+		}
+	}
+	return nil
+}
+
+// verifyWatched checks that a new record wakes exactly the members that wait.
+func (g *group) verifyWatched() error {
+	var watched uint64
+	for _, m := range g.byName {
+		if m.watches {
+			watched |= m.owned
+		}
+	}
+	if watched != g.watched {
+		return fmt.Errorf("partitions %b should be watched, but %b are", watched, g.watched)
+	}
+	return nil
+}
+
+// verifyWindows checks that each head is in flight or in one queue, and counts the records anew.
+func (t *topicState) verifyWindows(g *group) error {
+	k := g.keys
+	inFlight := 0
+	for i := range k.windows {
+		w := &k.windows[i]
+		var records, bytes int
+		for _, e := range w.entries {
+			places := 0
+			for _, q := range []entryQueue{w.ready, w.backingOff, k.suspects} {
+				if slices.Contains(q, e) {
+					places++
+				}
+			}
+			if e.holder != nil && e.holder.group == g && k.inFlight[e.Delivery] == e {
+				places++
+				inFlight++
+			}
+			if w.isHead(e) != (places == 1) || places > 1 {
+				return fmt.Errorf("partition %d: offset %d is in %d places", i, e.Offset, places)
+			}
+			if !e.Letter {
+				records++
+				bytes += e.Size
+			}
+			for n := range e.backlog.len() {
+				records++
+				bytes += t.heldBackAt(e.backlog, n).Record.Size()
+			}
+		}
+		if records != w.records || bytes != w.bytes || records > t.capacity {
+			return fmt.Errorf("partition %d: %d records of %d bytes, counted as %d of %d",
+				i, records, bytes, w.records, w.bytes)
+		}
+	}
+	if inFlight != len(k.inFlight) {
+		return fmt.Errorf("%d records are in flight, but %d are listed", inFlight, len(k.inFlight))
+	}
+	return nil
+}
+
+func (t *topicState) verifyDeliveries(g *group) error {
+	d := g.deliveries
+	if d.redelivering&^(g.inFlight&d.toRedeliver) != 0 {
+		return fmt.Errorf("redeliveries in flight %b are not a part of in flight %b and to redeliver %b",
+			d.redelivering, g.inFlight, d.toRedeliver)
+	}
+	if left := g.inFlight &^ d.redelivering &^ g.ready; left != 0 {
+		return fmt.Errorf("in flight %b have no record at the committed offset", left)
+	}
+	listed := make([]int, len(t.partitions))
+	for _, deadLetter := range d.dead.all() {
+		listed[deadLetter.Record.Partition]++
+	}
+	for i, p := range d.progress {
+		if g.keys != nil {
+			listed[i] += g.keys.windows[i].redeliveries
+		}
+		if marked := d.toRedeliver&base.Bit(i) != 0; marked != (len(p.redeliveries) > 0) {
+			return fmt.Errorf("partition %d: to redeliver is %v with %d redeliveries", i, marked, len(p.redeliveries))
+		}
+		if p.deadLetters != listed[i]+len(p.redeliveries) {
+			return fmt.Errorf("partition %d: counts %d dead letters instead of %d and %d",
+				i, p.deadLetters, listed[i], len(p.redeliveries))
+		}
+		if last := t.lastDelivery.Load(); p.delivery > last {
+			return fmt.Errorf("partition %d: delivery %d is after the last delivery, %d", i, p.delivery, last)
+		}
+	}
+	return g.verifyHandOvers()
+}
+
+func (g *group) verifyHandOvers() error {
+	var all uint64
+	for _, m := range g.byName {
+		if m.handingOver&(all|m.owned) != 0 || m.handingOver != 0 && !m.handsOver() {
+			return fmt.Errorf("member %s cannot hand over partitions %b", m.name, m.handingOver)
+		}
+		all |= m.handingOver
+	}
+	if d := g.deliveries; all != d.inHandOver || all&^(g.inFlight&d.numbered) != 0 {
+		return fmt.Errorf("members hand over %b, but %b are in hand-over and %b in flight", all, d.inHandOver, g.inFlight)
+	}
+	return nil
+}
+
+// verifyPartition compares the counts of groups with the groups' committed offsets.
+func (t *topicState) verifyPartition(i int) error {
+	p := &t.partitions[i]
+	if p.log.Len() > t.capacity {
+		return fmt.Errorf("%d records with a capacity of %d", p.log.Len(), t.capacity)
+	}
+	counts := map[int64]int32{} // offset => number of groups
+	atEnd := map[*group]bool{}
+	for _, g := range t.groups {
+		if offset := g.committed[i]; offset == p.log.Next() {
+			atEnd[g] = true
+		} else {
+			counts[offset]++
+		}
+	}
+	for offset := p.log.Base(); offset < p.log.Next(); offset++ {
+		if got := p.log.At(offset).groups; got != counts[offset] {
+			return fmt.Errorf("offset %d counts %d groups instead of %d", offset, got, counts[offset])
+		}
+		delete(counts, offset)
+	}
+	if len(counts) > 0 {
+		return fmt.Errorf("groups are at offsets that are not retained: %v", counts)
+	}
+	for _, g := range p.atEnd {
+		if !atEnd[g] {
+			return errors.New("a group is listed at the end wrongly or twice")
+		}
+		delete(atEnd, g)
+	}
+	if len(atEnd) > 0 {
+		return fmt.Errorf("%d groups at the end are not listed", len(atEnd))
+	}
+	if len(t.groups) > 0 && p.isPassed() {
+		return fmt.Errorf("the record at %d is retained though every group acknowledged it", p.log.Base())
+	}
+	return nil
+}

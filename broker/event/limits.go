@@ -1,0 +1,30 @@
+package event
+
+import "github.com/eventbroker/eventbroker/broker/event/internal/base"
+
+// Limits of the arguments.
+const (
+	MaxCapacity   = base.MaxCapacity   // 1,000 records in a partition, without the option KafkaLimits
+	MaxPartitions = base.MaxPartitions // 64 partitions of a topic
+	MaxRecords    = base.MaxRecords    // 64 records returned by one call
+	MaxBatch      = base.MaxBatch      // 1,024 items of one batch
+
+	MaxDeadLetters = base.MaxDeadLetters // 65,536 delivery numbers of one Redeliver or Discard
+	MaxPage        = base.MaxPage        // 1,000 as maxRecords of Pending, Peek and FailuresAfter
+	MaxReason      = base.MaxReason      // 512 bytes that a dead letter keeps of its reason
+
+	MaxWait  = base.MaxWait  // 24 hours as the timeout of a call, or the rest of a partition
+	MaxDelay = base.MaxDelay // 3,650 days as SendOptions.Delay
+)
+
+// Full is -1. [Broker.Publish] returns it instead of an offset if the partition is full.
+const Full = base.Full
+
+// Delayed is -2. [Broker.Send] returns it as the offset of a delayed record.
+const Delayed = base.Delayed
+
+// Forever is -1. It is the timeout of a call that waits without limit.
+const Forever = base.Forever
+
+// RecordOverhead is 16. [Broker.AppendPollWithin] counts this many bytes for a record in addition to its payload.
+const RecordOverhead = base.RecordOverhead

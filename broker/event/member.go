@@ -1,0 +1,177 @@
+package event
+
+import (
+	"context"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// Join adds the member to the group and returns the partitions that the member
+// now owns, in ascending order; the list may be empty. If the group does not
+// exist, Join creates it. A new group starts at the earliest record of each
+// partition.
+//
+// The partitions are divided anew: with n members sorted by name, partition p
+// belongs to member p mod n. If a partition changes its owner, its record in
+// flight is delivered again, to the new owner, except between the members of
+// [Broker.JoinWith], services and loops. Joining again changes nothing.
+//
+// It fails with [broker.ErrInvalidArgument] if the topic does not exist, a name is malformed or
+// the group is ordered [ByKey], and with [broker.ErrClosed] after [Broker.Close].
+func (b *Broker) Join(topic, group, member string) ([]int, error) {
+	partitions, _, err := b.JoinWithin(topic, group, member, MaxPartitions)
+	return partitions, err
+}
+
+// JoinWithin is [Broker.Join] for a caller with a limited buffer. room is the number
+// of partitions that fit in the buffer, and need is the number of partitions of the
+// topic. If need is greater than room, the member does not join.
+func (b *Broker) JoinWithin(topic, group, member string, room int) (partitions []int, need int, err error) {
+	c, err := b.consumerForCall(topic, group, member)
+	if err != nil {
+		return nil, 0, err
+	}
+	return c.JoinWithin(room)
+}
+
+// Join adds the member to the group, like [Broker.Join], and returns a handle
+// for the member.
+func (t *Topic) Join(group, member string) (*Consumer, error) {
+	c, err := t.Consumer(group, member)
+	if err != nil {
+		return nil, err
+	}
+	_, err = c.Join()
+	return c, err
+}
+
+// Join adds the member to the group and returns its partitions, like
+// [Broker.Join].
+func (c *Consumer) Join() ([]int, error) {
+	partitions, _, err := c.JoinWithin(MaxPartitions)
+	return partitions, err
+}
+
+// JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
+func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
+	switch {
+	case c.isNew:
+		return nil, 0, base.Invalid("consumer", "was made for one new member, and cannot join again")
+	case c.remote != nil:
+		return c.remote.Join(room)
+	}
+	return c.local.Join(room)
+}
+
+// Rules say how the deliveries of a member end; see [Broker.JoinWith]. Their times are at most
+// [MaxWait], and are rounded up to milliseconds.
+type Rules struct {
+	// MaxAttempts is how often a record may fail before it becomes a dead letter, at most
+	// 2,147,483,647. 0 means no limit.
+	MaxAttempts int
+	// Backoff is how long the partition rests after the first failed attempt. The rest doubles with
+	// each further attempt. 0 means no rest.
+	Backoff time.Duration
+	// MaxBackoff is where the doubling ends, at least Backoff. 0 means ten seconds or Backoff,
+	// whichever is longer.
+	MaxBackoff time.Duration
+	// Jitter shortens each back-off by up to a half, so that records that failed together do not come
+	// back together. The amount follows from the number of the delivery.
+	Jitter bool
+	// HandOver is how long after its beginning a delivery may hold up the new owner of its partition.
+	// 0 means five minutes.
+	HandOver time.Duration
+	// Order must be that of the group. A new group gets this order. The default is [ByPartition].
+	Order Order
+}
+
+// JoinWith is [Broker.Join] for a new member that has rules. In [Consumer.Next], the member may
+// settle a record with [Fail], and the broker decides between another attempt and a dead letter.
+// If a partition moves between members with rules, the old owner still settles the record that it has
+// taken with Next, and the new owner waits for that. The member keeps its rules until it leaves.
+//
+// It fails like Join, and with [broker.ErrInvalidArgument] if a rule is out of range, or the group
+// has another order or already has a member of this name.
+func (b *Broker) JoinWith(topic, group, member string, rules Rules) ([]int, error) {
+	_, added, err := b.joinWith(context.Background(), topic, group, member, (*base.Rules)(&rules))
+	if err != nil {
+		return nil, err
+	}
+	return base.Partitions(added.Owned), nil
+}
+
+// joinWith adds a new member, which keeps the rules. The consumer that it returns keeps the given names.
+func (b *Broker) joinWith(
+	ctx context.Context, topic, group, member string, rules *base.Rules,
+) (c *Consumer, added base.Added, err error) {
+	c = &Consumer{}
+	if b.remote != nil {
+		c.remote = b.remote.Consumer(topic, group, member)
+	} else if c.local, err = b.local.Consumer(topic, group, member); err != nil {
+		return nil, added, err
+	}
+	added, err = c.joinNew(ctx, rules)
+	return c, added, err
+}
+
+// JoinNew is [Topic.Join] for a name that is not in the group yet; otherwise it fails with
+// [broker.ErrInvalidArgument]. The consumer stands only for this member, and never for a later
+// member with the same name, so it cannot join again. If JoinNew fails on a cluster, no member remains.
+func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
+	c, err := t.consumer(group, member)
+	if err == nil {
+		_, err = c.joinNew(context.Background(), nil)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// joinNew makes a new consumer join as a new member. rules may be nil.
+func (c *Consumer) joinNew(ctx context.Context, rules *base.Rules) (base.Added, error) {
+	c.isNew = true
+	if c.remote != nil {
+		return c.remote.JoinNew(ctx, rules)
+	}
+	return c.local.JoinNew(rules)
+}
+
+// Leave removes the member from the group, divides the partitions among the
+// remaining members as [Broker.Join] does, and returns true. It returns false if
+// the group or the member does not exist. The group keeps its progress, even
+// without members.
+//
+// It fails with [broker.ErrInvalidArgument] if the topic does not exist or a
+// name is malformed, and with [broker.ErrClosed] after [Broker.Close].
+func (b *Broker) Leave(topic, group, member string) (bool, error) {
+	c, err := b.consumerForCall(topic, group, member)
+	if err != nil {
+		return false, err
+	}
+	return c.Leave()
+}
+
+// Leave removes the member from the group and reports whether it was a member,
+// like [Broker.Leave].
+func (c *Consumer) Leave() (bool, error) {
+	if c.remote != nil {
+		return c.remote.Leave()
+	}
+	return c.local.Leave()
+}
+
+// NextRebalance waits until the partitions of the member change, and returns all changes since
+// the last call. The first call returns the partitions that the member owns. A partition that
+// was lost and came back is in both lists. If the member leaves, the topic is deleted or the
+// broker is closed, the call returns the remaining partitions as revoked.
+//
+// It returns the error of ctx if ctx ends first, and otherwise fails like [Consumer.Next]. Only
+// one goroutine should call it for a member, because every change is returned only once.
+func (c *Consumer) NextRebalance(ctx context.Context) (Rebalance, error) {
+	if c.remote != nil {
+		return c.remote.NextRebalance(ctx)
+	}
+	return c.local.NextRebalance(ctx)
+}
