@@ -113,7 +113,8 @@ const (
 	Settled = base.Settled
 	// Late is 0: the delivery had ended before, and nothing has changed.
 	Late = base.Late
-	// NoRoom is -1: there is no room for another dead letter, so the record is delivered again, after at least a second.
+	// NoRoom is -1: there is no room for another dead letter, so the record is delivered again after at least
+	// a second.
 	NoRoom = base.NoRoom
 	// DeadLettered is 2: the last attempt that the member's [Rules] allow has failed, so the record is a dead letter.
 	DeadLettered = base.DeadLettered

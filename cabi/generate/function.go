@@ -35,7 +35,8 @@ func parseFunctions(code string) ([]function, error) {
 	for _, match := range declaration.FindAllStringSubmatch(code, -1) {
 		f := function{result: strings.TrimSpace(match[1]), name: match[2]}
 		for text := range strings.SplitSeq(match[3], ",") {
-			if text = strings.TrimSpace(text); text != "void" {
+			text = strings.TrimSpace(text)
+			if text != "void" {
 				parts := parameter.FindStringSubmatch(text)
 				f.params = append(f.params, param{strings.TrimSpace(parts[1]), parts[2]})
 			}

@@ -71,7 +71,8 @@ func javaClass(code string, functions []function) string {
 // javaParams returns the parameters of the method, and the arguments that it passes to C.
 func javaParams(f function) (params, args []string) {
 	for i := 0; i < len(f.params); i++ {
-		p, name := f.params[i], camelCase(f.params[i].name)
+		p := f.params[i]
+		name := camelCase(p.name)
 		switch {
 		case i == 0 && p.ctype == "uint64_t":
 			args = append(args, "handle()")
@@ -79,14 +80,18 @@ func javaParams(f function) (params, args []string) {
 			args = append(args, "output(), outputSize()")
 			i++
 		case i+1 < len(f.params) && f.params[i+1].name == p.name+"_len":
-			kind, copied := "String ", fmt.Sprintf("%q, %s", p.name, name)
+			kind := "String "
+			copied := fmt.Sprintf("%q, %s", p.name, name)
 			if slices.Contains(rawBytes, p.name) {
-				kind, copied = "byte[] ", name
+				kind = "byte[] "
+				copied = name
 			}
-			params, args = append(params, kind+name), append(args, "copy("+copied+"), copiedLength()")
+			params = append(params, kind+name)
+			args = append(args, "copy("+copied+"), copiedLength()")
 			i++
 		default:
-			params, args = append(params, "long "+name), append(args, name)
+			params = append(params, "long "+name)
+			args = append(args, name)
 		}
 	}
 	return params, args

@@ -34,7 +34,8 @@ func (f function) shim() string {
 	body := []string{"SHIM_ENTER();"}
 	var args []string
 	for i, p := range f.params {
-		arg, problem := p.name, ""
+		arg := p.name
+		problem := ""
 		switch {
 		case strings.HasPrefix(f.name, "eb_event_service_") && (p.name == "error" || p.name == "reason"):
 			arg = fmt.Sprintf("SHIM_ANY_TEXT(%s)", p.name)

@@ -150,7 +150,8 @@ var ErrMalformed = &broker.ArgumentError{Argument: "call", Reason: "is malformed
 
 // IsOutage reports whether a call failed because the cluster did not answer, or the file stayed locked.
 func IsOutage(err error) bool {
-	return errors.Is(err, broker.ErrUnreachable) || errors.Is(err, broker.ErrTimedOut) || errors.Is(err, broker.ErrUnknownOutcome)
+	return errors.Is(err, broker.ErrUnreachable) || errors.Is(err, broker.ErrTimedOut) ||
+		errors.Is(err, broker.ErrUnknownOutcome)
 }
 
 // CheckLength returns an error if a name is too long to be valid. Clients validate only lengths,

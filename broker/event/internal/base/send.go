@@ -44,7 +44,8 @@ func CheckTexts(limits *broker.Limits, payload, key string, headers []Header) er
 	if padded(key)+len(payload) <= limits.MaxPayload {
 		argument = "headers"
 	}
-	return Invalid(argument, "key and headers count as %d bytes and the payload has %d, but the option max_payload is %d",
+	return Invalid(argument,
+		"key and headers count as %d bytes and the payload has %d, but the option max_payload is %d",
 		size, len(payload), limits.MaxPayload)
 }
 

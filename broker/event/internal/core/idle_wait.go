@@ -114,7 +114,8 @@ func (t *topicState) describeBacklog(g *group) string {
 		if g.keys == nil {
 			t.readNext(&first, g, i, g.deliveries.toRedeliver&base.Bit(i) != 0)
 		}
-		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d", i, first.Offset, first.Attempt)
+		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d",
+			i, first.Offset, first.Attempt)
 	}
 	return text
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // CheckInvariants returns an error for the first invariant that does not hold. It reads the whole state, and is only
-// for the tests of this package and of the packages above it. broker/docs/design.md lists the invariants.
+// for the tests of this package and of the packages above it. broker/ARCHITECTURE.md lists the invariants.
 // The broker must have no blocks.
 func (b *Broker) CheckInvariants() error {
 	slots := b.topics.slots.Load()
@@ -240,7 +240,8 @@ func (g *group) verifyHandOvers() error {
 		all |= m.handingOver
 	}
 	if d := g.deliveries; all != d.inHandOver || all&^(g.inFlight&d.numbered) != 0 {
-		return fmt.Errorf("members hand over %b, but %b are in hand-over and %b in flight", all, d.inHandOver, g.inFlight)
+		return fmt.Errorf("members hand over %b, but %b are in hand-over and %b in flight",
+			all, d.inHandOver, g.inFlight)
 	}
 	return nil
 }

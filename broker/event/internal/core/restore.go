@@ -162,7 +162,10 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 func restoreDeliveries(saved *stored.Group) *deliveryState {
 	var progress []partitionProgress
 	for _, p := range saved.Places {
-		progress = append(progress, partitionProgress{p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered, nil})
+		progress = append(progress, partitionProgress{
+			p.Failures, p.Delivery, p.Since, p.Rests, p.Letters, p.Offered,
+			nil, // beginHandOver sets holder
+		})
 	}
 	var dead deadLetterList
 	for _, record := range saved.Dead {

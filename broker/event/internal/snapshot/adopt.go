@@ -156,7 +156,8 @@ func adoptProgress(g *stored.Group, partition int, s scope) error {
 			return malformed("dead letter")
 		}
 	}
-	if !areCounts(p.Committed, p.Delivery, p.Since, p.Rests) || p.Delivery > s.lastDelivery || !isFailureCount(p.Failures) {
+	inRange := areCounts(p.Committed, p.Delivery, p.Since, p.Rests) && p.Delivery <= s.lastDelivery
+	if !inRange || !isFailureCount(p.Failures) {
 		return malformed("delivery")
 	}
 	if len(g.Windows) == 0 {
@@ -200,7 +201,8 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 		}
 		hasHead[s.Key] = s.Key != 0
 		for _, h := range e.Backlog {
-			if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || h.Number < 0 || h.Number >= p.Committed {
+			inRange := 0 <= h.Number && h.Number < p.Committed
+			if isMalformed(h.Record) || s.Key == 0 || h.Record.KeyHash() != s.Key || !inRange {
 				return malformed("record in its window")
 			}
 			w.Records++

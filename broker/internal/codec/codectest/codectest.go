@@ -21,9 +21,10 @@ import (
 
 // Record is the folder for new samples, or "". The folder must exist:
 //
-//	go test ./broker/{cluster,event/internal/machine,message} -run Released -record "$PWD/conformance/released/testdata/COMMIT/cluster"
-//	go test ./broker/admin/transfer -run RecordSample -record "$PWD/conformance/released/testdata/COMMIT/cluster"
-//	go test ./broker/{event/internal/machine,file} -run FileFormat -record "$PWD/conformance/released/testdata/file-LEVEL"
+//	samples=$PWD/conformance/released/testdata
+//	go test ./broker/{cluster,event/internal/machine,message} -run Released -record "$samples/COMMIT/cluster"
+//	go test ./broker/admin/transfer -run RecordSample -record "$samples/COMMIT/cluster"
+//	go test ./broker/{event/internal/machine,file} -run FileFormat -record "$samples/file-LEVEL"
 var Record = flag.String("record", "", "write new samples into this folder")
 
 // Samples returns the paths of the file with this name in all releases.

@@ -50,24 +50,33 @@ func (o *ExistingBroker) CheckReplace(system string, wanted Settings) error {
 	switch {
 	case o == nil:
 	case o.HasTopics:
-		return &broker.ArgumentError{Argument: "target", Reason: "already has topics in its " + system + " broker, and is never overwritten; choose a new path or name"}
+		return &broker.ArgumentError{Argument: "target", Reason: "already has topics in its " + system +
+			" broker, and is never overwritten; choose a new path or name"}
 	case wanted != o.Settings:
-		has, needs := o.Settings.list(system), wanted.list(system)
+		has := o.Settings.list(system)
+		needs := wanted.list(system)
 		differences := slices.DeleteFunc(slices.Clone(has), func(s string) bool { return slices.Contains(needs, s) })
 		needs = slices.DeleteFunc(needs, func(s string) bool { return slices.Contains(has, s) })
-		return &broker.ArgumentError{Argument: "target", Reason: fmt.Sprintf("has an empty %s broker with %s, but the copy has %s; "+
-			"give the copy the same settings, or choose a new path or name", system, strings.Join(differences, ", "), strings.Join(needs, ", "))}
+		reason := fmt.Sprintf("has an empty %s broker with %s, but the copy has %s; "+
+			"give the copy the same settings, or choose a new path or name",
+			system, strings.Join(differences, ", "), strings.Join(needs, ", "))
+		return &broker.ArgumentError{Argument: "target", Reason: reason}
 	}
 	return nil
 }
 
 func (s *Settings) list(system string) []string {
-	limit, l := "capacity_per_partition", &s.Limits
+	limit := "capacity_per_partition"
 	if system == "message" {
 		limit = "max_attempts"
 	}
-	return []string{fmt.Sprint(limit, " ", s.Limit), fmt.Sprint("max_payload ", l.MaxPayload), fmt.Sprint("binary ", l.Binary),
-		fmt.Sprint("kafka_limits ", l.KafkaLimits), fmt.Sprint("max_bytes ", l.MaxBytes)}
+	return []string{
+		fmt.Sprint(limit, " ", s.Limit),
+		fmt.Sprint("max_payload ", s.Limits.MaxPayload),
+		fmt.Sprint("binary ", s.Limits.Binary),
+		fmt.Sprint("kafka_limits ", s.Limits.KafkaLimits),
+		fmt.Sprint("max_bytes ", s.Limits.MaxBytes),
+	}
 }
 
 // A Meter gets the number of bytes of each step of a copy. An error ends the copy.
