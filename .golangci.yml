@@ -6,9 +6,11 @@ linters:
   default: standard
   enable:
     - copyloopvar
+    - depguard
     - errorlint
     - forbidigo
     - gocritic
+    - lll
     - misspell
     - nilerr
     - revive
@@ -17,6 +19,126 @@ linters:
     - unparam
     - usetesting
   settings:
+    depguard: # the packages of the event broker, from the bottom up, and what each may import; tests may import more
+      rules:
+        base:
+          files: ["**/broker/event/internal/base/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - &broker github.com/eventbroker/eventbroker/broker$
+        pqueue:
+          files: ["**/broker/event/internal/pqueue/*.go", "!$test"]
+          list-mode: strict
+          allow: [$gostd]
+        sleep:
+          files: ["**/broker/event/internal/sleep/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - &futex github.com/eventbroker/eventbroker/broker/internal/futex$
+            - &base github.com/eventbroker/eventbroker/broker/event/internal/base$
+        block:
+          files: ["**/broker/event/internal/block/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - &remote github.com/eventbroker/eventbroker/broker/internal/remote$
+        stored:
+          files: ["**/broker/event/internal/stored/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - &codec github.com/eventbroker/eventbroker/broker/internal/codec$
+            - *remote
+            - *base
+            - &block github.com/eventbroker/eventbroker/broker/event/internal/block$
+            - &pqueue github.com/eventbroker/eventbroker/broker/event/internal/pqueue$
+        snapshot:
+          files: ["**/broker/event/internal/snapshot/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - *codec
+            - *remote
+            - *base
+            - *block
+            - &stored github.com/eventbroker/eventbroker/broker/event/internal/stored$
+        protocol:
+          files: ["**/broker/event/internal/protocol/*.go", "!$test"]
+          list-mode: strict
+          allow: [$gostd, *codec, *remote, *base]
+        core:
+          files: ["**/broker/event/internal/core/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - *codec
+            - &offsetlog github.com/eventbroker/eventbroker/broker/internal/offsetlog$
+            - *remote
+            - *base
+            - *block
+            - *pqueue
+            - &sleep github.com/eventbroker/eventbroker/broker/event/internal/sleep$
+            - *stored
+        inspect:
+          files: ["**/broker/event/internal/inspect/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - *remote
+            - *base
+            - &core github.com/eventbroker/eventbroker/broker/event/internal/core$
+        client:
+          files: ["**/broker/event/internal/client/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - *codec
+            - *remote
+            - *base
+            - &protocol github.com/eventbroker/eventbroker/broker/event/internal/protocol$
+        machine:
+          files: ["**/broker/event/internal/machine/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - *codec
+            - *remote
+            - *base
+            - *block
+            - *core
+            - &inspect github.com/eventbroker/eventbroker/broker/event/internal/inspect$
+            - *protocol
+            - &snapshot github.com/eventbroker/eventbroker/broker/event/internal/snapshot$
+            - *stored
+        event:
+          files: ["**/broker/event/*.go", "!$test"]
+          list-mode: strict
+          allow:
+            - $gostd
+            - *broker
+            - &service github.com/eventbroker/eventbroker/broker/event/service$
+            - &notice github.com/eventbroker/eventbroker/broker/notice$
+            - *codec
+            - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
+            - &membername github.com/eventbroker/eventbroker/broker/internal/membername$
+            - *remote
+            - *base
+            - &client github.com/eventbroker/eventbroker/broker/event/internal/client$
+            - *core
+            - *inspect
+            - &machine github.com/eventbroker/eventbroker/broker/event/internal/machine$
+            - *protocol
+        service: # it reaches the broker only through its interface Member
+          files: ["**/broker/event/service/*.go", "!$test"]
+          deny: [{pkg: github.com/eventbroker/eventbroker/broker/event}]
     errcheck:
       exclude-functions: # a line for a terminal: what cannot be printed cannot be reported either
         - fmt.Fprint
@@ -29,12 +151,17 @@ linters:
     gocritic:
       disabled-checks:
         - mapKey # tests of a decoder have blanks in their keys
+    lll:
+      line-length: 120
+      tab-width: 4
     testifylint:
       disable:
         - encoded-compare # of what a command prints, the layout counts, too
         - require-error # a table reports all of its rows, not only the first that is wrong
   exclusions:
     rules:
+      - path-except: ^(broker|cabi)/
+        linters: [lll]
       - path: example_test\.go
         linters: [errcheck] # an example shows the calls; what can fail in it cannot fail
       - path: ^cabi/
