@@ -223,7 +223,8 @@ func (t *topicState) publishFirst(partition int) int {
 	} else if first.Due == d.first {
 		d.findFirst()
 	}
-	t.store(partition, record)
+	t.count(-record.Size()) // append counts it again
+	t.append(partition, record)
 	return record.Size()
 }
 

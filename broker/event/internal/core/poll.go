@@ -81,7 +81,11 @@ func (t *topicState) appendRecords(dst []base.Record, g *group, chosen uint64) [
 		r.Topic = t.name
 		r.Partition = i
 		r.Offset = g.committed[i]
-		r.Payload = t.record(i, r.Offset).Payload()
+		if log := &t.partitions[i].log; log.Has(r.Offset) { // saves the call of t.record, which is not inlined
+			r.Payload = log.At(r.Offset).content().Payload()
+		} else {
+			r.Payload = t.record(i, r.Offset).Payload()
+		}
 		n++
 	}
 	return dst
