@@ -183,7 +183,8 @@ func (w *world) Load(ctx context.Context, read func(io.Reader) error) (err error
 	snapshots := maps.Clone(w.snapshots)
 	w.mu.Unlock()
 	for _, position := range slices.Backward(slices.Sorted(maps.Keys(snapshots))) {
-		if err = read(bytes.NewReader(snapshots[position])); err == nil {
+		err = read(bytes.NewReader(snapshots[position]))
+		if err == nil {
 			break
 		}
 	}

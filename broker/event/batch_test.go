@@ -14,13 +14,14 @@ import (
 // batch changes nothing.
 func TestBatchErrorsNameTheItem(t *testing.T) {
 	b := brokerWithRecords(t)
-	valid := Message{Partition: 0, Payload: "x"}
+	valid := msg(0, "x")
+	long := strings.Repeat("x", 1025)
 	for text, messages := range map[string][]Message{
-		"messages: partition of message 2: 3 is outside 0 through 2":                    {valid, valid, {Partition: 3, Payload: "x"}},
-		"messages: partition of message 0: -1 is outside 0 through 2":                   {{Partition: -1, Payload: "\xff"}, valid},
-		"messages: has 1025 elements; at most 1024 are allowed":                         make([]Message, MaxBatch+1),
-		"messages: payload of message 1: " + payloadFault(t, "\xff"):                    {valid, {Partition: 0, Payload: "\xff"}},
-		"messages: payload of message 1: " + payloadFault(t, strings.Repeat("x", 1025)): {valid, {Partition: 0, Payload: strings.Repeat("x", 1025)}},
+		"messages: partition of message 2: 3 is outside 0 through 2":  {valid, valid, msg(3, "x")},
+		"messages: partition of message 0: -1 is outside 0 through 2": {msg(-1, "\xff"), valid},
+		"messages: has 1025 elements; at most 1024 are allowed":       make([]Message, MaxBatch+1),
+		"messages: payload of message 1: " + payloadFault(t, "\xff"):  {valid, msg(0, "\xff")},
+		"messages: payload of message 1: " + payloadFault(t, long):    {valid, msg(0, long)},
 	} {
 		offsets, err := b.PublishMany("t", messages)
 		assert.Nil(t, offsets)
@@ -28,9 +29,9 @@ func TestBatchErrorsNameTheItem(t *testing.T) {
 		assert.EqualError(t, err, "invalid argument: "+text)
 	}
 	for text, positions := range map[string][]Position{
-		"positions: partition of position 1: 3 is outside 0 through 2": {{Partition: 0, Offset: 0}, {Partition: 3, Offset: 0}},
+		"positions: partition of position 1: 3 is outside 0 through 2": {pos(0, 0), pos(3, 0)},
 		"positions: has 1025 elements; at most 1024 are allowed":       make([]Position, MaxBatch+1),
-		"positions: offset of position 0: -1 is negative":              {{Partition: 0, Offset: -1}},
+		"positions: offset of position 0: -1 is negative":              {pos(0, -1)},
 	} {
 		acked, err := b.AckMany("t", "absent", "m", positions)
 		assert.Nil(t, acked)
@@ -56,10 +57,10 @@ func payloadFault(t *testing.T, payload string) string {
 
 func TestBatchesAppendToTheirDestination(t *testing.T) {
 	b := brokerWithRecords(t)
-	offsets, err := b.AppendPublishMany([]int64{7}, "t", []Message{{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "b"}})
+	offsets, err := b.AppendPublishMany([]int64{7}, "t", []Message{msg(0, "a"), msg(1, "b")})
 	require.NoError(t, err)
 	require.Equal(t, []int64{7, 1, 0}, offsets)
-	offsets, err = b.AppendPublishMany([]int64{7}, "t", []Message{{Partition: 3, Payload: "a"}})
+	offsets, err = b.AppendPublishMany([]int64{7}, "t", []Message{msg(3, "a")})
 	require.Error(t, err)
 	require.Equal(t, []int64{7}, offsets)
 
@@ -67,10 +68,10 @@ func TestBatchesAppendToTheirDestination(t *testing.T) {
 	require.NoError(t, err)
 	_, err = b.Poll("t", "g", "m", 64)
 	require.NoError(t, err)
-	acked, err := b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{{Partition: 2, Offset: 0}, {Partition: 2, Offset: 0}, {Partition: 0, Offset: 1}})
+	acked, err := b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{pos(2, 0), pos(2, 0), pos(0, 1)})
 	require.NoError(t, err)
 	require.Equal(t, []bool{true, true, false, false}, acked)
-	acked, err = b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{{Partition: 2, Offset: -1}})
+	acked, err = b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{pos(2, -1)})
 	require.Error(t, err)
 	require.Equal(t, []bool{true}, acked)
 }
@@ -79,10 +80,10 @@ func TestBatchesAppendToTheirDestination(t *testing.T) {
 // grow.
 func TestBatchesAllocateNothing(t *testing.T) {
 	b := brokerWithRecords(t)
-	positions := []Position{{Partition: 0, Offset: 9}, {Partition: 2, Offset: 9}}
+	positions := []Position{pos(0, 9), pos(2, 9)}
 	acked := make([]bool, 0, len(positions))
 	assert.Zero(t, testing.AllocsPerRun(100, func() { _, _ = b.AppendAckMany(acked, "t", "g", "m", positions) }))
-	full := []Message{{Partition: 0, Payload: "a"}, {Partition: 0, Payload: "b"}, {Partition: 0, Payload: "c"}, {Partition: 0, Payload: "d"}, {Partition: 0, Payload: "e"}}
+	full := []Message{msg(0, "a"), msg(0, "b"), msg(0, "c"), msg(0, "d"), msg(0, "e")}
 	offsets := make([]int64, 0, len(full))
 	_, _ = b.AppendPublishMany(offsets, "t", full)
 	assert.Zero(t, testing.AllocsPerRun(100, func() { _, _ = b.AppendPublishMany(offsets, "t", full) }))

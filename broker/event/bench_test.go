@@ -16,7 +16,9 @@ func BenchmarkAck(b *testing.B) {
 			for g := range consumers {
 				consumers[g], _ = topic.Join(fmt.Sprint("g", g), "m")
 			}
-			w, turn, spent := newBatch(), 0, time.Duration(0)
+			w := newBatch()
+			turn := 0
+			spent := time.Duration(0)
 			for b.Loop() {
 				if turn%groups == 0 {
 					w.offsets, _ = events.AppendPublishMany(w.offsets[:0], "t", w.messages)

@@ -20,18 +20,16 @@ func TestErrorsNameTheArgument(t *testing.T) {
 	require.NoError(t, err)
 	_, err = b.Join("t", "g", "m")
 	require.NoError(t, err)
-	tests := map[string]func() error{
-		"topic":           func() error { _, err := b.Create("a b", 1); return err },
-		"partition_count": func() error { _, err := b.Create("t", 65); return err },
-		"group":           func() error { _, err := b.Join("t", "", "m"); return err },
-		"member":          func() error { _, err := b.Leave("t", "g", "é"); return err },
-		"partition":       func() error { _, err := b.Publish("t", 3, ""); return err },
-		"payload":         func() error { _, err := b.Publish("t", 0, strings.Repeat("x", 1025)); return err },
-		"max_records":     func() error { _, err := b.Poll("t", "g", "m", 65); return err },
-		"offset":          func() error { _, err := b.Ack("t", "g", "m", 0, -1); return err },
-	}
-	for argument, call := range tests {
-		err := call()
+	errs := map[string]error{}
+	_, errs["topic"] = b.Create("a b", 1)
+	_, errs["partition_count"] = b.Create("t", 65)
+	_, errs["group"] = b.Join("t", "", "m")
+	_, errs["member"] = b.Leave("t", "g", "é")
+	_, errs["partition"] = b.Publish("t", 3, "")
+	_, errs["payload"] = b.Publish("t", 0, strings.Repeat("x", 1025))
+	_, errs["max_records"] = b.Poll("t", "g", "m", 65)
+	_, errs["offset"] = b.Ack("t", "g", "m", 0, -1)
+	for argument, err := range errs {
 		assert.ErrorIs(t, err, broker.ErrInvalidArgument, argument)
 		assert.Equal(t, argument, argumentOf(err))
 	}
@@ -92,7 +90,11 @@ func TestAppendPollKeepsWhatWasThere(t *testing.T) {
 	first := Record{Topic: "mine"}
 	records, err := b.AppendPoll([]Record{first}, "t", "g", "m", 64)
 	require.NoError(t, err)
-	require.Equal(t, []Record{first, {Topic: "t", Partition: 0, Offset: 0, Payload: "zero"}, {Topic: "t", Partition: 2, Offset: 0, Payload: "two"}}, records)
+	require.Equal(t, []Record{
+		first,
+		{Topic: "t", Partition: 0, Offset: 0, Payload: "zero"},
+		{Topic: "t", Partition: 2, Offset: 0, Payload: "two"},
+	}, records)
 
 	records, err = b.AppendPoll([]Record{first}, "t", "g", "m", 65)
 	require.Error(t, err)

@@ -35,5 +35,6 @@ func TestMaxBytes_SendersGetRoomInTheirOrder(t *testing.T) {
 	}
 	_, err = senders[5].Stop()
 	assert.ErrorIs(t, err, broker.ErrFull)
-	assert.ErrorContains(t, err, "the broker stores 570 bytes, 0 of them in dead letters, and the option max_bytes is 570")
+	assert.ErrorContains(t, err,
+		"the broker stores 570 bytes, 0 of them in dead letters, and the option max_bytes is 570")
 }

@@ -72,7 +72,8 @@ func (c *churn) serve() {
 // loop runs a loop until its body fails, panics, ends its goroutine or leaves it.
 func (c *churn) loop() {
 	defer func() { _ = recover() }()
-	for r, err := range c.Consume(context.Background(), "t", "g", ConsumeOptions{Backoff: churnBackoff, Timeout: 10 * time.Millisecond}) {
+	options := ConsumeOptions{Backoff: churnBackoff, Timeout: 10 * time.Millisecond}
+	for r, err := range c.Consume(context.Background(), "t", "g", options) {
 		if !assert.NoError(c.t, err) || c.handle(context.Background(), r) != nil {
 			return
 		}
@@ -136,19 +137,20 @@ func (c *churn) settleAll(published []int) {
 	defer cancel()
 	require.NoError(c.t, c.WaitIdle(ctx, "t", "g"))
 	require.NoError(c.t, s.Close())
-	letters, err := c.DeadLetters("t", "g")
+	deadLetters, err := c.DeadLetters("t", "g")
 	require.NoError(c.t, err)
-	total, twice := 0, 0
+	total := 0
+	twice := 0
 	for _, n := range published {
 		total += n
 	}
 	for _, n := range c.done {
 		twice += int(n) - 1
 	}
-	for _, r := range letters {
+	for _, r := range deadLetters {
 		c.done[(&HeldRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset}).String()]++
 	}
 	assert.Len(c.t, c.done, total, "records handled or dead")
 	assert.NoError(c.t, c.check())
-	c.t.Logf("%d records, of which %d were handled again and %d are dead letters", total, twice, len(letters))
+	c.t.Logf("%d records, of which %d were handled again and %d are dead letters", total, twice, len(deadLetters))
 }

@@ -64,8 +64,10 @@ func TestConcurrentUseKeepsTheInvariants(t *testing.T) {
 
 func randomCall(callers map[string][]caller, random *rand.Rand) (err error) {
 	c := callers[pick(random, "t", "u")][random.IntN(2)]
-	group, member := pick(random, "g", "h"), pick(random, "a", "b", "c")
-	partition, offset := random.IntN(5), int64(random.IntN(4))
+	group := pick(random, "g", "h")
+	member := pick(random, "a", "b", "c")
+	partition := random.IntN(5)
+	offset := int64(random.IntN(4))
 	switch random.IntN(11) {
 	case 0:
 		_, err = c.Join(group, member)
@@ -84,11 +86,11 @@ func randomCall(callers map[string][]caller, random *rand.Rand) (err error) {
 	case 7:
 		_, err = c.Retry(group, member, partition, offset)
 	case 8:
-		_, err = c.PublishMany([]Message{{Partition: partition, Payload: "x"}, {Partition: (partition + 1) % 5, Payload: "y"}})
+		_, err = c.PublishMany([]Message{msg(partition, "x"), msg((partition+1)%5, "y")})
 	case 9:
 		_, err = c.DeleteGroup(group)
 	default:
-		err = pollAndAckMany(c, group, member, Position{Partition: partition, Offset: offset})
+		err = pollAndAckMany(c, group, member, pos(partition, offset))
 	}
 	return err
 }
@@ -101,7 +103,7 @@ func pollAndAckMany(c caller, group, member string, more Position) error {
 	}
 	positions := []Position{more}
 	for _, r := range records {
-		positions = append(positions, Position{Partition: r.Partition, Offset: r.Offset})
+		positions = append(positions, pos(r.Partition, r.Offset))
 	}
 	_, err = c.AckMany(group, member, positions)
 	return err
@@ -237,10 +239,4 @@ func TestCloseDuringCalls(t *testing.T) {
 	}
 	require.NoError(t, b.Close())
 	wg.Wait()
-}
-
-func newBroker(t *testing.T, capacity int) *Broker {
-	b, err := New(capacity, Options{})
-	require.NoError(t, err)
-	return b
 }

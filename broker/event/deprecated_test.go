@@ -24,17 +24,17 @@ func handlesWithRecords(t *testing.T) (*Broker, *Topic, *Consumer) {
 
 func TestDeprecatedBatchesAreAtomic(t *testing.T) {
 	_, topic, consumer := handlesWithRecords(t)
-	offsets, err := topic.AppendPublishMany([]int64{7}, []Message{{Partition: 0, Payload: "a"}, {Partition: 3, Payload: "b"}, {Partition: 1, Payload: "c"}})
+	offsets, err := topic.AppendPublishMany([]int64{7}, []Message{msg(0, "a"), msg(3, "b"), msg(1, "c")})
 	require.EqualError(t, err, "invalid argument: messages: partition of message 1: 3 is outside 0 through 2")
 	assert.Equal(t, []int64{7}, offsets)
-	offsets, err = topic.PublishMany([]Message{{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "c"}})
+	offsets, err = topic.PublishMany([]Message{msg(0, "a"), msg(1, "c")})
 	require.NoError(t, err)
 	assert.Equal(t, []int64{1, 0}, offsets)
 
-	acked, err := consumer.AppendAckMany([]bool{true}, []Position{{Partition: 0, Offset: 0}, {Partition: 0, Offset: -1}, {Partition: 2, Offset: 0}})
+	acked, err := consumer.AppendAckMany([]bool{true}, []Position{pos(0, 0), pos(0, -1), pos(2, 0)})
 	require.EqualError(t, err, "invalid argument: positions: offset of position 1: -1 is negative")
 	assert.Equal(t, []bool{true}, acked)
-	acked, err = consumer.AckMany([]Position{{Partition: 0, Offset: 0}, {Partition: 0, Offset: 0}, {Partition: 2, Offset: 0}})
+	acked, err = consumer.AckMany([]Position{pos(0, 0), pos(0, 0), pos(2, 0)})
 	require.NoError(t, err)
 	assert.Equal(t, []bool{true, false, true}, acked)
 }
@@ -43,9 +43,9 @@ func TestDeprecatedBatchesAfterDeleteAndClose(t *testing.T) {
 	b, topic, consumer := handlesWithRecords(t)
 	requireBoth := func(want error) {
 		t.Helper()
-		_, err := topic.PublishMany([]Message{{Partition: 0, Payload: "a"}})
+		_, err := topic.PublishMany([]Message{msg(0, "a")})
 		require.ErrorIs(t, err, want)
-		_, err = consumer.AckMany([]Position{{Partition: 0, Offset: 0}})
+		_, err = consumer.AckMany([]Position{pos(0, 0)})
 		require.ErrorIs(t, err, want)
 	}
 	_, err := b.DeleteTopic("t")
@@ -56,7 +56,8 @@ func TestDeprecatedBatchesAfterDeleteAndClose(t *testing.T) {
 	requireBoth(nil)
 	require.NoError(t, b.Close())
 	requireBoth(broker.ErrClosed)
-	topic, consumer = new(Topic), new(Consumer)
+	topic = new(Topic)
+	consumer = new(Consumer)
 	requireBoth(broker.ErrClosed)
 }
 
@@ -64,6 +65,6 @@ func TestDeprecatedAckManyRefusesAConsumerOfJoinNew(t *testing.T) {
 	_, topic, _ := handlesWithRecords(t)
 	consumer, err := topic.JoinNew("g", "new")
 	require.NoError(t, err)
-	_, err = consumer.AckMany([]Position{{Partition: 0, Offset: 0}})
+	_, err = consumer.AckMany([]Position{pos(0, 0)})
 	assert.Equal(t, "consumer", argumentOf(err))
 }

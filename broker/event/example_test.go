@@ -235,7 +235,10 @@ func ExampleBroker_PublishMany() {
 	b.Create("orders", 2)
 
 	offsets, _ := b.PublishMany("orders", []event.Message{
-		{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "b"}, {Partition: 0, Payload: "c"}, {Partition: 0, Payload: "d"},
+		{Partition: 0, Payload: "a"},
+		{Partition: 1, Payload: "b"},
+		{Partition: 0, Payload: "c"},
+		{Partition: 0, Payload: "d"},
 	})
 	fmt.Println(offsets) // partition 0 was full for the last one
 	_, err := b.PublishMany("orders", []event.Message{{Partition: 1, Payload: "e"}, {Partition: 2, Payload: "f"}})

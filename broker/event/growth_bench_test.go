@@ -11,7 +11,8 @@ import (
 func BenchmarkBesideMany(b *testing.B) {
 	sizes := []int{10_000, 100_000}
 	curve(b, "join", sizes, func(b *testing.B, n int) {
-		events, members := benchBroker(b, MaxPartitions), make([]string, n)
+		events := benchBroker(b, MaxPartitions)
+		members := make([]string, n)
 		for i := range members {
 			members[i] = fmt.Sprint("m", i)
 			_, _ = events.Join("t", "g", members[i])
@@ -22,23 +23,23 @@ func BenchmarkBesideMany(b *testing.B) {
 		}
 	})
 	curve(b, "discard", sizes, func(b *testing.B, n int) {
-		events, c, letters := withLetters(n)
+		events, c, deadLetters := withDeadLetters(n)
 		for i := 0; b.Loop(); i++ {
-			_, _ = events.Discard("t", "g", letters[i*7919%n:][:1])
+			_, _ = events.Discard("t", "g", deadLetters[i*7919%n:][:1])
 			_, _ = events.Publish("t", 0, payload100)
-			letters[i*7919%n] = rejectNext(c)
+			deadLetters[i*7919%n] = rejectNext(c)
 		}
 	})
 	curve(b, "redeliver", sizes, func(b *testing.B, n int) {
-		events, c, letters := withLetters(n)
+		events, c, deadLetters := withDeadLetters(n)
 		for i := 0; b.Loop(); i++ {
-			_, _ = events.Redeliver("t", "g", letters[i*7919%n:][:1])
-			letters[i*7919%n] = rejectNext(c)
+			_, _ = events.Redeliver("t", "g", deadLetters[i*7919%n:][:1])
+			deadLetters[i*7919%n] = rejectNext(c)
 		}
 	})
 }
 
-func withLetters(n int) (b *Broker, c *Consumer, deliveries []int64) {
+func withDeadLetters(n int) (b *Broker, c *Consumer, deliveries []int64) {
 	b, _ = New(n, Options{KafkaLimits: true})
 	_, _ = b.Create("t", 1)
 	topic, _ := b.Topic("t")

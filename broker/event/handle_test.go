@@ -82,7 +82,10 @@ func TestConsumerWorksAfterRejoining(t *testing.T) {
 		require.Equal(t, []int{0, 2}, owned, "late sorts before m")
 		records, err := c.Poll(64)
 		require.NoError(t, err)
-		require.Equal(t, []Record{{Topic: "t", Partition: 0, Offset: 0, Payload: "zero"}, {Topic: "t", Partition: 2, Offset: 0, Payload: "two"}}, records)
+		require.Equal(t, []Record{
+			{Topic: "t", Partition: 0, Offset: 0, Payload: "zero"},
+			{Topic: "t", Partition: 2, Offset: 0, Payload: "two"},
+		}, records)
 		require.NoError(t, b.check())
 		left, err := c.Leave()
 		require.NoError(t, err)

@@ -14,6 +14,7 @@ import (
 
 // WaitIdle waits for the record that a worker has taken, until one of these events.
 func TestWaitIdle(t *testing.T) {
+	const timedOut = `timed out: group "g" has not settled all records of topic "t": `
 	for name, tc := range map[string]struct {
 		event func(*scene)
 		want  string // text of the error
@@ -39,16 +40,20 @@ func TestWaitIdle(t *testing.T) {
 			s.publish(1)
 			_, _ = s.Join("t", "g", "n")
 			_, _ = s.Poll("t", "g", "n", 2)
-			_, _ = s.AckMany("t", "g", "n", []Position{{Partition: 0, Offset: 0}, {Partition: 1, Offset: 0}})
+			_, _ = s.AckMany("t", "g", "n", []Position{pos(0, 0), pos(1, 0)})
 		}, ""},
-		"retry": {func(s *scene) { s.settle(Retry); s.publish(1) },
-			`timed out: group "g" has not settled all records of topic "t": 2 left, the first in partition 0 at offset 0, attempt 2`},
+		"retry": {func(s *scene) {
+			s.settle(Retry)
+			s.publish(1)
+		}, timedOut + "2 left, the first in partition 0 at offset 0, attempt 2"},
 		"redeliver": {func(s *scene) {
 			s.publish(1)
 			s.settle(Reject)
 			_, _ = s.Redeliver("t", "g", []int64{s.taken.Delivery})
-		}, `timed out: group "g" has not settled all records of topic "t": 2 left, the first in partition 0 at offset 0, attempt 1`},
-		"delete_group": {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, `invalid argument: group: "g" does not exist`},
+		}, timedOut + "2 left, the first in partition 0 at offset 0, attempt 1"},
+		"delete_group": {func(s *scene) {
+			_, _ = s.DeleteGroup("t", "g")
+		}, `invalid argument: group: "g" does not exist`},
 		"delete_topic": {func(s *scene) { _, _ = s.DeleteTopic("t") }, `invalid argument: topic: "t" does not exist`},
 		"close":        {func(s *scene) { _ = s.Close() }, "broker is closed"},
 	} {
@@ -89,16 +94,20 @@ func TestWaitIdle_Context(t *testing.T) {
 
 // Each event that changes the partitions of the member m ends the wait.
 func TestNextRebalance(t *testing.T) {
+	revoked := func(partitions ...int) Rebalance { return Rebalance{Revoked: partitions, Assigned: []int{}} }
 	for name, tc := range map[string]struct {
 		event func(*scene)
 		want  Rebalance
 	}{
-		"join":           {func(s *scene) { _, _ = s.Join("t", "g", "a") }, Rebalance{Revoked: []int{0}, Assigned: []int{}}},
-		"join and leave": {func(s *scene) { _, _ = s.Join("t", "g", "a"); _, _ = s.Leave("t", "g", "a") }, Rebalance{Revoked: []int{0}, Assigned: []int{0}}},
-		"leave":          {func(s *scene) { _, _ = s.Leave("t", "g", "m") }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
-		"delete_group":   {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
-		"delete_topic":   {func(s *scene) { _, _ = s.DeleteTopic("t") }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
-		"close":          {func(s *scene) { _ = s.Close() }, Rebalance{Revoked: []int{0, 1}, Assigned: []int{}}},
+		"join":         {func(s *scene) { _, _ = s.Join("t", "g", "a") }, revoked(0)},
+		"leave":        {func(s *scene) { _, _ = s.Leave("t", "g", "m") }, revoked(0, 1)},
+		"delete_group": {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, revoked(0, 1)},
+		"delete_topic": {func(s *scene) { _, _ = s.DeleteTopic("t") }, revoked(0, 1)},
+		"close":        {func(s *scene) { _ = s.Close() }, revoked(0, 1)},
+		"join and leave": {func(s *scene) {
+			_, _ = s.Join("t", "g", "a")
+			_, _ = s.Leave("t", "g", "a")
+		}, Rebalance{Revoked: []int{0}, Assigned: []int{0}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {

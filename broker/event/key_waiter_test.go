@@ -14,7 +14,8 @@ import (
 // waitAs starts a call of Next for a new member, and returns when that call waits.
 func waitAs(t *testing.T, b *Broker, group, member string, order Order) <-chan []ConsumerRecord {
 	must(b.JoinWith("t", group, member, Rules{Order: order}))
-	c, got := must(must(b.Topic("t")).Consumer(group, member)), make(chan []ConsumerRecord, 1)
+	c := must(must(b.Topic("t")).Consumer(group, member))
+	got := make(chan []ConsumerRecord, 1)
 	go func() {
 		got <- must(c.AppendNext(t.Context(), Taken{}, nil, 1, &NextOptions{Timeout: MaxWait})).Records
 	}()
@@ -28,23 +29,37 @@ func TestNext_WakesByKey(t *testing.T) {
 	send := func(b *Broker, key string, delay time.Duration) {
 		must(b.Send(t.Context(), "t", "new", SendOptions{Key: key, Delay: delay}))
 	}
-	settle := func(b *Broker, outcome Outcome, rest time.Duration) {
-		must(b.SettleWith("t", "g", "busy", Settlement{Partition: 0, Delivery: 1, Outcome: outcome, Rest: rest}, "", time.Time{}))
+	settle := func(b *Broker, outcome Outcome, backoff time.Duration) {
+		s := Settlement{Partition: 0, Delivery: 1, Outcome: outcome, Rest: backoff}
+		must(b.SettleWith("t", "g", "busy", s, "", time.Time{}))
 	}
 	for name, tc := range map[string]struct {
 		event func(*Broker)
 		want  string
 		after time.Duration
 	}{
-		"another key":      {func(b *Broker) { send(b, "a", 0); synctest.Wait(); send(b, "b", 0) }, "new", 0},
-		"ack of the front": {func(b *Broker) { send(b, "a", 0); synctest.Wait(); settle(b, Ack, 0) }, "new", 0},
-		"end of a rest":    {func(b *Broker) { settle(b, Retry, time.Second) }, "old", time.Second},
-		"leave":            {func(b *Broker) { must(b.Leave("t", "g", "busy")) }, "old", 0},
-		"redeliver":        {func(b *Broker) { settle(b, Reject, 0); must(b.Redeliver("t", "g", []int64{1})) }, "old", 0},
-		"an earlier delay": {func(b *Broker) { send(b, "b", time.Hour); synctest.Wait(); send(b, "b", time.Second) }, "new", 1001 * time.Millisecond},
-		"no key": {func(b *Broker) {
-			must(b.Publish("t", 0, "other"))
-		}, "other", 0},
+		"end of a back-off": {func(b *Broker) { settle(b, Retry, time.Second) }, "old", time.Second},
+		"leave":             {func(b *Broker) { must(b.Leave("t", "g", "busy")) }, "old", 0},
+		"no key":            {func(b *Broker) { must(b.Publish("t", 0, "other")) }, "other", 0},
+		"another key": {func(b *Broker) {
+			send(b, "a", 0)
+			synctest.Wait()
+			send(b, "b", 0)
+		}, "new", 0},
+		"ack of the head of the key": {func(b *Broker) {
+			send(b, "a", 0)
+			synctest.Wait()
+			settle(b, Ack, 0)
+		}, "new", 0},
+		"redeliver": {func(b *Broker) {
+			settle(b, Reject, 0)
+			must(b.Redeliver("t", "g", []int64{1}))
+		}, "old", 0},
+		"an earlier delay": {func(b *Broker) {
+			send(b, "b", time.Hour)
+			synctest.Wait()
+			send(b, "b", time.Second)
+		}, "new", 1001 * time.Millisecond},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -53,7 +68,8 @@ func TestNext_WakesByKey(t *testing.T) {
 				must(b.JoinWith("t", "g", "busy", Rules{Order: ByKey}))
 				must(b.Send(t.Context(), "t", "old", SendOptions{Key: "a"}))
 				must(b.NextAt("t", "g", "busy", nil, 1, time.Now()))
-				got, began := waitAs(t, b, "g", "idle", ByKey), time.Now()
+				got := waitAs(t, b, "g", "idle", ByKey)
+				began := time.Now()
 				tc.event(b)
 				records := <-got
 				require.Len(t, records, 1)
@@ -65,7 +81,8 @@ func TestNext_WakesByKey(t *testing.T) {
 	}
 }
 
-// A due record finds no room, because another group is behind. That group only polls, so its ack must publish the record.
+// A due record finds no room, because another group is behind. That group only polls, so its ack must publish
+// the record.
 func TestNext_WakesForADueRecordThatGetsRoom(t *testing.T) {
 	for _, order := range []Order{ByPartition, ByKey} {
 		t.Run(string(order), func(t *testing.T) {
@@ -87,12 +104,4 @@ func TestNext_WakesForADueRecordThatGetsRoom(t *testing.T) {
 			})
 		})
 	}
-}
-
-// must returns the value, and panics if err is not nil.
-func must[T any](value T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return value
 }

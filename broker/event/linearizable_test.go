@@ -19,7 +19,8 @@ import (
 // ended before another began comes first (EB-15). `conform check` does the same on
 // every surface.
 func TestConcurrentCallsAreLinearizable(t *testing.T) {
-	overlapping, seeds := 0, uint64(400)
+	overlapping := 0
+	seeds := uint64(400)
 	if testing.Short() {
 		seeds = 100
 	}
@@ -55,7 +56,8 @@ func runScript(t *testing.T, script history.Script) history.History {
 				ops[i] = history.Op{Thread: thread, Call: list[i], From: time.Since(began).Nanoseconds()}
 				value, err := call()
 				ops[i].To = time.Since(began).Nanoseconds()
-				if ops[i].Error = gocall.KindOf(err); err == nil {
+				ops[i].Error = gocall.KindOf(err)
+				if err == nil {
 					ops[i].Value = gocall.FromGo(value)
 				}
 			}
@@ -68,10 +70,16 @@ func runScript(t *testing.T, script history.Script) history.History {
 	start := make(chan struct{})
 	for i, list := range script.Threads {
 		run := prepare(i+1, list)
-		wg.Go(func() { <-start; threads[i] = run() })
+		wg.Go(func() {
+			<-start
+			threads[i] = run()
+		})
 	}
 	done := make(chan struct{})
-	go func() { wg.Wait(); close(done) }()
+	go func() {
+		wg.Wait()
+		close(done)
+	}()
 	close(start)
 	contend(b, done)
 	for _, ops := range threads {

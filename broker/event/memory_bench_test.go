@@ -8,6 +8,7 @@ import (
 // Measures the memory of a retained record beyond its payload, in full partitions. Payloads that
 // are published all have the same string; those that are sent have 100 bytes of their own.
 func BenchmarkRetained(b *testing.B) {
+	trace := Header{Name: "traceparent", Value: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}
 	for _, kind := range []struct {
 		name string
 		own  int // bytes of the payload
@@ -16,7 +17,7 @@ func BenchmarkRetained(b *testing.B) {
 		{"publish", 0, nil},
 		{"send", len(payload100), &SendOptions{}},
 		{"send-key", len(payload100), &SendOptions{Key: "customer-17"}},
-		{"send-header", len(payload100), &SendOptions{Headers: []Header{{Name: "traceparent", Value: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}}}},
+		{"send-header", len(payload100), &SendOptions{Headers: []Header{trace}}},
 	} {
 		b.Run(kind.name, func(b *testing.B) {
 			const records = MaxPartitions * MaxCapacity

@@ -35,9 +35,9 @@ func TestBrokerAgreesWithTheModelAtTheLimits(t *testing.T) {
 		key            string
 		notBefore      int64
 	}{
-		"fronts":            {records: 1030},
+		"heads of keys":     {records: 1030},
 		"held back records": {records: 600, key: "k"},
-		"held back bytes":   {records: 12, bytes: 65_536 - 64, key: "k"}, // four records have exactly the bytes of the limit
+		"held back bytes":   {records: 12, bytes: 65_536 - 64, key: "k"}, // four records reach the limit exactly
 		"due records":       {records: 600, notBefore: 1},
 		"due bytes":         {records: 12, bytes: 65_536 - 56, notBefore: 1},
 	} {
@@ -45,8 +45,9 @@ func TestBrokerAgreesWithTheModelAtTheLimits(t *testing.T) {
 			both := brokerAndModel(t)
 			both("create", "t", int64(1))
 			both("join_with", "t", "g", "m", map[string]any{"order": "key"})
+			options := map[string]any{"time": int64(1), "key": load.key, "not_before": load.notBefore}
 			for range load.records {
-				both("send", "t", strings.Repeat("x", load.bytes), map[string]any{"time": int64(1), "key": load.key, "not_before": load.notBefore})
+				both("send", "t", strings.Repeat("x", load.bytes), options)
 			}
 			for range 3 + load.records/64 {
 				both("next_at", "t", "g", "m", []any{}, int64(64), int64(1))
@@ -68,24 +69,30 @@ func TestBrokerAgreesWithTheModelAtTheEndOfAPage(t *testing.T) {
 			both("create", "t", int64(1))
 			both("create_group", "t", "h")
 			both("join_with", "t", "g", "m", map[string]any{"order": "key"})
-			both("send", "t", strings.Repeat("x", 1<<20-96-missing), map[string]any{"time": int64(1), "key": "k", "headers": []any{[]any{"h", "v"}}})
+			options := map[string]any{"time": int64(1), "key": "k", "headers": []any{[]any{"h", "v"}}}
+			both("send", "t", strings.Repeat("x", 1<<20-96-missing), options)
 			for _, bytes := range []int{1<<20 - 32, 1<<20 - 32, 1<<20 - 32, 0, 0} {
 				both("publish", "t", int64(0), strings.Repeat("x", bytes))
 			}
 			settle := func(outcome string, deliveries ...int64) {
 				for _, delivery := range deliveries {
-					both("settle_with", "t", "g", "m", []any{int64(0), delivery, outcome, int64(0)}, "reasons count nothing", int64(1))
+					settlement := []any{int64(0), delivery, outcome, int64(0)}
+					both("settle_with", "t", "g", "m", settlement, "reasons count nothing", int64(1))
 				}
 			}
 			both("next_at", "t", "g", "m", []any{}, int64(3), int64(1))
-			lists := []any{both("peek", "t", "", int64(0), int64(0), int64(9)), both("peek", "t", "g", int64(0), int64(0), int64(9))}
+			lists := []any{
+				both("peek", "t", "", int64(0), int64(0), int64(9)),
+				both("peek", "t", "g", int64(0), int64(0), int64(9)),
+			}
 			both("next_at", "t", "g", "m", []any{}, int64(3), int64(1))
 			settle("retry", 4, 5, 6)
 			lists = append(lists, both("pending", "t", "g", int64(9)))
 			both("next_at", "t", "g", "m", []any{}, int64(3), int64(1))
 			settle("reject", 9, 8, 7, 3, 2, 1)
 			for i, list := range append(lists, both("failures_after", "t", "g", int64(0), int64(9))) {
-				require.Equal(t, 4+missing, len(list.([]any)), "list %d", i) //nolint:testifylint // Len would print the payloads
+				length := len(list.([]any)) // require.Len would print the payloads
+				require.Equal(t, 4+missing, length, "list %d", i)
 			}
 		})
 	}

@@ -76,8 +76,9 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	batch := l.start(0, 1, 0)
 	l.ack(0)
 	assert.EqualValues(t, Full, must(l.Publish(0, "")))
-	assert.Equal(t, []int64{0, Full}, must(l.b.PublishMany("t", []Message{{Partition: 1, Payload: ""}, {Partition: 1, Payload: ""}})), "the batch needs one of two places")
-	assert.Equal(t, Position{Partition: 2, Offset: 0}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
+	offsets := must(l.b.PublishMany("t", []Message{msg(1, ""), msg(1, "")}))
+	assert.Equal(t, []int64{0, Full}, offsets, "the batch needs room for one record of two")
+	assert.Equal(t, pos(2, 0), must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
 	_, err := l.Send(t.Context(), "", SendOptions{Partition: new(0)})
 	require.ErrorContains(t, err, "keeps its room")
 	_, err = l.SendMany(t.Context(), recordsFor(2, 1), SendManyOptions{})
@@ -85,7 +86,7 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.Empty(t, must(l.SendMany(t.Context(), nil, SendManyOptions{})))
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, Position{Partition: 0, Offset: 2}, Position{Partition: 1, Offset: 1}, Position{Partition: 0, Offset: 3})
+	requirePublished(t, batch, pos(0, 2), pos(1, 1), pos(0, 3))
 }
 
 func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
@@ -96,7 +97,8 @@ func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
 	for _, partitions := range [][]int{{2}, {3}, {4, anyPartition}} {
 		_, err := l.SendMany(t.Context(), recordsFor(partitions...), SendManyOptions{})
 		require.EqualError(t, err, `full: topic "t" keeps its room for an earlier batch that waits: `+
-			`room for 0 of 1 records in partition 1 of topic "t": group "g" has not acknowledged offset 0 of partition 1`, "%v", partitions)
+			`room for 0 of 1 records in partition 1 of topic "t": `+
+			`group "g" has not acknowledged offset 0 of partition 1`, "%v", partitions)
 	}
 }
 
@@ -105,22 +107,30 @@ func TestSendMany_ReservesRoomForRecordsWithoutKeys(t *testing.T) {
 	batch := l.start(0, anyPartition, anyPartition)
 	assert.EqualValues(t, Full, must(l.Publish(2, "")))
 	l.ack(1)
-	assert.EqualValues(t, 0, must(l.Publish(2, "")), "one of three places is not needed")
+	assert.EqualValues(t, 0, must(l.Publish(2, "")), "the batch leaves room for one record of three")
 	assert.EqualValues(t, Full, must(l.Publish(1, "")))
 	l.ack(0)
-	requirePublished(t, batch, Position{Partition: 0, Offset: 2}, Position{Partition: 1, Offset: 2}, Position{Partition: 2, Offset: 1})
+	requirePublished(t, batch, pos(0, 2), pos(1, 2), pos(2, 1))
 }
 
 func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {
 	l := newLine(t, newBroker(t, 2), "t", 1, 0, 0)
-	senders := []*Sender{l.startOne(0), l.start(0, 0), l.startOne(anyPartition), l.start(anyPartition, 0), l.startOne(0)}
+	senders := []*Sender{
+		l.startOne(0),
+		l.start(0, 0),
+		l.startOne(anyPartition),
+		l.start(anyPartition, 0),
+		l.startOne(0),
+	}
+	isDone := func(s *Sender) bool { return !waits(s) }
 	next := int64(2)
 	for i, size := range []int{1, 2, 1, 2, 1} {
 		var want []Position
 		for range size {
-			require.False(t, slices.ContainsFunc(senders[i:], func(s *Sender) bool { return !waits(s) }), "before sender %d", i)
+			require.False(t, slices.ContainsFunc(senders[i:], isDone), "before sender %d", i)
 			l.ack(0)
-			want, next = append(want, Position{Partition: 0, Offset: next}), next+1
+			want = append(want, pos(0, next))
+			next++
 		}
 		requirePublished(t, senders[i], want...)
 	}
@@ -128,26 +138,31 @@ func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {
 
 func TestSendMany_AStoppedBatchFreesItsRoom(t *testing.T) {
 	l := newLine(t, newBroker(t, 2), "t", 2, 0)
-	first, single, second := l.start(0, 0, 1, 1), l.startOne(0), l.start(1, 1)
+	first := l.start(0, 0, 1, 1)
+	single := l.startOne(0)
+	second := l.start(1, 1)
 	require.True(t, waits(single) && waits(second))
 	_, err := first.StopMany()
-	require.EqualError(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": group "g" has not acknowledged offset 0 of partition 0`)
-	requirePublished(t, single, Position{Partition: 0, Offset: 1})
-	requirePublished(t, second, Position{Partition: 1, Offset: 0}, Position{Partition: 1, Offset: 1})
-	assert.Equal(t, Position{Partition: 1, Offset: 0}, must(second.Stop()))
+	require.EqualError(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": `+
+		`group "g" has not acknowledged offset 0 of partition 0`)
+	requirePublished(t, single, pos(0, 1))
+	requirePublished(t, second, pos(1, 0), pos(1, 1))
+	assert.Equal(t, pos(1, 0), must(second.Stop()))
 }
 
 func TestSendMany_InAFullBroker(t *testing.T) {
 	b := must(New(4, Options{MaxBytes: 2 * broker.RecordBytes}))
-	l, other := newLine(t, b, "t", 3, 0), newLine(t, b, "u", 2, 0)
-	batch, later := l.start(0, 1), other.startOne(0)
+	l := newLine(t, b, "t", 3, 0)
+	other := newLine(t, b, "u", 2, 0)
+	batch := l.start(0, 1)
+	later := other.startOne(0)
 	assert.EqualValues(t, Full, must(l.Publish(2, "")), "the batch reserves the whole topic")
 	assert.EqualValues(t, 0, must(other.Publish(1, "")), "but no other topic")
 	other.ack(1)
 	require.True(t, waits(batch))
 	other.ack(0)
-	requirePublished(t, batch, Position{Partition: 0, Offset: 1}, Position{Partition: 1, Offset: 0})
-	requirePublished(t, later, Position{Partition: 0, Offset: 1})
+	requirePublished(t, batch, pos(0, 1), pos(1, 0))
+	requirePublished(t, later, pos(0, 1))
 }
 
 func TestSendMany_DueRecordsIgnoreReservations(t *testing.T) {
@@ -157,14 +172,16 @@ func TestSendMany_DueRecordsIgnoreReservations(t *testing.T) {
 	l.ack(0)
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, Position{Partition: 0, Offset: 2}, Position{Partition: 0, Offset: 3})
+	requirePublished(t, batch, pos(0, 2), pos(0, 3))
 }
 
-// Random senders keep the topics full. Each batch must still get its room before later records have taken more than a topic holds.
+// Random senders keep the topics full. Each batch must still get its room before later records have taken more
+// than a topic holds.
 func TestSendMany_IsNotStarved(t *testing.T) {
 	const capacity, partitions = 4, 3
 	for seed := range uint64(40) {
 		r := rand.New(rand.NewPCG(seed, 0))
+		draw := func() int { return r.IntN(partitions+1) - 1 } // a partition, or anyPartition
 		b := must(New(capacity, Options{MaxBytes: []int64{0, 300, 900}[r.IntN(3)]}))
 		lines := []line{newLine(t, b, "t", partitions), newLine(t, b, "u", partitions)}
 		for range 20 {
@@ -178,7 +195,7 @@ func TestSendMany_IsNotStarved(t *testing.T) {
 							l.ack(p)
 						}
 						must(l.Publish(p, ""))
-						senders = append(senders, l.startOne(r.IntN(partitions+1)-1), l.start(r.IntN(partitions+1)-1, r.IntN(partitions+1)-1))
+						senders = append(senders, l.startOne(draw()), l.start(draw(), draw()))
 						require.NoError(t, b.check(), "seed %d", seed)
 					}
 				}
@@ -202,10 +219,12 @@ func TestSendMany_DoesNotWaitInVain(t *testing.T) {
 		took time.Duration
 	}{
 		"room":    {func(l line, _ func()) { l.ack(0) }, []error{nil}, time.Second},
-		"delete":  {func(l line, _ func()) { must(l.b.DeleteTopic("t")) }, []error{broker.ErrInvalidArgument}, time.Second},
 		"close":   {func(l line, _ func()) { _ = l.b.Close() }, []error{broker.ErrClosed}, time.Second},
 		"cancel":  {func(_ line, cancel func()) { cancel() }, []error{broker.ErrFull, context.Canceled}, time.Second},
 		"timeout": {func(line, func()) {}, []error{broker.ErrFull}, time.Minute},
+		"delete": {func(l line, _ func()) {
+			must(l.b.DeleteTopic("t"))
+		}, []error{broker.ErrInvalidArgument}, time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -228,21 +247,25 @@ func TestSendMany_DoesNotWaitInVain(t *testing.T) {
 func TestSendMany_Errors(t *testing.T) {
 	l := newLine(t, must(New(2, Options{MaxBytes: 1000})), "t", 2, 1)
 	large := ProducerRecord{Payload: strings.Repeat("x", 500)}
-	for want, records := range map[string][]ProducerRecord{
-		"records: partition of record 1: 2 is outside 0 through 1":                                     recordsFor(0, 2),
-		"records: key of record 1: is not valid UTF-8 at byte 0":                                       {{}, {Key: "\xff"}},
-		"records: headers of record 0: name of header 1: is not valid UTF-8 at byte 0":                 {{Headers: []Header{{}, {Name: "\xff", Value: ""}}}},
-		"records: can never fit: 3 are for partition 0, but capacity_per_partition is 2":               recordsFor(0, 0, 0),
-		`records: can never fit: they are 5, but all partitions of topic "t" together hold 4`:          make([]ProducerRecord, 5),
-		"records: can never fit: the first 2 of 3 count as 1112 bytes, but the option max_bytes is 10": {large, large, {}},
-		"records: has 1025": make([]ProducerRecord, MaxBatch+1),
-	} {
+	refuses := func(records []ProducerRecord, want string) {
+		t.Helper()
 		_, err := l.SendMany(t.Context(), records, SendManyOptions{Timeout: Forever})
 		require.ErrorIs(t, err, broker.ErrInvalidArgument)
 		assert.ErrorContains(t, err, want)
 	}
+	refuses(recordsFor(0, 2), "records: partition of record 1: 2 is outside 0 through 1")
+	refuses([]ProducerRecord{{}, {Key: "\xff"}}, "records: key of record 1: is not valid UTF-8 at byte 0")
+	refuses([]ProducerRecord{{Headers: []Header{{}, {Name: "\xff"}}}},
+		"records: headers of record 0: name of header 1: is not valid UTF-8 at byte 0")
+	refuses(recordsFor(0, 0, 0), "records: can never fit: 3 are for partition 0, but capacity_per_partition is 2")
+	refuses(make([]ProducerRecord, 5),
+		`records: can never fit: they are 5, but all partitions of topic "t" together hold 4`)
+	refuses([]ProducerRecord{large, large, {}},
+		"records: can never fit: the first 2 of 3 count as 1112 bytes, but the option max_bytes is 10")
+	refuses(make([]ProducerRecord, MaxBatch+1), "records: has 1025")
 	_, err := l.SendMany(t.Context(), make([]ProducerRecord, 4), SendManyOptions{})
-	require.EqualError(t, err, `full: room for 3 of 4 records in the partitions of topic "t": group "g" has not acknowledged offset 0 of partition 1`)
+	require.EqualError(t, err, `full: room for 3 of 4 records in the partitions of topic "t": `+
+		`group "g" has not acknowledged offset 0 of partition 1`)
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	_, err = l.SendMany(ended, recordsFor(0), SendManyOptions{})
@@ -254,12 +277,18 @@ func TestSendMany_Errors(t *testing.T) {
 func TestSendMany_CopiesItsRecordsAndTakesTheTime(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		l := newLine(t, newBroker(t, 2), "t", 1, 0)
-		records, began := []ProducerRecord{{Payload: "a", Headers: []Header{{Name: "h", Value: "v"}}, Partition: new(0)}, {Time: time.UnixMilli(5)}}, time.Now()
+		records := []ProducerRecord{
+			{Payload: "a", Headers: []Header{{Name: "h", Value: "v"}}, Partition: new(0)},
+			{Time: time.UnixMilli(5)},
+		}
+		began := time.Now()
 		batch := must(l.StartSendMany(records))
-		records[0].Payload, records[0].Headers[0].Value, *records[0].Partition = "changed", "changed", 9
+		records[0].Payload = "changed"
+		records[0].Headers[0].Value = "changed"
+		*records[0].Partition = 9
 		time.Sleep(time.Minute)
 		l.ack(0)
-		requirePublished(t, batch, Position{Partition: 0, Offset: 1}, Position{Partition: 0, Offset: 2})
+		requirePublished(t, batch, pos(0, 1), pos(0, 2))
 		got := must(l.b.Peek("t", "", 0, 0, 2))
 		assert.Equal(t, "a", got[0].Payload)
 		assert.Equal(t, NewAttributes("", []Header{{Name: "h", Value: "v"}}, began), got[0].Attributes)

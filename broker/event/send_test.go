@@ -24,7 +24,11 @@ func TestAttributesReachEveryReader(t *testing.T) {
 	_, err := b.Create("t", 4)
 	require.NoError(t, err)
 	at := time.UnixMilli(1234)
-	headers := []Header{{Name: "traceparent", Value: "00-1"}, {Name: "", Value: ""}, {Name: "traceparent", Value: "again"}}
+	headers := []Header{
+		{Name: "traceparent", Value: "00-1"},
+		{Name: "", Value: ""},
+		{Name: "traceparent", Value: "again"},
+	}
 	sent, err := b.Send(t.Context(), "t", "payload", SendOptions{Key: "é", Headers: headers, Time: at})
 	require.NoError(t, err)
 	c, err := must(b.Topic("t")).JoinNew("g", "m")
@@ -51,15 +55,16 @@ func TestAttributesReachEveryReader(t *testing.T) {
 		break
 	}
 	assert.Equal(t, "payload", held.Payload)
-	assert.Equal(t, Position{Partition: held.Partition, Offset: held.Offset}, sent)
+	assert.Equal(t, pos(held.Partition, held.Offset), sent)
 	check(held.Attributes)
-	letters, err := b.DeadLetters("t", "g")
+	deadLetters, err := b.DeadLetters("t", "g")
 	require.NoError(t, err)
-	assert.Equal(t, "payload", letters[0].Payload)
-	assert.Equal(t, held.String()+` "payload"`, letters[0].String(), "without the frame of the attributes")
-	assert.Equal(t, `/0/0 "`+strings.Repeat("x", 100)+`"... (101 bytes)`, ConsumerRecord{Payload: strings.Repeat("x", 101)}.String())
-	check(letters[0].Attributes)
-	saved, err := json.Marshal(letters[0])
+	assert.Equal(t, "payload", deadLetters[0].Payload)
+	assert.Equal(t, held.String()+` "payload"`, deadLetters[0].String(), "without the frame of the attributes")
+	long := ConsumerRecord{Payload: strings.Repeat("x", 101)}
+	assert.Equal(t, `/0/0 "`+strings.Repeat("x", 100)+`"... (101 bytes)`, long.String())
+	check(deadLetters[0].Attributes)
+	saved, err := json.Marshal(deadLetters[0])
 	require.NoError(t, err)
 	assert.NotContains(t, string(saved), "Attributes", "JSON would damage the frame")
 }
@@ -92,29 +97,31 @@ func TestSendErrors(t *testing.T) {
 	b := newBroker(t, 1)
 	_, err := b.Create("t", 2)
 	require.NoError(t, err)
-	wrong, other := 2, 0
-	for want, o := range map[string]SendOptions{
-		"partition: 2 is outside 0 through 1":                            {Partition: &wrong},
-		"key: is not valid UTF-8 at byte 0":                              {Key: "\xff"},
-		"headers: name of header 1: is not valid UTF-8 at byte 0":        {Headers: []Header{{}, {Name: "\xff", Value: ""}}},
-		"headers: value of header 0: is not valid UTF-8 at byte 0":       {Headers: []Header{{Name: "", Value: "\xff"}}},
-		"key: key and headers count as 1040 bytes and the payload has 7": {Key: strings.Repeat("k", 1017), Headers: []Header{{}}},
-		"headers: key and headers count as 1032 bytes":                   {Headers: []Header{{Name: "", Value: strings.Repeat("k", 1016)}}},
-		"timeout: -2ns is outside 0 through 24 hours":                    {Timeout: -2},
-		"time: 1969-12-31": {Time: time.Unix(-1, 0)},
-	} {
+	refuses := func(o SendOptions, want string) {
+		t.Helper()
 		_, err := b.Send(t.Context(), "t", "payload", o)
 		require.ErrorIs(t, err, broker.ErrInvalidArgument)
 		assert.ErrorContains(t, err, want)
 	}
-	_, err = b.Send(t.Context(), "t", strings.Repeat("p", 1024), SendOptions{Partition: &other})
+	refuses(SendOptions{Partition: new(2)}, "partition: 2 is outside 0 through 1")
+	refuses(SendOptions{Key: "\xff"}, "key: is not valid UTF-8 at byte 0")
+	refuses(SendOptions{Headers: []Header{{}, {Name: "\xff"}}},
+		"headers: name of header 1: is not valid UTF-8 at byte 0")
+	refuses(SendOptions{Headers: []Header{{Value: "\xff"}}}, "headers: value of header 0: is not valid UTF-8 at byte 0")
+	refuses(SendOptions{Key: strings.Repeat("k", 1017), Headers: []Header{{}}},
+		"key: key and headers count as 1040 bytes and the payload has 7")
+	refuses(SendOptions{Headers: []Header{{Value: strings.Repeat("k", 1016)}}},
+		"headers: key and headers count as 1032 bytes")
+	refuses(SendOptions{Timeout: -2}, "timeout: -2ns is outside 0 through 24 hours")
+	refuses(SendOptions{Time: time.Unix(-1, 0)}, "time: 1969-12-31")
+	_, err = b.Send(t.Context(), "t", strings.Repeat("p", 1024), SendOptions{Partition: new(0)})
 	require.NoError(t, err, "neither the time nor the empty key counts")
-	_, err = b.Send(t.Context(), "t", "", SendOptions{Partition: &other})
+	_, err = b.Send(t.Context(), "t", "", SendOptions{Partition: new(0)})
 	require.ErrorIs(t, err, broker.ErrFull)
 	assert.EqualError(t, err, `full: partition 0 of topic "t": no group has joined, so it keeps all records`)
 	_, err = b.Join("t", "g", "m")
 	require.NoError(t, err)
-	_, err = b.Send(t.Context(), "t", "", SendOptions{Partition: &other, Timeout: time.Millisecond})
+	_, err = b.Send(t.Context(), "t", "", SendOptions{Partition: new(0), Timeout: time.Millisecond})
 	assert.ErrorContains(t, err, `: group "g" has not acknowledged offset 0 of partition 0`)
 	_, err = b.Send(t.Context(), "t", "", SendOptions{})
 	require.NoError(t, err, "another partition has room")
@@ -258,7 +265,7 @@ func TestStartSend(t *testing.T) {
 		require.NoError(t, err)
 		position, err := s.Stop()
 		require.NoError(t, err)
-		assert.Equal(t, Position{Partition: 0, Offset: int64(i)}, position)
+		assert.Equal(t, pos(0, int64(i)), position)
 	}
 }
 
@@ -267,7 +274,7 @@ func fullTopic(t *testing.T) (*Topic, *Consumer, []ConsumerRecord) {
 	b := newBroker(t, 1)
 	_, err := b.Create("t", 2)
 	require.NoError(t, err)
-	_, err = b.PublishMany("t", []Message{{Partition: 0, Payload: "a"}, {Partition: 1, Payload: "b"}})
+	_, err = b.PublishMany("t", []Message{msg(0, "a"), msg(1, "b")})
 	require.NoError(t, err)
 	c, err := must(b.Topic("t")).JoinNew("g", "m")
 	require.NoError(t, err)
@@ -278,8 +285,7 @@ func fullTopic(t *testing.T) (*Topic, *Consumer, []ConsumerRecord) {
 
 // Room in partition 1 goes to the first sender that can use it.
 func TestSendersOfSeveralPartitions(t *testing.T) {
-	zero, one := 0, 1
-	for _, wanted := range [][]*int{{&zero, &one, nil}, {&zero, nil, &one}} {
+	for _, wanted := range [][]*int{{new(0), new(1), nil}, {new(0), nil, new(1)}} {
 		topic, c, _ := fullTopic(t)
 		var senders []*Sender
 		for _, partition := range wanted {
@@ -304,15 +310,16 @@ func TestSendersFollowTheCallThatMakesRoom(t *testing.T) {
 		require.NoError(t, err)
 		var taken Taken
 		if call == "AckMany" {
-			_, err = c.ackMany(nil, []Position{{Partition: 1, Offset: 0}, {Partition: 0, Offset: 0}})
+			_, err = c.ackMany(nil, []Position{pos(1, 0), pos(0, 0)})
 		} else {
-			taken, err = c.AppendNext(t.Context(), taken, []Settlement{held[1].Settle(Ack), held[0].Settle(Ack)}, 2, &NextOptions{})
+			done := []Settlement{held[1].Settle(Ack), held[0].Settle(Ack)}
+			taken, err = c.AppendNext(t.Context(), taken, done, 2, &NextOptions{})
 		}
 		require.NoError(t, err)
 		assert.Empty(t, taken.Records)
 		position, err := s.Stop()
 		require.NoError(t, err)
-		assert.Equal(t, Position{Partition: 0, Offset: 1}, position, "%s: it is the turn of partition 0", call)
+		assert.Equal(t, pos(0, 1), position, "%s: it is the turn of partition 0", call)
 	}
 }
 

@@ -19,9 +19,11 @@ func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
 				must(b.Publish("t", n%3, "x"))
 			}
 			batches := 0
-			for batch, err := range b.ConsumeBatches(t.Context(), "t", "g", ConsumeOptions{Order: order, Backoff: time.Millisecond}, BatchOptions{Size: size}) {
+			options := ConsumeOptions{Order: order, Backoff: time.Millisecond}
+			for batch, err := range b.ConsumeBatches(t.Context(), "t", "g", options, BatchOptions{Size: size}) {
 				require.NoError(t, err)
-				if batches++; batches == 1 {
+				batches++
+				if batches == 1 {
 					batch[1].Retry()
 				} else if batch[0].Attempt == 2 {
 					break

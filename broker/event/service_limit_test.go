@@ -36,14 +36,16 @@ func TestServe_LogsASlowHandlerOnce(t *testing.T) {
 		}, ServeOptions{})
 		assert.Empty(t, s.Drain(t.Context()))
 	})
-	assert.Regexp(t, `^[^\n]* msg="handler has run for a minute" topic=t group=g partition=1 offset=0 attempt=1\n$`, text)
+	const entry = `msg="handler has run for a minute" topic=t group=g partition=1 offset=0 attempt=1`
+	assert.Regexp(t, `^[^\n]* `+entry+`\n$`, text)
 }
 
 // The handler acknowledges as soon as it is cancelled, which must be too late.
 func TestServe_CancelsAHandlerAfterItsAttemptHasFailed(t *testing.T) {
 	logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		b, began := newTopic(t, 1), time.Now()
+		b := newTopic(t, 1)
+		began := time.Now()
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
 			<-ctx.Done()
 			assert.ErrorIs(t, context.Cause(ctx), broker.ErrTimedOut)
@@ -54,7 +56,8 @@ func TestServe_CancelsAHandlerAfterItsAttemptHasFailed(t *testing.T) {
 		assert.ErrorIs(t, s.WaitIdle(t.Context()), broker.ErrTimedOut)
 		assert.Empty(t, s.Drain(t.Context()))
 		f := failures(t, b)[0]
-		assert.Equal(t, "timed out after 3600000 ms by m after 2h0m1s", fmt.Sprint(f.Reason, " by ", f.Member, " after ", f.Time.Sub(began)))
+		got := fmt.Sprint(f.Reason, " by ", f.Member, " after ", f.Time.Sub(began))
+		assert.Equal(t, "timed out after 3600000 ms by m after 2h0m1s", got)
 	})
 }
 
@@ -62,7 +65,8 @@ func TestServe_CancelsAHandlerAfterItsAttemptHasFailed(t *testing.T) {
 func TestServe_LimitsEachHandlerFromItsOwnBeginning(t *testing.T) {
 	logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		b, began := newTopic(t, 4), time.Now()
+		b := newTopic(t, 4)
+		began := time.Now()
 		takes := []time.Duration{4 * time.Second, 9 * time.Second, time.Hour, time.Hour}
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
 			select {
@@ -100,7 +104,8 @@ func TestServe_ReplacesAWorkerThatHangsAfterItsSettlement(t *testing.T) {
 func TestServe_ForgetsOverdueHandlersThatEnd(t *testing.T) {
 	logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		b, before := newTopic(t, 1), runtime.NumGoroutine()
+		b := newTopic(t, 1)
+		before := runtime.NumGoroutine()
 		s := serve(t, b, func(context.Context, *HeldRecord) error {
 			time.Sleep(3 * time.Second)
 			return nil
@@ -115,7 +120,10 @@ func TestServe_ForgetsOverdueHandlersThatEnd(t *testing.T) {
 
 type endsItsGoroutine struct{}
 
-func (endsItsGoroutine) Error() string { runtime.Goexit(); return "" }
+func (endsItsGoroutine) Error() string {
+	runtime.Goexit()
+	return ""
+}
 
 func TestServe_AnErrorWithoutATextIsStillAFailure(t *testing.T) {
 	logged(t)
@@ -131,7 +139,8 @@ func TestServe_AnErrorWithoutATextIsStillAFailure(t *testing.T) {
 func TestServe_LogsTheBackoffWithItsJitter(t *testing.T) {
 	text := logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		b, began := newTopic(t, 1), time.Now()
+		b := newTopic(t, 1)
+		began := time.Now()
 		serve(t, b, func(context.Context, *HeldRecord) error { return errNo },
 			ServeOptions{MaxAttempts: 2, Backoff: time.Hour, Jitter: true}).Drain(t.Context())
 		assert.Less(t, time.Since(began), time.Hour)
@@ -153,7 +162,8 @@ func TestConsume_APanicIsTheReason(t *testing.T) {
 // the second loop only while that waits.
 func TestConsume_PulledLoopsDoNotWaitForEachOther(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		b, began := newTopic(t, 1), time.Now()
+		b := newTopic(t, 1)
+		began := time.Now()
 		first, stopFirst := iter.Pull2(b.Consume(t.Context(), "t", "g", ConsumeOptions{Member: "c"}))
 		defer stopFirst()
 		held, _, _ := first()
@@ -173,7 +183,8 @@ func TestConsume_PulledLoopsDoNotWaitForEachOther(t *testing.T) {
 // The thread holds a record of another broker, whose topic and group have the same names.
 func TestConsume_TakesNothingFromAnotherBroker(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		one, other := newTopic(t, 1), newTopic(t, 1)
+		one := newTopic(t, 1)
+		other := newTopic(t, 1)
 		for held := range one.Consume(t.Context(), "t", "g", ConsumeOptions{Member: "b"}) {
 			_, err := one.JoinWith("t", "g", "a", Rules{})
 			require.NoError(t, err)
@@ -196,7 +207,8 @@ func TestConsume_ABodyInAHandlerDoesNotWaitForItself(t *testing.T) {
 			took := time.Duration(-1)
 			outer, _ := b.Serve("jobs", "j", func(ctx context.Context, _ *HeldRecord) error {
 				for range b.Consume(ctx, "t", "g", ConsumeOptions{Member: "m"}) {
-					s := serve(t, b, func(context.Context, *HeldRecord) error { return nil }, ServeOptions{Member: member})
+					nothing := func(context.Context, *HeldRecord) error { return nil }
+					s := serve(t, b, nothing, ServeOptions{Member: member})
 					limit, cancel := context.WithTimeout(ctx, time.Hour)
 					began := time.Now()
 					_ = s.WaitIdle(limit)
@@ -220,13 +232,18 @@ func TestServe_OnErrorHasALimitOfItsOwn(t *testing.T) {
 	for takes, want := range map[time.Duration]string{900 * time.Millisecond: "mine", time.Hour: "no"} {
 		bubble.Test(t, func(t *testing.T) {
 			b := newTopic(t, 1)
-			serve(t, b, func(context.Context, *HeldRecord) error { time.Sleep(900 * time.Millisecond); return errNo },
-				ServeOptions{MaxAttempts: 1, HandlerTimeout: time.Second, OnError: func(r *HeldRecord, _ error) {
-					time.Sleep(takes)
-					if !r.RejectBecause("mine") {
-						panic("too late")
-					}
-				}}).Drain(t.Context())
+			handler := func(context.Context, *HeldRecord) error {
+				time.Sleep(900 * time.Millisecond)
+				return errNo
+			}
+			onError := func(r *HeldRecord, _ error) {
+				time.Sleep(takes)
+				if !r.RejectBecause("mine") {
+					panic("too late")
+				}
+			}
+			s := serve(t, b, handler, ServeOptions{MaxAttempts: 1, HandlerTimeout: time.Second, OnError: onError})
+			s.Drain(t.Context())
 			time.Sleep(takes)
 			assert.Equal(t, want, failures(t, b)[0].Reason)
 		})
@@ -246,8 +263,11 @@ func TestServe_LogsAnOverdueHandlerBeforeItHasStopped(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var log slowLog
 		slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
-		serve(t, newTopic(t, 1), func(ctx context.Context, _ *HeldRecord) error { <-ctx.Done(); return nil },
-			ServeOptions{MaxAttempts: 1, HandlerTimeout: time.Second}).Drain(t.Context())
+		s := serve(t, newTopic(t, 1), func(ctx context.Context, _ *HeldRecord) error {
+			<-ctx.Done()
+			return nil
+		}, ServeOptions{MaxAttempts: 1, HandlerTimeout: time.Second})
+		s.Drain(t.Context())
 		assert.EqualValues(t, 1, log.lines.Load())
 	})
 }

@@ -19,15 +19,21 @@ func TestConsume_EndOfTheBody(t *testing.T) {
 		body    func(*HeldRecord, context.CancelFunc) (leaves bool)
 		attempt int // with which the record is delivered again; 0 if it was acknowledged
 	}{
-		"end":                  {func(*HeldRecord, context.CancelFunc) bool { return false }, 0},
-		"end, but cancelled":   {func(_ *HeldRecord, cancel context.CancelFunc) bool { cancel(); return false }, 0},
-		"break":                {func(*HeldRecord, context.CancelFunc) bool { return true }, 1},
-		"ack, then break":      {func(r *HeldRecord, _ context.CancelFunc) bool { return r.Ack() }, 0},
-		"panic":                {func(*HeldRecord, context.CancelFunc) bool { panic("oh") }, 2},
-		"goexit":               {func(*HeldRecord, context.CancelFunc) bool { runtime.Goexit(); return false }, 1},
-		"retry, then end":      {func(r *HeldRecord, _ context.CancelFunc) bool { return !r.Retry() }, 2},
-		"release, then break":  {func(r *HeldRecord, _ context.CancelFunc) bool { return r.Release(time.Hour) }, 1},
-		"a negative rest is 0": {func(r *HeldRecord, _ context.CancelFunc) bool { return r.RetryAfter(-1) }, 2},
+		"end":                      {func(*HeldRecord, context.CancelFunc) bool { return false }, 0},
+		"break":                    {func(*HeldRecord, context.CancelFunc) bool { return true }, 1},
+		"ack, then break":          {func(r *HeldRecord, _ context.CancelFunc) bool { return r.Ack() }, 0},
+		"panic":                    {func(*HeldRecord, context.CancelFunc) bool { panic("oh") }, 2},
+		"retry, then end":          {func(r *HeldRecord, _ context.CancelFunc) bool { return !r.Retry() }, 2},
+		"release, then break":      {func(r *HeldRecord, _ context.CancelFunc) bool { return r.Release(time.Hour) }, 1},
+		"a negative back-off is 0": {func(r *HeldRecord, _ context.CancelFunc) bool { return r.RetryAfter(-1) }, 2},
+		"end, but cancelled": {func(_ *HeldRecord, cancel context.CancelFunc) bool {
+			cancel()
+			return false
+		}, 0},
+		"goexit": {func(*HeldRecord, context.CancelFunc) bool {
+			runtime.Goexit()
+			return false
+		}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -85,7 +91,11 @@ func TestConsume_Errors(t *testing.T) {
 		})
 	}
 	b := newTopic(t, 1)
-	refused := map[string]ConsumeOptions{"timeout": {Timeout: -2}, "max_attempts": {MaxAttempts: -1}, "member": {Member: "ö"}}
+	refused := map[string]ConsumeOptions{
+		"timeout":      {Timeout: -2},
+		"max_attempts": {MaxAttempts: -1},
+		"member":       {Member: "ö"},
+	}
 	for argument, o := range refused {
 		for _, err := range b.Consume(t.Context(), "t", "g", o) {
 			assert.Equal(t, argument, argumentOf(err))
@@ -103,7 +113,10 @@ func TestConsume_DeliversNothingAfterItsContextHasEnded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		ctx, cancel := context.WithCancel(t.Context())
-		time.AfterFunc(time.Second, func() { cancel(); _, _ = b.Publish("t", 0, "too late") })
+		time.AfterFunc(time.Second, func() {
+			cancel()
+			_, _ = b.Publish("t", 0, "too late")
+		})
 		for r, err := range b.Consume(ctx, "t", "g", ConsumeOptions{}) {
 			require.NoError(t, err)
 			assert.Equal(t, "x", r.Payload)

@@ -54,22 +54,30 @@ var errNo = errors.New("no")
 var ended, _ = context.WithTimeout(context.Background(), 0)
 
 // Each way to fail counts as an attempt, is logged and costs no worker. The only worker then
-// handles the other partition. The record rests longer each time, and at last is a dead letter.
+// handles the other partition. The back-off grows each time, and at last the record is a dead letter.
 func TestService_Failures(t *testing.T) {
 	for name, tc := range map[string]struct {
 		fail func(*HeldRecord) error
 		logs string
 	}{
-		"error":   {func(*HeldRecord) error { return errNo }, "error=no"},
-		"panic":   {func(*HeldRecord) error { panic("oh") }, `error="panic: oh" stack=`},
-		"goexit":  {func(*HeldRecord) error { runtime.Goexit(); return nil }, "ended its goroutine"},
-		"a retry": {func(r *HeldRecord) error { assert.True(t, r.Retry()); assert.False(t, r.Ack()); return nil }, ""},
+		"error": {func(*HeldRecord) error { return errNo }, "error=no"},
+		"panic": {func(*HeldRecord) error { panic("oh") }, `error="panic: oh" stack=`},
+		"goexit": {func(*HeldRecord) error {
+			runtime.Goexit()
+			return nil
+		}, "ended its goroutine"},
+		"a retry": {func(r *HeldRecord) error {
+			assert.True(t, r.Retry())
+			assert.False(t, r.Ack())
+			return nil
+		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := logged(t)
 			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 2)
-				began, at := time.Now(), map[int][]time.Duration{}
+				began := time.Now()
+				at := map[int][]time.Duration{}
 				s := serve(t, b, func(_ context.Context, r *HeldRecord) error {
 					at[r.Partition] = append(at[r.Partition], time.Since(began))
 					if r.Partition == 0 {
@@ -81,10 +89,10 @@ func TestService_Failures(t *testing.T) {
 				assert.Empty(t, s.Stop(t.Context()))
 				ms := time.Millisecond
 				assert.Empty(t, cmp.Diff(map[int][]time.Duration{0: {0, 100 * ms, 300 * ms, 700 * ms}, 1: {0}}, at))
-				letters, err := b.DeadLetters("t", "g")
+				deadLetters, err := b.DeadLetters("t", "g")
 				require.NoError(t, err)
-				require.Len(t, letters, 1)
-				assert.Equal(t, 4, letters[0].Attempt)
+				require.Len(t, deadLetters, 1)
+				assert.Equal(t, 4, deadLetters[0].Attempt)
 			})
 			if tc.logs != "" {
 				assert.Equal(t, 4, strings.Count(text.String(), tc.logs), text)
@@ -211,15 +219,20 @@ func TestService_SameMemberAgain(t *testing.T) {
 		"stop":         func(_ *Broker, s *Service) { assert.Len(t, s.Stop(ended), 1) },
 		"leave":        func(b *Broker, _ *Service) { _, _ = b.Leave("t", "g", "m") },
 		"delete_group": func(b *Broker, _ *Service) { _, _ = b.DeleteGroup("t", "g") },
-		"delete_topic": func(b *Broker, _ *Service) { _, _ = b.DeleteTopic("t"); _, _ = b.Create("t", 1) },
+		"delete_topic": func(b *Broker, _ *Service) {
+			_, _ = b.DeleteTopic("t")
+			_, _ = b.Create("t", 1)
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := logged(t)
 			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				end := make(chan struct{})
-				old := serve(t, b, func(context.Context, *HeldRecord) error { <-end; return nil },
-					ServeOptions{Workers: 3, Member: "m", OnRevoked: func([]int) { <-end }})
+				old := serve(t, b, func(context.Context, *HeldRecord) error {
+					<-end
+					return nil
+				}, ServeOptions{Workers: 3, Member: "m", OnRevoked: func([]int) { <-end }})
 				synctest.Wait()
 				_, err := b.Serve("t", "g", old.handler, ServeOptions{Member: "m"})
 				assert.Equal(t, "member", argumentOf(err), "the name is in use")
@@ -244,7 +257,8 @@ func TestService_SameMemberAgain(t *testing.T) {
 // A record that the program has seen revoked stays revoked when its handler has returned.
 func TestService_RevokedStays(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		b, held := newTopic(t, 1), make(chan *HeldRecord, 1)
+		b := newTopic(t, 1)
+		held := make(chan *HeldRecord, 1)
 		s := serve(t, b, func(ctx context.Context, r *HeldRecord) error {
 			_, _ = b.Seek("t", "g", 0, 1)
 			<-ctx.Done()
@@ -263,7 +277,8 @@ func (panickingLog) Handle(context.Context, slog.Record) error { panic("oh") }
 func TestService_OutlivesItsLog(t *testing.T) {
 	logged(t)
 	slog.SetDefault(slog.New(panickingLog{slog.Default().Handler()}))
-	s := serve(t, newTopic(t, 1), func(context.Context, *HeldRecord) error { return errNo }, ServeOptions{MaxAttempts: 1})
+	fail := func(context.Context, *HeldRecord) error { return errNo }
+	s := serve(t, newTopic(t, 1), fail, ServeOptions{MaxAttempts: 1})
 	assert.Empty(t, s.Drain(t.Context()))
 	assert.ErrorIs(t, s.WaitIdle(t.Context()), errNo)
 	assert.False(t, new(HeldRecord).Ack() || new(HeldRecord).Revoked(), "a record without a service")
@@ -275,8 +290,10 @@ func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		end := func([]int) { runtime.Goexit() }
-		s := serve(t, b, func(context.Context, *HeldRecord) error { end(nil); return nil },
-			ServeOptions{OnAssigned: end, OnRevoked: end, OnError: func(*HeldRecord, error) { end(nil) }})
+		s := serve(t, b, func(context.Context, *HeldRecord) error {
+			end(nil)
+			return nil
+		}, ServeOptions{OnAssigned: end, OnRevoked: end, OnError: func(*HeldRecord, error) { end(nil) }})
 		assert.Empty(t, s.Drain(t.Context()))
 		assert.ErrorIs(t, s.WaitIdle(t.Context()), errEnded)
 	})
@@ -289,8 +306,12 @@ func TestService_CallbacksEndTheirGoroutines(t *testing.T) {
 func TestService_InTheHandlerOfAnotherService(t *testing.T) {
 	logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		b, began := newTopic(t, 1), time.Now()
-		slow := serve(t, b, func(context.Context, *HeldRecord) error { time.Sleep(time.Hour); return nil }, ServeOptions{})
+		b := newTopic(t, 1)
+		began := time.Now()
+		slow := serve(t, b, func(context.Context, *HeldRecord) error {
+			time.Sleep(time.Hour)
+			return nil
+		}, ServeOptions{})
 		synctest.Wait()
 		s := serve(t, newTopic(t, 1), func(ctx context.Context, _ *HeldRecord) error {
 			assert.Empty(t, append(slow.Drain(ctx), slow.Stop(ctx)...))
@@ -330,23 +351,27 @@ func TestService_SkipsRevokedRecords(t *testing.T) {
 func TestServe_Refuses(t *testing.T) {
 	b := newTopic(t, 1)
 	nothing := func(context.Context, *HeldRecord) error { return nil }
-	refused := map[string]func() (*Service, error){
-		"topic":           func() (*Service, error) { return b.Serve("u", "g", nothing, ServeOptions{}) },
-		"group":           func() (*Service, error) { return b.Serve("t", "", nothing, ServeOptions{}) },
-		"handler":         func() (*Service, error) { return b.Serve("t", "g", nil, ServeOptions{}) },
-		"member":          func() (*Service, error) { return b.Serve("t", "g", nothing, ServeOptions{Member: "ö"}) },
-		"handler_timeout": func() (*Service, error) { return b.Serve("t", "g", nothing, ServeOptions{HandlerTimeout: 30}) },
-		"workers":         func() (*Service, error) { return b.Serve("t", "g", nothing, ServeOptions{Workers: -1}) },
-		"max_attempts":    func() (*Service, error) { return b.Serve("t", "g", nothing, ServeOptions{MaxAttempts: -1}) },
-		"backoff":         func() (*Service, error) { return b.Serve("t", "g", nothing, ServeOptions{Backoff: -1}) },
+	refused := map[string]struct {
+		topic, group string
+		handler      Handler
+		options      ServeOptions
+	}{
+		"topic":           {"u", "g", nothing, ServeOptions{}},
+		"group":           {"t", "", nothing, ServeOptions{}},
+		"handler":         {"t", "g", nil, ServeOptions{}},
+		"member":          {"t", "g", nothing, ServeOptions{Member: "ö"}},
+		"handler_timeout": {"t", "g", nothing, ServeOptions{HandlerTimeout: 30}},
+		"workers":         {"t", "g", nothing, ServeOptions{Workers: -1}},
+		"max_attempts":    {"t", "g", nothing, ServeOptions{MaxAttempts: -1}},
+		"backoff":         {"t", "g", nothing, ServeOptions{Backoff: -1}},
 	}
-	for argument, serve := range refused {
-		_, err := serve()
+	for argument, tc := range refused {
+		_, err := b.Serve(tc.topic, tc.group, tc.handler, tc.options)
 		assert.Equal(t, argument, argumentOf(err))
 	}
 	_ = b.Close()
-	for argument, serve := range refused {
-		_, err := serve()
+	for argument, tc := range refused {
+		_, err := b.Serve(tc.topic, tc.group, tc.handler, tc.options)
 		assert.ErrorIs(t, err, broker.ErrClosed, argument)
 	}
 }

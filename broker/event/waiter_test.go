@@ -44,21 +44,41 @@ func TestNext_Wakes(t *testing.T) {
 		event func(*scene)
 		want  string // payload of the record that the waiter gets
 	}{
-		"publish":                     {func(s *scene) { s.publish(1) }, "new"},
-		"ack with another record":     {func(s *scene) { s.publish(0); s.settle(Ack) }, "new"},
-		"reject with another record":  {func(s *scene) { s.publish(0); s.settle(Reject) }, "new"},
-		"retry":                       {func(s *scene) { s.settle(Retry) }, "old"},
-		"release":                     {func(s *scene) { s.settle(Release) }, "old"},
-		"single ack":                  {func(s *scene) { s.publish(0); _, _ = s.Ack("t", "g", "m", 0, 0) }, "new"},
-		"single retry":                {func(s *scene) { _, _ = s.Retry("t", "g", "m", 0, 0) }, "old"},
-		"seek":                        {func(s *scene) { _, _ = s.Seek("t", "g", 0, 0) }, "old"},
-		"redeliver":                   {func(s *scene) { s.settle(Reject); _, _ = s.Redeliver("t", "g", []int64{s.taken.Delivery}) }, "old"},
-		"join that moves partitions":  {func(s *scene) { _, _ = s.Join("t", "g", "a"); s.publish(0); s.publish(1) }, "new"},
-		"leave that moves partitions": {func(s *scene) { _, _ = s.Join("t", "g", "a"); s.publish(0); _, _ = s.Leave("t", "g", "a") }, "old"},
-		"leave":                       {func(s *scene) { _, _ = s.Leave("t", "g", "m") }, ""},
-		"delete_group":                {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, ""},
-		"delete_topic":                {func(s *scene) { _, _ = s.DeleteTopic("t") }, ""},
-		"close":                       {func(s *scene) { _ = s.Close() }, ""},
+		"publish":      {func(s *scene) { s.publish(1) }, "new"},
+		"retry":        {func(s *scene) { s.settle(Retry) }, "old"},
+		"release":      {func(s *scene) { s.settle(Release) }, "old"},
+		"single retry": {func(s *scene) { _, _ = s.Retry("t", "g", "m", 0, 0) }, "old"},
+		"seek":         {func(s *scene) { _, _ = s.Seek("t", "g", 0, 0) }, "old"},
+		"leave":        {func(s *scene) { _, _ = s.Leave("t", "g", "m") }, ""},
+		"delete_group": {func(s *scene) { _, _ = s.DeleteGroup("t", "g") }, ""},
+		"delete_topic": {func(s *scene) { _, _ = s.DeleteTopic("t") }, ""},
+		"close":        {func(s *scene) { _ = s.Close() }, ""},
+		"ack with another record": {func(s *scene) {
+			s.publish(0)
+			s.settle(Ack)
+		}, "new"},
+		"reject with another record": {func(s *scene) {
+			s.publish(0)
+			s.settle(Reject)
+		}, "new"},
+		"single ack": {func(s *scene) {
+			s.publish(0)
+			_, _ = s.Ack("t", "g", "m", 0, 0)
+		}, "new"},
+		"redeliver": {func(s *scene) {
+			s.settle(Reject)
+			_, _ = s.Redeliver("t", "g", []int64{s.taken.Delivery})
+		}, "old"},
+		"join that moves partitions": {func(s *scene) {
+			_, _ = s.Join("t", "g", "a")
+			s.publish(0)
+			s.publish(1)
+		}, "new"},
+		"leave that moves partitions": {func(s *scene) {
+			_, _ = s.Join("t", "g", "a")
+			s.publish(0)
+			_, _ = s.Leave("t", "g", "a")
+		}, "old"},
 	} {
 		for way, wait := range map[string]func(*Consumer) (Taken, error){
 			"Next": func(c *Consumer) (Taken, error) { return c.Next(context.Background(), nil, 1) },
@@ -117,8 +137,8 @@ func newScene(t *testing.T) *scene {
 	return s
 }
 
-// A worker waits until the rest before the next attempt is over, also if another worker of
-// the member began the rest while it waited.
+// A worker waits until the back-off before the next attempt is over, also if another worker of
+// the member began the back-off while it waited.
 func TestNext_WaitsForTheEndOfARest(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newScene(t)
@@ -127,14 +147,14 @@ func TestNext_WaitsForTheEndOfARest(t *testing.T) {
 		var at []time.Duration
 		began := time.Now()
 		done := []Settlement{s.taken.Settle(Retry)}
-		for rest := time.Second; rest < 8*time.Second; rest *= 2 {
+		for backoff := time.Second; backoff < 8*time.Second; backoff *= 2 {
 			waited := make(chan ConsumerRecord)
 			go func() {
 				taken, _ := c.Next(context.Background(), nil, 1)
 				waited <- taken.Records[0]
 			}()
 			synctest.Wait()
-			done[0].Rest = rest
+			done[0].Rest = backoff
 			_, err := c.Next(context.Background(), done, 0)
 			require.NoError(t, err)
 			r := <-waited
@@ -145,11 +165,12 @@ func TestNext_WaitsForTheEndOfARest(t *testing.T) {
 	})
 }
 
-// Only one of several waiting calls is woken, and only one sleeps until a rest ends. So each call that
+// Only one of several waiting calls is woken, and only one sleeps until a back-off ends. So each call that
 // returns must pass on what it leaves behind.
 func TestNext_PassesOn(t *testing.T) {
-	rest := func(s *scene, r ConsumerRecord, d time.Duration) {
-		_, err := s.NextAt("t", "g", "m", []Settlement{{Partition: r.Partition, Delivery: r.Delivery, Outcome: Retry, Rest: d}}, 0, time.Now())
+	retryAfter := func(s *scene, r ConsumerRecord, backoff time.Duration) {
+		retry := Settlement{Partition: r.Partition, Delivery: r.Delivery, Outcome: Retry, Rest: backoff}
+		_, err := s.NextAt("t", "g", "m", []Settlement{retry}, 0, time.Now())
 		require.NoError(s.t, err)
 	}
 	for name, tc := range map[string]struct {
@@ -157,20 +178,24 @@ func TestNext_PassesOn(t *testing.T) {
 		want  []string // in the order in which the calls return
 	}{
 		"two records at once": {func(s *scene, other ConsumerRecord) {
-			_, err := s.NextAt("t", "g", "m", []Settlement{s.taken.Settle(Release), other.Settle(Release)}, 0, time.Now())
+			both := []Settlement{s.taken.Settle(Release), other.Settle(Release)}
+			_, err := s.NextAt("t", "g", "m", both, 0, time.Now())
 			require.NoError(s.t, err)
 		}, []string{"0s: 1", "0s: 1", "1m0s: 0"}},
-		"two rests": {func(s *scene, other ConsumerRecord) {
-			rest(s, s.taken, 5*time.Second)
+		"two back-offs": {func(s *scene, other ConsumerRecord) {
+			retryAfter(s, s.taken, 5*time.Second)
 			synctest.Wait()
-			rest(s, other, time.Second)
+			retryAfter(s, other, time.Second)
 		}, []string{"1s: 1", "5s: 1", "1m0s: 0"}},
-		"a rest beyond the timeout": {func(s *scene, _ ConsumerRecord) { rest(s, s.taken, 20*time.Second) }, []string{"10s: 0", "20s: 1", "1m0s: 0"}},
-		"close":                     {func(s *scene, _ ConsumerRecord) { _ = s.Close() }, []string{"0s: 0", "0s: 0", "0s: 0"}},
+		"a back-off beyond the timeout": {func(s *scene, _ ConsumerRecord) {
+			retryAfter(s, s.taken, 20*time.Second)
+		}, []string{"10s: 0", "20s: 1", "1m0s: 0"}},
+		"close": {func(s *scene, _ ConsumerRecord) { _ = s.Close() }, []string{"0s: 0", "0s: 0", "0s: 0"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				s, began := newScene(t), time.Now()
+				s := newScene(t)
+				began := time.Now()
 				s.publish(1)
 				topic, _ := s.Topic("t")
 				c, _ := topic.Consumer("g", "m")
@@ -211,7 +236,7 @@ func TestNext_Context(t *testing.T) {
 }
 
 // All records are handled although workers share members, members come and go, records fail
-// and rest, and waits are cancelled at any moment. If a wake-up gets lost, the test hangs until
+// and back off, and waits are cancelled at any moment. If a wake-up gets lost, the test hangs until
 // its context ends, and then reports the records that are left.
 func TestNext_Storm(t *testing.T) {
 	const topics, partitions, workers, records = 3, 8, 6, 1500
@@ -260,7 +285,8 @@ func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, ac
 	outcomes := []Outcome{Ack, Ack, Ack, Ack, Ack, Retry, Retry, Release}
 	var done []Settlement
 	for ctx.Err() == nil {
-		wait, cancel := ctx, func() {}
+		wait := ctx
+		cancel := func() {}
 		if len(done) > 0 { // otherwise the call that settles the last record would wait for ever
 			wait, cancel = context.WithTimeout(ctx, time.Duration(rand.IntN(50))*time.Microsecond)
 		}
@@ -288,7 +314,13 @@ func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, ac
 // milliseconds overflow.
 func TestNextAt_RefusesTimes(t *testing.T) {
 	b := brokerWithRecords(t)
-	for _, now := range []time.Time{{}, time.UnixMilli(-1), time.Unix(base.MaxSeconds+1, 0), time.Unix(1<<61, 0), time.Unix(-1<<61, 0)} {
+	for _, now := range []time.Time{
+		{},
+		time.UnixMilli(-1),
+		time.Unix(base.MaxSeconds+1, 0),
+		time.Unix(1<<61, 0),
+		time.Unix(-1<<61, 0),
+	} {
 		_, err := b.NextAt("t", "g", "m", nil, 1, now)
 		assert.Equal(t, "now", argumentOf(err), now)
 	}

@@ -112,7 +112,8 @@ func longestDelivery(b *testing.B, worker *event.Broker, meanwhile func()) (long
 		var err error
 		for ; ctx.Err() == nil && err == nil; time.Sleep(time.Millisecond) {
 			start := time.Now()
-			if taken, err = worker.NextAt("orders", "billing", "m", nil, 1, start); err == nil {
+			taken, err = worker.NextAt("orders", "billing", "m", nil, 1, start)
+			if err == nil {
 				_, err = worker.NextAt("orders", "billing", "m",
 					[]event.Settlement{taken.Records[0].Settle(event.Release)}, 0, start)
 			}

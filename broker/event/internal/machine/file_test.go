@@ -135,7 +135,8 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 		for step := range 3000 {
 			now = now.Add(time.Duration(r.IntN(300)) * time.Millisecond)
 			caller := r.IntN(len(machines))
-			e := remote.Entry{Session: remote.Session(caller + 1), Time: now, Level: codec.Latest, NoRoom: r.IntN(15) == 0}
+			e := remote.Entry{Session: remote.Session(caller + 1), Time: now, Level: codec.Latest}
+			e.NoRoom = r.IntN(15) == 0
 			c := drawCall(r, stateOf(whole), e.Session, step)
 			e.Call = codec.Latest.Append(nil, &c)
 			want, _ := whole.Try(e)

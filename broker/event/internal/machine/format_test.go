@@ -50,7 +50,13 @@ func TestFileFormat_Layout(t *testing.T) {
 	})
 	deadLetter := stored.DeadLetter{
 		Record: base.ConsumerRecord{
-			Topic: "topic", Partition: 1, Offset: 2, Payload: "payload", Attributes: "attributes", Attempt: 3, Delivery: 4,
+			Topic:      "topic",
+			Partition:  1,
+			Offset:     2,
+			Payload:    "payload",
+			Attributes: "attributes",
+			Attempt:    3,
+			Delivery:   4,
 		},
 		Cause: stored.Cause{Reason: "reason", Member: "member", Time: 5},
 	}
@@ -75,7 +81,8 @@ func TestLevels_AnOperationExistsFromItsLevelOn(t *testing.T) {
 				_, m := directWithRecord(t)
 				c := protocol.Call{Op: name, Topic: "t", Send: &base.SendOptions{}}
 				result := m.Apply(1, time.Now(), level, level.Append(nil, c))
-				assert.Equal(t, level < added, assert.ObjectsAreEqual(malformed, result.Error), "%s at level %d", name, level)
+				isRefused := assert.ObjectsAreEqual(malformed, result.Error)
+				assert.Equal(t, level < added, isRefused, "%s at level %d", name, level)
 			}
 		}
 	}

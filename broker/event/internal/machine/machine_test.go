@@ -87,7 +87,8 @@ func checkTold(op string, before, after *stored.State) error {
 				revoked := was.inFlight && was != now && !slices.Contains(endsOwnDeliveries, op)
 				toldMove := g.Claims.Partitions[i].Moved == after.Stamp
 				if moved != toldMove || (moved || revoked) && g.Claims.Changed != after.Stamp {
-					return fmt.Errorf("%s has changed partition %d from %+v to %+v without group.revoke", op, i, was, now)
+					return fmt.Errorf("%s has changed partition %d from %+v to %+v without group.revoke",
+						op, i, was, now)
 				}
 			}
 		}
