@@ -39,7 +39,10 @@ type Position = base.Position
 //	Partition *int
 type ProducerRecord = base.ProducerRecord
 
-// A Header is a Name with a Value; both fields are strings. A record may have several headers of the same name.
+// A Header is a name with a value. A record may have several headers of the same name. Its fields are:
+//
+//	Name  string
+//	Value string
 type Header = base.Header
 
 // Attributes are the key, the headers and the time of a record. Records that were not published
