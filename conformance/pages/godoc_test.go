@@ -6,6 +6,7 @@ import (
 	"go/doc/comment"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -40,6 +41,56 @@ func TestGoDoc_Links(t *testing.T) {
 }
 
 var bracketed = regexp.MustCompile(`\[\*?[A-Za-z]+(\.[A-Za-z]+)*\]`)
+
+// go doc shows neither the fields nor the methods of an alias, so its comment must list exactly these.
+func TestGoDoc_AliasesListTheirFieldsAndMethods(t *testing.T) {
+	targets := map[string]*doc.Type{}
+	for _, target := range documented(t, "broker/event/internal/base").Types {
+		targets["base."+target.Name] = target
+	}
+	aliases := 0
+	for _, alias := range documented(t, "broker/event").Types {
+		spec := alias.Decl.Specs[0].(*ast.TypeSpec)
+		target := targets[types.ExprString(spec.Type)]
+		if spec.Assign.IsValid() && target != nil {
+			assert.ElementsMatch(t, declaredMembers(target), listedMembers(alias.Doc), alias.Name)
+			aliases++
+		}
+	}
+	assert.NotZero(t, aliases)
+}
+
+// declaredMembers returns the exported fields and methods of a type, such as "Offset int64" and "Size() int".
+func declaredMembers(shown *doc.Type) []string {
+	var members []string
+	if structure, ok := shown.Decl.Specs[0].(*ast.TypeSpec).Type.(*ast.StructType); ok {
+		for _, field := range structure.Fields.List {
+			fieldType := types.ExprString(field.Type)
+			if len(field.Names) == 0 { // embedded
+				members = append(members, fieldType)
+			}
+			for _, name := range field.Names {
+				members = append(members, name.Name+" "+fieldType)
+			}
+		}
+	}
+	for _, method := range shown.Methods {
+		members = append(members, method.Name+strings.TrimPrefix(types.ExprString(method.Decl.Type), "func"))
+	}
+	return members
+}
+
+// listedMembers returns the indented lines of a comment, without their remarks and their alignment.
+func listedMembers(text string) []string {
+	var members []string
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(line, "\t") {
+			code, _, _ := strings.Cut(line, "//")
+			members = append(members, strings.Join(strings.Fields(code), " "))
+		}
+	}
+	return members
+}
 
 // documented parses a package as go doc does.
 func documented(t *testing.T, folder string) *doc.Package {
