@@ -21,15 +21,17 @@ func (b *Broker) Backup(path string) error {
 	if err := b.checkOpen(); err != nil {
 		return err
 	}
-	if b.remote == nil || b.remote.File() == nil {
+	if b.remote == nil || b.remote.Home() != "file" {
 		return base.Invalid("broker", "is not in a file, so it has no backup")
 	}
-	return b.remote.File().Backup(path)
+	return b.remote.Backup(path)
 }
 
 // NewRemote is for packages cluster and file. It returns a broker that hands all calls to the client.
 func NewRemote(to remote.Client, limits broker.Limits) *Broker {
-	return &Broker{remote: client.New(to, limits)}
+	b := &Broker{}
+	b.remote = client.New(to, limits, b)
+	return b
 }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
@@ -46,6 +48,7 @@ func NewFileMachine(
 }
 
 // IsQuery is for package file. It reports whether a call of this process only reads, whatever the state is.
+// That holds for the operations of the kinds Reads and Queries.
 func IsQuery(e *remote.Entry) bool {
 	op := protocol.Find(protocol.NameOf(e.Call), codec.Latest)
 	return op != nil && op.OnlyReads()

@@ -4,17 +4,17 @@ import "github.com/eventbroker/eventbroker/broker/event/internal/base"
 
 // Limits of the arguments.
 const (
-	MaxCapacity   = base.MaxCapacity   // 1,000 records in a partition, without the option KafkaLimits
-	MaxPartitions = base.MaxPartitions // 64 partitions of a topic
-	MaxRecords    = base.MaxRecords    // 64 records returned by one call
-	MaxBatch      = base.MaxBatch      // 1,024 items of one batch
+	MaxCapacity   = base.MaxCapacity   // 1,000: records that a partition can hold, without the option KafkaLimits
+	MaxPartitions = base.MaxPartitions // 64: partitions of a topic
+	MaxRecords    = base.MaxRecords    // 64: records returned by one call
+	MaxBatch      = base.MaxBatch      // 1,024: items of one batch
 
-	MaxDeadLetters = base.MaxDeadLetters // 65,536 delivery numbers of one Redeliver or Discard
-	MaxPage        = base.MaxPage        // 1,000 as maxRecords of Pending, Peek and FailuresAfter
-	MaxReason      = base.MaxReason      // 512 bytes that a dead letter keeps of its reason
+	MaxDeadLetters = base.MaxDeadLetters // 65,536: delivery numbers of one Redeliver or Discard
+	MaxPage        = base.MaxPage        // 1,000: the largest maxRecords of Pending, Peek and FailuresAfter
+	MaxReason      = base.MaxReason      // 512: bytes that a dead letter keeps of its reason
 
-	MaxWait  = base.MaxWait  // 24 hours as the timeout of a call, or the rest of a partition
-	MaxDelay = base.MaxDelay // 3,650 days as SendOptions.Delay
+	MaxWait  = base.MaxWait  // 24 hours: the longest timeout of a call, or rest of a partition
+	MaxDelay = base.MaxDelay // 3,650 days: the longest SendOptions.Delay
 )
 
 // Full is -1. [Broker.Publish] returns it instead of an offset if the partition is full.

@@ -56,7 +56,7 @@ func (c *Consumer) Join() ([]int, error) {
 // JoinWithin is Join with a limited buffer, like [Broker.JoinWithin].
 func (c *Consumer) JoinWithin(room int) (partitions []int, need int, err error) {
 	switch {
-	case c.isNew:
+	case c.pinned:
 		return nil, 0, base.Invalid("consumer", "was made for one new member, and cannot join again")
 	case c.remote != nil:
 		return c.remote.Join(room)
@@ -129,9 +129,9 @@ func (t *Topic) JoinNew(group, member string) (*Consumer, error) {
 	return c, nil
 }
 
-// joinNew makes a new consumer join as a new member. rules may be nil.
+// joinNew adds a member whose name is not in the group yet, and pins the consumer to it. rules may be nil.
 func (c *Consumer) joinNew(ctx context.Context, rules *base.Rules) (base.Added, error) {
-	c.isNew = true
+	c.pinned = true
 	if c.remote != nil {
 		return c.remote.JoinNew(ctx, rules)
 	}

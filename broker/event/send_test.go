@@ -350,3 +350,12 @@ func TestWaitIdle_Senders(t *testing.T) {
 		wait.Wait()
 	})
 }
+
+// The caller may change the list, and may keep it without keeping the record in memory.
+func TestStopMany_ReturnsANewListForASingleRecord(t *testing.T) {
+	topic, c, held := fullTopic(t)
+	s := must(topic.StartSend("x", SendOptions{Partition: new(0)}))
+	must(c.AppendNext(t.Context(), Taken{}, []Settlement{held[0].Settle(Ack)}, 0, &NextOptions{}))
+	must(s.StopMany())[0].Offset = 99
+	assert.Equal(t, []Position{pos(0, 1)}, must(s.StopMany()))
+}

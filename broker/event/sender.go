@@ -10,6 +10,7 @@ import (
 type Sender struct {
 	position Position     // of a single record that had room at once
 	queued   queuedSender // nil for such a record
+	isBatch  bool
 }
 
 // A queuedSender is a [*core.Sender] or a [*client.Sender].
@@ -46,7 +47,7 @@ func (s *Sender) Wait(ctx context.Context) error {
 	}
 }
 
-// waitAtMost waits for room.
+// waitAtMost waits for room. A timeout of 0 returns at once, and [Forever] has no limit.
 func (s *Sender) waitAtMost(ctx context.Context, timeout time.Duration) {
 	switch {
 	case s.done() == nil || timeout == 0:
@@ -75,8 +76,12 @@ func (s *Sender) Stop() (Position, error) {
 
 // StopMany is [Sender.Stop], but returns the positions of all records.
 func (s *Sender) StopMany() ([]Position, error) {
-	if s.queued == nil {
-		return []Position{s.position}, nil
+	if s.isBatch {
+		return s.queued.Stop()
 	}
-	return s.queued.Stop()
+	position, err := s.Stop() // the list of the queued sender would keep the record in memory
+	if err != nil {
+		return nil, err
+	}
+	return []Position{position}, nil
 }

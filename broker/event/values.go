@@ -53,7 +53,8 @@ type Header = base.Header
 //	Headers() iter.Seq2[string, string] // the names and values, in the order in which they were given
 //	Header(name string) string          // the value of the first header with this name, or ""
 //
-// The string is a frame of the C interface. Do not convert other strings to this type; use [NewAttributes]. The
+// The string is a frame of the C interface: { number time; string key; list of { string name; string value; }
+// headers; }. Do not convert other strings to this type; use [NewAttributes]. The
 // JSON of a record leaves the frame out, because it is not text.
 type Attributes = base.Attributes
 
@@ -74,7 +75,7 @@ func NewAttributes(key string, headers []Header, at time.Time) Attributes {
 //	Attempt    int   // 1 plus the number of failed attempts
 //	Delivery   int64 // number of this delivery, which the broker never uses again
 //
-// It has the methods of [Attributes], and these:
+// It has the methods of [Attributes], and these, of which Settle and Size have a pointer receiver:
 //
 //	Settle(outcome Outcome) Settlement // a settlement of the record for the following call of Next
 //	Size() int                         // the bytes that NextOptions.Room counts for the record

@@ -18,11 +18,6 @@ type SendOptions struct {
 	NotBefore time.Time     `level:"4"`
 }
 
-// OptionsOf returns the options with which Send would publish the record.
-func OptionsOf(r *ProducerRecord) SendOptions {
-	return SendOptions{Key: r.Key, Headers: r.Headers, Time: r.Time, Partition: r.Partition}
-}
-
 // CheckTexts validates the payload, the key and the headers of a record, which share a limit (EX-15).
 func CheckTexts(limits *broker.Limits, payload, key string, headers []Header) error {
 	if err := limits.CheckPayload(payload); err != nil {

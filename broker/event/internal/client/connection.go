@@ -23,13 +23,14 @@ type Connection struct {
 	Limits broker.Limits // of the broker; never changes
 
 	client  remote.Client
+	owner   any // the public broker; a program's finalizer must not close it while a handle is in use
 	closed  atomic.Bool
 	senders sync.Map // set of the *Sender that wait, or have waited, and are not stopped yet
 }
 
 // New returns a connection that hands its calls to the client.
-func New(client remote.Client, limits broker.Limits) *Connection {
-	return &Connection{Limits: limits, client: client}
+func New(client remote.Client, limits broker.Limits, owner any) *Connection {
+	return &Connection{Limits: limits, client: client, owner: owner}
 }
 
 // CheckOpen returns [broker.ErrClosed] after Close.
@@ -54,22 +55,19 @@ func (n *Connection) Close() {
 	n.client.Close(ctx)
 }
 
-// A File is the client of package file.
-type File interface{ Backup(path string) error }
-
-// File returns the client of the file, or nil for a cluster.
-func (n *Connection) File() File {
-	file, _ := n.client.(File)
-	return file
-}
+// A fileClient is the client of package file.
+type fileClient interface{ Backup(path string) error }
 
 // Home returns "file" or "cluster".
 func (n *Connection) Home() string {
-	if n.File() != nil {
+	if _, isFile := n.client.(fileClient); isFile {
 		return "file"
 	}
 	return "cluster"
 }
+
+// Backup writes a backup of the broker. Its home must be a file.
+func (n *Connection) Backup(path string) error { return n.client.(fileClient).Backup(path) }
 
 // Ask makes a call that has no context. Result must be the type that package machine returns for the operation.
 func Ask[Result any](n *Connection, op *protocol.Operation, c protocol.Call) (Result, error) {

@@ -43,7 +43,7 @@ func (n *Connection) newConsumer(member base.Member) *Consumer {
 }
 
 // JoinNew adds a member whose name is not in the group yet. From then on, the consumer stands only for this member.
-// If rules is nil, the result does not say what the member owns. The consumer must be new.
+// If rules is nil, the result does not say what the member owns. Call it before any other method.
 func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.Added, err error) {
 	if rules == nil {
 		c.member.Joined, err = AskUntil[int64](ctx, c.Connection, protocol.JoinNew, c.named(protocol.Call{}))
@@ -120,7 +120,10 @@ func (c *Consumer) Next(
 	ctx context.Context, dst base.Taken, settlements []base.Settlement, maxRecords int,
 	o *base.NextOptions, batch *base.Batch,
 ) (base.Taken, error) {
-	if err := cmp.Or(c.Connection.CheckOpen(), base.CheckNext(maxRecords, o)); err != nil {
+	if err := c.Connection.CheckOpen(); err != nil {
+		return dst, err
+	}
+	if err := base.CheckNext(maxRecords, o); err != nil {
 		return dst, err
 	}
 	if ctx.Err() != nil {

@@ -60,7 +60,7 @@ func (b *Broker) newSendBatch(records []base.ProducerRecord) (*sendBatch, error)
 			return nil, neverFits("the first %d of %d count as %d bytes, but the option max_bytes is %d",
 				i, len(records), bytes, b.budget.max)
 		}
-		o := base.OptionsOf(&records[i])
+		o := base.SendOptions{Key: records[i].Key, Headers: records[i].Headers, Time: records[i].Time}
 		if o.Time.IsZero() {
 			if now.IsZero() {
 				now = time.Now()

@@ -99,7 +99,7 @@ func Find(name string, level codec.Level) *Operation {
 	return nil
 }
 
-// Names returns the names of the operations that each level added.
+// Names returns the names of the operations that each level added, for the tests that pin them.
 func Names() codec.Operations {
 	names := codec.Operations{}
 	for _, op := range operations {
