@@ -122,47 +122,58 @@ type Pending struct {
 	entry *entry // nil unless the group is ordered by key
 }
 
-// Pending yields the pending records of the group, in no order. [GroupView.Read] returns their content.
-func (v GroupView) Pending() iter.Seq[Pending] {
-	return func(yield func(Pending) bool) {
-		for p := range v.candidates {
-			if (p.Member != "" || p.Failures > 0) && !yield(p) {
+// Pending yields the pending records of the group, in no order. It reuses the value that it yields, so copy it to
+// keep it. [GroupView.Read] returns the content of a record.
+func (v GroupView) Pending() iter.Seq[*Pending] {
+	if v.group.keys != nil {
+		return v.pendingByKey
+	}
+	return v.pendingByPartition
+}
+
+func (v GroupView) pendingByKey(yield func(*Pending) bool) {
+	var p Pending
+	for _, w := range v.group.keys.windows {
+		for _, e := range w.entries {
+			if e.holder == nil && e.Failures == 0 {
+				continue
+			}
+			p.setEntry(e)
+			if !yield(&p) {
 				return
 			}
 		}
 	}
 }
 
-// candidates yields the state of each record that could be in flight.
-func (v GroupView) candidates(yield func(Pending) bool) {
-	g := v.group
-	if g.keys != nil {
-		for i := range g.keys.windows {
-			for _, e := range g.keys.windows[i].entries {
-				if !yield(e.pending()) {
-					return
-				}
-			}
-		}
-		return
-	}
-	d := g.ensureDeliveries()
-	for i := range g.committed {
-		if !yield(v.pendingOf(i, false)) || d.toRedeliver&base.Bit(i) != 0 && !yield(v.pendingOf(i, true)) {
-			return
-		}
-	}
-}
-
-func (e *entry) pending() Pending {
-	p := Pending{
-		Partition: e.partition, Offset: e.Offset, IsRedelivery: e.Letter, Number: e.Number, Failures: e.Failures,
-		Delivery: e.Delivery, Since: e.Since, BackoffEnd: e.Rests, entry: e,
-	}
+func (p *Pending) setEntry(e *entry) {
+	p.Partition = e.partition
+	p.Offset = e.Offset
+	p.IsRedelivery = e.Letter
+	p.Number = e.Number
+	p.Failures = e.Failures
+	p.Member = ""
 	if e.holder != nil {
 		p.Member = e.holder.name
 	}
-	return p
+	p.Delivery = e.Delivery
+	p.Since = e.Since
+	p.BackoffEnd = e.Rests
+	p.entry = e
+}
+
+func (v GroupView) pendingByPartition(yield func(*Pending) bool) {
+	d := v.group.ensureDeliveries()
+	for i := range v.group.committed {
+		for _, isRedelivery := range []bool{false, true} {
+			if isRedelivery && d.toRedeliver&base.Bit(i) == 0 {
+				continue
+			}
+			if p := v.pendingOf(i, isRedelivery); (p.Member != "" || p.Failures > 0) && !yield(&p) {
+				return
+			}
+		}
+	}
 }
 
 // pendingOf returns the state of the partition's first redelivery, or of the record at the committed offset.
@@ -189,7 +200,7 @@ func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
 }
 
 // Read returns a pending record with the attempt of its current or next delivery.
-func (v GroupView) Read(p Pending) base.ConsumerRecord {
+func (v GroupView) Read(p *Pending) base.ConsumerRecord {
 	if p.entry != nil {
 		return v.topic.readEntry(p.entry)
 	}

@@ -57,7 +57,8 @@ func NewReplicated(capacity int, options broker.Options, blocks remote.BlockRead
 	return r, nil
 }
 
-// Begin begins a call, and gives it the next number.
+// Begin begins a call, and gives it the next number. If the disk is full, it also keeps the records of the call's
+// topic from moving for a while, which counts as progress.
 func (r *Replicated) Begin(c Call) {
 	c.Time = time.UnixMilli(min(max(c.Time.UnixMilli(), 0), 1000*base.MaxSeconds))
 	r.call = c
@@ -98,7 +99,7 @@ func (r *Replicated) HasProgressed() bool {
 	return r.topic != nil && r.topic.progressCount != r.progressBefore
 }
 
-// HasRevoked reports whether the current call has revoked deliveries, or has changed the members of a group.
+// HasRevoked reports whether the current call may have ended the deliveries of others, or has moved partitions.
 func (r *Replicated) HasRevoked() bool { return len(r.revocations) > 0 }
 
 // End ends the call. It notes the call's revocations in the claims of their groups, where waiting clients see them.
@@ -187,8 +188,14 @@ func (r *Replicated) estimateDeadLetter(f *base.Failure) {
 	}
 }
 
-func (r *Replicated) estimateEntries(added int) {
+func (r *Replicated) estimateNewEntry() {
 	if r != nil {
-		r.Estimate.AddEntries(added)
+		r.Estimate.AddEntry()
+	}
+}
+
+func (r *Replicated) estimateFreeEntry() {
+	if r != nil {
+		r.Estimate.FreeEntry()
 	}
 }

@@ -30,8 +30,8 @@ func neverIf(waits bool) int64 {
 	return 0
 }
 
-// NextDue is for a client that waits for a record.
-func (r *Replicated) NextDue(m base.Member) int64 {
+// RecordDue is for a client that waits for a record.
+func (r *Replicated) RecordDue(m base.Member) int64 {
 	t, g := r.findCurrent(m)
 	if g == nil || g.byName[m.Name] == nil {
 		return 0

@@ -107,7 +107,9 @@ func (g *group) snapshot() stored.Group {
 			copied.Kept[name] = m.handingOver
 		}
 	}
-	for _, listed := range inOrderAdded(d.dead.all()) {
+	dead := inOrderAdded(d.dead.all())
+	copied.Dead = slices.Grow(copied.Dead, len(dead))
+	for _, listed := range dead {
 		copied.AddDeadLetter(listed.Failure)
 	}
 	for i, p := range d.progress {

@@ -44,7 +44,8 @@ type window struct {
 	last           int64 // number of the last entry
 }
 
-// An entry is a head, or a redelivery that waits behind a head.
+// An entry is a head, or a redelivery that waits behind a head. Of the stored names, Letter says that it is a
+// redelivery, and Rests is the end of its back-off.
 type entry struct {
 	stored.EntryState
 	partition int
@@ -131,7 +132,7 @@ func (t *topicState) opensAt(g *group, partition int) int64 {
 	mask := base.Bit(partition)
 	hasNext := g.deliveries.toRedeliver&mask != 0 || g.ready&mask != 0 && w.records < t.capacity
 	switch {
-	case !hasNext || len(w.entries) >= base.MaxHeads:
+	case !hasNext || len(w.entries) >= base.MaxEntries:
 		return base.Never
 	case len(w.entries) > 0:
 		return t.diskFullUntil
@@ -160,11 +161,11 @@ func (t *topicState) admit(g *group, partition int) (heldBackSize int) {
 		}
 	}
 	if e.Stored != nil {
-		e.record = stored.Record{}
+		e.record = stored.Record{} // otherwise it would keep its whole block in memory
 	}
 	w.last++
 	e.Number = w.last
-	t.replicated.estimateEntries(1)
+	t.replicated.estimateNewEntry()
 	added := g.keys.newEntry()
 	*added = e
 	if !w.insert(added) {
@@ -231,7 +232,7 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 	w.entries[last].index = e.index
 	w.entries[e.index] = w.entries[last]
 	w.entries = slices.Delete(w.entries, last, last+1)
-	t.replicated.estimateEntries(-1)
+	t.replicated.estimateFreeEntry()
 	next := e.next
 	if next == nil {
 		delete(w.heads, e.Key)
@@ -281,7 +282,7 @@ func (t *topicState) clearWindow(g *group, partition int) {
 		e.backlog = nil
 		if !e.Letter {
 			k.endDelivery(e)
-			t.replicated.estimateEntries(-1)
+			t.replicated.estimateFreeEntry()
 			continue
 		}
 		if isHead := w.insert(e); isHead && e.holder == nil {

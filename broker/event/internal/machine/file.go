@@ -131,19 +131,19 @@ func (m *fileMachine) estimateAdded(op *protocol.Operation, c *protocol.Call, re
 	}
 }
 
-// recordBytes returns the most bytes that the records of a call take in a file. MovedOverhead includes the numbers
+// recordBytes returns the most bytes that the records of a call take in a file. MovedItemOverhead includes the numbers
 // of a delayed record, or the position of a record whose batch waits.
 func recordBytes(c *protocol.Call) int {
-	size := stored.RecordOverhead + len(c.Payload)
+	size := stored.RecordItemOverhead + len(c.Payload)
 	if c.Send != nil {
-		size = stored.MovedOverhead + len(c.Payload) + base.AttributesSize(c.Send.Key, c.Send.Headers)
+		size = stored.MovedItemOverhead + len(c.Payload) + base.AttributesSize(c.Send.Key, c.Send.Headers)
 	}
 	for i := range c.Messages {
-		size += stored.RecordOverhead + len(c.Messages[i].Payload)
+		size += stored.RecordItemOverhead + len(c.Messages[i].Payload)
 	}
 	for i := range c.Records {
 		r := &c.Records[i]
-		size += stored.MovedOverhead + len(r.Payload) + base.AttributesSize(r.Key, r.Headers)
+		size += stored.MovedItemOverhead + len(r.Payload) + base.AttributesSize(r.Key, r.Headers)
 	}
 	return size
 }

@@ -69,7 +69,7 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 	case protocol.Ownership.Name:
 		return func() int64 { return m.core.OwnershipDue(member, c.Stamp) }
 	}
-	return func() int64 { return m.core.NextDue(member) }
+	return func() int64 { return m.core.RecordDue(member) }
 }
 
 func (m *stateMachine) SetPresence(session remote.Session, presence remote.Presence, now time.Time) {

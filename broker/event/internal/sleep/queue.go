@@ -8,7 +8,7 @@ import (
 )
 
 // A Queue has the calls that sleep until one member has a record. A taker is a call that takes records; the
-// other calls only wait for them. The caller of a method holds the lock of the sleepers.
+// other calls only wait for them. The caller of a method holds the [Lock] that it passes to Get.
 type Queue struct {
 	takers []*Sleeper // the last taker is woken first, because its thread is the warmest
 	others []*Sleeper // are all woken together

@@ -209,7 +209,7 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 			w.Bytes += h.Record.Size()
 		}
 	}
-	if len(w.Slots) > base.MaxHeads || last > w.Last || !areCounts(w.Last) {
+	if len(w.Slots) > base.MaxEntries || last > w.Last || !areCounts(w.Last) {
 		return malformed("number of records in its window")
 	}
 	return nil

@@ -17,7 +17,8 @@ func ReadBlocks(file *stored.File, from remote.BlockReader) *stored.State {
 	for name, t := range file.Image.Topics {
 		r := topicReader{name, t, file.Shelved[name], from}
 		for i := range t.Partitions {
-			t.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: slices.Collect(r.log(i))}
+			log := slices.AppendSeq(make([]stored.Record, 0, r.retained(i)), r.log(i))
+			t.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: log}
 			if t.Delays != nil {
 				records := slices.SortedFunc(r.delayed(i), stored.CompareDelayed)
 				t.Delays.Partitions[i] = stored.DelayQueue{Records: records}

@@ -139,7 +139,7 @@ func writeDelayed(q *stored.DelayQueue, w *block.Writer) {
 	records := q.Records
 	var size int64
 	for i := range records {
-		size += int64(len(records[i].Record.Text) + stored.MovedOverhead)
+		size += int64(len(records[i].Record.Text) + stored.MovedItemOverhead)
 	}
 	slices.SortStableFunc(q.Runs, func(a, b stored.Run) int { return cmp.Compare(a.Records.Size(), b.Records.Size()) })
 	var runs []stored.Run

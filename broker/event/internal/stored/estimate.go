@@ -47,15 +47,18 @@ func (e *Estimate) AddCounters() { e.Growth += countersBytes }
 // AddWindows counts a first entry for each window of a group.
 func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
 
-// AddEntries notes that windows have got entries, or lost them if n is negative. An entry counts only if the windows
-// have more entries than ever since the state was loaded.
-func (e *Estimate) AddEntries(n int) {
-	e.freeEntries -= n
-	if e.freeEntries < 0 {
-		e.freeEntries = 0
+// AddEntry notes a new entry of a window. It counts only if the windows have more entries than ever since the state
+// was loaded.
+func (e *Estimate) AddEntry() {
+	if e.freeEntries > 0 {
+		e.freeEntries--
+	} else {
 		e.Growth += entryBytes
 	}
 }
+
+// FreeEntry notes that a window has lost an entry.
+func (e *Estimate) FreeEntry() { e.freeEntries++ }
 
 // AddSender counts a sender that waits with records of this many bytes.
 func (e *Estimate) AddSender(topic string, bytes int) {
@@ -67,7 +70,7 @@ func (e *Estimate) AddRun(partitions int) { e.Growth += int64(entryBytes + parti
 
 // AddMoved counts a record that must be written again, because it has moved to a backlog or to the log.
 func (e *Estimate) AddMoved(r Record, beginsBacklog bool) {
-	e.Unsaved += int64(MovedOverhead + len(r.Text))
+	e.Unsaved += int64(MovedItemOverhead + len(r.Text))
 	if beginsBacklog {
 		e.Growth += entryBytes
 	}

@@ -23,10 +23,10 @@ const (
 	lengthBytes = 4 // in a block, of the length of the attributes
 	numberBytes = 8 // in a block, of an offset, a time or another number
 
-	// RecordOverhead is the number of bytes that a [Record] takes in a block beside its text.
-	RecordOverhead = lengthBytes + block.ItemOverhead
-	// MovedOverhead is the most bytes that a [Delayed] or [Numbered] record takes in a block beside its text.
-	MovedOverhead = RecordOverhead + 2*numberBytes
+	// RecordItemOverhead is the number of bytes that a [Record] takes in a block beside its text.
+	RecordItemOverhead = lengthBytes + block.ItemOverhead
+	// MovedItemOverhead is the most bytes that a [Delayed] or [Numbered] record takes in a block beside its text.
+	MovedItemOverhead = RecordItemOverhead + 2*numberBytes
 )
 
 // RecordOf returns the content of a dead letter.
