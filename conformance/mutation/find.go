@@ -13,6 +13,9 @@ import (
 	"strings"
 )
 
+// checkerFile is test code. It is no test file only because the tests of several packages call it.
+const checkerFile = coreFolder + "/invariants.go"
+
 // Find returns the mutants of the packages in a folder below root and in its subfolders, in the
 // order of the source.
 func Find(root, folder string) ([]Mutant, error) {
@@ -23,7 +26,7 @@ func Find(root, folder string) ([]Mutant, error) {
 			return err
 		case entry.IsDir() && entry.Name() == "testdata":
 			return fs.SkipDir
-		case entry.IsDir() || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go"):
+		case entry.IsDir() || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || name == checkerFile:
 			return nil
 		}
 		file := filepath.Join(root, name)

@@ -5,6 +5,8 @@
 #   files      Files that get no mutants, with the folders of the tests that cover them.
 #   package    The same for a whole package. Neither is allowed in broker/event/internal/core.
 #
+# Test code gets no mutants. That includes broker/event/internal/core/invariants.go, which only tests call.
+#
 # `conform mutate --path FOLDER` prints the entries that are missing, and names those that are stale.
 
 broker/assign:
@@ -19,6 +21,37 @@ broker/assign:
 
 broker/assign/cmd/rangeassign:
   package: {why: it is a command that no adapter calls, tests: [broker/assign/cmd/rangeassign]}
+
+broker/event:
+  files:
+    service.go: {why: it is about threads and time, tests: [broker/event]}
+    service_batch.go: {why: it is about threads and time, tests: [broker/event]}
+    service_context.go: {why: it is about threads and time, tests: [broker/event]}
+    service_loop.go: {why: it is about threads and time, tests: [broker/event]}
+    service_member.go: {why: it is about threads and time, tests: [broker/event]}
+    service_record.go: {why: it is about threads and time, tests: [broker/event]}
+    service_worker.go: {why: it is about threads and time, tests: [broker/event]}
+
+broker/event/internal/block:
+  package: {why: it only stores the blocks of a file, tests: [broker/event/internal/machine, broker/file]}
+
+broker/event/internal/client:
+  package: {why: it only carries calls to a file or a cluster, tests: [broker/file, broker/cluster]}
+
+broker/event/internal/machine:
+  package: {why: it only decodes calls and passes them to the core, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+
+broker/event/internal/protocol:
+  package: {why: it only describes calls, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+
+broker/event/internal/sleep:
+  package: {why: it only puts threads to sleep and wakes them, tests: [broker/event, broker/event/internal/core]}
+
+broker/event/internal/snapshot:
+  package: {why: it only saves and restores the state, tests: [broker/event/internal/machine, broker/file, broker/admin/transfer]}
+
+broker/event/internal/stored:
+  package: {why: it only has the stored forms and their sizes, tests: [broker/event/internal/machine, broker/file]}
 
 broker/event/service:
   package: {why: its rules are about threads and time, tests: [broker/event/service, broker/event]}
