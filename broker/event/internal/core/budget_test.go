@@ -1,0 +1,32 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+)
+
+// OP-03
+func TestBudget_ADeletedTopicMakesRoomForTheSendersOfOthers(t *testing.T) {
+	b := &Broker{}
+	require.NoError(t, b.Init(1000, broker.Options{MaxPayload: 100, MaxBytes: 10_000}))
+	block.Must(b.Create("deleted", 1))
+	block.Must(b.Create("other", 1))
+	deleted := block.Must(b.Topic("deleted"))
+	other := block.Must(b.Topic("other"))
+	require.Same(t, deleted.state.mu, other.state.mu, "a call on one topic changes the other")
+	block.Must(other.Publish(0, "x"))
+	for !b.budget.isFull() {
+		require.NotEqualValues(t, base.Full, block.Must(deleted.Publish(0, "x")))
+	}
+	_, sender, err := other.StartSend("waits", &base.SendOptions{})
+	require.NoError(t, err)
+	require.NotNil(t, sender)
+	block.Must(b.DeleteTopic("deleted"))
+	assert.Equal(t, []base.Position{{Offset: 1}}, block.Must(sender.Stop()))
+}

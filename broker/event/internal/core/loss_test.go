@@ -1,0 +1,157 @@
+package core
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// lose ends the lease of session 1, which then comes back.
+func (r *replica) lose() {
+	r.setPresence(1, remote.Absent)
+	r.restart()
+	r.setPresence(1, remote.Present)
+}
+
+func (r *replica) failedAttempts(group string) int64 {
+	return r.Snapshot().Topics["t"].Groups[group].Tally.Failed
+}
+
+// CL-05
+func TestLoss_OnlyTheLossOfASuspectMakesADeadLetter(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 3)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 3, HandOver: time.Second})
+		r.send(0, "innocent")
+		r.send(1, "killer")
+		r.take(m, 2)
+		r.lose()
+		assert.Equal(t, 2, r.take(m, 2)[0].Attempt, "two attempts are left, so there are no suspects")
+		r.lose()
+		assert.EqualValues(t, 4, r.failedAttempts("g"))
+
+		r.send(2, "other")
+		assert.Zero(t, r.RecordDue(m))
+		first := r.take(m, 1)[0]
+		assert.Equal(t, "innocent", first.Payload)
+		assert.Equal(t, 3, first.Attempt)
+		r.restart()
+		r.take(m, 0)
+		assert.Equal(t, r.now+1000, r.RecordDue(m), "the suspect holds up the others until its deadline")
+		r.settle(m, first, base.Ack)
+		assert.Equal(t, "killer", r.take(m, 1)[0].Payload)
+		r.lose()
+
+		failures := block.Must(r.Broker.Failures("t", "g"))
+		require.Len(t, failures, 1)
+		assert.Equal(t, "killer", failures[0].Record.Payload)
+		assert.Equal(t, reasonLost, failures[0].Reason)
+		assert.EqualValues(t, 5, r.failedAttempts("g"))
+		assert.Equal(t, "other", r.take(m, 1)[0].Payload)
+	}
+}
+
+func TestLoss_ASuspectHoldsUpOtherRecordsUntilItsDeadline(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 2)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 2, HandOver: time.Second})
+		r.send(0, "suspect")
+		r.take(m, 1)
+		r.lose()
+		suspect := r.take(m, 1)[0]
+		r.send(1, "other")
+		r.Pause(200 * time.Millisecond)
+		r.Pause(300 * time.Millisecond)
+		r.restart()
+		assert.EqualValues(t, 500, r.Paused("t", "g", 0, suspect.Delivery), "CL-06")
+		assert.Zero(t, r.Paused("t", "g", 0, suspect.Delivery+1))
+		assert.Zero(t, r.Paused("t", "g", 2, suspect.Delivery+1))
+		assert.Zero(t, r.Paused("t", "unknown", 0, suspect.Delivery))
+
+		r.now += 1499
+		r.take(m, 0)
+		assert.Equal(t, r.now+1, r.RecordDue(m))
+		r.now++
+		r.take(m, 1)
+		r.settle(m, suspect, base.Release)
+		assert.Zero(t, r.Paused("t", "g", 0, suspect.Delivery))
+		assert.Zero(t, r.Paused("t", "g", 0, r.take(m, 1)[0].Delivery))
+	}
+}
+
+func TestLoss_AConnectionHasOneSuspectInAllGroups(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 2)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 2, HandOver: time.Second})
+		n := r.join(1, "h", "n", base.Rules{Order: order})
+		r.send(0, "suspect")
+		r.take(m, 1)
+		r.take(n, 1)
+		r.lose()
+		suspect := r.take(m, 1)[0]
+		r.now += 999
+		r.take(n, 0)
+		assert.Equal(t, r.now+1, r.RecordDue(n))
+		r.send(1, "other")
+		assert.Equal(t, "other", r.take(n, 1)[0].Payload)
+
+		r.settle(m, suspect, base.Ack)
+		r.take(n, 1)
+		r.lose()
+		assert.Empty(t, block.Must(r.Broker.Failures("t", "h")), "its attempts have no limit")
+		r.send(0, "more")
+		assert.Equal(t, 3, r.take(n, 1)[0].Attempt, "it stays a suspect")
+	}
+}
+
+func TestLoss_CountsNothingForOtherSessionsOrAfterAClose(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 1)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 1})
+		r.send(0, "a")
+		record := r.take(m, 1)[0]
+		r.setPresence(2, remote.Absent)
+		assert.Equal(t, base.Settled, r.settle(m, record, base.Keep))
+		r.setPresence(1, remote.Gone)
+		assert.Empty(t, r.Snapshot().Topics["t"].Groups["g"].Claims.Members)
+		assert.Equal(t, 1, r.take(r.join(2, "g", "m", base.Rules{Order: order}), 1)[0].Attempt)
+	}
+}
+
+func TestLoss_ASeekEndsOnlyTheSuspicionOfItsPartition(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 3)
+		r.join(2, "keeps-the-records", "n", base.Rules{})
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 2})
+		r.send(0, "a")
+		r.send(1, "b")
+		r.take(m, 2)
+		r.lose()
+		r.call(1, func() { block.Must(r.Broker.Seek("t", "g", 0, 0)) })
+		suspect := r.take(m, 1)[0]
+		assert.Equal(t, "b", suspect.Payload)
+		r.settle(m, suspect, base.Ack)
+		r.send(2, "c")
+		r.take(m, 2)
+	}
+}
+
+func TestLoss_ADeadLetterMakesRoomForASender(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
+	r.send(0, "killer")
+	var sender int64
+	r.call(2, func() { sender = block.Must(r.Send("t", "b", base.SendOptions{}, true)).Waiting })
+	r.take(m, 1)
+	r.lose()
+	r.take(m, 1)
+	assert.Equal(t, never, r.SenderDue(sender))
+	r.lose()
+	assert.Zero(t, r.SenderDue(sender))
+}

@@ -1,0 +1,45 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+)
+
+// EX-23
+func TestWindow_ARedeliveryThatBecomesTheHeadHoldsBackItsKey(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a", "a")
+	rejected := r.take(m, 1)[0]
+	r.settle(m, rejected, base.Reject)
+	head := r.take(m, 1)[0]
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{rejected.Delivery})) })
+	r.take(m, 0)
+	r.settle(m, head, base.Ack)
+	assert.Equal(t, rejected.Offset, r.take(m, 1)[0].Offset)
+	r.send(0, "a")
+	r.take(m, 0)
+	r.restart()
+}
+
+func TestNext_TakesOnlyRecordsThatFitTheRoom(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 3)
+		m := r.join(1, "g", "m", base.Rules{Order: order})
+		r.send(0, "a")
+		size := r.take(m, 1)[0].Size()
+		r.send(1, "b")
+		r.send(2, "c")
+		for _, want := range []string{"b", "c"} {
+			assert.Empty(t, r.next(m, 2, base.NextOptions{Room: size - 1}, base.Batch{}).Records)
+			records := r.next(m, 2, base.NextOptions{Room: size}, base.Batch{}).Records
+			if assert.Len(t, records, 1) {
+				assert.Equal(t, want, records[0].Payload)
+			}
+		}
+	}
+}
