@@ -83,6 +83,17 @@ func TestFind_SearchesSubfolders(t *testing.T) {
 	assert.Equal(t, "small/internal/core/a.go:3 pair.size: 2 => 3", mutants[0].String())
 }
 
+func TestFind_SkipsOnlyTheCheckerOfTheCore(t *testing.T) {
+	root := t.TempDir()
+	source := "package core\n\nfunc size() int { return 2 }"
+	other := "broker/event/invariants.go"
+	writeFiles(t, root, map[string]string{checkerFile: source, other: source})
+	mutants, err := Find(root, "broker/event")
+	require.NoError(t, err)
+	require.Len(t, mutants, 1)
+	assert.Equal(t, other, mutants[0].File)
+}
+
 func writeFiles(t *testing.T, root string, files map[string]string) {
 	for name, content := range files {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o700))
