@@ -155,3 +155,20 @@ func TestLoss_ADeadLetterMakesRoomForASender(t *testing.T) {
 	r.lose()
 	assert.Zero(t, r.SenderDue(sender))
 }
+
+func TestLoss_TheRecordAfterASuspectIsNoSuspect(t *testing.T) {
+	r := newReplica(t, 4, 2)
+	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
+	r.send(0, "a")
+	r.take(m, 1)
+	r.lose()
+	suspect := r.take(m, 1)[0]
+	r.settle(m, suspect, base.Reject)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{suspect.Delivery})) })
+	r.take(m, 1)
+	r.lose()
+	r.settle(m, r.take(m, 1)[0], base.Ack)
+	g := r.Snapshot().Topics["t"].Groups["g"]
+	assert.Zero(t, g.Suspects)
+	assert.Zero(t, g.SuspectLetters)
+}

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -146,7 +147,8 @@ func TestReplicated_TellsMembersOfOneNameApart(t *testing.T) {
 	require.True(t, r.leave(earlier), "a second join keeps the member")
 	assert.Empty(t, r.Snapshot().Topics["t"].Groups["g"].Claims.Members)
 	r.call(1, func() {
-		_, err := r.Next(earlier, []base.Settlement{{Delivery: 1, Outcome: base.Fail}}, 0, base.NextOptions{}, base.Batch{})
+		failed := []base.Settlement{{Delivery: 1, Outcome: base.Fail}}
+		_, err := r.Next(earlier, failed, 0, base.NextOptions{}, base.Batch{})
 		assert.ErrorContains(t, err, "is not in the group")
 	})
 
@@ -171,7 +173,9 @@ func TestReplicated_TellsWhichPartitionsHaveMoved(t *testing.T) {
 	assert.Equal(t, base.Ownership{Owned: 0b101, Moved: 0b010, Stamp: b.Joined}, block.Must(r.Ownership(a, a.Joined)))
 	assert.Equal(t, base.Ownership{Owned: 0b010, Stamp: b.Joined}, block.Must(r.Ownership(b, b.Joined)))
 
-	ownerOf := func(partition int) int64 { return r.Snapshot().Topics["t"].Groups["g"].Claims.Partitions[partition].Owner }
+	ownerOf := func(partition int) int64 {
+		return r.Snapshot().Topics["t"].Groups["g"].Claims.Partitions[partition].Owner
+	}
 	assert.Equal(t, b.Joined, ownerOf(1))
 	r.leave(a)
 	r.leave(b)
@@ -334,4 +338,49 @@ func TestReplicated_AGoneSessionReservesNothing(t *testing.T) {
 		assert.Equal(t, []base.Position{{Offset: 1}}, positions)
 	})
 	assert.False(t, r.HasSenders())
+}
+
+// A cluster encodes a snapshot while it applies later calls.
+func TestReplicated_LaterCallsDoNotChangeASnapshot(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	r.join(1, "g", "n", base.Rules{})
+	state := r.Snapshot()
+	before := codec.Latest.Append(nil, state)
+	r.join(2, "g", "m", base.Rules{})
+	assert.Equal(t, before, codec.Latest.Append(nil, state))
+}
+
+func TestReplicated_RestoresDelayedRecords(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	for _, due := range []int64{4000, 3000, 2000} {
+		r.sendLater(0, due)
+	}
+	r.restart()
+	assert.True(t, slices.IsSortedFunc(r.Snapshot().Topics["t"].Delays.Partitions[0].Records, stored.CompareDelayed))
+	assert.Equal(t, 3, block.Must(r.Broker.Progress("t", "g")).Delayed)
+	assert.EqualValues(t, 2000, r.RecordDue(m))
+}
+
+func TestReplicated_ADelayedRecordIsNeverEarly(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	o := base.SendOptions{NotBefore: time.UnixMilli(2000).Add(time.Microsecond)}
+	r.call(1, func() { block.Must(r.Send("t", "later", o, false)) })
+	assert.EqualValues(t, 2001, r.RecordDue(m))
+}
+
+// EX-28
+func TestReplicated_ADueRecordWithoutRoomMakesNoClientRepeatItsCall(t *testing.T) {
+	r := newReplica(t, 1, 2)
+	m := r.join(1, "g", "m", base.Rules{})
+	other := r.join(2, "g", "other", base.Rules{})
+	r.send(0, "a")
+	r.take(m, 1)
+	r.sendLater(0, 2000)
+	assert.EqualValues(t, 2000, r.RecordDue(m))
+	assert.Equal(t, never, r.RecordDue(other))
+	r.now = 2000
+	r.take(m, 0)
+	assert.Equal(t, never, r.RecordDue(m))
 }

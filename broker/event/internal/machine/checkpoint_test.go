@@ -249,3 +249,28 @@ func TestFileMachine_WakesOnlyTheGroupsByKeyThatHaveRecords(t *testing.T) {
 	f.send(1, delayed)
 	assert.ElementsMatch(t, both, f.saved.WakeUps())
 }
+
+func TestFileMachine_ReadsABacklogThatIsPartlyOnTheDisk(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByKey)
+	f.send(3, withKeys(1))
+	f.take()
+	f.checkpoint()
+	f.send(2, withKeys(1))
+	f.take()
+	var records []base.ConsumerRecord
+	f.call(protocol.Call{Op: "peek", Group: "g", Count: base.MaxPage}, &records)
+	require.Len(t, records, 5)
+	for i := range records {
+		assert.EqualValues(t, i, records[i].Offset)
+	}
+}
+
+func TestFileMachine_InspectsAllTopics(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByKey)
+	f.send(1, withKeys(1))
+	var status base.TopicStatus
+	var all map[string]base.TopicStatus
+	f.call(protocol.Call{Op: "inspect"}, &status)
+	f.call(protocol.Call{Op: "inspect_all"}, &all)
+	assert.Equal(t, map[string]base.TopicStatus{"t": status}, all)
+}
