@@ -23,6 +23,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, eventually
+from test_pending_signals import AWAIT_STOP, MAKE_ROOM, interrupt_send
 
 from eventbroker import (
     DamagedError,
@@ -441,6 +442,13 @@ def test_ctrl_c_ends_calls_and_loses_no_record(cluster: Cluster, broker: EventBr
         interrupt(broker.topics)
     for consumer in consumers:
         assert [record.payload for record in consumer.next(timeout=HANG).records] == ["a"]
+
+
+def test_pending_signals_end_a_send(cluster: Cluster, run_python: Callable[..., Any]) -> None:
+    broker = f"EventBroker.connect({cluster.url!r}, name='n', capacity=1, timeout={NEVER})"
+    program = interrupt_send(broker, 'b.send("t", "x", timeout=None)')
+    done = run_python(f"{program}sender = calls[0][0]\n{AWAIT_STOP}{MAKE_ROOM}")
+    assert (done.stdout, done.stderr, done.returncode) == ("False True 1\n", "", 0)
 
 
 def test_a_loop_ends_during_an_outage(cluster: Cluster, broker: EventBroker) -> None:

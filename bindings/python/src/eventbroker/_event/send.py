@@ -1,8 +1,15 @@
-"""Sending: a call of send or send_many, which may wait for room."""
+"""Sending: a call of send or send_many, which may wait for room.
+
+An interrupted call must take its record out of the queue, even if more signals are pending. Their
+handlers can raise at the start of a Python function and after a C function has returned. Python
+3.10 also runs them at the start of `except` and `finally`, unless a `try` comes first. So the last
+step of a wait is a `finally` that begins with `try` and calls one C function.
+"""
 
 from __future__ import annotations
 
 import time
+from _thread import start_new_thread
 from collections.abc import Mapping
 from ctypes import byref, c_int64, c_uint64
 from functools import partial
@@ -54,6 +61,7 @@ class Sending(Generic[_T]):
     """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
 
     _is_delayed = False
+    _is_stopping = False  # whether _stop has run, or a helper will run it
 
     def __init__(
         self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
@@ -61,9 +69,7 @@ class Sending(Generic[_T]):
         """Publish nothing yet. arguments begin with the broker; stop gets the sender and output."""
         self._arguments = arguments
         self._sender = c_uint64()
-        # Not a method, because a signal handler can raise at the start of a Python function.
-        # The record would then stay in the queue.
-        self._stop = partial(stop, self._sender, *output)
+        self._stop = partial(stop, self._sender, *output)  # a C function, unlike a method
 
     def send(self, timeout: float | None) -> _T:
         """Publish the record, and wait for room if there is none."""
@@ -76,7 +82,10 @@ class Sending(Generic[_T]):
                 self._enqueue()
                 wait_for_room(self._sender.value, timeout)
             finally:
-                status = self._stop()
+                try:
+                    status = self._stop()
+                finally:
+                    pass  # for Python 3.10; see the top of the file
         return self._result(status)
 
     async def asend(self, timeout: float | None) -> _T:
@@ -91,13 +100,27 @@ class Sending(Generic[_T]):
                 self._enqueue()
                 await poller.wait(self._sender.value, end - time.monotonic(), self._stop)
             finally:
-                status = self._stop()
+                try:
+                    status = self._stop()
+                finally:
+                    pass  # for Python 3.10; see the top of the file
         return self._result(status)
 
     def _send_connected(self, timeout: float | None) -> _T:
         """Do the work of send in a cluster or in a file, where each step may wait."""
-        begin = partial(self._begin, timeout)
         is_direct = not needs_helper(self._arguments[0])
+        stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
+        try:
+            return self._send_or_cancel(timeout, is_direct)
+        finally:
+            try:
+                if self._sender and not self._is_stopping:  # a signal has prevented it
+                    stop()
+            finally:
+                pass  # for Python 3.10; see the top of the file
+
+    def _send_or_cancel(self, timeout: float | None, is_direct: bool) -> _T:
+        begin = partial(self._begin, timeout)
         try:
             result = begin() if is_direct else run(begin, lambda _: self._stop())
             if result is not None:
@@ -124,6 +147,10 @@ class Sending(Generic[_T]):
         except asyncio.CancelledError:
             await arun(self._cancel)
             raise
+        except BaseException:  # such as Ctrl-C in this task
+            if not self._is_stopping:
+                BackgroundCall(self._stop).start()
+            raise
 
     def _begin(self, timeout: float | None) -> _T | None:
         """Publish the record, or put it into the queue and return None."""
@@ -134,10 +161,14 @@ class Sending(Generic[_T]):
         return None
 
     def _end(self) -> _T:
-        return self._result(self._stop())
+        status = self._stop()
+        self._is_stopping = True
+        return self._result(status)
 
     def _cancel(self) -> None:
-        BackgroundCall(self._stop).start().wait_briefly()
+        stopping = BackgroundCall(self._stop).start()
+        self._is_stopping = True
+        stopping.wait_briefly()
 
     def _must_wait(self, status: int, timeout: float | None) -> bool:
         """Return whether the result of _try leads to a wait. A delayed record never waits."""

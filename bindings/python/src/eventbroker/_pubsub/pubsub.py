@@ -389,7 +389,10 @@ class PubSub(Broker[Payload]):
                 lane.start()  # first, so that every subscription has a thread
                 check(abi.pubsub_subscribe(*arguments, byref(worker)))
             finally:
-                lane.worker.put(worker.value)  # implemented in C, so Ctrl-C cannot prevent it
+                try:  # otherwise Python 3.10 would first run the handler of a second signal
+                    lane.worker.put(worker.value)  # implemented in C, so Ctrl-C cannot prevent it
+                finally:
+                    pass
 
         handlers.add(subscriber, subscribe, None if self._lanes else (t, n))
 

@@ -1,0 +1,99 @@
+"""Several signals come at once, and each handler raises. The interrupted call still cleans up."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pytest
+
+if TYPE_CHECKING:
+    import subprocess
+    from collections.abc import Callable
+
+    RunPython = Callable[..., subprocess.CompletedProcess[str]]
+
+HEAD = f"""
+import asyncio, ctypes, signal, sys
+sys.path.insert(0, {str(Path(__file__).parent)!r})
+from handlers import Collector, eventually
+from eventbroker import EventBroker, PubSub
+from eventbroker._native import abi
+from eventbroker._native.constants import CLOSED
+signals = [signal.SIGINT, signal.SIGTERM, signal.SIGHUP]
+armed = True
+
+def handle(number, frame):
+    while frame and frame.f_globals["__name__"].partition(".")[0] != "eventbroker":
+        frame = frame.f_back
+    if frame and armed: raise KeyboardInterrupt
+
+for number in signals: signal.signal(number, handle)
+
+def interrupt_after(name):
+    '''Let all signals be pending when a function of the library returns. Return its calls.'''
+    original, calls = getattr(abi, name), []
+    def call(*arguments):
+        setattr(abi, name, original)
+        calls.append(arguments)
+        original(*arguments)
+        list(map(ctypes.CDLL(None)["raise"], signals))  # in C, so that no handler runs between
+    setattr(abi, name, call)
+    return calls
+"""
+
+
+def interrupt_send(broker: str, call: str, function: str = "event_sender_wait") -> str:
+    """Return a program that interrupts a wait for room in the broker b."""
+    return f"""{HEAD}
+b = {broker}
+b.create("t", 1); b.join("t", "g", "m"); b.publish("t", 0, "first"); b.poll("t", "g", "m", 1)
+calls = interrupt_after({function!r})
+try: {call}
+except KeyboardInterrupt: armed = False
+"""
+
+
+MAKE_ROOM = 'print(armed, b.ack("t", "g", "m", 0, 0), b.publish("t", 0, "next"))\n'
+AWAIT_STOP = "eventually(lambda: abi.event_sender_wait(sender, 0) == CLOSED)\n"
+
+
+def open_broker(home: str, folder: Path) -> str:
+    path = str(folder / "orders.db")
+    return "EventBroker(1)" if home == "memory" else f"EventBroker.open({path!r}, 1)"
+
+
+@pytest.mark.parametrize("home", ["memory", "file"])
+@pytest.mark.parametrize(
+    "call", ['b.send("t", "x", timeout=None)', 'b.send_many("t", ["x"], timeout=None)']
+)
+def test_a_send_publishes_nothing(
+    run_python: RunPython, tmp_path: Path, home: str, call: str
+) -> None:
+    done = run_python(interrupt_send(open_broker(home, tmp_path), call) + MAKE_ROOM)
+    assert (done.stdout, done.stderr, done.returncode) == ("False True 1\n", "", 0)
+
+
+@pytest.mark.parametrize(("home", "count"), [("memory", 3), ("file", 1)])
+def test_an_awaited_send_publishes_nothing(
+    run_python: RunPython, tmp_path: Path, home: str, count: int
+) -> None:
+    call = f"del signals[{count}:]; loop.run_until_complete(b.asend('t', 'x', timeout=None))"
+    broker = f"{open_broker(home, tmp_path)}; loop = asyncio.new_event_loop()"
+    program = interrupt_send(broker, call, "event_poller_watch")
+    done = run_python(f"{program}sender = calls[0][1]\n{AWAIT_STOP}{MAKE_ROOM}loop.close()")
+    assert (done.stdout, done.stderr, done.returncode) == ("False True 1\n", "", 0)
+
+
+def test_a_subscription_gets_its_lane(run_python: RunPython) -> None:
+    done = run_python(f"""{HEAD}
+b = PubSub(dispatcher="lanes"); b.create_topic("t")
+interrupt_after("pubsub_subscribe")
+try: b.subscribe("t", "a", Collector())
+except KeyboardInterrupt: armed = False
+b.close()
+import threading
+eventually(lambda: threading.active_count() == 1)
+print(armed)
+""")
+    assert (done.stdout, done.stderr, done.returncode) == ("False\n", "", 0)
