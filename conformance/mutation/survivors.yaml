@@ -2,6 +2,7 @@
 #
 #   functions  For each function, the exact number of its survivors, and why they cannot be detected.
 #              With `flaky: N`, up to N of them may be detected, because that depends on the timing of threads.
+#              After "gap:" come rules that a case or a test could check, but those of the command do not.
 #   files      Files that get no mutants, with the folders of the tests that cover them.
 #   package    The same for a whole package. Neither is allowed in broker/event/internal/core.
 #
@@ -31,6 +32,27 @@ broker/event:
     service_member.go: {why: it is about threads and time, tests: [broker/event]}
     service_record.go: {why: it is about threads and time, tests: [broker/event]}
     service_worker.go: {why: it is about threads and time, tests: [broker/event]}
+  functions:
+    Broker.CreateGroup: {survivors: 1, why: "gap: a call with two orders"}
+    Topic.Consumer: {survivors: 1, why: "gap: a handle for a deleted topic of a file or a cluster"}
+    Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer"}
+    Consumer.Hurry: {survivors: 1, why: "gap: its effect on a consumer of a cluster"}
+    Broker.Backup: {survivors: 1, why: "gap: the refusal in memory and on a cluster"}
+    IsQuery: {survivors: 1, why: "gap: its result"}
+    Consumer.JoinWithin: {survivors: 1, why: callers ignore the result after an error}
+    Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
+    Topic.Send: {survivors: 2, why: "gap: whether a send to a file or a cluster may wait"}
+    Topic.StartSend: {survivors: 1, why: "gap: StartSend on a full partition of a file or a cluster"}
+    Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
+
+broker/event/internal/base:
+  functions:
+    ValidAttributes: {survivors: 1, why: "gap: exactly one word too many"}
+    skipText: {survivors: 1, why: "gap: a wrong length in attributes that are otherwise valid"}
+    Milliseconds: {survivors: 1, why: "gap: a duration that is 1 ns above a millisecond"}
+    CheckSettlement: {survivors: 1, why: "gap: the text of the error"}
+    MaxRecordSize: {survivors: 1, why: "gap: the exact size"}
+    CheckTexts: {survivors: 1, why: "gap: the argument that the error names, at the exact limit"}
 
 broker/event/internal/block:
   package: {why: it only stores the blocks of a file, tests: [broker/event/internal/machine, broker/file]}
@@ -38,8 +60,137 @@ broker/event/internal/block:
 broker/event/internal/client:
   package: {why: it only carries calls to a file or a cluster, tests: [broker/file, broker/cluster]}
 
+broker/event/internal/core:
+  functions:
+    Broker.Unhandled: {survivors: 4, why: "gap: a second report"}
+    budget.sendWaiting: {survivors: 1, why: only saves time}
+    topicState.leaveBudget: {survivors: 3, why: "only frees memory; gap: a call that races with the deletion of its topic"}
+    group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
+    Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer of JoinNew"}
+    Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
+    Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
+    collectDeadLetters: {survivors: 1, why: only capacity}
+    Broker.removeDeadLetters: {survivors: 1, why: callers ignore the result after an error}
+    deadLetterList.remove: {survivors: 8, why: only when memory is freed}
+    delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
+    Broker.dueAt: {survivors: 2, why: callers ignore the result after an error}
+    topicState.delay: {survivors: 4, why: "a needless wake-up; gap: the estimate for a new run"}
+    topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
+    topicState.publishDue: {survivors: 1, why: any change of the count will do}
+    topicState.publishBlocked: {survivors: 1, why: "gap: the wake-up for the next delayed record"}
+    topicState.publishFirst: {survivors: 3, why: only frees memory; a larger estimate is safe; any change of the count will do}
+    failAttempt: {survivors: 2, why: "a case would need 2,147,483,646 attempts"}
+    group.leave: {survivors: 1, why: "gap: which partitions a group by key reports as moved"}
+    spares.Swap: {survivors: 1, why: "gap: a spare that leaves after the heap has moved it"}
+    spares.Pop: {survivors: 1, why: only frees memory}
+    GroupView.First: {survivors: 1, why: "gap: a redelivery at the committed offset"}
+    keyCursor.Before: {survivors: 1, why: no two records have the same offset}
+    GroupView.pendingByKey: {survivors: 2, why: "no caller stops early; gap: a pending entry after an entry that is not pending"}
+    Pending.setEntry: {survivors: 1, why: "gap: the order by offset of pending records by key"}
+    GroupView.pendingByPartition: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
+    member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
+    topicState.describeBacklog: {survivors: 3, why: "gap: the text of the error"}
+    keyState.endDelivery: {survivors: 8, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
+    keyState.inFlightWhere: {survivors: 1, why: "gap: the order of the dead letters of one loss"}
+    topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
+    topicState.takeByKey: {survivors: 7, why: "only capacity; gap: a smaller record after a record that does not fit, the turn after an empty call, and the exact deadline of a suspect"}
+    topicState.nextQueue: {survivors: 1, why: every record has more than one byte}
+    topicState.settleByKey: {survivors: 5, why: "needless wake-ups; gap: the wake-up when a full window opens, or after a suspect"}
+    turns.note: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
+    turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
+    Replicated.setPresenceIn: {survivors: 2, why: "gap: members of several sessions in one group"}
+    topicState.failLost: {survivors: 1, why: setPresenceIn ends the same deliveries}
+    topicState.failLostByKey: {survivors: 2, why: "gap: a lost suspect with attempts left, and records beside it"}
+    Replicated.isolate: {survivors: 4, why: "gap: members without rules, and several suspects"}
+    Replicated.isolateByKey: {survivors: 1, why: a time that is not in the future holds up nothing}
+    group.busyFor: {survivors: 1, why: "gap: records of other sessions beside a suspect by key"}
+    member.takeRebalance: {survivors: 1, why: "gap: a member without partitions whose topic or group is deleted"}
+    Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
+    topicState.take: {survivors: 5, why: "only capacity; gap: the records after a record that does not fit or cannot join the batch, and the turn after an empty call"}
+    sooner: {survivors: 1, why: "gap: a wait of 1 ms"}
+    topicState.readyAt: {survivors: 1, why: any time in the past will do}
+    partition.removeGroup: {survivors: 1, why: the log has no record at its end}
+    topicState.append: {survivors: 1, why: only frees memory}
+    topicState.commit: {survivors: 1, why: only frees memory}
+    topicState.trim: {survivors: 1, why: only frees memory}
+    topicState.trimOnDisk: {survivors: 7, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
+    topicState.appendRecords: {survivors: 1, why: only capacity}
+    Replicated.Begin: {survivors: 5, why: "any change of the count will do; gap: times out of range, and a call without a topic"}
+    Replicated.HasRevoked: {survivors: 1, why: "gap: a revocation in exactly one group"}
+    Replicated.EstimateNames: {survivors: 6, why: "gap: the estimates for names, counters and windows"}
+    Replicated.time: {survivors: 2, why: "gap: the time 0"}
+    Replicated.Join: {survivors: 1, why: "gap: a buffer of the exact size"}
+    Replicated.claimMember: {survivors: 1, why: "gap: the wake-up after a join that moves no partition"}
+    Replicated.dropClaim: {survivors: 1, why: "gap: the wake-up after the claim of an absent member is dropped"}
+    Replicated.Poll: {survivors: 1, why: "only groups by key use the number, and they cannot be polled"}
+    Replicated.Next: {survivors: 3, why: "gap: the answer to a client with a large buffer, or for a record that is due just now"}
+    Replicated.claimDelivery: {survivors: 1, why: "gap: that a group by key stores no claims of partitions"}
+    Replicated.Send: {survivors: 1, flaky: 1, why: "gap: that a record gets the time of its call"}
+    Replicated.HasSenders: {survivors: 1, why: "gap: exactly one sender"}
+    Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
+    Replicated.ActiveKeyGroups: {survivors: 3, flaky: 1, why: "no caller stops early; gap: a group that has only a suspect, or that follows a group by partition"}
+    Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
+    Broker.restoreSender: {survivors: 1, why: "gap: the room that a restored batch needs in each partition"}
+    restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
+    restoreEntry: {survivors: 1, why: an empty backlog is like none}
+    topicState.roomFor: {survivors: 2, why: they only end the loop early}
+    room.reserve: {survivors: 1, why: no room is left either way}
+    topicState.publishInto: {survivors: 2, why: only frees memory}
+    topicState.reservedAgainst: {survivors: 1, why: "gap: the text of the error"}
+    topicState.nextAmongBatches: {survivors: 6, why: "only capacity; no two senders have the same number; gap: several single records among batches, and room for one record"}
+    Topic.StartSend: {survivors: 1, why: an early wake-up only takes time}
+    topicState.findRoom: {survivors: 1, why: callers ignore the partition if there is no room}
+    murmur2: {survivors: 1, why: the array may be longer}
+    Topic.StartSendMany: {survivors: 1, why: "gap: a timeout of 0 or 1 ns"}
+    Broker.newSendBatch: {survivors: 3, why: "gap: that all records of a batch get the same time"}
+    sendBatch.countShares: {survivors: 3, why: "an empty share only takes time; gap: a topic that is replaced during the call"}
+    Sender.Stop: {survivors: 1, why: only a needless search for senders}
+    topicState.enqueue: {survivors: 1, why: only the keys of the map count}
+    topicState.sendWaiting: {survivors: 1, why: the budget has published all that have room}
+    earlier: {survivors: 1, why: no two senders have the same number}
+    topicState.fullError: {survivors: 4, why: "gap: the text of the error"}
+    BackoffAfter: {survivors: 2, why: the bounds only end the loop early}
+    group.snapshot: {survivors: 1, why: only capacity}
+    table.add: {survivors: 4, why: "gap: the size at which the table grows"}
+    table.probe: {survivors: 5, why: any hash and any direction work}
+    table.rebuild: {survivors: 3, why: "only the size, and how soon it happens again"}
+    Topic.Publish: {survivors: 1, why: any valid offset will do}
+    Topic.PublishMany: {survivors: 1, why: only capacity}
+    topicState.newGroup: {survivors: 2, why: only capacity}
+    topicState.member: {survivors: 1, why: only saves time}
+    topicState.finish: {survivors: 1, why: only a needless search for senders}
+    topicState.wakeAll: {survivors: 2, why: no call waits for a deleted topic}
+    deliveryState.describe: {survivors: 1, why: "with one redelivery on the disk, the sum is the same"}
+    topicState.describeWindow: {survivors: 3, why: "no two records have the same offset; gap: the attempts of a record behind a redelivery"}
+    Broker.Progress: {survivors: 2, why: "gap: the records in flight of a group by key"}
+    waiter.take: {survivors: 1, why: "gap: a pause of 1 ns"}
+    waiter.tryToTake: {survivors: 15, why: "only time and ignored results; gap: Wait before any Next, reused sleepers, a context that ends beside a record, a refused record, and room made by a waiting call"}
+    topicState.wakeNext: {survivors: 3, why: "needless wake-ups; gap: a record that becomes available just now"}
+    group.wakeOwner: {survivors: 5, why: a group by key has no owners; only needless wake-ups}
+    group.wakeWatchers: {survivors: 3, why: only frees memory; only needless calls}
+    group.wakeHolders: {survivors: 2, why: the loop wakes the same members; only needless calls}
+    entry.Before: {survivors: 2, why: no two entries are equal}
+    topicState.admit: {survivors: 2, why: only frees memory; any change of the count will do}
+    topicState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
+    topicState.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
+    topicState.removeHead: {survivors: 2, why: "only frees memory, and saves an allocation"}
+    topicState.popBacklog: {survivors: 2, why: only frees memory}
+    topicState.clearWindow: {survivors: 1, why: "gap: a seek with several redeliveries of a key"}
+
+broker/event/internal/inspect:
+  functions:
+    Pending: {survivors: 1, why: choose has the same limit}
+    choose: {survivors: 1, why: a longer list is cut afterwards}
+    keepFirst: {survivors: 2, why: only saves time}
+    trueFirst: {survivors: 2, why: only the sign counts}
+    firstTime: {survivors: 1, why: "gap: a damaged block"}
+
 broker/event/internal/machine:
   package: {why: it only decodes calls and passes them to the core, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+
+broker/event/internal/pqueue:
+  functions:
+    elements.Pop: {survivors: 1, why: only frees memory}
 
 broker/event/internal/protocol:
   package: {why: it only describes calls, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
