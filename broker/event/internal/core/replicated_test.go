@@ -78,8 +78,8 @@ func (r *replica) send(partition int, keys ...string) {
 	}
 }
 
-func (r *replica) sendLater(partition int, due int64) {
-	o := base.SendOptions{Partition: &partition, NotBefore: time.UnixMilli(due)}
+func (r *replica) sendLater(due int64) {
+	o := base.SendOptions{Partition: new(0), NotBefore: time.UnixMilli(due)}
 	r.call(1, func() { block.Must(r.Send("t", "later", o, false)) })
 }
 
@@ -195,7 +195,7 @@ func TestReplicated_TellsWhenAGroupIsIdle(t *testing.T) {
 		assert.Equal(t, never, r.BacklogDue(m, untilDelayed))
 		assert.Contains(t, block.Must(r.Backlog("t", "g", untilDelayed)), "1 left")
 	}
-	r.sendLater(0, 5000)
+	r.sendLater(5000)
 	assert.Equal(t, never, r.BacklogDue(m, false))
 	assert.Contains(t, block.Must(r.Backlog("t", "g", false)), "2 left, 1 of them delayed")
 	assert.Zero(t, r.BacklogDue(m, true))
@@ -208,7 +208,7 @@ func TestReplicated_TellsWhenARecordIsAvailable(t *testing.T) {
 		m := r.join(1, "g", "m", base.Rules{Order: order, Backoff: time.Millisecond})
 		assert.Equal(t, never, r.RecordDue(m))
 		assert.Zero(t, r.RecordDue(base.Member{Topic: "t", Group: "g", Name: "unknown"}))
-		r.sendLater(0, 5000)
+		r.sendLater(5000)
 		assert.EqualValues(t, 5000, r.RecordDue(m))
 		r.send(0, "a")
 		assert.Zero(t, r.RecordDue(m))
@@ -267,7 +267,7 @@ func TestReplicated_GivesOneIdleMemberTheTurn(t *testing.T) {
 
 	r.take(b, 1)
 	r.take(b, 0)
-	r.sendLater(0, 9000)
+	r.sendLater(9000)
 	assert.Equal(t, []int64{9000 + turnTimeout, 9000, 0}, dues())
 }
 
@@ -354,7 +354,7 @@ func TestReplicated_RestoresDelayedRecords(t *testing.T) {
 	r := newReplica(t, 4, 1)
 	m := r.join(1, "g", "m", base.Rules{})
 	for _, due := range []int64{4000, 3000, 2000} {
-		r.sendLater(0, due)
+		r.sendLater(due)
 	}
 	r.restart()
 	assert.True(t, slices.IsSortedFunc(r.Snapshot().Topics["t"].Delays.Partitions[0].Records, stored.CompareDelayed))
@@ -377,7 +377,7 @@ func TestReplicated_ADueRecordWithoutRoomMakesNoClientRepeatItsCall(t *testing.T
 	other := r.join(2, "g", "other", base.Rules{})
 	r.send(0, "a")
 	r.take(m, 1)
-	r.sendLater(0, 2000)
+	r.sendLater(2000)
 	assert.EqualValues(t, 2000, r.RecordDue(m))
 	assert.Equal(t, never, r.RecordDue(other))
 	r.now = 2000

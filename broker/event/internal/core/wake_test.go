@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
 
 // newTopic returns a broker in memory and its topic t, which has one partition.
@@ -54,7 +55,7 @@ func TestSeek_WakesTheHolderOfTheDelivery(t *testing.T) {
 }
 
 func TestWaitIdle_LearnsOfADelayedRecord(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		block.Must(b.CreateGroup("t", "g", base.ByPartition))
 		block.Must(topic.Publish(0, "x"))
@@ -70,7 +71,7 @@ func TestWaitIdle_LearnsOfADelayedRecord(t *testing.T) {
 
 // EX-23
 func TestNext_IsWokenByTheNextRecordOfAKey(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		first := joinNew(topic, "first", base.ByKey)
 		second := joinNew(topic, "second", base.ByKey)
