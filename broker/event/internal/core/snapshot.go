@@ -177,7 +177,8 @@ func (r *Replicated) SnapshotFile() *stored.File {
 	return file
 }
 
-// BlockBytes returns the size of the blocks in use. A block that a window shares with the log counts twice.
+// BlockBytes returns the size of the blocks in use. A block that an entry of a window shares with the log or with
+// a backlog counts twice.
 func (r *Replicated) BlockBytes() int64 {
 	var size int64
 	for _, t := range r.Broker.topics.all() {

@@ -220,7 +220,7 @@ func (d *DeadLetterBlocks) DropRedelivery(partition, size int) bool {
 	return q.Len() > 0
 }
 
-// BudgetSize returns the bytes that the budget counts for the dead letters, less those of the placeholders.
+// BudgetSize returns the bytes that the budget counts for the dead letters, minus the size of the placeholders.
 func (d *DeadLetterBlocks) BudgetSize() int {
 	if d == nil {
 		return 0
