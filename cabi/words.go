@@ -111,7 +111,7 @@ func readNarrow[T int16 | int32](r *wordReader, argument, field string) T {
 func (r *wordReader) readCount(size int) int {
 	n := r.readNumber()
 	if n < 0 || n > int64(len(r.left)/size) {
-		r.failFrame("counts %d elements at byte %d, with %d bytes left", n, r.read, len(r.left))
+		r.failFrame("counts %d elements at byte %d, with %d bytes left", n, r.read-wordSize, len(r.left))
 		return 0
 	}
 	return int(n)
@@ -124,7 +124,7 @@ func (r *wordReader) readBytes() (bytes []byte, ok bool) {
 	case n == -1 || r.err != nil:
 		return nil, false
 	case n < -1 || n > int64(len(r.left)):
-		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, r.read, len(r.left))
+		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, r.read-wordSize, len(r.left))
 		return nil, false
 	}
 	bytes = r.take(int(n))

@@ -58,6 +58,18 @@ func TestWordFrame_Truncated(t *testing.T) {
 	assert.ErrorContains(t, r.end(), "goes on at byte")
 }
 
+func TestWordFrame_NamesTheByteOfAWrongLength(t *testing.T) {
+	var w wordWriter
+	w.addNumbers(0, 99)
+	list := wordReader{left: w.bytes}
+	list.readNumber()
+	text := list
+	list.readCount(wordSize)
+	assert.ErrorContains(t, list.end(), "counts 99 elements at byte 8,")
+	text.readBytes()
+	assert.ErrorContains(t, text.end(), "has a string of 99 bytes at byte 8,")
+}
+
 // Replaces each word by an extreme number. Reading must not panic or allocate
 // memory for elements that do not exist.
 func TestWordFrame_ExtremeNumbers(_ *testing.T) {
