@@ -236,7 +236,7 @@ func returnsError(n *ast.ReturnStmt) bool {
 	case *ast.UnaryExpr:
 		return last.Op == token.AND // &Error{…}
 	case *ast.CallExpr:
-		return callee(last) == "Errorf" || callee(last) == "batchError"
+		return callee(last) == "Errorf" || callee(last) == "Invalid"
 	}
 	return false
 }
