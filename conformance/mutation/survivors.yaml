@@ -39,7 +39,6 @@ broker/event:
     Consumer.Hurry: {survivors: 1, why: "gap: its effect on a consumer of a cluster"}
     Broker.Backup: {survivors: 1, why: "gap: the refusal in memory and on a cluster"}
     IsQuery: {survivors: 1, why: "gap: its result"}
-    Consumer.JoinWithin: {survivors: 1, why: callers ignore the result after an error}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
     Topic.Send: {survivors: 2, why: "gap: whether a send to a file or a cluster may wait"}
     Topic.StartSend: {survivors: 1, why: "gap: StartSend on a full partition of a file or a cluster"}
@@ -73,7 +72,6 @@ broker/event/internal/core:
     Broker.removeDeadLetters: {survivors: 1, why: callers ignore the result after an error}
     deadLetterList.remove: {survivors: 8, why: only when memory is freed}
     delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
-    Broker.dueAt: {survivors: 2, why: callers ignore the result after an error}
     topicState.delay: {survivors: 4, why: "a needless wake-up; gap: the estimate for a new run"}
     topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
     topicState.publishDue: {survivors: 1, why: any change of the count will do}
@@ -100,7 +98,7 @@ broker/event/internal/core:
     turns.postpone: {survivors: 2, why: "gap: a record that is due just now, or that is no longer available"}
     Replicated.setPresenceIn: {survivors: 2, why: "gap: members of several sessions in one group"}
     topicState.failLost: {survivors: 1, why: setPresenceIn ends the same deliveries}
-    topicState.failLostByKey: {survivors: 2, why: "gap: a lost suspect with attempts left, and records beside it"}
+    topicState.failLostByKey: {survivors: 1, why: "gap: a lost suspect with attempts left"}
     Replicated.isolate: {survivors: 4, why: "gap: members without rules, and several suspects"}
     Replicated.isolateByKey: {survivors: 1, why: a time that is not in the future holds up nothing}
     group.busyFor: {survivors: 1, why: "gap: records of other sessions beside a suspect by key"}

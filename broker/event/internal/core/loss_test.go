@@ -142,6 +142,23 @@ func TestLoss_ASeekEndsOnlyTheSuspicionOfItsPartition(t *testing.T) {
 	}
 }
 
+func TestLoss_ARecordBesideADeadLetterFailsToo(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 2)
+		m := r.join(1, "g", "m", base.Rules{Order: order, MaxAttempts: 1, HandOver: time.Second})
+		r.send(0, "killer")
+		r.take(m, 1)
+		r.lose()
+		r.take(m, 1)
+		r.now += 1000 // the suspect no longer holds up other records
+		r.send(1, "other")
+		r.take(m, 1)
+		r.lose()
+		assert.Len(t, block.Must(r.Broker.Failures("t", "g")), 1)
+		assert.Equal(t, 2, r.take(m, 1)[0].Attempt)
+	}
+}
+
 func TestLoss_ADeadLetterMakesRoomForASender(t *testing.T) {
 	r := newReplica(t, 1, 1)
 	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
@@ -171,4 +188,19 @@ func TestLoss_TheRecordAfterASuspectIsNoSuspect(t *testing.T) {
 	g := r.Snapshot().Topics["t"].Groups["g"]
 	assert.Zero(t, g.Suspects)
 	assert.Zero(t, g.SuspectLetters)
+}
+
+func TestLoss_ARedeliveredRecordCanBeASuspect(t *testing.T) {
+	r := newReplica(t, 4, 2)
+	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
+	r.send(0, "killer")
+	rejected := r.take(m, 1)[0]
+	r.settle(m, rejected, base.Reject)
+	r.call(1, func() { block.Must(r.Broker.Redeliver("t", "g", []int64{rejected.Delivery})) })
+	r.take(m, 1)
+	r.lose()
+	r.send(1, "other")
+	assert.Equal(t, "killer", r.take(m, 1)[0].Payload, "a suspect comes alone")
+	r.lose()
+	assert.Len(t, block.Must(r.Broker.Failures("t", "g")), 1)
 }

@@ -340,6 +340,20 @@ func TestReplicated_AGoneSessionReservesNothing(t *testing.T) {
 	assert.False(t, r.HasSenders())
 }
 
+func TestReplicated_AGoneSessionLosesAllItsSenders(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	r.send(0, "a")
+	for range 32 { // many, because the order of a map is random
+		for _, session := range []remote.Session{1, 2} {
+			r.call(session, func() { block.Must(r.Send("t", "b", base.SendOptions{}, true)) })
+		}
+	}
+	r.setPresence(1, remote.Gone)
+	assert.Len(t, r.senders, 32)
+	r.setPresence(2, remote.Gone)
+	assert.False(t, r.HasSenders())
+}
+
 // A cluster encodes a snapshot while it applies later calls.
 func TestReplicated_LaterCallsDoNotChangeASnapshot(t *testing.T) {
 	r := newReplica(t, 4, 1)
