@@ -97,3 +97,17 @@ func TestNext_IsWokenByTheNextRecordOfAKey(t *testing.T) {
 		assert.Len(t, taken.Records, 1)
 	})
 }
+
+// A call that checked again could find the next record, and so miss that the group was idle.
+func TestWaitIdle_EndsIfTheGroupIsIdleForAMoment(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	r.send(0, "a")
+	state, g, err := r.Broker.lockGroup("t", "g")
+	require.NoError(t, err)
+	wait := state.watchIdle(g)
+	state.mu.Unlock()
+	r.settle(m, r.take(m, 1)[0], base.Ack)
+	assert.Nil(t, g.idle, "the wait has ended")
+	assert.False(t, wait.repeat)
+}
