@@ -49,10 +49,8 @@ go_lint() { # MODULE [PACKAGE]...
 
 # go_files prints the path of each Go file that GOOS compiles.
 go_files() {
-    local kind
-    for kind in GoFiles TestGoFiles XTestGoFiles; do
-        go list -e -f "{{range .$kind}}{{println (print $.Dir \"/\" .)}}{{end}}" ./...
-    done | sort
+    local paths='{{println (print $.Dir "/" .)}}{{end}}'
+    go list -e -f "{{range .GoFiles}}$paths{{range .TestGoFiles}}$paths{{range .XTestGoFiles}}$paths" ./... | sort
 }
 
 # go_lint_of SYSTEM lints the packages with files that Linux does not compile.
