@@ -10,6 +10,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/eventbroker/eventbroker/broker/internal/futex"
 )
 
 const hasNativeSystem = true
@@ -69,32 +71,14 @@ const (
 )
 
 func (linuxSystem) wait(word *atomic.Uint32, value uint32, limit time.Duration) {
-	t := unix.NsecToTimespec(int64(limit))
+	t := syscall.NsecToTimespec(int64(limit))
 	if limit >= checkInterval {
-		waitInKernel(word, value, &t)
+		futex.Sleep(word, futexWait, value, &t) // saves a third of the CPU of an idle worker
 	} else { // mostly so short that the runtime should keep its processor here
 		_, _, _ = unix.Syscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value),
 			uintptr(unsafe.Pointer(&t)), 0, 0)
 	}
 }
-
-// waitInKernel tells Go's runtime that the call blocks. Otherwise the runtime would watch it for 10 ms, which is a
-// third of the CPU of an idle worker. The runtime promises to keep both functions: https://go.dev/issue/67401.
-//
-//go:nosplit
-//go:norace
-func waitInKernel(word *atomic.Uint32, value uint32, limit *unix.Timespec) {
-	entersyscallblock()
-	_, _, _ = syscall.RawSyscall6(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value),
-		uintptr(unsafe.Pointer(limit)), 0, 0)
-	exitsyscall()
-}
-
-//go:linkname entersyscallblock runtime.entersyscallblock
-func entersyscallblock()
-
-//go:linkname exitsyscall runtime.exitsyscall
-func exitsyscall()
 
 func (linuxSystem) wake(word *atomic.Uint32, _ uint32, count int) int {
 	woken, _, _ := unix.Syscall(unix.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWake, uintptr(count))
@@ -116,7 +100,7 @@ var networkFileSystems = map[uint32]string{
 	unix.SMB_SUPER_MAGIC:   "SMB",
 	unix.SMB2_SUPER_MAGIC:  "SMB",
 	unix.CEPH_SUPER_MAGIC:  "Ceph",
-	unix.V9FS_MAGIC:        "9P",
+	unix.V9FS_MAGIC:        "9P, which gVisor also reports for a folder of its host",
 	unix.AFS_SUPER_MAGIC:   "AFS",
 	unix.AFS_FS_MAGIC:      "AFS",
 	unix.CODA_SUPER_MAGIC:  "Coda",

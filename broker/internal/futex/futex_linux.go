@@ -23,31 +23,10 @@ const (
 func (f *Flag) Wait(limit time.Duration) {
 	if f.state.CompareAndSwap(unset, awaited) {
 		timeout := syscall.NsecToTimespec(int64(min(limit, longest)))
-		f.block(&timeout)
+		Sleep(&f.state, waitPrivate, awaited, &timeout)
 	}
 	f.state.Store(unset)
 }
-
-// block sleeps on the futex. It gives up its processor before the system call. After [syscall.Syscall6], Go's monitor
-// thread would have to take the processor away, and other threads would wait for that. The stack must not grow until
-// exitsyscall.
-//
-//go:nosplit
-//go:norace
-func (f *Flag) block(timeout *syscall.Timespec) {
-	entersyscallblock()
-	_, _, _ = syscall.RawSyscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(&f.state)), waitPrivate, awaited,
-		uintptr(unsafe.Pointer(timeout)), 0, 0)
-	exitsyscall()
-}
-
-// Go's runtime keeps these two functions for other packages; see go.dev/issue/67401.
-
-//go:linkname entersyscallblock runtime.entersyscallblock
-func entersyscallblock()
-
-//go:linkname exitsyscall runtime.exitsyscall
-func exitsyscall()
 
 // Set sets the flag. It never blocks.
 func (f *Flag) Set() {
