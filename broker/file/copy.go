@@ -69,7 +69,7 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 // readBackup calls use if the file is an unchanged backup. It takes no lock: if a connection changes the backup
 // meanwhile, the checksums of the blocks show that.
 func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBackup bool, err error) {
-	if exists, _ := checkPath(path); !exists {
+	if exists, _ := osfile.CheckPath(path); !exists {
 		return false, nil
 	}
 	file, err := osfile.OpenFile(path, os.O_RDONLY, 0)

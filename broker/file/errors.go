@@ -3,7 +3,6 @@ package file
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -52,13 +51,9 @@ func storageError(path, reason string) error {
 	return fmt.Errorf("%w: %q: %s", broker.ErrStorage, path, reason)
 }
 
-func invalidPath(path, reason string) error {
-	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
-}
-
 func newerError(path, what string, has, known int) error {
 	const reason = "was written by a newer version of the library: it has the %s %d, and this version knows %d"
-	return fatalError{invalidPath(path, fmt.Sprintf(reason, what, has, known))}
+	return fatalError{osfile.InvalidPath(path, fmt.Sprintf(reason, what, has, known))}
 }
 
 // systemError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. It keeps nil.
@@ -66,13 +61,7 @@ func systemError(path string, err error) error {
 	if err == nil {
 		return nil
 	}
-	if named, ok := errors.AsType[*fs.PathError](err); ok {
-		err = named.Err
-	}
-	if osfile.NoRoom(err) != nil {
-		return fmt.Errorf("%w: %q: %w", broker.ErrDiskFull, path, err)
-	}
-	return fmt.Errorf("%w: %q: %w", broker.ErrStorage, path, err)
+	return osfile.WriteError(strconv.Quote(path), err)
 }
 
 // openError is systemError, but returns [broker.ErrInvalidArgument] if another path would do, and
@@ -82,7 +71,7 @@ func openError(path string, err error) error {
 		return fmt.Errorf("%w: %q: another program has the file open", broker.ErrInUse, path)
 	}
 	if cause := osfile.WrongPath(err); cause != nil {
-		return invalidPath(path, "cannot be opened for writing: "+cause.Error())
+		return osfile.InvalidPath(path, "cannot be opened for writing: "+cause.Error())
 	}
 	return systemError(path, err)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -69,7 +70,7 @@ func (s *store) readHeaders() (intact []header, err error) {
 		return []header{{}}, nil
 	}
 	if bytes.HasPrefix(area, []byte(archive.Magic)) {
-		return nil, invalidPath(s.path, "is the backup of a cluster, which only `eventbroker restore` reads")
+		return nil, osfile.InvalidPath(s.path, "is the backup of a cluster, which only `eventbroker restore` reads")
 	}
 	isOurs := false
 	for page := range slices.Chunk(area, pageSize) {

@@ -1,6 +1,8 @@
 package file
 
 import (
+	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,7 +23,7 @@ func (c *client) inUseError() error {
 
 // joinSharedPage maps the shared page of the other connections.
 func (c *client) joinSharedPage() error {
-	size, err := c.openLockFile(0)
+	size, err := c.openLockFile(0, false)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errOtherFile), err == nil && size != pageSize:
 		return c.inUseError()
@@ -32,7 +34,7 @@ func (c *client) joinSharedPage() error {
 		return err
 	}
 	if has := c.shared.version.Load(); c.shared.magic.Load() == sharedPageMagic && has != sharedPageVersion {
-		return invalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: "+
+		return osfile.InvalidPath(c.path, fmt.Sprintf("is open in a process with another version of the library: "+
 			"its lock file has the version %d instead of %d", has, sharedPageVersion))
 	}
 	c.token = c.shared.token.Load()
@@ -45,9 +47,9 @@ func (c *client) joinSharedPage() error {
 
 var errOtherFile = errors.New("is no lock file")
 
-func (c *client) openLockFile(flags int) (size int64, err error) {
+func (c *client) openLockFile(flags int, create bool) (size int64, err error) {
 	c.releaseSharedPage() // an earlier attempt may have opened the file
-	if c.lockFile, err = osfile.OpenFile(c.absolute+"-lock", os.O_RDWR|noFollow|flags, 0o600); err != nil {
+	if c.lockFile, err = openForWriting(c.absolute+"-lock", noFollow|flags, create); err != nil {
 		return 0, err
 	}
 	OnLock(c.lockFile.Fd(), true)
@@ -55,10 +57,19 @@ func (c *client) openLockFile(flags int) (size int64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	if !info.Mode().IsRegular() || info.Size() > pageSize {
+	if !info.Mode().IsRegular() || info.Size() > pageSize || !canBeSharedPage(c.lockFile) {
 		return 0, errOtherFile
 	}
 	return info.Size(), nil
+}
+
+// canBeSharedPage reports whether the file has what a connection may leave: only zeros, or a page that begins with the
+// magic. The magic is zero if a process has died while it filled the page.
+func canBeSharedPage(file *os.File) bool {
+	page := make([]byte, pageSize)
+	size, _ := file.ReadAt(page, 0)
+	first := binary.NativeEndian.Uint64(page)
+	return first == sharedPageMagic || first == 0 && size == pageSize || bytes.Equal(page, zeros[:pageSize])
 }
 
 func (c *client) mapSharedPage() (err error) {
@@ -72,9 +83,9 @@ func (c *client) mapSharedPage() (err error) {
 // may be full. It creates a new one if the connections of a replaced file still use the existing one.
 func (c *client) claimLockFile() error {
 	path := c.absolute + "-lock"
-	size, err := c.openLockFile(os.O_CREATE)
+	size, err := c.openLockFile(0, true)
 	if errors.Is(err, errOtherFile) {
-		return invalidPath(c.path, fmt.Sprintf("needs the name %q for its lock file, but another file has it", path))
+		return osfile.InvalidPath(c.path, fmt.Sprintf("needs the name %q for its lock file, but another file has it", path))
 	}
 	reusable := false
 	if err == nil {
@@ -83,14 +94,14 @@ func (c *client) claimLockFile() error {
 		reusable = alone || !osfile.RenamesOpenFiles
 	}
 	if !reusable && (err == nil || errors.Is(err, fs.ErrPermission)) && os.Remove(path) == nil {
-		size, err = c.openLockFile(os.O_CREATE | os.O_EXCL)
+		size, err = c.openLockFile(os.O_CREATE|os.O_EXCL, false)
 	} else if !reusable && err == nil {
 		return c.inUseError()
 	}
 	if err != nil {
 		return openError(path, err)
 	}
-	copyAccess(c.lockFile, c.info)
+	osfile.CopyAccess(c.lockFile, c.info)
 	page := make([]byte, pageSize)
 	_, _ = c.lockFile.ReadAt(page[:size], 0)
 	if _, err := c.lockFile.WriteAt(page, 0); err != nil { // so that the mapping has room on the disk

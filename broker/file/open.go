@@ -102,22 +102,34 @@ func (c *client) begin(first bool) error {
 	})
 }
 
+// checkLocal fails if the path is on a network file system. The file need not exist.
+func checkLocal(path string) error {
+	if name := networkFileSystem(path); name != "" {
+		return osfile.InvalidPath(path, "is on a network file system ("+name+"); use a local disk, or a cluster")
+	}
+	return nil
+}
+
+func openForWriting(path string, flags int, create bool) (*os.File, error) {
+	if !create {
+		return osfile.OpenFile(path, os.O_RDWR|flags, 0o600)
+	}
+	file, _, err := osfile.OpenOrCreate(path, os.O_RDWR|flags)
+	return file, err
+}
+
 func (c *client) openFile() (created bool, err error) {
 	if err := checkLocal(c.path); err != nil {
 		return false, err
 	}
-	exists, err := checkPath(c.path)
+	exists, err := osfile.CheckPath(c.path)
 	if err != nil {
 		return false, err
 	}
-	flags := os.O_RDWR
 	if !exists && c.options.NoCreate {
-		return false, invalidPath(c.path, "does not exist")
+		return false, osfile.InvalidPath(c.path, "does not exist")
 	}
-	if !exists {
-		flags |= os.O_CREATE
-	}
-	if c.file, err = osfile.OpenFile(c.path, flags, 0o600); err != nil {
+	if c.file, err = openForWriting(c.path, 0, !exists); err != nil {
 		return false, openError(c.path, err)
 	}
 	OnLock(c.file.Fd(), true)
@@ -211,7 +223,7 @@ func (c *client) recover(created bool) error {
 	h := headers[0]
 	isEmpty := headers[0].ID == 0
 	if isEmpty && c.options.NoCreate {
-		return invalidPath(c.path, "is empty")
+		return osfile.InvalidPath(c.path, "is empty")
 	}
 	if c.info, err = c.file.Stat(); err != nil {
 		return systemError(c.path, err)
@@ -279,7 +291,7 @@ func (c *client) create() (h header, size int64, err error) {
 	if c.info, err = c.file.Stat(); err != nil { // on FAT, macOS gives a file its inode with its first byte
 		return h, 0, systemError(c.path, err)
 	}
-	return h, size, syncFolder(c.absolute)
+	return h, size, osfile.SyncFolder(c.absolute)
 }
 
 // releaseLocks tells the other connections that this one has ended.

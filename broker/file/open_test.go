@@ -72,6 +72,9 @@ func TestOpen_Refuses(t *testing.T) {
 			return write("-lock", make([]byte, 1<<16))(t, closed(t, path))
 		},
 			Options{}, broker.ErrInvalidArgument, "another file has it"},
+		"notes with the name of the lock file": {func(t *testing.T, path string) string {
+			return write("-lock", []byte("notes\n"))(t, closed(t, path))
+		}, Options{}, broker.ErrInvalidArgument, "another file has it"},
 		"newer format": {func(t *testing.T, path string) string {
 			file := must(os.ReadFile(closed(t, path)))
 			file[len(magic)]++

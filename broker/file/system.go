@@ -9,6 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // A system has the numbered locks of one connection, which end with its process, and lets it wait for a word of
@@ -77,7 +79,7 @@ func newPortableSystem(path string, like fs.FileInfo) (system, error) {
 	s := &portableSystem{folder: path + "-locks", like: like, files: map[int64]*os.File{}}
 	err := os.Mkdir(s.folder, 0o700)
 	if err == nil {
-		copyOwner(s.folder, like)
+		osfile.CopyOwner(s.folder, like)
 		err = os.Chmod(s.folder, like.Mode().Perm()|like.Mode().Perm()&0o444>>2)
 	}
 	if errors.Is(err, fs.ErrExist) {
@@ -95,7 +97,7 @@ func (s *portableSystem) lock(number int64, shared bool) (bool, error) {
 	if err != nil {
 		return false, openError(s.path(number), err)
 	}
-	copyAccess(file, s.like)
+	osfile.CopyAccess(file, s.like)
 	OnLock(file.Fd(), true)
 	got, err := lockFile(file, shared)
 	if !got {

@@ -50,14 +50,6 @@ func inodeOf(file *os.File) uint64 {
 	return s.Ino
 }
 
-// copyOwner gives a file the owner and the group of another one, as far as the process may.
-func copyOwner(path string, like fs.FileInfo) {
-	owner := like.Sys().(*syscall.Stat_t)
-	if os.Lchown(path, int(owner.Uid), int(owner.Gid)) != nil {
-		_ = os.Lchown(path, -1, int(owner.Gid))
-	}
-}
-
 // freeBytes returns how many bytes the folder's file system has left, or -1 if that is unknown.
 func freeBytes(folder string) int64 {
 	var s syscall.Statfs_t

@@ -31,8 +31,6 @@ func statPath(*os.File, string) (fs.FileInfo, error) { return nil, errors.ErrUns
 
 func inodeOf(*os.File) uint64 { return 0 }
 
-func copyOwner(string, fs.FileInfo) {}
-
 func networkFileSystem(string) string { return "" }
 
 func freeBytes(string) int64 { return -1 }

@@ -234,9 +234,6 @@ func inodeOf(file *os.File) uint64 {
 	return index
 }
 
-// copyOwner does nothing, because a new file inherits the permissions of its folder.
-func copyOwner(string, fs.FileInfo) {}
-
 func networkFileSystem(path string) string {
 	if osfile.NetworkShare(path) {
 		return "a share"

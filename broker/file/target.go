@@ -39,7 +39,7 @@ func (t *target) write(fill func(*store) error) error {
 		return openError(t.path, err)
 	}
 	if t.like != nil {
-		copyAccess(file, t.like)
+		osfile.CopyAccess(file, t.like)
 		if !t.isBackup { // the source may be a read-only backup
 			_ = file.Chmod(t.like.Mode().Perm() | 0o600)
 		}
@@ -54,30 +54,30 @@ func (t *target) write(fill func(*store) error) error {
 	if err != nil {
 		return err
 	}
-	return syncFolder(resolved)
+	return osfile.SyncFolder(resolved)
 }
 
 // check returns an error unless the path is free, or may be replaced. It returns the path without links.
 func (t *target) check() (string, error) {
-	if exists, err := checkPath(t.path); err != nil || !exists {
+	if exists, err := osfile.CheckPath(t.path); err != nil || !exists {
 		return t.path, err
 	}
-	return t.withOld(0, func(string) {})
+	return t.withOld(false, func(string) {})
 }
 
 // replace renames a file to the path. It creates the path to lock it, because some file systems have no links.
 func (t *target) replace(made string) error {
 	var refusal error
 	err := osfile.Retry(func() (err error) {
-		_, refusal = t.withOld(os.O_CREATE, func(resolved string) { err = osfile.Rename(made, resolved) })
+		_, refusal = t.withOld(true, func(resolved string) { err = osfile.Rename(made, resolved) })
 		return err
 	})
 	return cmp.Or(refusal, openError(t.path, err))
 }
 
 // withOld locks the file at the path, and calls do if that file may be replaced. It returns the path without links.
-func (t *target) withOld(flags int, do func(resolved string)) (resolved string, err error) {
-	old, err := osfile.OpenFile(t.path, os.O_RDWR|flags, 0o600)
+func (t *target) withOld(create bool, do func(resolved string)) (resolved string, err error) {
+	old, err := openForWriting(t.path, 0, create)
 	if err != nil {
 		return "", openError(t.path, err)
 	}
@@ -116,9 +116,9 @@ func (t *target) checkOld(old *store, size int64) error {
 	headers, err := old.readHeaders()
 	switch {
 	case errors.As(err, new(foreignError)):
-		return invalidPath(t.path, "is not the file of an event broker, so it is not replaced")
+		return osfile.InvalidPath(t.path, "is not the file of an event broker, so it is not replaced")
 	case errors.Is(err, broker.ErrDamaged):
-		return invalidPath(t.path, "is a damaged file of an event broker, so it is not replaced")
+		return osfile.InvalidPath(t.path, "is a damaged file of an event broker, so it is not replaced")
 	case err != nil || headers[0].ID == 0:
 		return err
 	case !t.isBackup:
@@ -127,7 +127,7 @@ func (t *target) checkOld(old *store, size int64) error {
 			return existing.CheckReplace("event", t.wanted)
 		})
 	case !headers[0].IsBackup || !old.endsAt(headers[0]):
-		return invalidPath(t.path,
+		return osfile.InvalidPath(t.path,
 			"has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
 	}
 	return nil

@@ -4,10 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
-	"path/filepath"
-	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
@@ -53,30 +50,16 @@ func (j *job) readArchiveFile() (*archive.Archive, error) {
 
 // checkArchivePath returns an error unless the path is free, or has an empty file or an earlier backup of a cluster.
 func checkArchivePath(path string) error {
-	reason := "exists, and a backup of a cluster replaces only an earlier one"
-	info, err := os.Stat(path)
-	switch {
-	case path == "":
-		reason = "is empty"
-	case osfile.Reserved(path) != "":
-		reason = osfile.Reserved(path)
-	case errors.Is(err, fs.ErrNotExist):
-		if _, err := os.Stat(filepath.Dir(path)); err == nil {
-			return nil
-		}
-		reason = "is in a folder that does not exist"
-	case err != nil:
+	if exists, err := osfile.CheckPath(path); err != nil || !exists {
 		return err
-	case info.IsDir():
-		reason = "is a folder"
-	case info.Mode().IsRegular() && info.Size() == 0:
-		return nil
-	default:
-		if isEarlier, err := isArchive(path); isEarlier || err != nil {
-			return err
-		}
 	}
-	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
+	if info, err := os.Stat(path); err != nil || info.Size() == 0 {
+		return err
+	}
+	if isEarlier, err := isArchive(path); isEarlier || err != nil {
+		return err
+	}
+	return osfile.InvalidPath(path, "exists, and a backup of a cluster replaces only an earlier one")
 }
 
 // writeArchiveFile writes the archive, and gives the file its name only when it is complete.

@@ -42,6 +42,22 @@ func OpenFile(path string, flags int, mode fs.FileMode) (file *os.File, err erro
 	return file, err
 }
 
+// OpenOrCreate opens the file, or creates it with the mode 0600. It asks to create only a missing file, because Linux
+// may refuse that flag for another user's file in a sticky folder, also to root.
+func OpenOrCreate(path string, flags int) (file *os.File, created bool, err error) {
+	file, err = OpenFile(path, flags, 0)
+	if created = errors.Is(err, fs.ErrNotExist); created {
+		file, err = OpenFile(path, flags|os.O_CREATE, 0o600)
+	}
+	return file, created, err
+}
+
+// CopyAccess gives a file the owner, group and mode of another file, as far as the process may.
+func CopyAccess(file *os.File, like fs.FileInfo) {
+	CopyOwner(file.Name(), like)
+	_ = file.Chmod(like.Mode().Perm())
+}
+
 // Remove is [os.Remove] with [Retry].
 func Remove(path string) error {
 	return Retry(func() error { return explainDenial(os.Remove(path), path) })
@@ -61,6 +77,9 @@ func NoRoom(err error) error { return find(err, noRoomErrors) }
 // WrongPath returns the system's error in err if the path is the cause, so that another path might work. Otherwise it
 // returns nil.
 func WrongPath(err error) error { return find(err, wrongPathErrors) }
+
+// Unreadable reports whether a read has failed because the disk has lost these bytes.
+func Unreadable(err error) bool { return find(err, unreadableErrors) != nil }
 
 func find(err error, numbers []syscall.Errno) error {
 	for _, number := range numbers {

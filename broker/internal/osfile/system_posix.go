@@ -3,7 +3,9 @@
 package osfile
 
 import (
+	"cmp"
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -20,6 +22,10 @@ var (
 		syscall.ELOOP, syscall.ENAMETOOLONG, syscall.EINVAL, syscall.ETXTBSY,
 		syscall.EILSEQ, // macOS takes only UTF-8
 	}
+	// Btrfs reports a wrong checksum as EIO, and other file systems as EBADMSG.
+	unreadableErrors = []syscall.Errno{syscall.EIO, syscall.EBADMSG}
+	// Some file systems cannot sync a folder, and a user who may not read a folder cannot open it.
+	noFolderSyncErrors = []syscall.Errno{syscall.EINVAL, syscall.ENOTSUP, syscall.EACCES}
 )
 
 func explainDenial(err error, _ string) error { return err }
@@ -34,13 +40,23 @@ func Sync(file *os.File) error {
 	return err
 }
 
-// SyncFolder syncs the folder of the path, so that the name of a new file survives a loss of power.
-func SyncFolder(path string) error {
-	folder, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return err
+func syncFolder(path string) error {
+	folder, err := os.Open(path)
+	if err == nil {
+		err = cmp.Or(Sync(folder), folder.Close())
 	}
-	return errors.Join(Sync(folder), folder.Close())
+	if find(err, noFolderSyncErrors) != nil {
+		return nil
+	}
+	return err
+}
+
+// CopyOwner gives a file the owner and the group of another file, as far as the process may.
+func CopyOwner(path string, like fs.FileInfo) {
+	owner, ok := like.Sys().(*syscall.Stat_t)
+	if ok && os.Lchown(path, int(owner.Uid), int(owner.Gid)) != nil {
+		_ = os.Lchown(path, -1, int(owner.Gid))
+	}
 }
 
 // RealPath returns the absolute path of an existing file, without links.

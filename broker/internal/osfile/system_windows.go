@@ -28,6 +28,7 @@ var (
 		windows.ERROR_BAD_NET_NAME, windows.ERROR_NETWORK_ACCESS_DENIED,
 		syscall.EISDIR, syscall.EINVAL, // Go's own errors for a folder and for a zero byte
 	}
+	unreadableErrors = []syscall.Errno{windows.ERROR_CRC, windows.ERROR_IO_DEVICE, windows.ERROR_DATA_CHECKSUM_ERROR}
 )
 
 // The prefixes of paths that Windows takes literally, and of devices.
@@ -74,15 +75,17 @@ func openHandle(path string, access uint32) (windows.Handle, error) {
 // Sync is [os.File.Sync].
 func Sync(file *os.File) error { return file.Sync() }
 
-// SyncFolder syncs the folder of the path, so that the name of a new file survives a loss of power. It reports no
-// error, because not every file system of Windows can do that, and not every user may.
-func SyncFolder(path string) error {
-	if folder, err := openHandle(filepath.Dir(path), windows.FILE_APPEND_DATA); err == nil {
+// syncFolder reports no error, because not every file system of Windows can do that, and not every user may.
+func syncFolder(path string) error {
+	if folder, err := openHandle(path, windows.FILE_APPEND_DATA); err == nil {
 		_ = windows.FlushFileBuffers(folder)
 		_ = windows.CloseHandle(folder)
 	}
 	return nil
 }
+
+// CopyOwner does nothing, because a new file inherits the permissions of its folder.
+func CopyOwner(string, fs.FileInfo) {}
 
 // RealPath returns the absolute path of an existing file, without links, junctions, mapped drives and short names.
 func RealPath(path string) (string, error) {

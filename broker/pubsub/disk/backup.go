@@ -47,7 +47,7 @@ func backup(topics []engine.KeptTopic, path string) error {
 			return readError(path, err)
 		}
 		if err != nil {
-			return invalidPath(path, "is not the file of a broker, or it is damaged")
+			return osfile.InvalidPath(path, "is not the file of a broker, or it is damaged")
 		}
 	}
 	return l.replace(topics, l.moveIn)
@@ -62,10 +62,7 @@ func (l *lock) replace(topics []engine.KeptTopic, install func(name string) erro
 		}
 		return openError(l.path, err)
 	}
-	if err := osfile.SyncFolder(l.absolute); err != nil {
-		return writeError(l.path, err)
-	}
-	return nil
+	return osfile.SyncFolder(l.absolute)
 }
 
 func (l *lock) writeAndInstall(topics []engine.KeptTopic, install func(name string) error) error {

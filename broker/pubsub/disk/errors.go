@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
@@ -23,7 +22,7 @@ func damagedError(path string, reason error) error {
 // [broker.ErrDamaged], unless the file has a newer layout or could not be read.
 func readError(path string, err error) error {
 	if errors.As(err, new(newerError)) {
-		return invalidPath(path, err.Error())
+		return osfile.InvalidPath(path, err.Error())
 	}
 	if pathError := (*fs.PathError)(nil); errors.As(err, &pathError) {
 		return openError(path, err)
@@ -43,26 +42,15 @@ func openError(path string, err error) error {
 		return inUseError(path)
 	}
 	if cause := osfile.WrongPath(err); cause != nil {
-		return invalidPath(path, "cannot be opened: "+cause.Error())
+		return osfile.InvalidPath(path, "cannot be opened: "+cause.Error())
 	}
 	return writeError(path, err)
-}
-
-func invalidPath(path, reason string) error {
-	return &broker.ArgumentError{Argument: "path", Reason: strconv.Quote(path) + " " + reason}
 }
 
 // writeError returns the error for a write that failed: a [broker.ErrDiskFull] if the disk,
 // a quota or the maximum file size is exhausted, otherwise a [broker.ErrStorage].
 func writeError(path string, err error) error {
-	if cause := cmp.Or(osfile.NoRoom(err), growthError(err)); cause != nil {
-		return fmt.Errorf("%w: %s: %w", broker.ErrDiskFull, path, cause)
-	}
-	reason := err
-	if pathError := (*fs.PathError)(nil); errors.As(err, &pathError) {
-		reason = pathError.Err // without the name of the file, which may be another one
-	}
-	return fmt.Errorf("%w: %s: %w", broker.ErrStorage, path, reason)
+	return osfile.WriteError(path, cmp.Or(growthError(err), err))
 }
 
 // nothingWritten reports whether a change failed without any effect on the file,

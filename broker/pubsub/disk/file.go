@@ -66,8 +66,11 @@ func (l *lock) open(options Options) (*Journal, error) {
 	// The last process may have died before it synced the file's name or its last change.
 	// The next change overwrites pages of the state before that, which may be all that the disk has.
 	if options.Sync {
-		if err := cmp.Or(l.file.Sync(), osfile.SyncFolder(l.absolute)); err != nil {
+		if err := l.file.Sync(); err != nil {
 			return nil, writeError(l.path, err)
+		}
+		if err := osfile.SyncFolder(l.absolute); err != nil {
+			return nil, err
 		}
 	}
 	j := &Journal{

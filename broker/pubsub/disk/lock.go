@@ -6,7 +6,6 @@ import (
 	"os"
 	"syscall"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
@@ -42,21 +41,14 @@ func untilInPlace(path string, do func() error) error {
 
 // lockPath locks the file at path. If there is no file, it creates an empty one.
 func lockPath(path string) (*lock, error) {
-	if path == "" {
-		return nil, &broker.ArgumentError{Argument: "path", Reason: "is empty"}
-	}
-	if err := checkKind(path); err != nil {
+	_, err := osfile.CheckPath(path)
+	if err != nil {
 		return nil, err
 	}
 	l := &lock{}
-	var err error
-	l.file, err = osfile.OpenFile(path, os.O_RDWR, 0)
-	if errors.Is(err, fs.ErrNotExist) {
-		l.file, err = osfile.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
-		l.created = true
-	}
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, invalidPath(path, "is in a folder that does not exist")
+	l.file, l.created, err = osfile.OpenOrCreate(path, os.O_RDWR)
+	if errors.Is(err, fs.ErrNotExist) { // a link leads there
+		return nil, osfile.InvalidPath(path, "is in a folder that does not exist")
 	}
 	if err != nil {
 		return nil, openError(path, err)
@@ -67,24 +59,6 @@ func lockPath(path string) (*lock, error) {
 		return nil, err
 	}
 	return l, nil
-}
-
-func checkKind(path string) error {
-	if reason := osfile.Reserved(path); reason != "" {
-		return invalidPath(path, reason)
-	}
-	info, err := os.Stat(path)
-	switch {
-	case errors.Is(err, fs.ErrNotExist), osfile.InUse(err): // opening tells more
-		return nil
-	case err != nil:
-		return openError(path, err)
-	case info.IsDir():
-		return invalidPath(path, "is a folder")
-	case !info.Mode().IsRegular():
-		return invalidPath(path, "is not a regular file")
-	}
-	return nil
 }
 
 // take locks the open file and checks that it is still at its path.

@@ -4,12 +4,15 @@ package disk
 
 import (
 	"cmp"
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"syscall"
 
 	"go.etcd.io/bbolt"
+
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
 // errLocked is the error of lockFile if another descriptor has the lock.
@@ -33,23 +36,12 @@ func (l *lock) resolve(path string) (err error) {
 	if l.path, err = filepath.EvalSymlinks(path); err != nil {
 		return errReplaced
 	}
-	if l.absolute, err = absolutePath(l.path); err != nil {
+	if l.absolute, err = osfile.RealPath(l.path); errors.Is(err, fs.ErrNotExist) {
+		return errReplaced
+	} else if err != nil {
 		return openError(path, err)
 	}
 	return nil
-}
-
-// absolutePath is like filepath.Abs for a path without links. The current folder may be
-// reached through a link, and then its parent is not what its name says.
-func absolutePath(path string) (string, error) {
-	if filepath.IsAbs(path) {
-		return path, nil
-	}
-	folder, err := os.Getwd()
-	if err == nil {
-		folder, err = filepath.EvalSymlinks(folder)
-	}
-	return filepath.Join(folder, path), err
 }
 
 // checkLocal fails if the path is on another machine, and the system makes that unsafe.
@@ -62,11 +54,7 @@ func (l *lock) statAtPath() (fs.FileInfo, error) { return os.Stat(l.absolute) }
 func (l *lock) sizeOnDisk() int64 { return l.info.Sys().(*syscall.Stat_t).Blocks * 512 }
 
 // copyPermissions gives a new file the permissions of the locked one, as far as the process may.
-func (l *lock) copyPermissions(to *os.File) {
-	owner := l.info.Sys().(*syscall.Stat_t)
-	_ = to.Chown(int(owner.Uid), int(owner.Gid)) // only root may
-	_ = to.Chmod(l.info.Mode().Perm())
-}
+func (l *lock) copyPermissions(to *os.File) { osfile.CopyAccess(to, l.info) }
 
 // create puts a new journal in the place of the locked, empty file.
 func (l *lock) create() error { return l.replace(nil, l.moveIn) }

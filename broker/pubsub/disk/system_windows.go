@@ -51,7 +51,7 @@ func (l *lock) resolve(path string) (err error) {
 // checkLocal fails if the path is on a network share, where a mapping may not show what was written.
 func checkLocal(path string) error {
 	if path != "" && osfile.NetworkShare(path) {
-		return invalidPath(path, "is on a network share; use a local disk")
+		return osfile.InvalidPath(path, "is on a network share; use a local disk")
 	}
 	return nil
 }
