@@ -3,13 +3,8 @@ package file
 import (
 	"context"
 	"errors"
-	"maps"
-	"runtime/debug"
-	"slices"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // The methods in this file take their locks themselves.
@@ -31,6 +26,20 @@ func (c *client) Backup(path string) error {
 	})
 }
 
+// openForBackup returns a connection to an existing file, after beginBackup.
+func openForBackup(path string, o Options) (*client, error) {
+	o.NoCreate = true
+	c, err := open(path, o, newTuning())
+	if err != nil {
+		return nil, err
+	}
+	if err := c.beginBackup(); err != nil {
+		c.Close(context.Background())
+		return nil, err
+	}
+	return c, nil
+}
+
 // beginBackup adds the caller to the users. That also works if the file has lost its name.
 func (c *client) beginBackup() error {
 	err := c.retry(context.Background(), c.update)
@@ -49,24 +58,26 @@ func (c *client) beginBackup() error {
 // withSnapshot calls use with a separate local state, which reads from the store. That state is a snapshot of one
 // instant, without members. sessions is the number of connections that had made a change.
 func (c *client) withSnapshot(from *store, use func(local *localState, sessions int) error) error {
+	return c.whilePinned(func(seg segment, end int64) error {
+		local, err := localStateAt(from, seg, end)
+		if err != nil {
+			return err
+		}
+		sessions := len(local.saved.Sessions)
+		local.endSessions(closeFrame)
+		return use(local, sessions)
+	})
+}
+
+// whilePinned calls use with the current position, and turns a panic into an error. The file reuses no space meanwhile.
+func (c *client) whilePinned(use func(seg segment, end int64) error) error {
 	c.pinned.Store(true)
 	defer c.pinned.Store(false)
 	if err := c.takeLock(backupLock, true, "another process is looking at its locks; is it stopped?"); err != nil {
 		return err
 	}
 	defer c.system.unlock(backupLock, false)
-	return c.catching(func() error {
-		seg, end := c.shared.position()
-		local, err := localStateAt(from, seg, end)
-		if err != nil {
-			return err
-		}
-		sessions := slices.Sorted(maps.Keys(local.saved.Sessions))
-		for _, session := range sessions {
-			local.apply(&entry{closeFrame, remote.Entry{Session: session, Time: time.Now(), Level: local.level}})
-		}
-		return use(local, len(sessions))
-	})
+	return catching(c.path, func() error { return use(c.shared.position()) })
 }
 
 // localStateAt returns a new local state at a position of the segment's journal.
@@ -76,15 +87,4 @@ func localStateAt(from *store, seg segment, end int64) (*localState, error) {
 		return nil, err
 	}
 	return local, local.follow(end)
-}
-
-// catching calls do, and turns a panic into an error. Unlike [client.recovering], it keeps the client's local state.
-func (c *client) catching(do func() error) (err error) {
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
-	defer func() {
-		if p := recover(); p != nil {
-			err = c.panicError(p)
-		}
-	}()
-	return do()
 }

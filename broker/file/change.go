@@ -118,14 +118,24 @@ func (c *client) checkpoint(to *saver, needsSync bool) error {
 
 func (c *client) isPinned() bool { return c.pinned.Load() || c.system.probe(backupLock) == held }
 
-// newSaver returns a saver with the space that is free now.
+// newSaver returns a saver with the space that is free now, except for the space of the spare.
 func (c *client) newSaver() *saver {
+	s := c.newMinimalSaver()
+	s.minimal = false
+	s.spareEnd = spareEnd(c.local.segment.Checkpoint.Size)
+	s.free = s.free.without(space{{0, s.spareEnd}})
+	return s
+}
+
+// newMinimalSaver returns a saver for a full disk, with all space that is free now.
+func (c *client) newMinimalSaver() *saver {
 	kept := c.local.saved.Retired
 	if !c.isPinned() {
 		kept = c.local.retiredAfter(c.shared.headerEnd())
 	}
 	size := c.shared.size.Load()
 	return &saver{
+		minimal:  true,
 		keepFree: c.secondExtent(),
 		store:    c.store,
 		tuning:   &c.tuning,
@@ -134,10 +144,4 @@ func (c *client) newSaver() *saver {
 		onGrow:   c.shared.size.Store,
 		free:     space{{0, size}}.without(c.local.occupied(kept)),
 	}
-}
-
-func (c *client) newMinimalSaver() *saver {
-	s := c.newSaver()
-	s.minimal = true
-	return s
 }

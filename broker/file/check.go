@@ -1,118 +1,105 @@
 package file
 
 import (
+	"context"
 	"errors"
-	"io/fs"
-	"maps"
+	"fmt"
 	"os"
-	"slices"
-	"syscall"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// checkInterval is how often a connection that is in use checks for dead processes, and verifies its file.
-const checkInterval = 100 * time.Millisecond
-
-func (c *client) lockFileError() error {
-	return storageError(c.path, "another program has changed its lock file while it was open")
-}
-
-func (c *client) syncError() error {
-	return storageError(c.path,
-		"a sync has failed, so it is unknown what the disk has; close the file in all processes")
-}
-
-func (c *client) checkSharedPage() error {
-	switch {
-	case c.shared.token.Load() != c.token:
-		return c.lockFileError()
-	case c.shared.failed.Load() != 0:
-		return c.syncError()
-	}
-	return nil
-}
-
-// checkFile calls verifyFile, unless that has just succeeded.
-func (c *client) checkFile(now time.Time) error {
-	if now.Sub(c.checked) < checkInterval {
-		return nil
-	}
-	err := c.verifyFile()
-	if err == nil {
-		c.checked = now
-	}
-	return err
-}
-
-// verifyFile fails if another program has removed or overwritten the file. The result is certain only with the write
-// lock. It succeeds if the system does not tell, for example because the process has given up its permission.
-func (c *client) verifyFile() error {
-	size := c.shared.size.Load()
-	headerEnd := c.shared.headerEnd()
-	end := c.shared.end.Load()
-	named, err := statPath(c.file, c.absolute)
-	switch {
-	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
-		return movedError{storageError(c.path,
-			"the file was deleted or renamed while it was open; until you close the broker, backup can save it")}
-	case err == nil && !os.SameFile(named, c.info):
-		return movedError{storageError(c.path,
-			"the file was replaced while it was open; until you close the broker, backup can save it")}
-	case err == nil && named.Size() < size:
-		return storageError(c.path, "the file was truncated or overwritten while it was open")
-	}
-	headers, err := c.store.readHeaders()
-	if errors.Is(err, broker.ErrStorage) {
-		return err
-	}
-	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd ||
-		headers[0].End < end && c.store.endsAt(headers[0]) {
-		return storageError(c.path, "the file was overwritten while it was open")
-	}
-	return nil
-}
-
-// refresh does the work of [client.locked] and [client.prepare], but needs the write lock only if a process has died.
-// If it fails, the caller must use those two methods.
-func (c *client) refresh(now time.Time) error {
-	if err := c.checkFile(now); err != nil {
-		return err
-	}
-	if err := c.catchUp(); err != nil || !c.shared.isTimeToReap(now) {
-		return err
-	}
-	for session := range c.local.saved.Sessions {
-		if c.isDead(session) {
-			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // queries must work on a busy file
-			return c.catchUp()
+// Check is for package transfer. It reads the whole state of a file, which may be in use. If the file is closed, Check
+// needs no right to write. It calls use with what a salvage would keep, and returns what is damaged. It fails with
+// [broker.ErrDamaged] only if nothing can be salvaged.
+func Check(path string, o Options, read remote.Meter, use func(*Instant) error) (damage remote.Damage, err error) {
+	err = readClosed(path, func(f *closedFile) (err error) {
+		if damage, err = f.salvage(read, use); len(damage.Faults) > 0 && (f.hasChanged() || f.isInUse()) {
+			return errBusy
 		}
+		return err
+	})
+	if !errors.Is(err, errBusy) {
+		return damage, err
 	}
-	c.shared.reaped.Store(now.UnixNano())
-	return nil
+	damage, err = checkOpen(path, o, read, use)
+	if !errors.Is(err, broker.ErrDamaged) {
+		return damage, err
+	}
+	// No new connection can work, and the others end at their next checkpoint.
+	f, err := openForReading(path)
+	if err != nil {
+		return damage, err
+	}
+	defer f.close()
+	return f.salvage(read, use)
 }
 
-func (c *client) isDead(session remote.Session) bool {
-	return session != remote.Session(c.session) && c.system.probe(int64(session)) == free
-}
-
-// endSessions ends the chosen sessions like the end of a lease. It needs the write lock.
-func (c *client) endSessions(chosen func(remote.Session) bool) error {
-	// Not the latest level, because a newer version that only reads must not shut out older versions.
-	level := c.local.level
-	for _, session := range slices.Sorted(maps.Keys(c.local.saved.Sessions)) {
-		if !chosen(session) {
-			continue
-		}
-		loss := entry{lossFrame, remote.Entry{Session: session, Time: time.Now(), Level: level}}
-		if _, _, err := c.change(&loss); err != nil {
+// checkOpen checks one instant of a file that is in use.
+func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) error) (remote.Damage, error) {
+	c, err := openForBackup(path, o)
+	if err != nil {
+		return remote.Damage{}, err
+	}
+	defer c.Close(context.Background())
+	defer c.users.Done()
+	s := newSalvage(c.store.metered(read), 0)
+	s.isLive = true
+	if err = s.readHeader(); len(s.damage.Faults) > 0 { // another connection may have been writing it
+		s.damage.Faults = nil
+		err = c.retry(context.Background(), func() error { return c.locked(s.readHeader) })
+	}
+	if err != nil {
+		return remote.Damage{}, err
+	}
+	err = c.whilePinned(func(seg segment, end int64) error {
+		s.header = header{ID: c.id, Segment: seg, End: end}
+		s.size = c.shared.size.Load()
+		local, err := s.run()
+		if err != nil {
 			return err
 		}
-		if session != remote.Session(c.session) {
-			c.system.unlock(int64(session), true)
-		}
+		return use(local.instant(c.info))
+	})
+	return s.damage, err
+}
+
+// Salvage is for package transfer. It is [Check] for a file that no process has open, and otherwise fails with
+// [broker.ErrInUse], because the new broker would lack the later calls. [Instant.Write] fails likewise if a process has
+// opened the file meanwhile.
+func Salvage(path string, read remote.Meter, use func(*Instant) error) (damage remote.Damage, err error) {
+	inUse := fmt.Errorf("%w: %q is open; stop its senders and workers, and `eventbroker web` or `metrics`, first",
+		broker.ErrInUse, path)
+	err = readClosed(path, func(f *closedFile) (err error) {
+		damage, err = f.salvage(read, func(i *Instant) error {
+			i.CheckSource = func() error {
+				if now, err := os.Stat(path); err != nil || !now.ModTime().Equal(f.info.ModTime()) || f.isInUse() {
+					return inUse
+				}
+				return nil
+			}
+			return use(i)
+		})
+		return err
+	})
+	if errors.Is(err, errBusy) {
+		err = inUse
 	}
-	return nil
+	return damage, err
+}
+
+func (f *closedFile) salvage(read remote.Meter, use func(*Instant) error) (remote.Damage, error) {
+	s := newSalvage(f.store.metered(read), f.info.Size())
+	err := catching(f.store.path, func() error {
+		if err := s.readHeader(); err != nil {
+			return err
+		}
+		local, err := s.run()
+		if err != nil {
+			return err
+		}
+		return use(local.instant(f.info))
+	})
+	return s.damage, err
 }

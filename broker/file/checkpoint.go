@@ -32,8 +32,12 @@ type retired struct {
 func (s *store) readCheckpoint(seg segment) (saved checkpoint, level codec.Level, err error) {
 	data, err := s.readBlock(seg.Checkpoint)
 	if err != nil {
-		return saved, 0, err
+		return saved, 0, remote.WithContent(err, "the checkpoint")
 	}
+	return s.decodeCheckpoint(data, seg)
+}
+
+func (s *store) decodeCheckpoint(data []byte, seg segment) (saved checkpoint, level codec.Level, err error) {
 	if len(data) > 0 {
 		level = codec.Level(data[0])
 	}
@@ -58,6 +62,7 @@ type saver struct {
 	copyFrom *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal  bool   // write nothing that can wait, because the disk is full
 	keepFree int64  // bytes that must stay free for the next checkpoint
+	spareEnd int64  // blocks before this offset should make room for the spare
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 
@@ -67,9 +72,9 @@ type saver struct {
 
 // grow makes the free extent at the end of the file this large.
 func (s *saver) grow(size int64) error {
-	wanted := s.size + size - s.free.tail(s.size)
+	wanted := max(s.size, s.spareEnd) + size - s.free.tail(s.size)
 	end, err := s.store.fill(s.size, (wanted+s.tuning.step-1)/s.tuning.step*s.tuning.step)
-	s.free = newSpace(append(s.free, extent{s.size, end - s.size}))
+	s.free = newSpace(append(s.free, extent{s.size, end - s.size})).without(space{{0, s.spareEnd}})
 	s.size = end
 	if s.onGrow != nil {
 		s.onGrow(end)
@@ -112,7 +117,9 @@ func (s *saver) Keep(b remote.Block) (remote.Block, error) {
 		return s.Put(data)
 	}
 	var err error
-	if s.moveLeft > 0 && b.Offset >= s.moveFrom {
+	if b.Offset < s.spareEnd {
+		b, err = s.evict(b)
+	} else if s.moveLeft > 0 && b.Offset >= s.moveFrom {
 		b, err = s.move(b)
 	}
 	s.used = append(s.used, extent{b.Offset, b.Size})
@@ -180,6 +187,10 @@ func (s *saver) writeCheckpoint(data []byte, start int64) (next segment, err err
 		return next, err
 	}
 	if next.Checkpoint, err = s.store.writeBlock(data, offset); err != nil {
+		return next, err
+	}
+	// The label comes first, because in a very short journal the end marker overlaps it.
+	if err := s.store.write(labelOf(next), next.extent().end()-linkSize); err != nil {
 		return next, err
 	}
 	j := newJournal(s.store, next)

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
-	"runtime"
 	"runtime/debug"
 	"sync"
 	"sync/atomic"
@@ -273,30 +272,16 @@ func (c *client) attempt(do func() error) error {
 	return err
 }
 
-// recovering calls do, and turns a panic into an error. A state machine panics if it cannot read a block, and the
-// shared page faults if another program truncates the lock file.
+// recovering is [catching], but also drops the local state after a panic.
 func (c *client) recovering(do func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
 			c.local = nil
-			err = c.panicError(p)
+			err = panicError(c.path, p)
 		}
 	}()
 	return do()
-}
-
-// panicError converts a recovered panic to an error, or panics again. It needs no lock.
-func (c *client) panicError(p any) error {
-	switch p := p.(type) {
-	case remote.BlockError:
-		return p.Err
-	case interface{ Addr() uintptr }:
-		return c.lockFileError()
-	case runtime.Error: // the checksums are right, but the content is not
-		return fatalError{damagedError(c.path, "its content is malformed: %s", p.Error())}
-	}
-	panic(p)
 }
 
 // end ends the connection permanently, and returns the first reason. The other connections then remove its members.
@@ -361,7 +346,7 @@ func (c *client) leave(ctx context.Context) error {
 // unlocked calls a function that uses the shared page without mu, and ends the connection if its error requires that.
 func (c *client) unlocked(do func() error) (err error) {
 	if !catchFault(func() { err = do() }) {
-		err = c.lockFileError()
+		err = lockFileError(c.path)
 	}
 	if !endsConnection(err) {
 		return err

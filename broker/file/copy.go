@@ -1,14 +1,12 @@
 package file
 
 import (
-	"bytes"
 	"context"
+	"errors"
 	"io/fs"
-	"os"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -19,6 +17,8 @@ type Instant struct {
 	Size     int64     // about the bytes of its records in the file
 	Time     time.Time // zero for a backup
 	Clients  int       // the connections that were open, and had made a change
+	// CheckSource fails if the file has changed, and a copy would therefore be wrong. Write calls it last.
+	CheckSource func() error
 
 	local *localState
 	info  fs.FileInfo // describes the file; nil if the state comes from NewInstant
@@ -30,67 +30,50 @@ func (local *localState) settings() remote.Settings {
 
 func (local *localState) instant(info fs.FileInfo) *Instant {
 	return &Instant{
-		Machine:  local.machine,
-		Settings: local.settings(),
-		Size:     local.saved.Used.size() + local.machine.Unsaved(),
-		local:    local,
-		info:     info,
+		Machine:     local.machine,
+		Settings:    local.settings(),
+		Size:        local.saved.Used.size() + local.machine.Unsaved(),
+		CheckSource: func() error { return nil },
+		local:       local,
+		info:        info,
 	}
 }
 
 // ReadInstant is for package transfer. It calls use with the current state of a file, which may be in use. The state is
 // valid until use returns. If the state machine cannot read a block, use ends there, and ReadInstant returns the error.
 //
-// It only reads an unchanged backup, and so that may be read-only. Otherwise it fails like [Open].
+// If no process has the file open, ReadInstant needs no right to write. Otherwise it fails like [Open]. It calls use
+// again if a process has opened the file meanwhile, and so has caused an error.
 func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) error) error {
-	if isBackup, err := readBackup(path, read, use); isBackup {
+	err := readClosed(path, func(f *closedFile) error {
+		local, found, err := readState(f.store.metered(read), f.info.Size())
+		if err != nil {
+			return err
+		}
+		if found.isTorn {
+			found.warnOfTear(o.withDefaults().Logger)
+		}
+		i := local.instant(f.info)
+		if !found.header.IsBackup || found.at != found.header.End {
+			i.Time = time.Now()
+		}
+		return use(i)
+	})
+	if !errors.Is(err, errBusy) {
 		return err
 	}
-	o.NoCreate = true
-	c, err := open(path, o, newTuning())
+	c, err := openForBackup(path, o)
 	if err != nil {
 		return err
 	}
 	defer c.Close(context.Background())
-	if err := c.beginBackup(); err != nil {
-		return err
-	}
 	defer c.users.Done()
 	now := time.Now()
-	metered := &store{&meteredDevice{device: c.store.device, read: read}, path}
-	return c.withSnapshot(metered, func(local *localState, sessions int) error {
+	return c.withSnapshot(c.store.metered(read), func(local *localState, sessions int) error {
 		i := local.instant(c.info)
 		i.Time = now
 		i.Clients = sessions
 		return use(i)
-	})
-}
-
-// readBackup calls use if the file is an unchanged backup. It takes no lock: if a connection changes the backup
-// meanwhile, the checksums of the blocks show that.
-func readBackup(path string, read remote.Meter, use func(*Instant) error) (isBackup bool, err error) {
-	if exists, _ := osfile.CheckPath(path); !exists {
-		return false, nil
-	}
-	file, err := osfile.OpenFile(path, os.O_RDONLY, 0)
-	if err != nil {
-		return false, nil
-	}
-	defer file.Close() //nolint:errcheck // it was only read
-	s := &store{dataFile{file}, path}
-	headers, err := s.readHeaders()
-	if err != nil {
-		return true, err
-	}
-	info, err := file.Stat()
-	// The read is short if the file is cut off, which scan reports.
-	marker, _ := s.read(make([]byte, 4), headers[0].Segment.offset(headers[0].End))
-	if err != nil || !headers[0].IsBackup || !bytes.HasPrefix(zeros[:], marker) {
-		return false, nil
-	}
-	s.device = &meteredDevice{device: s.device, read: read}
-	return true, readClosed(s, headers[0], info.Size(), func(local *localState) error {
-		return use(local.instant(info))
 	})
 }
 
@@ -102,7 +85,9 @@ func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Instant{Machine: local.machine, Settings: s, Size: size, local: local}, local.machine.Import(snapshot)
+	i := local.instant(nil)
+	i.Size = size
+	return i, local.machine.Import(snapshot)
 }
 
 // CheckTarget is for package transfer. It returns the error that [Instant.Write] would return because of the file
@@ -128,9 +113,16 @@ func (i *Instant) Write(path string, s remote.Settings, isBackup bool, written r
 	to := target{path: path, tuning: &t, like: i.info, isBackup: isBackup, wanted: s, size: i.Size}
 	i.local.saved.Settings = settings{s.Limit, s.Limits}
 	return to.write(func(to *store) error {
-		_, _, err := writeNew(to, i.local, &t, isBackup)
-		return err
+		if _, _, err := writeNew(to, i.local, &t, isBackup); err != nil {
+			return err
+		}
+		return i.CheckSource()
 	})
+}
+
+// metered returns a store that tells the meter how much it reads.
+func (s *store) metered(read remote.Meter) *store {
+	return &store{&meteredDevice{device: s.device, read: read}, s.path}
 }
 
 // A meteredDevice tells a meter how much it reads, or how much it grows.

@@ -116,6 +116,9 @@ func (c *client) advanceHeader(locked func(step func() error) error) error {
 			if err == nil {
 				end.Store(h.End)
 			}
+			if err == nil && which == 2 {
+				err = c.updateSpare(h.Segment)
+			}
 			return err
 		})
 		if err != nil {

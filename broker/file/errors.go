@@ -3,10 +3,13 @@ package file
 import (
 	"errors"
 	"fmt"
+	"runtime"
+	"runtime/debug"
 	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A fatalError ends the connection, like every [broker.ErrStorage].
@@ -43,8 +46,18 @@ func (e foreignError) Error() string {
 
 func (foreignError) Unwrap() error { return broker.ErrDamaged }
 
+// A hopelessError is a [broker.ErrDamaged] for a file of which nothing can be salvaged. Its value is the path.
+type hopelessError string
+
+func (e hopelessError) Error() string {
+	return fmt.Sprintf("%s: %q has no intact checkpoint, so nothing can be salvaged; restore a backup",
+		broker.ErrDamaged, string(e))
+}
+
+func (hopelessError) Unwrap() error { return broker.ErrDamaged }
+
 func damagedError(path, format string, arguments ...any) error {
-	return fmt.Errorf("%w: %q: %s", broker.ErrDamaged, path, fmt.Sprintf(format, arguments...))
+	return &remote.DamageError{Path: path, Cause: fmt.Sprintf(format, arguments...)}
 }
 
 func storageError(path, reason string) error {
@@ -74,6 +87,35 @@ func openError(path string, err error) error {
 		return osfile.InvalidPath(path, "cannot be opened for writing: "+cause.Error())
 	}
 	return systemError(path, err)
+}
+
+// catching calls do, and turns a panic into an error. A state machine panics if it cannot read a block, and the shared
+// page faults if another program truncates the lock file.
+func catching(path string, do func() error) (err error) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		if p := recover(); p != nil {
+			err = panicError(path, p)
+		}
+	}()
+	return do()
+}
+
+// panicError converts a recovered panic to an error, or panics again.
+func panicError(path string, p any) error {
+	switch p := p.(type) {
+	case remote.BlockError:
+		return p.Err
+	case interface{ Addr() uintptr }:
+		return lockFileError(path)
+	case runtime.Error: // the checksums are right, but the content is not
+		return fatalError{damagedError(path, "its content is malformed: %s", p.Error())}
+	}
+	panic(p)
+}
+
+func lockFileError(path string) error {
+	return storageError(path, "another program has changed its lock file while it was open")
 }
 
 // runSteps runs the steps until one fails.

@@ -89,7 +89,7 @@ func (s *store) readHeaders() (intact []header, err error) {
 		intact = append(intact, h)
 	}
 	switch {
-	case !isOurs:
+	case !isOurs && !s.hasSpare():
 		return nil, foreignError(s.path)
 	case len(intact) == 0:
 		return nil, damagedError(s.path, "its header is cut off or has a wrong checksum")

@@ -66,6 +66,14 @@ func frameSum(before uint32, frame []byte) uint32 {
 	return crc32.Update(crc32.Update(before, castagnoli, frame[:4]), castagnoli, frame[frameHead:])
 }
 
+// seal sets the length and the checksum of a frame, and returns the checksum.
+func seal(frame []byte, before uint32) uint32 {
+	le.PutUint32(frame, uint32(len(frame)-frameHead))
+	sum := frameSum(before, frame)
+	le.PutUint32(frame[4:], sum)
+	return sum
+}
+
 // A journal is a cursor in the frames after a checkpoint. It is not safe for concurrent use.
 type journal struct {
 	store   *store
@@ -125,8 +133,12 @@ func (j *journal) begin() []byte { return append(j.buffer[:0], zeros[:frameHead]
 func (j *journal) append(e *entry) error { return j.write(e.appendBody(j.begin())) }
 
 func (j *journal) link(next segment, level codec.Level) error {
-	frame, _ := binary.Append(append(j.begin(), byte(linkFrame), byte(level)), le, &next)
-	return j.write(frame)
+	return j.write(appendLink(j.begin(), next, level))
+}
+
+func appendLink(dst []byte, next segment, level codec.Level) []byte {
+	dst, _ = binary.Append(append(dst, byte(linkFrame), byte(level)), le, &next)
+	return dst
 }
 
 func readLink(body []byte) (next segment, err error) {
@@ -136,10 +148,7 @@ func readLink(body []byte) (next segment, err error) {
 
 // write completes a frame, and writes it together with the end marker.
 func (j *journal) write(frame []byte) error {
-	le.PutUint32(frame, uint32(len(frame)-frameHead))
-	sum := frameSum(j.sum, frame)
-	le.PutUint32(frame[4:], sum)
-	j.buffer = appendEndMarker(frame, sum)
+	j.buffer = appendEndMarker(frame, seal(frame, j.sum))
 	if err := j.store.write(j.buffer, j.segment.offset(j.at)); err != nil {
 		_ = j.writeEndMarker() // otherwise a recovery might find the frame complete
 		return err

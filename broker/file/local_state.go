@@ -1,7 +1,9 @@
 package file
 
 import (
+	"maps"
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -56,15 +58,28 @@ func (l *localState) follow(end int64) error {
 		if len(body) < entryHead || kind(body[0]&^noRoomBit) >= linkFrame {
 			return l.damagedError()
 		}
-		if e := readEntry(body); e.kind == callFrame {
-			l.machine.Replay(e.Entry)
-			l.track(&e)
-		} else {
-			l.apply(&e)
-		}
+		e := readEntry(body)
+		l.replay(&e)
 		data = l.skip(data)
 	}
 	return err
+}
+
+// replay applies an entry of the journal.
+func (l *localState) replay(e *entry) {
+	if e.kind != callFrame {
+		l.apply(e)
+		return
+	}
+	l.machine.Replay(e.Entry)
+	l.track(e)
+}
+
+// endSessions ends all sessions with a closeFrame or a lossFrame, which no journal gets.
+func (l *localState) endSessions(how kind) {
+	for _, session := range slices.Sorted(maps.Keys(l.saved.Sessions)) {
+		l.apply(&entry{how, remote.Entry{Session: session, Time: time.Now(), Level: l.level}})
+	}
 }
 
 // apply changes only the state machine. If the entry has an effect, the caller must write it, or drop the local state.

@@ -37,7 +37,7 @@ func (c *client) maintain() {
 		}
 		c.runMaintenance(func() error { return c.shrink(c.closing, c.tuning.slack) })
 		if len(c.written) == 0 && c.pause(c.tuning.delay/4) && c.isIdle() {
-			c.runMaintenance(func() error { return c.shrink(c.closing, 0) })
+			c.runMaintenance(func() error { return c.tidy(c.closing) })
 		}
 	}
 }
@@ -73,8 +73,16 @@ func (c *client) finish(ctx context.Context) {
 	step := c.lockedUntil(ctx)
 	c.runMaintenance(func() error {
 		_ = step(c.endJournal) // the file may be busy, or the disk full; advanceHeader syncs before it needs the lock
-		return runSteps(func() error { return c.advanceHeader(step) }, func() error { return c.shrink(ctx, 0) })
+		return runSteps(func() error { return c.advanceHeader(step) }, func() error { return c.tidy(ctx) })
 	})
+}
+
+// tidy is the maintenance of a file whose header has reached the last call.
+func (c *client) tidy(ctx context.Context) error {
+	return runSteps(
+		func() error { return c.shrink(ctx, 0) },
+		func() error { return c.makeRoomForSpare(c.lockedUntil(ctx)) },
+	)
 }
 
 // endJournal writes a checkpoint unless the journal is empty. It needs mu and the write lock.
@@ -93,7 +101,8 @@ func (c *client) shrink(ctx context.Context, slack int64) error {
 	more := false
 	err := step(func() error {
 		local := c.local
-		target = headerAreaSize + local.machine.Stored() + local.machine.Unsaved() + local.segment.extent().Size
+		target = spareEnd(local.segment.Checkpoint.Size) + local.segment.extent().Size +
+			local.machine.Stored() + local.machine.Unsaved()
 		more = c.shared.size.Load() > 2*(target+c.need(remote.Added).usable)+slack && !c.isPinned()
 		if !more {
 			return nil

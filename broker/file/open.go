@@ -30,8 +30,7 @@ func open(path string, o Options, t tuning) (*client, error) {
 	if err := o.check(); err != nil {
 		return nil, err
 	}
-	o.Timeout = cmp.Or(o.Timeout, defaultTimeout)
-	o.Logger = cmp.Or(o.Logger, slog.Default())
+	o = o.withDefaults()
 	for range 100 {
 		c := newClient(path, o, t)
 		err := c.open()
@@ -270,8 +269,7 @@ func (c *client) warn(found *recovery, created bool) {
 		log.Warn("the file is empty although it has had a broker; a new one is created")
 	case found == nil:
 	case found.isTorn && !diedWriting:
-		log.Warn("the last calls before a crash are incomplete, and are undone",
-			slog.Int64("byte", found.segment.offset(found.at)))
+		found.warnOfTear(c.options.Logger)
 	case isSame && old.end.Load() > found.at:
 		log.Warn("the file lacks its last calls; the power has failed, or it is an older copy")
 	case isOurs && old.failed.Load() != 0:

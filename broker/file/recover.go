@@ -2,6 +2,7 @@ package file
 
 import (
 	"errors"
+	"log/slog"
 	"math/rand/v2"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -11,11 +12,16 @@ import (
 // size. Until the end, the file counts as empty.
 func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, size int64, err error) {
 	to := &saver{store: s, tuning: t, copyFrom: local.store}
+	var spareSpace space
 	err = runSteps(
 		func() error { return s.writeHeader(0, header{}) },
 		s.sync,
 		func() (err error) {
-			to.size, err = s.fill(headerSize, headerAreaSize)
+			state, err := local.machine.Save(local.level, dryRun{to})
+			if err == nil {
+				to.size, err = s.fill(headerSize, spareEnd(int64(len(state))))
+			}
+			spareSpace = space{{headerAreaSize, to.size - headerAreaSize}}
 			return err
 		},
 		func() error { return s.writeHeader(1, header{}) },
@@ -23,6 +29,7 @@ func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, 
 			h.Segment, err = to.save(local)
 			return err
 		},
+		func() error { return s.writeSpare(h.Segment, spareSpace) },
 	)
 	if err != nil {
 		return h, 0, err
@@ -104,6 +111,11 @@ func (r *recovery) followLink(body []byte) (linked bool, err error) {
 	}
 	r.journal = newJournal(r.store, next)
 	return true, nil
+}
+
+func (r *recovery) warnOfTear(log *slog.Logger) {
+	log.Warn("the last calls before a crash are incomplete, and are undone",
+		slog.String("path", r.store.path), slog.Int64("byte", r.segment.offset(r.at)))
 }
 
 // finish makes the file end with the last call, and advances the header to it. It returns the size of the file.

@@ -3,6 +3,7 @@ package file
 import (
 	"cmp"
 	"fmt"
+	"log/slog"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -35,6 +36,14 @@ func (o *Options) newSettings() settings {
 		defaults.Capacity = event.MaxCapacity
 	}
 	return o.applyTo(defaults)
+}
+
+// withDefaults sets the options that the file does not keep.
+func (o *Options) withDefaults() Options {
+	complete := *o
+	complete.Timeout = cmp.Or(o.Timeout, defaultTimeout)
+	complete.Logger = cmp.Or(o.Logger, slog.Default())
+	return complete
 }
 
 func (o *Options) check() error {

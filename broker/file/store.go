@@ -80,6 +80,8 @@ func sumOf(seed uint32, data []byte) uint64 {
 	return uint64(seed)<<32 | uint64(crc32.Update(seed, castagnoli, data))
 }
 
+func isIntact(b remote.Block, data []byte) bool { return sumOf(uint32(b.Sum>>32), data) == b.Sum }
+
 func (s *store) writeBlock(data []byte, offset int64) (remote.Block, error) {
 	return remote.Block{Offset: offset, Size: int64(len(data)), Sum: sumOf(rand.Uint32(), data)}, s.write(data, offset)
 }
@@ -90,9 +92,9 @@ func (s *store) readBlock(b remote.Block) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case int64(len(data)) < b.Size:
-		return nil, damagedError(s.path, "the file is cut off before byte %d", b.Offset+b.Size)
-	case sumOf(uint32(b.Sum>>32), data) != b.Sum:
-		return nil, damagedError(s.path, "wrong checksum of the bytes %d through %d", b.Offset, b.Offset+b.Size-1)
+		return nil, damagedError(s.path, "the file is cut off before the end of the block at byte %d", b.Offset)
+	case !isIntact(b, data):
+		return nil, damagedError(s.path, "wrong checksum of the block at byte %d", b.Offset)
 	}
 	return data, nil
 }

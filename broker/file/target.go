@@ -122,7 +122,11 @@ func (t *target) checkOld(old *store, size int64) error {
 	case err != nil || headers[0].ID == 0:
 		return err
 	case !t.isBackup:
-		return readClosed(old, headers[0], size, func(local *localState) error {
+		return catching(t.path, func() error {
+			local, _, err := readState(old, size)
+			if err != nil {
+				return err
+			}
 			existing := remote.ExistingBroker{Settings: local.settings(), HasTopics: local.machine.HasTopics()}
 			return existing.CheckReplace("event", t.wanted)
 		})
@@ -131,19 +135,4 @@ func (t *target) checkOld(old *store, size int64) error {
 			"has a broker that was in use, and a backup replaces only an earlier backup; delete it first")
 	}
 	return nil
-}
-
-// readClosed calls use with the state of a file that no connection writes to. It changes nothing.
-func readClosed(s *store, h header, size int64, use func(*localState) error) error {
-	return (&client{path: s.path}).catching(func() error {
-		found, err := scan(s, h, size)
-		if err != nil {
-			return err
-		}
-		local, err := localStateAt(s, found.segment, found.at)
-		if err != nil {
-			return err
-		}
-		return use(local)
-	})
 }

@@ -22,6 +22,7 @@ type job struct {
 	from, to Home
 	changes  Changes
 	isBackup bool
+	damage   *Damage // nil unless the job is a salvage
 
 	isArchive bool     // the source is a cluster or its backup
 	progress  Progress // the progress of the current step
@@ -41,10 +42,13 @@ func (j *job) run() (Summary, error) {
 			return Summary{}, err
 		}
 	}
-	if j.isArchive {
-		err = j.copyArchive()
-	} else {
+	switch {
+	case !j.isArchive:
 		err = j.copyFile()
+	case j.damage != nil:
+		err = &broker.ArgumentError{Argument: "source", Reason: "is a cluster or its backup; only a file can be salvaged"}
+	default:
+		err = j.copyArchive()
 	}
 	switch {
 	case err == nil:
@@ -161,14 +165,7 @@ func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) e
 // copyFile copies a broker's file, or the backup of one.
 func (j *job) copyFile() error {
 	var exported *archive.Archive
-	read := func(bytes int64) error {
-		if j.progress.Step == Writing || j.progress.Step == "" {
-			return j.ctx.Err()
-		}
-		return j.meter(bytes)
-	}
-	options := file.Options{Timeout: j.options.Timeout, Logger: j.options.Logger}
-	err := file.ReadInstant(j.from.Path, options, read, func(source *file.Instant) error {
+	err := j.readFile(func(source *file.Instant) error {
 		j.summary.Time = source.Time
 		j.summary.Clients = source.Clients
 		all, err := j.plan(map[string]*remote.ExistingBroker{archive.Event: {Settings: source.Settings}})
@@ -192,12 +189,30 @@ func (j *job) copyFile() error {
 			Head:      archive.Head{Time: source.Time, Settings: all},
 			Snapshots: map[string]any{archive.Event: source.Machine.Export()},
 		}
-		return nil
+		return source.CheckSource()
 	})
 	if err != nil || exported == nil {
 		return err
 	}
 	return ofTarget(j.write(exported))
+}
+
+// readFile calls use with the state of the source.
+func (j *job) readFile(use func(*file.Instant) error) (err error) {
+	if j.damage == nil {
+		return file.ReadInstant(j.from.Path, j.options.forFile(), j.meterReads, use)
+	}
+	j.begin(Reading, sizeOf(j.from.Path))
+	*j.damage, err = file.Salvage(j.from.Path, j.meterReads, use)
+	return err
+}
+
+// meterReads is the meter for the reads of a file. They count in all steps but Writing.
+func (j *job) meterReads(bytes int64) error {
+	if j.progress.Step == Writing || j.progress.Step == "" {
+		return j.ctx.Err()
+	}
+	return j.meter(bytes)
 }
 
 // copyArchive copies a cluster, or the backup of one.

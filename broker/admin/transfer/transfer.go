@@ -1,4 +1,5 @@
-// Package transfer backs up, restores and copies brokers between files and clusters, while they are in use.
+// Package transfer backs up, restores and copies brokers between files and clusters, while they are in use. It also
+// checks and salvages damaged files.
 //
 // A copy has the state of one instant: the records with their offsets, delayed records, the progress, attempts and
 // counters of the groups, and their dead letters. It has no members and no deliveries in flight, and no attempt
@@ -16,6 +17,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -36,6 +38,8 @@ type Options struct {
 	// Progress is called often, one call at a time, and must not block. The default is nil.
 	Progress func(Progress)
 }
+
+func (o *Options) forFile() file.Options { return file.Options{Timeout: o.Timeout, Logger: o.Logger} }
 
 // Changes say how a copy differs from its source. The settings are those of the event broker; see [broker.Options].
 // If a setting is nil, the copy has the value of the source.

@@ -109,9 +109,12 @@ func (a *app) clusterOptions() natscluster.Options {
 
 // open opens a broker that exists. It creates nothing.
 func (a *app) open(ctx context.Context, h home) (b *event.Broker, err error) {
-	if h.isCluster() {
+	switch {
+	case h.isCluster():
 		b, err = natscluster.ConnectExisting(ctx, h.servers, h.name, a.clusterOptions())
-	} else {
+	case a.inspects:
+		b, err = file.View(h.path, a.fileOptions())
+	default:
 		b, err = file.Open(h.path, a.fileOptions())
 	}
 	invalid, ok := errors.AsType[*broker.ArgumentError](err)
@@ -147,8 +150,8 @@ var addressPattern = regexp.MustCompile(`^[^/]+:[0-9]+(/|,|$)|^(nats|tls):`)
 func (h home) explainPath(err error) error {
 	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "path" {
 		if strings.HasSuffix(invalid.Reason, errDenied.Error()) {
-			return fmt.Errorf("%w\nRun the command as the user of the workers, and make the file writable. "+
-				"Even a command that only reads needs to write, because it takes the file's lock", err)
+			return fmt.Errorf("%w\nRun the command as the user of the workers. "+
+				"While the file is in use, even a command that only reads must write its lock file", err)
 		}
 		if _, noFile := os.Stat(h.path); noFile != nil && addressPattern.MatchString(h.path) {
 			return fmt.Errorf("%w\nFor a cluster, write nats://HOST:PORT/NAME", err)

@@ -53,6 +53,7 @@ type app struct {
 	out         io.Writer // results; execute reports a failed write, so commands need not
 	err         io.Writer // questions, progress and warnings
 	interactive bool      // whether a person can answer a question
+	inspects    bool      // whether the command changes nothing by itself
 
 	json, yes bool
 	timeout   time.Duration
@@ -76,8 +77,9 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	a.out = out
 	root := a.rootCommand()
 	started := false
-	root.PersistentPreRunE = func(*cobra.Command, []string) error {
+	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		started = true
+		a.inspects = cmd.GroupID == groupInspect
 		return a.checkFlags()
 	}
 	root.SetArgs(args)

@@ -36,7 +36,7 @@ BROKER is the path of a file, or the address and name of a cluster:
   nats:///orders                      with the servers and password in $NATS_URL
 
 Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
-3 status --check has found a problem, 130 interrupted, 141 closed pipe.`,
+3 check or status --check has found a problem, 130 interrupted, 141 closed pipe.`,
 		Example: `  eventbroker status orders.db                        what is stuck, and why
   eventbroker dead-letters orders.db orders billing   what a group has given up
   eventbroker redeliver orders.db orders billing      try these records again`,
@@ -61,9 +61,9 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 		&cobra.Group{ID: groupRepair, Title: "Repair:"},
 		&cobra.Group{ID: groupMove, Title: "Keep and move:"},
 	)
-	root.AddCommand(a.statusCommand(), a.peekCommand(), a.deadLettersCommand(), a.metricsCommand())
+	root.AddCommand(a.statusCommand(), a.peekCommand(), a.deadLettersCommand(), a.checkCommand(), a.metricsCommand())
 	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(),
-		a.deleteCommand())
+		a.deleteCommand(), a.salvageCommand())
 	root.AddCommand(a.versionCommand())
 
 	root.AddCommand(a.backupCommand(), a.restoreCommand(), a.copyCommand())

@@ -16,9 +16,10 @@ import (
 
 // The parts of messages that depend on the system.
 const (
-	endOfInput = "Ctrl-D"
-	toUTF8     = "iconv -f UTF-16 -t UTF-8"
-	fromFile   = "write < %[1]s"
+	endOfInput  = "Ctrl-D"
+	toUTF8      = "iconv -f UTF-16 -t UTF-8"
+	fromFile    = "write < %[1]s"
+	moveCommand = "mv"
 )
 
 const errDenied = syscall.EACCES

@@ -39,7 +39,7 @@ It replaces an earlier backup at FILE when the new one is complete, and no other
 			} else if to.isCluster() {
 				return usagef("FILE is an address; to fill a cluster, use: eventbroker copy")
 			}
-			s, err := a.runTransfer(from, to, func(o transfer.Options) (transfer.Summary, error) {
+			s, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
 				return transfer.Backup(cmd.Context(), from.forTransfer(), to.path, o)
 			})
 			if err == nil {
@@ -185,15 +185,13 @@ func (h home) forTransfer() transfer.Home {
 }
 
 func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes) (transfer.Summary, error) {
-	return a.runTransfer(from, to, func(o transfer.Options) (transfer.Summary, error) {
+	return runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
 		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)
 	})
 }
 
 // runTransfer shows the progress of the work, and tells which broker an error is about.
-func (a *app) runTransfer(
-	from, to home, work func(transfer.Options) (transfer.Summary, error),
-) (transfer.Summary, error) {
+func runTransfer[Result any](a *app, from, to home, work func(transfer.Options) (Result, error)) (Result, error) {
 	line := startProgress(a.err, a.interactive)
 	s, err := work(transfer.Options{Timeout: a.timeout, Security: a.security, Logger: a.logger(), Progress: line.set})
 	line.stop()

@@ -36,6 +36,16 @@ type FileMachine interface {
 	// Save puts the records and dead letters that are in memory into blocks, and returns the rest of the
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
+
+	// ReplayAdditions is Replay for a call that follows a lost call. It carries out only a call that adds a topic, a
+	// group or records, because any other call might now remove the wrong record. It returns the number of records
+	// that the call could not add, without those that wait for room.
+	ReplayAdditions(e Entry) (refused int64)
+	// Waiting returns the number of records that wait for room.
+	Waiting() int64
+	// DropDamaged reads every block, removes what the damaged blocks have, and adds that to the report. All sessions
+	// must have ended. Call Fit before Save.
+	DropDamaged(report *Damage)
 }
 
 // A WakeUp names a kind of change for which processes wait. Each value above [RareChange] stands for the records of

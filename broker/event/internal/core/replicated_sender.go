@@ -91,3 +91,17 @@ func (r *Replicated) dropSenders() (freed bool) {
 	}
 	return freed
 }
+
+// WaitingRecords returns the number of records whose senders wait for room.
+func (r *Replicated) WaitingRecords() (records int64) {
+	for _, s := range r.senders {
+		switch {
+		case !s.isWaiting():
+		case s.batch != nil:
+			records += int64(len(s.batch.records))
+		default:
+			records++
+		}
+	}
+	return records
+}

@@ -25,7 +25,7 @@ func (r *Replicated) Restore(state *stored.State) {
 	}
 }
 
-// RestoreFile is [Replicated.Restore] for a file whose records and dead letters are all in blocks.
+// RestoreFile is [Replicated.Restore] for a file. It does not add the records in memory to Estimate.
 func (r *Replicated) RestoreFile(file *stored.File) {
 	r.Restore(file.Image)
 	r.Estimate.AddLoaded(file.Image)

@@ -18,9 +18,10 @@ import (
 // A fileMachine is a [remote.FileMachine].
 type fileMachine struct {
 	stateMachine
-	blocks  remote.BlockReader
-	call    protocol.Call   // the current call; it is reused, because each process decodes the calls of all
-	wakeUps []remote.WakeUp // that the last Try or End causes
+	capacity int
+	blocks   remote.BlockReader
+	call     protocol.Call   // the current call; it is reused, because each process decodes the calls of all
+	wakeUps  []remote.WakeUp // that the last Try or End causes
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -39,7 +40,7 @@ func NewFile(
 		}
 		replicated.RestoreFile(&file)
 	}
-	return &fileMachine{stateMachine: stateMachine{core: replicated}, blocks: blocks}, nil
+	return &fileMachine{stateMachine: stateMachine{core: replicated}, capacity: capacity, blocks: blocks}, nil
 }
 
 func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {

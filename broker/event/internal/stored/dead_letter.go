@@ -2,7 +2,6 @@ package stored
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"slices"
 	"time"
@@ -102,10 +101,7 @@ func (b *DeadLetterBlock) Items(from remote.BlockReader) iter.Seq2[int, EncodedD
 }
 
 func mustReadDeadLetters(content string, err error) string {
-	if err != nil {
-		err = fmt.Errorf("%w; that part has dead letters", err)
-	}
-	return block.Must(content, err)
+	return block.Must(content, remote.WithContent(err, "dead letters"))
 }
 
 func (b *DeadLetterBlock) remove(i int) {

@@ -2,7 +2,6 @@ package stored
 
 import (
 	"encoding/binary"
-	"fmt"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -70,13 +69,14 @@ func decodeRecord(item string) Record {
 	return Record{Text: item[lengthBytes:], Attributes: int32(attributes)}
 }
 
-// ReadRecord returns a record of a partition's log. It fails like [block.Must]; the error names the topic and
-// the partition.
+// ReadRecord returns a record of a partition's log. It fails like [block.Must]; the error names the records
+// of the block.
 func ReadRecord(from remote.BlockReader, log *block.Queue, topic string, partition int, offset int64) Record {
 	item, err := log.At(from, offset)
 	if err != nil {
-		err = fmt.Errorf("%w; a seek to offset %d of partition %d of topic %q skips these records",
-			err, log.SpanOf(offset).End(), partition, topic)
+		span := log.SpanOf(offset)
+		err = remote.WithContent(err, "the offsets %d through %d of partition %d of topic %q",
+			max(span.First, log.First), span.End()-1, partition, topic)
 	}
 	return decodeRecord(block.Must(item, err))
 }

@@ -1,0 +1,123 @@
+package transfer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+type (
+	// Damage says what is wrong with a file, and what a salvage cannot keep. It has no Faults if the file is sound.
+	Damage = remote.Damage
+	// A Loss is a number of records of one partition. A record that several groups lose is in a Loss of each.
+	Loss = remote.Loss
+	// A LossKind says what a [Loss] is about.
+	LossKind = remote.LossKind
+	// A Period includes both its ends. An end is zero if it is unknown.
+	Period = remote.Period
+	// A Range of offsets includes both its ends.
+	Range = remote.Range
+	// A Renumbering says that the records of a partition begin at another offset, in the same order.
+	Renumbering = remote.Renumbering
+)
+
+// The kinds of losses.
+const (
+	LostRecords     = remote.LostRecords     // exactly those with the Offsets
+	LostHeldBack    = remote.LostHeldBack    // records of one key that are among the Offsets
+	LostDelayed     = remote.LostDelayed     // records that are due within a period
+	LostDeadLetters = remote.LostDeadLetters // including those that were being redelivered
+)
+
+// A Report is the result of [Check] or [Salvage].
+type Report struct {
+	Damage
+	// Event and Message say what is intact. Both are nil if nothing can be salvaged.
+	Event   *Contents `json:"event"`
+	Message *Contents `json:"message"`
+}
+
+// Check reads the whole file of a broker, or a backup, and changes nothing. The file may be in use; otherwise Check
+// needs no right to write. Damage is no error, but is in the report. So is a file of another program, because a
+// wholly overwritten file looks the same.
+func Check(ctx context.Context, path string, o Options) (Report, error) {
+	j := &job{ctx: ctx, options: o, from: Home{Path: path}}
+	isArchive, err := isArchive(path)
+	var damage Damage
+	switch {
+	case err != nil:
+	case isArchive:
+		err = j.checkArchive()
+	default:
+		j.begin(Reading, sizeOf(path))
+		damage, err = file.Check(path, o.forFile(), j.meterReads, func(source *file.Instant) error {
+			j.begin(Checking, source.Size)
+			return j.countAll(archive.Event, source.Machine, source.Settings)
+		})
+	}
+	switch {
+	case ctx.Err() != nil && err != nil:
+		return Report{}, ctx.Err()
+	case errors.Is(err, broker.ErrDamaged):
+		return Report{Damage: Damage{Faults: []string{err.Error()}}}, nil
+	case err != nil:
+		return Report{}, err
+	}
+	return Report{damage, j.summary.Event, j.summary.Message}, nil
+}
+
+func (j *job) checkArchive() error {
+	a, err := j.readArchiveFile()
+	if err != nil {
+		return err
+	}
+	for _, name := range a.Names() {
+		m, _ := archive.NewMachine(name, a.Settings[name]) // the reader has done the same
+		if err := m.Import(a.Snapshots[name]); err != nil {
+			return err
+		}
+		if err := j.countAll(name, m, a.Settings[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// countAll adds a broker to the summary. A record that its own settings forbid is damage.
+func (j *job) countAll(name string, m remote.Copyable, s remote.Settings) error {
+	counts, err := m.Fit(s)
+	if err != nil {
+		return fmt.Errorf("%w: %q: %s", broker.ErrDamaged, j.from.Path, err.Error())
+	}
+	return j.count(name, counts, s, s)
+}
+
+// Salvage is [Copy] for a file that may be damaged. The target gets all that can be trusted, and the report says what
+// is lost. If it is unsure whether a group has settled a record, the group gets the record again, in its order. Salvage
+// only reads the file.
+//
+// It fails like Copy, but with [broker.ErrInUse] if a process has the file open, and with [broker.ErrDamaged] only if
+// nothing can be salvaged.
+func Salvage(ctx context.Context, path string, to Home, changes Changes, o Options) (Report, error) {
+	j := &job{ctx: ctx, options: o, from: Home{Path: path}, to: to, changes: changes, damage: &Damage{}}
+	s, err := j.run()
+	if err != nil {
+		return Report{}, err
+	}
+	return Report{Damage: *j.damage, Event: s.Event}, nil
+}
+
+// sizeOf returns the size of a file, or 0 if that is unknown.
+func sizeOf(path string) int64 {
+	info, err := os.Stat(path)
+	if err != nil {
+		return 0
+	}
+	return info.Size()
+}

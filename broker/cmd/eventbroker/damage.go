@@ -1,0 +1,133 @@
+package main
+
+import (
+	"fmt"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+)
+
+func (a *app) checkCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "check FILE",
+		Short: "read a whole file or backup, and list what is damaged",
+		Long: `check reads the file of a broker, or any backup, and changes nothing. It lists
+the damaged parts, and the records that salvage could not keep. The file may be
+in use; then it grows meanwhile, as during a backup.
+
+It exits with 0 if the file is sound, and with 3 if it is damaged.`,
+		Example: `  eventbroker check orders.db
+  eventbroker check /backups/orders.backup --json`,
+		GroupID: groupInspect,
+		Args:    arguments,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			h, err := parseFile(args[0])
+			if err != nil {
+				return err
+			}
+			r, err := runTransfer(a, h, home{}, func(o transfer.Options) (transfer.Report, error) {
+				return transfer.Check(cmd.Context(), h.path, o)
+			})
+			if err != nil {
+				return err
+			}
+			a.report(newDamageReport(r), "%s", a.describeCheck(h, r))
+			if len(r.Faults) > 0 {
+				return exit(exitProblem)
+			}
+			return nil
+		},
+	}
+}
+
+func parseFile(argument string) (home, error) {
+	h, err := parseHome(argument)
+	if err == nil && h.isCluster() {
+		err = usagef("FILE is an address; give the path of a file or a backup")
+	}
+	return h, err
+}
+
+func (a *app) describeCheck(h home, r transfer.Report) string {
+	contents := listContents(transfer.Summary{Event: r.Event, Message: r.Message})
+	switch {
+	case len(r.Faults) == 0:
+		return fmt.Sprintf("%s is sound.%s", h, contents)
+	case r.Event == nil:
+		return fmt.Sprintf("%s\nNothing can be salvaged. If the path is right, restore a backup that is sound.", r.Faults[0])
+	}
+	return fmt.Sprintf("%s\nA salvage keeps:%s\n\nTo make a sound file, stop all programs that use this one, and run:\n  %s",
+		describeDamage(h, r.Damage), contents, a.commandLine("salvage", h, []string{freePath(h.path + ".new")}))
+}
+
+func (a *app) salvageCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "salvage FILE NEW",
+		Short: "make a new broker from all that a damaged file still has",
+		Long: `salvage writes all that can be trusted to a new broker, and lists what is lost.
+It only reads FILE. Stop the senders and workers first. If it is unsure whether a
+group has handled a record, the group gets the record again, in its order.
+
+NEW is a path, or a cluster whose replicas run, as for copy. salvage exits with 0
+if it has written NEW, also if records are lost.`,
+		Example: `  eventbroker salvage orders.db orders.db.new`,
+		GroupID: groupRepair,
+		Args:    arguments,
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		from, err := parseFile(args[0])
+		if err != nil {
+			return err
+		}
+		to, err := parseHome(args[1])
+		if err != nil {
+			return err
+		}
+		r, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Report, error) {
+			return transfer.Salvage(cmd.Context(), from.path, to.forTransfer(), transfer.Changes{}, o)
+		})
+		if err == nil {
+			a.report(newDamageReport(r), "%s", describeSalvage(from, to, r))
+		}
+		return err
+	}
+	return cmd
+}
+
+func describeSalvage(from, to home, r transfer.Report) string {
+	saved := fmt.Sprintf("Saved to %s:%s", to, listContents(transfer.Summary{Event: r.Event}))
+	if len(r.Faults) == 0 {
+		return fmt.Sprintf("%s is sound.\n%s", from, saved)
+	}
+	text := describeDamage(from, r.Damage) + "\n" + saved
+	if to.isCluster() {
+		return text
+	}
+	return fmt.Sprintf("%s\n\nPut the new file in place, and then start your programs again:\n  %s\n  %s", text,
+		moveLine(from.path, freePath(from.path+".damaged")), moveLine(to.path, from.path))
+}
+
+// freePath returns the path, with a number if a file has that name.
+func freePath(path string) string {
+	free := path
+	for n := 2; ; n++ {
+		if _, err := os.Lstat(free); err != nil {
+			return free
+		}
+		free = fmt.Sprint(path, n)
+	}
+}
+
+// moveLine returns a command that renames a file.
+func moveLine(from, to string) string {
+	line := moveCommand
+	for _, path := range []string{from, to} {
+		if path[0] == '-' {
+			path = "." + string(os.PathSeparator) + path
+		}
+		line += " " + shellWord(path)
+	}
+	return line
+}

@@ -1,0 +1,121 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
+)
+
+// Without --json, a report has only this much.
+const (
+	shownFaults = 5
+	shownRanges = 20 // of each loss
+)
+
+// A damageReport is the JSON of check and salvage.
+type damageReport struct {
+	Damaged bool `json:"damaged"`
+	transfer.Report
+}
+
+// newDamageReport makes the missing lists empty, so that a script can loop over them.
+func newDamageReport(r transfer.Report) damageReport {
+	r.Faults = append([]string{}, r.Faults...)
+	r.Losses = append([]transfer.Loss{}, r.Losses...)
+	r.Gaps = append([]transfer.Period{}, r.Gaps...)
+	r.Renumbered = append([]transfer.Renumbering{}, r.Renumbered...)
+	return damageReport{len(r.Faults) > 0, r}
+}
+
+// describeDamage returns paragraphs, each with a line feed at its end.
+func describeDamage(h home, d transfer.Damage) string {
+	faults := d.Faults
+	if len(faults) > shownFaults {
+		faults = append(faults[:shownFaults:shownFaults], "and "+figure.Number(len(faults)-shownFaults)+" more")
+	}
+	text := paragraph(h.String()+" is damaged:", faults)
+	if lost := listLost(d); len(lost) > 0 {
+		text += "\n" + paragraph("Lost:", lost)
+	} else {
+		text += "\nNo record is lost.\n"
+	}
+	var changes []string
+	if d.Undone != nil {
+		changes = append(changes, fmt.Sprintf("of the calls %s, only new topics, groups and records are kept; "+
+			"records that were settled then come again, and those that were sent then may get other offsets",
+			describePeriod(*d.Undone)))
+	}
+	for _, r := range d.Renumbered {
+		changes = append(changes, fmt.Sprintf("topic %s, partition %d: the records from offset %d on get the offsets "+
+			"from %d on, in the same order", r.Topic, r.Partition, r.From, r.To))
+	}
+	if len(changes) > 0 {
+		text += "\n" + paragraph("Different in the new broker:", changes)
+	}
+	return text
+}
+
+func paragraph(heading string, lines []string) string {
+	return heading + "\n  " + strings.Join(lines, "\n  ") + "\n"
+}
+
+func listLost(d transfer.Damage) (lines []string) {
+	for _, loss := range d.Losses {
+		where := fmt.Sprintf("topic %s, partition %d", loss.Topic, loss.Partition)
+		if loss.Group != "" {
+			where += ", group " + loss.Group
+		}
+		lines = append(lines, where+": "+describeLoss(loss))
+	}
+	for _, gap := range d.Gaps {
+		lines = append(lines, fmt.Sprintf("any calls %s, with the records that they have sent", describePeriod(gap)))
+	}
+	if d.Refused > 0 {
+		lines = append(lines, figure.Count(d.Refused, "later record")+" without room or without a topic")
+	}
+	return lines
+}
+
+func describeLoss(loss transfer.Loss) string {
+	var ranges []string
+	for _, r := range loss.Offsets {
+		text := fmt.Sprint(r.First)
+		if r.Last != r.First {
+			text += fmt.Sprint(" through ", r.Last)
+		}
+		ranges = append(ranges, text)
+	}
+	records := figure.Count(loss.Count, "record")
+	switch loss.Kind {
+	case transfer.LostHeldBack:
+		key := "one key"
+		if loss.Key != "" {
+			key = "the key " + admin.Printable(loss.Key)
+		}
+		return fmt.Sprintf("%s of %s, among the offsets %s", records, key, ranges[0])
+	case transfer.LostDelayed:
+		return figure.Count(loss.Count, "delayed record") + ", due " + describePeriod(loss.Due)
+	case transfer.LostDeadLetters:
+		return figure.Count(loss.Count, "dead letter")
+	}
+	if loss.Count == 1 {
+		return records + ", offset " + ranges[0]
+	}
+	return records + ", offsets " + someOf(ranges, shownRanges)
+}
+
+func describePeriod(p transfer.Period) string {
+	format := func(t time.Time) string { return t.Local().Format(time.DateTime + ".000 MST") }
+	from := "from the last intact checkpoint"
+	if !p.From.IsZero() {
+		from = "from " + format(p.From)
+	}
+	if p.Until.IsZero() {
+		return from + " on"
+	}
+	return from + " until " + format(p.Until)
+}

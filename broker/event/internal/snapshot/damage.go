@@ -1,0 +1,220 @@
+package snapshot
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// DropDamaged reads every block, removes from the state what the damaged blocks have, and adds that to the report. The
+// state must have no deliveries in flight. Afterwards, only [Fit] knows its bytes. DropDamaged changes file, but not
+// the queues and lists of blocks that file shares with a running broker.
+func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Damage) {
+	isIntact := map[remote.Block]bool{}
+	for _, name := range slices.Sorted(maps.Keys(file.Image.Topics)) {
+		s := salvager{topicReader{name, file.Image.Topics[name], file.Shelved[name], from}, isIntact, report}
+		s.blocks.Records = slices.Clone(s.blocks.Records)
+		s.blocks.Letters = maps.Clone(s.blocks.Letters)
+		groups := slices.Sorted(maps.Keys(s.topic.Groups))
+		for _, group := range groups { // before the logs, because they may get new offsets
+			s.salvageGroup(group)
+		}
+		for i := range s.blocks.Records {
+			s.salvageLog(i, groups)
+		}
+		s.salvageDelays()
+		file.Image.Topics[name] = s.topic
+		file.Shelved[name] = s.blocks
+	}
+}
+
+// A salvager removes the damaged blocks of one topic.
+type salvager struct {
+	topicReader
+	isIntact map[remote.Block]bool // the blocks that were read
+	report   *remote.Damage
+}
+
+// isDamaged reads the block once.
+func (s *salvager) isDamaged(b remote.Block) bool {
+	if _, isKnown := s.isIntact[b]; !isKnown {
+		_, err := s.from.Get(b)
+		s.isIntact[b] = err == nil
+		if errors.Is(err, broker.ErrDamaged) {
+			const format = "the %d bytes from byte %d on, a block of topic %q, are damaged or missing"
+			s.report.Faults = append(s.report.Faults, fmt.Sprintf(format, b.Size, b.Offset, s.name))
+		} else {
+			block.Must(b, err)
+		}
+	}
+	return !s.isIntact[b]
+}
+
+// lose reports a loss, unless its count is 0.
+func (s *salvager) lose(loss remote.Loss) {
+	if loss.Count > 0 {
+		loss.Topic = s.name
+		s.report.Losses = append(s.report.Losses, loss)
+	}
+}
+
+// loseRecords reports the records with these offsets, which are sorted.
+func (s *salvager) loseRecords(group string, partition int, offsets []remote.Range) {
+	loss := remote.Loss{Kind: remote.LostRecords, Group: group, Partition: partition}
+	for _, r := range offsets {
+		loss.Offsets = appendRange(loss.Offsets, r)
+		loss.Count += size(r)
+	}
+	s.lose(loss)
+}
+
+func size(r remote.Range) int64 { return r.Last - r.First + 1 }
+
+// appendRange joins the range to the last one if they touch.
+func appendRange(ranges []remote.Range, r remote.Range) []remote.Range {
+	if last := len(ranges) - 1; last >= 0 && ranges[last].Last+1 == r.First {
+		ranges[last].Last = r.Last
+		return ranges
+	}
+	return append(ranges, r)
+}
+
+// salvageQueue returns the queue without its damaged blocks, and the numbers of the items that these had. The items
+// that are left end at the same number as before.
+func (s *salvager) salvageQueue(q *block.Queue) (left block.Queue, lost []remote.Range) {
+	left = block.Queue{First: q.First, End: q.End}
+	for _, span := range q.Blocks {
+		if !s.isDamaged(span.Block) {
+			left.Blocks = append(left.Blocks, span)
+			continue
+		}
+		r := remote.Range{First: max(span.First, q.First), Last: span.End() - 1}
+		lost = appendRange(lost, r)
+		left.First += size(r)
+	}
+	if len(lost) == 0 {
+		return *q, nil
+	}
+	endAt(&left, q.End)
+	return left, lost
+}
+
+// endAt numbers the items of a queue without holes, so that they end at this number.
+func endAt(q *block.Queue, end int64) {
+	q.First += end - q.End
+	q.End = end
+	for i := range slices.Backward(q.Blocks) {
+		end -= int64(q.Blocks[i].Count)
+		q.Blocks[i].First = end
+	}
+}
+
+// salvageLog keeps the offsets of the partition if it loses only its earliest records.
+func (s *salvager) salvageLog(partition int, groups []string) {
+	old := s.blocks.Records[partition]
+	log, lost := s.salvageQueue(&old)
+	if len(lost) == 0 {
+		return
+	}
+	if len(groups) == 0 {
+		s.loseRecords("", partition, lost)
+	}
+	p := &s.topic.Partitions[partition]
+	var shift int64
+	if lost[len(lost)-1].First != old.First {
+		end := p.Base + int64(len(p.Records))
+		from := old.First
+		if lost[0].First == from {
+			from = lost[0].Last + 1
+		}
+		s.report.Renumbered = append(s.report.Renumbered,
+			remote.Renumbering{Topic: s.name, Partition: partition, From: from, To: end})
+		shift = end - log.First
+		endAt(&log, log.End+shift)
+		p.Base += shift
+	}
+	s.blocks.Records[partition] = log
+	for _, name := range groups {
+		s.moveGroup(name, partition, lost, shift)
+	}
+}
+
+// moveGroup reports the lost records that the group has not passed, and gives its next record the new offset.
+func (s *salvager) moveGroup(name string, partition int, lost []remote.Range, shift int64) {
+	g := s.topic.Groups[name]
+	p := &g.Places[partition]
+	var ahead []remote.Range
+	for _, r := range lost {
+		if r.Last >= p.Committed {
+			r.First = max(r.First, p.Committed)
+			ahead = append(ahead, r)
+			shift += size(r)
+		}
+	}
+	if len(ahead) > 0 && ahead[0].First == p.Committed {
+		p.Failures = 0
+		g.Suspects &^= base.Bit(partition)
+		g.Resting &^= base.Bit(partition)
+	}
+	p.Committed += shift
+	s.topic.Groups[name] = g
+	s.loseRecords(name, partition, ahead)
+}
+
+func (s *salvager) salvageDelays() {
+	d := s.topic.Delays
+	if d == nil {
+		return
+	}
+	left := 0
+	for i := range d.Partitions {
+		q := &d.Partitions[i]
+		var runs []stored.Run
+		for _, run := range q.Runs {
+			if run = s.salvageRun(run, i); run.Records.Len() > 0 {
+				runs = append(runs, run)
+			}
+		}
+		q.Runs = runs
+		left += s.delayedCount(i)
+	}
+	if left == 0 {
+		s.topic.Delays = nil
+	}
+}
+
+func (s *salvager) salvageRun(old stored.Run, partition int) stored.Run {
+	records, lost := s.salvageQueue(&old.Records)
+	for _, r := range lost {
+		loss := remote.Loss{Kind: remote.LostDelayed, Partition: partition, Count: size(r)}
+		loss.Due.From = time.UnixMilli(old.Next.Due)
+		if r.First > old.Records.First {
+			loss.Due.From = time.UnixMilli(old.Read(s.from, r.First-1).Time.Due)
+		}
+		if r.Last+1 < old.Records.End {
+			loss.Due.Until = time.UnixMilli(old.Read(s.from, r.Last+1).Time.Due)
+		}
+		s.lose(loss)
+	}
+	run := old
+	run.Records = records
+	if len(lost) > 0 {
+		s.topic.Delays.Blocked &^= base.Bit(partition) // its first record may not be due any more
+		if records.Len() > 0 {
+			run.Next = run.Read(s.from, records.First).Time
+		}
+	}
+	return run
+}
+
+// byFirst orders ranges that do not overlap.
+func byFirst(a, b remote.Range) int { return cmp.Compare(a.First, b.First) }

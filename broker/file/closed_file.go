@@ -1,0 +1,117 @@
+package file
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"os"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+)
+
+// A closedFile is open only for reading, and keeps no lock. So it needs no right to write, and leaves nothing behind.
+// A connection may open the file meanwhile, but reuses no space before it has changed the header.
+type closedFile struct {
+	file    *os.File
+	store   *store
+	info    fs.FileInfo
+	headers []byte // the beginning of both copies, as they were at the open
+}
+
+func openForReading(path string) (*closedFile, error) {
+	if !isSupported {
+		return nil, errUnsupported
+	}
+	exists, err := osfile.CheckPath(path)
+	if err != nil {
+		return nil, err
+	}
+	if !exists {
+		return nil, osfile.InvalidPath(path, "does not exist")
+	}
+	file, err := osfile.OpenFile(path, os.O_RDONLY, 0)
+	if cause := osfile.WrongPath(err); cause != nil {
+		return nil, osfile.InvalidPath(path, "cannot be opened for reading: "+cause.Error())
+	} else if err != nil {
+		return nil, openError(path, err)
+	}
+	OnLock(file.Fd(), true)
+	f := &closedFile{file: file, store: &store{dataFile{file}, path}}
+	f.headers = f.readHeaderBytes()
+	if f.info, err = file.Stat(); err != nil {
+		f.close()
+		return nil, systemError(path, err)
+	}
+	return f, nil
+}
+
+func (f *closedFile) close() { closeLocked(f.file) }
+
+// readHeaderBytes leaves errors to the reads that need the header.
+func (f *closedFile) readHeaderBytes() []byte {
+	headers, _ := f.store.read(make([]byte, pageSize+headerSize), 0)
+	return headers
+}
+
+// hasChanged reports whether a connection may have reused space since the open.
+func (f *closedFile) hasChanged() bool { return !bytes.Equal(f.headers, f.readHeaderBytes()) }
+
+// isInUse reports whether a connection has the file open. It takes the file's lock for a moment, and tries several
+// times, because other readers do the same.
+func (f *closedFile) isInUse() bool {
+	for pause := retryInterval / 32; ; pause *= 2 {
+		if got, err := lockFile(f.file, false); got || err != nil { // no connection can use a file without locks
+			unlockFile(f.file)
+			return false
+		}
+		if pause > retryInterval {
+			return true
+		}
+		time.Sleep(pause)
+	}
+}
+
+// readState returns the state that the first connection would find, which has no sessions. It changes nothing, and
+// panics like a state machine.
+func readState(s *store, size int64) (*localState, *recovery, error) {
+	headers, err := s.readHeaders()
+	if err != nil {
+		return nil, nil, err
+	}
+	if headers[0].ID == 0 {
+		return nil, nil, osfile.InvalidPath(s.path, "is empty")
+	}
+	found, err := scan(s, headers[0], size)
+	if err != nil {
+		return nil, nil, err
+	}
+	local, err := localStateAt(s, found.segment, found.at)
+	if err != nil {
+		return nil, nil, err
+	}
+	local.endSessions(lossFrame)
+	return local, found, nil
+}
+
+// errBusy means that a connection has the file open, or has changed it while it was read.
+var errBusy = errors.New("the file is in use")
+
+// readClosed calls read, and turns a panic into an error. It returns errBusy if a connection has the file open, or may
+// have caused an error that looks like damage.
+func readClosed(path string, read func(*closedFile) error) error {
+	f, err := openForReading(path)
+	if err != nil {
+		return err
+	}
+	defer f.close()
+	if f.isInUse() {
+		return errBusy
+	}
+	err = catching(path, func() error { return read(f) })
+	if errors.Is(err, broker.ErrDamaged) && (f.hasChanged() || f.isInUse()) {
+		return errBusy
+	}
+	return err
+}

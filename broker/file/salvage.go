@@ -1,0 +1,222 @@
+package file
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A salvage rebuilds the state of a file from the parts that can be trusted. It writes nothing. FORMAT.md explains the
+// steps.
+type salvage struct {
+	store  *store
+	size   int64
+	header header // the zero value if both copies are lost
+	isLive bool   // connections go on writing behind the header's end
+	damage remote.Damage
+
+	lastCall time.Time // of the last call that was read; zero if that is unknown
+	inGap    bool      // the last gap has no end yet
+}
+
+func newSalvage(s *store, size int64) *salvage {
+	return &salvage{store: &store{tolerantDevice{s.device}, s.path}, size: size}
+}
+
+func (s *salvage) fault(format string, arguments ...any) {
+	if text := fmt.Sprintf(format, arguments...); !slices.Contains(s.damage.Faults, text) {
+		s.damage.Faults = append(s.damage.Faults, text)
+	}
+}
+
+// readHeader fails only if the file cannot be salvaged for another reason than damage.
+func (s *salvage) readHeader() error {
+	headers, err := s.store.readHeaders()
+	switch {
+	case errors.Is(err, broker.ErrDamaged):
+		s.fault("both copies of the header are damaged")
+		return nil
+	case err != nil:
+		return err
+	case headers[0].ID == 0:
+		return osfile.InvalidPath(s.store.path, "is empty")
+	case len(headers) == 1:
+		s.fault("one of the two copies of the header is damaged")
+	}
+	s.header = headers[0]
+	return nil
+}
+
+// run returns the state without sessions and damaged blocks. It panics like a state machine.
+func (s *salvage) run() (*localState, error) {
+	base, err := s.findBase()
+	if err != nil {
+		return nil, err
+	}
+	local, err := s.replay(base)
+	if err != nil {
+		return nil, err
+	}
+	if s.damage.Undone != nil {
+		s.damage.Refused += local.machine.Waiting()
+	}
+	local.endSessions(closeFrame)
+	local.machine.DropDamaged(&s.damage)
+	return local, nil
+}
+
+// findBase returns the last checkpoint at which a replay can begin.
+func (s *salvage) findBase() (base *foundCheckpoint, err error) {
+	if s.header.ID != 0 {
+		base, err = s.restoreCheckpoint(s.header.Segment)
+	}
+	if base == nil && err == nil {
+		base, err = s.searchCheckpoint()
+	}
+	if err != nil {
+		return nil, err
+	}
+	if end := max(base.saved.Used.end(), base.segment.extent().end()); s.size < end {
+		s.fault("the file is cut off: it has %d bytes instead of at least %d", s.size, end)
+	}
+	for {
+		found, err := s.readJournal(base.segment)
+		if err != nil || found.next == nil {
+			return base, err
+		}
+		next, err := s.restoreCheckpoint(*found.next)
+		if err == nil && next != nil {
+			next, err = s.ifComplete(next)
+		}
+		if err != nil || next == nil {
+			return base, err
+		}
+		base = next
+	}
+}
+
+// ifComplete returns nil if a new block of the checkpoint is damaged. After a loss of power, only the calls before the
+// checkpoint have the records of that block.
+func (s *salvage) ifComplete(c *foundCheckpoint) (*foundCheckpoint, error) {
+	for _, b := range c.saved.Added {
+		if _, err := s.store.readBlock(b); errors.Is(err, broker.ErrDamaged) {
+			s.fault("the %d bytes from byte %d on, a new block, are damaged or missing", b.Size, b.Offset)
+			return nil, nil
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return c, nil
+}
+
+// replay applies the calls after the checkpoint. If a call needs a damaged block, it begins again, and treats that
+// call like the first after a gap.
+func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
+	faults := s.damage.Faults
+	for exact := -1; ; {
+		s.damage = remote.Damage{Faults: faults}
+		s.lastCall = time.Time{}
+		s.inGap = false
+		local, err := newLocalState(&cache{store: s.store}, base.segment, base.copySaved(), base.level)
+		if err != nil {
+			return nil, err
+		}
+		applied := 0
+		err = catching(s.store.path, func() error {
+			return s.eachCall(base.segment, func(e *entry) {
+				if applied == exact {
+					s.beginUndone()
+				}
+				s.apply(local, e)
+				applied++
+			})
+		})
+		if !errors.Is(err, broker.ErrDamaged) || s.damage.Undone != nil {
+			return local, err
+		}
+		faults = append(faults, "a call since the last checkpoint needs a damaged block")
+		exact = applied
+	}
+}
+
+// eachCall passes the intact calls from the segment on to apply, and notes the gaps between them.
+func (s *salvage) eachCall(seg segment, apply func(*entry)) error {
+	for {
+		found, err := s.readJournal(seg)
+		if err != nil {
+			return err
+		}
+		for _, e := range found.entries {
+			if e == nil {
+				s.beginGap()
+			} else {
+				apply(e)
+			}
+		}
+		switch {
+		case found.next != nil:
+			seg = *found.next
+		case seg.Start < s.header.Segment.Start:
+			seg = s.header.Segment
+		default:
+			return nil
+		}
+		s.beginGap() // the call that did not fit into the journal is only in the checkpoint
+	}
+}
+
+func (s *salvage) beginGap() {
+	if !s.inGap {
+		s.inGap = true
+		s.damage.Gaps = append(s.damage.Gaps, remote.Period{From: s.lastCall})
+	}
+}
+
+func (s *salvage) beginUndone() {
+	if s.damage.Undone == nil {
+		s.damage.Undone = &remote.Period{From: s.lastCall}
+	}
+}
+
+func (s *salvage) apply(local *localState, e *entry) {
+	if s.inGap {
+		s.inGap = false
+		s.damage.Gaps[len(s.damage.Gaps)-1].Until = e.Time
+		s.beginUndone()
+	}
+	s.lastCall = e.Time
+	if s.damage.Undone == nil {
+		local.replay(e)
+		return
+	}
+	s.damage.Undone.Until = e.Time
+	if e.kind == callFrame {
+		s.damage.Refused += local.machine.ReplayAdditions(e.Entry)
+		local.track(e)
+	}
+}
+
+// A tolerantDevice reads zeros in place of the pages that the disk has lost. The checksums then show the damage.
+type tolerantDevice struct{ device }
+
+func (d tolerantDevice) ReadAt(data []byte, offset int64) (int, error) {
+	n, err := d.device.ReadAt(data, offset)
+	if !osfile.Unreadable(err) {
+		return n, err
+	}
+	for done := 0; done < len(data); done += n {
+		at := offset + int64(done)
+		page := data[done:min(len(data), done+pageSize-int(at%pageSize))]
+		if n, err = d.device.ReadAt(page, at); osfile.Unreadable(err) {
+			n = copy(page, zeros[:])
+		} else if err != nil {
+			return done + n, err
+		}
+	}
+	return len(data), nil
+}

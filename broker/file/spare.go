@@ -1,0 +1,121 @@
+package file
+
+import (
+	"bytes"
+	"errors"
+	"math"
+	"math/bits"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// The spare is a copy of the checkpoint that the header names, after a label. It follows the header directly, so it
+// survives a cut end. Only a salvage reads it. Its space counts as free: new blocks merely avoid it, and a full disk
+// or an earlier release may overwrite it.
+
+// spareEnd returns where the space for the spare of a checkpoint with this size ends. That space leaves room to grow,
+// and has whole pages.
+func spareEnd(checkpointSize int64) int64 {
+	return headerAreaSize + max(int64(1)<<bits.Len64(uint64(2*checkpointSize)), pageSize)
+}
+
+// labelOf returns a link to the segment that follows no frame. With it, a search finds the checkpoint.
+func labelOf(seg segment) []byte {
+	frame := appendLink(make([]byte, frameHead), seg, firstLevel)
+	seal(frame, 0)
+	return frame
+}
+
+func (s *store) readLabel() []byte {
+	label, _ := s.read(make([]byte, linkSize), headerAreaSize)
+	return label
+}
+
+// hasSpare reports whether the file has the label of a spare, and so belongs to an event broker.
+func (s *store) hasSpare() bool {
+	label := s.readLabel()
+	return len(label) == linkSize && le.Uint32(label[4:]) == frameSum(0, label)
+}
+
+// spareOf returns the block that is the spare if the spare belongs to this segment.
+func spareOf(seg segment) remote.Block {
+	b := seg.Checkpoint
+	b.Offset = headerAreaSize + linkSize
+	return b
+}
+
+func spareFits(seg segment, free space) bool {
+	return len(space{{headerAreaSize, linkSize + seg.Checkpoint.Size}}.without(free)) == 0
+}
+
+// writeSpare does nothing unless the spare fits into the free space, and the checkpoint is intact.
+func (s *store) writeSpare(seg segment, free space) error {
+	if !spareFits(seg, free) {
+		return nil
+	}
+	data, err := s.readBlock(seg.Checkpoint)
+	if errors.Is(err, broker.ErrDamaged) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	return s.write(append(labelOf(seg), data...), headerAreaSize)
+}
+
+// updateSpare follows the header to a segment. It needs mu and the write lock.
+func (c *client) updateSpare(seg segment) error {
+	if err := c.catchUpLocked(); err != nil || bytes.Equal(c.store.readLabel(), labelOf(seg)) {
+		return err
+	}
+	if err := c.store.writeSpare(seg, c.newMinimalSaver().free); !errors.Is(err, broker.ErrDiskFull) {
+		return err
+	}
+	return nil
+}
+
+// makeRoomForSpare writes another checkpoint if the last one has outgrown the space of the spare. locked runs a step
+// with mu and the write lock.
+func (c *client) makeRoomForSpare(locked func(step func() error) error) error {
+	lacksRoom := false
+	err := locked(func() error {
+		lacksRoom = !spareFits(c.local.segment, c.newMinimalSaver().free) && !c.isPinned()
+		if !lacksRoom {
+			return nil
+		}
+		return c.checkpoint(c.newSaver(), false)
+	})
+	if err != nil || !lacksRoom {
+		return err
+	}
+	return c.advanceHeader(locked)
+}
+
+// evict moves a block out of the space of the spare, even if the block is damaged. The file grows for it, so that the
+// reserve stays whole. On a full disk, the block stays where it is.
+func (s *saver) evict(b remote.Block) (remote.Block, error) {
+	if err := s.grow(s.free.tail(s.size) + b.Size); errors.Is(err, broker.ErrDiskFull) {
+		return b, nil
+	} else if err != nil {
+		return b, err
+	}
+	data, err := s.store.read(make([]byte, b.Size), b.Offset)
+	if err != nil {
+		return b, err
+	}
+	b.Offset, _ = s.free.take(b.Size, math.MaxInt64)
+	if isIntact(b, data) { // otherwise a recovery would take the checkpoint for incomplete
+		s.added = append(s.added, b)
+	}
+	return b, s.store.write(data, b.Offset)
+}
+
+// A dryRun is a [remote.BlockWriter] that writes nothing, and returns blocks with long numbers. It tells how large a
+// checkpoint becomes.
+type dryRun struct{ *saver }
+
+func (dryRun) Put(data []byte) (remote.Block, error) {
+	return remote.Block{Offset: math.MaxInt64, Size: int64(len(data)), Sum: math.MaxInt64}, nil
+}
+
+func (dryRun) Keep(b remote.Block) (remote.Block, error) { return b, nil }

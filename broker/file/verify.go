@@ -1,0 +1,114 @@
+package file
+
+import (
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// checkInterval is how often a connection that is in use checks for dead processes, and verifies its file.
+const checkInterval = 100 * time.Millisecond
+
+func (c *client) syncError() error {
+	return storageError(c.path,
+		"a sync has failed, so it is unknown what the disk has; close the file in all processes")
+}
+
+func (c *client) checkSharedPage() error {
+	switch {
+	case c.shared.token.Load() != c.token:
+		return lockFileError(c.path)
+	case c.shared.failed.Load() != 0:
+		return c.syncError()
+	}
+	return nil
+}
+
+// checkFile calls verifyFile, unless that has just succeeded.
+func (c *client) checkFile(now time.Time) error {
+	if now.Sub(c.checked) < checkInterval {
+		return nil
+	}
+	err := c.verifyFile()
+	if err == nil {
+		c.checked = now
+	}
+	return err
+}
+
+// verifyFile fails if another program has removed or overwritten the file. The result is certain only with the write
+// lock. It succeeds if the system does not tell, for example because the process has given up its permission.
+func (c *client) verifyFile() error {
+	size := c.shared.size.Load()
+	headerEnd := c.shared.headerEnd()
+	end := c.shared.end.Load()
+	named, err := statPath(c.file, c.absolute)
+	switch {
+	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
+		return movedError{storageError(c.path,
+			"the file was deleted or renamed while it was open; until you close the broker, backup can save it")}
+	case err == nil && !os.SameFile(named, c.info):
+		return movedError{storageError(c.path,
+			"the file was replaced while it was open; until you close the broker, backup can save it")}
+	case err == nil && named.Size() < size:
+		return storageError(c.path, "the file was truncated or overwritten while it was open")
+	}
+	headers, err := c.store.readHeaders()
+	if errors.Is(err, broker.ErrStorage) {
+		return err
+	}
+	if err != nil || headers[0].ID != c.id || headers[0].End < headerEnd ||
+		headers[0].End < end && c.store.endsAt(headers[0]) {
+		return storageError(c.path, "the file was overwritten while it was open")
+	}
+	return nil
+}
+
+// refresh does the work of [client.locked] and [client.prepare], but needs the write lock only if a process has died.
+// If it fails, the caller must use those two methods.
+func (c *client) refresh(now time.Time) error {
+	if err := c.checkFile(now); err != nil {
+		return err
+	}
+	if err := c.catchUp(); err != nil || !c.shared.isTimeToReap(now) {
+		return err
+	}
+	for session := range c.local.saved.Sessions {
+		if c.isDead(session) {
+			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // queries must work on a busy file
+			return c.catchUp()
+		}
+	}
+	c.shared.reaped.Store(now.UnixNano())
+	return nil
+}
+
+func (c *client) isDead(session remote.Session) bool {
+	return session != remote.Session(c.session) && c.system.probe(int64(session)) == free
+}
+
+// endSessions ends the chosen sessions like the end of a lease. It needs the write lock.
+func (c *client) endSessions(chosen func(remote.Session) bool) error {
+	// Not the latest level, because a newer version that only reads must not shut out older versions.
+	level := c.local.level
+	for _, session := range slices.Sorted(maps.Keys(c.local.saved.Sessions)) {
+		if !chosen(session) {
+			continue
+		}
+		loss := entry{lossFrame, remote.Entry{Session: session, Time: time.Now(), Level: level}}
+		if _, _, err := c.change(&loss); err != nil {
+			return err
+		}
+		if session != remote.Session(c.session) {
+			c.system.unlock(int64(session), true)
+		}
+	}
+	return nil
+}

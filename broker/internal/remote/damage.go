@@ -1,0 +1,97 @@
+package remote
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+)
+
+// A DamageError is a [broker.ErrDamaged] of the file of an event broker.
+type DamageError struct {
+	Path, Cause string
+	Content     string // what the damaged part has, in the user's terms; may be empty
+}
+
+func (e *DamageError) Error() string {
+	content := ""
+	if e.Content != "" {
+		content = ", which has " + e.Content
+	}
+	return fmt.Sprintf("%s: %q: %s%s; `eventbroker check FILE` lists what is lost, "+
+		"and `eventbroker salvage FILE NEW` saves the rest", broker.ErrDamaged, e.Path, e.Cause, content)
+}
+
+// Unwrap returns [broker.ErrDamaged].
+func (*DamageError) Unwrap() error { return broker.ErrDamaged }
+
+// WithContent sets the Content of a [DamageError]. It returns other errors unchanged.
+func WithContent(err error, format string, arguments ...any) error {
+	if e, ok := errors.AsType[*DamageError](err); ok {
+		return &DamageError{e.Path, e.Cause, fmt.Sprintf(format, arguments...)}
+	}
+	return err
+}
+
+// Damage says what is wrong with a file, and what a salvage cannot keep. It is empty for a sound file.
+type Damage struct {
+	// Faults describes the damaged parts of the file. A fault need not cost a record.
+	Faults []string `json:"faults"`
+	// Losses lists the records and dead letters in the damaged parts.
+	Losses []Loss `json:"losses"`
+	// Gaps are the periods whose calls may be lost. The records that these calls have sent cannot be listed.
+	Gaps []Period `json:"gaps"`
+	// Undone is the period of which only new topics, groups and records are kept, or nil. So the groups get again
+	// what they have settled in this period, and its records may get other offsets.
+	Undone *Period `json:"undone"`
+	// Refused counts the records of that period that are lost, because they found no room or no topic.
+	Refused int64 `json:"refused"`
+	// Renumbered lists the partitions whose records get new offsets.
+	Renumbered []Renumbering `json:"renumbered"`
+}
+
+// A Period includes both its ends. An end is zero if it is unknown.
+type Period struct {
+	From  time.Time `json:"from,omitzero"`
+	Until time.Time `json:"until,omitzero"`
+}
+
+// A Loss is a number of records of one partition. A record that several groups lose is in a Loss of each.
+type Loss struct {
+	Kind      LossKind `json:"kind"`
+	Topic     string   `json:"topic"`
+	Group     string   `json:"group,omitempty"` // empty for delayed records, and if the topic has no group
+	Partition int      `json:"partition"`
+	Count     int64    `json:"count"`
+
+	Offsets []Range `json:"offsets,omitempty"`
+	Key     string  `json:"key,omitempty"` // of held-back records; empty if that is lost, too
+	Due     Period  `json:"due,omitzero"`  // of delayed records
+}
+
+// A LossKind says what a [Loss] is about.
+type LossKind string
+
+// The kinds of losses.
+const (
+	LostRecords     LossKind = "records"      // exactly those with the Offsets
+	LostHeldBack    LossKind = "held_back"    // records of one key that are among the Offsets
+	LostDelayed     LossKind = "delayed"      // records that are due within a period
+	LostDeadLetters LossKind = "dead_letters" // including those that were being redelivered
+)
+
+// A Range of offsets includes both its ends.
+type Range struct {
+	First int64 `json:"first"`
+	Last  int64 `json:"last"`
+}
+
+// A Renumbering says that the records of a partition begin at another offset, in the same order. Offsets have no
+// holes, and must never name two records, so the new offsets follow the highest old offset.
+type Renumbering struct {
+	Topic     string `json:"topic"`
+	Partition int    `json:"partition"`
+	From      int64  `json:"from"` // the old offset of the first record that is kept
+	To        int64  `json:"to"`   // its new offset
+}
