@@ -19,6 +19,8 @@ const (
 	leaseCheck = 100 * time.Millisecond
 	// retention is how long a session is kept after its lease has ended.
 	retention = time.Hour
+	// clockLevel is the level from which the state machines follow a time that goes back.
+	clockLevel codec.Level = 5
 	// longResults is the size in bytes of results after which a request makes no more calls.
 	longResults = 8 << 20
 )
@@ -70,8 +72,13 @@ func newState() *state {
 func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
 	s.Position = e.Position
-	s.Time = e.Time.Round(0)
 	s.level = max(s.level, e.level())
+	if back := s.Time.Sub(e.Time); back >= time.Millisecond && s.level >= clockLevel {
+		for _, m := range s.machines {
+			m.SetBack(back)
+		}
+	}
+	s.Time = e.Time.Round(0)
 	s.extendDigest(e)
 	if e.Data[0] != probe { // a probe does not show that clients can renew their leases
 		step := max(s.Time.Sub(s.Counted), 0)

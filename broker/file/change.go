@@ -3,6 +3,8 @@ package file
 import (
 	"cmp"
 	"errors"
+	"log/slog"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -13,7 +15,11 @@ import (
 // change carries out an entry, and commits it if it has an effect. It may drop the local state.
 func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, err error) {
 	for reclaimed := false; ; {
-		result, effect, err = c.tryChange(e)
+		var quarantine []byte
+		result, effect, quarantine, err = c.tryChange(e)
+		if quarantine != nil && c.quarantine(quarantine, err) {
+			continue
+		}
 		if !errors.Is(err, broker.ErrDiskFull) {
 			return result, effect, err
 		}
@@ -36,11 +42,23 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 	}
 }
 
-// tryChange is change without the retries for a full disk. If it fails, the result is empty.
-func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect, err error) {
-	if err := c.catchUpLocked(); err != nil {
-		return result, effect, err
+// quarantine makes a call of [remote.FileMachine.Quarantine], and reports whether that has changed something.
+func (c *client) quarantine(call []byte, cause error) bool {
+	e := c.entryFor(call, time.Now())
+	_, effect, err := c.change(&e)
+	if err != nil || effect == remote.Nothing {
+		return false
 	}
+	c.options.Logger.Error("a damaged block holds up a partition", slog.Any("error", cause))
+	return true
+}
+
+// tryChange is change without the retries for a full disk and a damaged block. If it fails, the result is empty.
+func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect, quarantine []byte, err error) {
+	if err := c.catchUpLocked(); err != nil {
+		return result, effect, nil, err
+	}
+	machine := c.local.machine
 	err = c.recovering(func() error {
 		result, effect = c.local.apply(e)
 		if effect == remote.Nothing {
@@ -50,13 +68,15 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 		return c.commit(e, effect)
 	})
 	if err == nil {
-		return result, effect, nil
+		return result, effect, nil, nil
 	}
 	c.local = nil // because it is ahead of the file
 	if errors.Is(err, broker.ErrDamaged) {
-		err = cmp.Or(c.verifyFile(), err) // what looks like damage may be another file
+		if err = cmp.Or(c.verifyFile(), err); !endsConnection(err) { // what looks like damage may be another file
+			quarantine = machine.Quarantine()
+		}
 	}
-	return remote.Result{}, effect, err
+	return remote.Result{}, effect, quarantine, err
 }
 
 // commit writes an entry that the local state has applied: as a frame, or as part of a checkpoint if the journal has

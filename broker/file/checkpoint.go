@@ -20,6 +20,8 @@ type checkpoint struct {
 	Retired  []retired
 	Added    []remote.Block // the blocks that were written with this checkpoint
 	State    []byte         // the saved state machine
+
+	Time int64 `level:"5"` // of the last call, in milliseconds since 1970; 0 if that is unknown
 }
 
 // A retired space belongs to earlier checkpoints. It is free when the header has reached the position Since;
@@ -157,6 +159,7 @@ func (s *saver) save(local *localState) (next segment, err error) {
 		Start:    local.segment.Start + local.segment.Room,
 		Settings: local.saved.Settings,
 		Sessions: local.saved.Sessions,
+		Time:     local.saved.Time,
 	}
 	if saved.State, err = local.machine.Save(local.level, s); err != nil {
 		return next, err

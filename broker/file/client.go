@@ -123,13 +123,14 @@ func unknownOutcome(what string, cause error) error {
 	return fmt.Errorf("%w: %s (%s)", broker.ErrUnknownOutcome, what, cause.Error())
 }
 
+// entryFor returns the entry for a call of this connection. It needs no lock.
+func (c *client) entryFor(call []byte, now time.Time) entry {
+	session := remote.Session(c.session)
+	return entry{callFrame, remote.Entry{Session: session, Time: now, Level: codec.Latest, Call: call}}
+}
+
 func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, err error) {
-	e := entry{callFrame, remote.Entry{
-		Session: remote.Session(c.session),
-		Time:    time.Now(),
-		Level:   codec.Latest,
-		Call:    call,
-	}}
+	e := c.entryFor(call, time.Now())
 	if event.IsQuery(&e.Entry) {
 		if len(c.pending) > 0 {
 			_ = c.locked(func() error { return c.prepare(e.Time) }) // queries must work on a busy file
@@ -158,10 +159,13 @@ func (c *client) call(call []byte) (result remote.Result, effect remote.Effect, 
 	return result, effect, err
 }
 
-// prepare verifies the file, ends the sessions of dead processes, and makes the postponed calls. It needs the write
-// lock.
+// prepare verifies the file, follows the clock, ends the sessions of dead processes, and makes the postponed calls. It
+// needs the write lock.
 func (c *client) prepare(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
+		return err
+	}
+	if err := c.followClock(now); err != nil {
 		return err
 	}
 	if c.shared.isTimeToReap(now) {
@@ -171,13 +175,8 @@ func (c *client) prepare(now time.Time) error {
 		}
 	}
 	for len(c.pending) > 0 {
-		e := entry{callFrame, remote.Entry{
-			Session:  remote.Session(c.session),
-			Time:     now,
-			Level:    codec.Latest,
-			Call:     c.pending[0],
-			Undoable: true,
-		}}
+		e := c.entryFor(c.pending[0], now)
+		e.Undoable = true
 		result, _, err := c.change(&e)
 		if err != nil && (endsConnection(err) || !errors.Is(err, broker.ErrDamaged)) {
 			return err

@@ -91,6 +91,9 @@ func readState(s *store, size int64) (*localState, *recovery, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if e := local.clockEntry(time.Now()); e != nil {
+		local.apply(e)
+	}
 	local.endSessions(lossFrame)
 	return local, found, nil
 }

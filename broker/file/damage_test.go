@@ -5,9 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
 	"slices"
-	"strconv"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -103,48 +101,6 @@ func openDamaged(t *testing.T, path string, file []byte, allowed []string) strin
 	require.Contains(t, allowed, state)
 	require.Contains(t, warnings.String(), "the last calls before a crash are incomplete")
 	return "earlier"
-}
-
-func TestDamage_ASeekSkipsTheBlock(t *testing.T) {
-	path := tempPath(t)
-	b := openTuned(t, path, Options{MaxBytes: 1 << 20}, small(&fakeDisk{}))
-	must(b.Create("t", 1))
-	for i := range 100 {
-		must(b.Publish("t", 0, fmt.Sprintf("record %03d %90s", i, "")))
-	}
-	require.NoError(t, b.Close())
-	require.NoError(t, os.WriteFile(path,
-		bytes.ReplaceAll(must(os.ReadFile(path)), []byte("record 050"), []byte("record 05o")), 0o600))
-
-	b = openTuned(t, path, Options{}, small(&fakeDisk{}))
-	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrDamaged)
-	assert.NoFileExists(t, path+".backup")
-	var handled []int64
-	consume := func() error {
-		for r, err := range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{}) {
-			if err != nil {
-				return err
-			}
-			handled = append(handled, r.Offset)
-			if r.Offset == 99 {
-				break
-			}
-		}
-		return nil
-	}
-	err := consume()
-	require.ErrorIs(t, err, broker.ErrDamaged)
-	assert.EqualValues(t, len(handled), must(b.Describe("t")).Groups[0].Partitions[0].Committed,
-		"the last record before the block is acknowledged")
-	assert.Equal(t, 100-len(handled), must(b.Inspect("t")).Groups[0].Lag, "an operator can still inspect")
-	_, unread := b.Peek("t", "g", 0, 0, 100)
-	require.ErrorIs(t, unread, broker.ErrDamaged)
-	offset := regexp.MustCompile(`a seek to offset (\d+) of partition 0 of topic "t"`).FindStringSubmatch(
-		err.Error())[1]
-	must(b.Seek("t", "g", 0, must(strconv.ParseInt(offset, 10, 64))))
-	require.NoError(t, consume())
-	assert.NotContains(t, handled, int64(50))
-	assert.Greater(t, len(handled), 90)
 }
 
 // An empty file and an older copy are intact, so only the lock file can tell.

@@ -31,6 +31,7 @@ const (
 	closeFrame      // the session has ended
 	lossFrame       // the process of the session has died
 	linkFrame       // the last frame of a journal; it names the next checkpoint
+	clockFrame      // the system's clock was set back to the frame's time
 
 	noRoomBit = 0x80 // set in the byte of the kind if the entry has NoRoom
 )

@@ -15,7 +15,7 @@ import (
 // concurrent use, and it is unusable after an error or a panic.
 type localState struct {
 	journal
-	saved   checkpoint  // without its State; Sessions is kept up to date
+	saved   checkpoint  // without its State; Sessions and Time are kept up to date
 	level   codec.Level // the highest level of the checkpoint and the frames
 	machine remote.FileMachine
 }
@@ -55,7 +55,7 @@ func (l *localState) follow(end int64) error {
 		if body, _, err = l.peek(data); err != nil {
 			return err
 		}
-		if len(body) < entryHead || kind(body[0]&^noRoomBit) >= linkFrame {
+		if len(body) < entryHead || kind(body[0]) == linkFrame || kind(body[0]&^noRoomBit) > clockFrame {
 			return l.damagedError()
 		}
 		e := readEntry(body)
@@ -84,9 +84,12 @@ func (l *localState) endSessions(how kind) {
 
 // apply changes only the state machine. If the entry has an effect, the caller must write it, or drop the local state.
 func (l *localState) apply(e *entry) (result remote.Result, effect remote.Effect) {
-	if e.kind == callFrame {
+	switch e.kind {
+	case callFrame:
 		result, effect = l.machine.Try(e.Entry)
-	} else {
+	case clockFrame:
+		return result, l.setBack(e.Time)
+	default:
 		effect = l.machine.End(e.Entry, e.kind == lossFrame)
 	}
 	if effect != remote.Nothing {
@@ -95,9 +98,12 @@ func (l *localState) apply(e *entry) (result remote.Result, effect remote.Effect
 	return result, effect
 }
 
-// track updates the level and the sessions after an entry that had an effect.
+// track updates the level, the time and the sessions after an entry that had an effect.
 func (l *localState) track(e *entry) {
 	l.level = max(l.level, e.Level)
+	if l.level >= clockLevel {
+		l.saved.Time = max(l.saved.Time, e.Time.UnixMilli())
+	}
 	if e.kind == callFrame {
 		l.saved.Sessions[e.Session] = true
 	} else {

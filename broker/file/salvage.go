@@ -121,6 +121,9 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 	for exact := -1; ; {
 		s.damage = remote.Damage{Faults: faults}
 		s.lastCall = time.Time{}
+		if base.saved.Time != 0 {
+			s.lastCall = time.UnixMilli(base.saved.Time)
+		}
 		s.inGap = false
 		local, err := newLocalState(&cache{store: s.store}, base.segment, base.copySaved(), base.level)
 		if err != nil {

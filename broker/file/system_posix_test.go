@@ -10,6 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const errNoSpace = syscall.ENOSPC
+const (
+	errNoSpace    = syscall.ENOSPC
+	errUnreadable = syscall.EIO
+)
 
 func symlink(t *testing.T, target, name string) { require.NoError(t, os.Symlink(target, name)) }

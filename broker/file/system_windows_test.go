@@ -17,7 +17,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-const errNoSpace = windows.ERROR_DISK_FULL
+const (
+	errNoSpace    = windows.ERROR_DISK_FULL
+	errUnreadable = windows.ERROR_CRC
+)
 
 func symlink(t *testing.T, target, name string) {
 	if windows.NewLazySystemDLL("ntdll.dll").NewProc("wine_get_version").Find() == nil {

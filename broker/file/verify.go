@@ -71,8 +71,8 @@ func (c *client) verifyFile() error {
 	return nil
 }
 
-// refresh does the work of [client.locked] and [client.prepare], but needs the write lock only if a process has died.
-// If it fails, the caller must use those two methods.
+// refresh does the work of [client.locked] and [client.prepare], but needs the write lock only if a process has died,
+// or the clock was set back. If it fails, the caller must use those two methods.
 func (c *client) refresh(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
 		return err
@@ -80,11 +80,15 @@ func (c *client) refresh(now time.Time) error {
 	if err := c.catchUp(); err != nil || !c.shared.isTimeToReap(now) {
 		return err
 	}
+	mustWrite := c.local.clockEntry(now) != nil
 	for session := range c.local.saved.Sessions {
-		if c.isDead(session) {
-			_ = c.locked(func() error { return c.endSessions(c.isDead) }) // queries must work on a busy file
-			return c.catchUp()
-		}
+		mustWrite = mustWrite || c.isDead(session)
+	}
+	if mustWrite {
+		_ = c.locked(func() error { // queries must work on a busy file
+			return runSteps(func() error { return c.followClock(now) }, func() error { return c.endSessions(c.isDead) })
+		})
+		return c.catchUp()
 	}
 	c.shared.reaped.Store(now.UnixNano())
 	return nil

@@ -65,6 +65,8 @@ func (stateMachine) SetPresence(remote.Session, remote.Presence, time.Time) {}
 
 func (stateMachine) Pause(time.Duration) {}
 
+func (stateMachine) SetBack(time.Duration) {}
+
 func (stateMachine) Query(level codec.Level, _ []byte) remote.Result {
 	return remote.NewResult(level, nil, remote.ErrMalformed)
 }

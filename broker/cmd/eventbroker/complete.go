@@ -25,6 +25,7 @@ func (a *app) complete(
 	if len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
 		quiet := *a // a shell cannot show errors here, and the user is waiting
 		quiet.err = io.Discard
+		quiet.inspects = true
 		quiet.timeout = min(a.timeout, 2*time.Second)
 		_ = quiet.withBroker(cmd.Context(), expandTilde(args[0]), func(b *event.Broker, _ home) error {
 			topics, err := b.InspectAll()

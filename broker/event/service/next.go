@@ -110,7 +110,15 @@ func (s *Service) stepWithoutRecord(err error, timeout time.Duration, sliced boo
 // stepAfterError returns the step after a call has failed. Without a timeout, a worker waits for the end
 // of an outage; the connection keeps its settlement until then.
 func (s *Service) stepAfterError(err error, timeout time.Duration) Step {
+	quarantine, isQuarantine := errors.AsType[remote.Quarantine](err)
 	switch outage := remote.IsOutage(err); {
+	case isQuarantine && len(quarantine) == 0: // another worker logs it
+		return Step{}
+	case isQuarantine:
+		entry := s.warning("a damaged block holds up some partitions, and the others go on",
+			slog.Any("partitions", []int(quarantine)), slog.String("advice", remote.DamageAdvice))
+		entry.Level = slog.LevelError
+		return Step{Entry: entry}
 	case outage && timeout == Forever:
 		return Step{Entry: s.warning("waiting for the "+s.group.Home, slog.Any("error", err))}
 	case outage || s.options.Loop && !errors.Is(err, broker.ErrClosed):

@@ -10,17 +10,23 @@ import (
 
 // A DamageError is a [broker.ErrDamaged] of the file of an event broker.
 type DamageError struct {
-	Path, Cause string
-	Content     string // what the damaged part has, in the user's terms; may be empty
+	Path    string // empty if a state machine reports the damage
+	Cause   string
+	Content string // what the damaged part has, in the user's terms; may be empty
 }
 
+// DamageAdvice is the end of every message about a damaged file.
+const DamageAdvice = "`eventbroker check FILE` lists what is lost, and `eventbroker salvage FILE NEW` saves the rest"
+
 func (e *DamageError) Error() string {
-	content := ""
-	if e.Content != "" {
-		content = ", which has " + e.Content
+	text := e.Cause
+	if e.Path != "" {
+		text = fmt.Sprintf("%q: %s", e.Path, text)
 	}
-	return fmt.Sprintf("%s: %q: %s%s; `eventbroker check FILE` lists what is lost, "+
-		"and `eventbroker salvage FILE NEW` saves the rest", broker.ErrDamaged, e.Path, e.Cause, content)
+	if e.Content != "" {
+		text += ", which has " + e.Content
+	}
+	return fmt.Sprintf("%s: %s; %s", broker.ErrDamaged, text, DamageAdvice)
 }
 
 // Unwrap returns [broker.ErrDamaged].
@@ -32,6 +38,13 @@ func WithContent(err error, format string, arguments ...any) error {
 		return &DamageError{e.Path, e.Cause, fmt.Sprintf(format, arguments...)}
 	}
 	return err
+}
+
+// A Quarantine is no failure. It tells a service that a damaged block holds up these partitions from now on.
+type Quarantine []int
+
+func (q Quarantine) Error() string {
+	return fmt.Sprint("a damaged block holds up the partitions ", []int(q))
 }
 
 // Damage says what is wrong with a file, and what a salvage cannot keep. It is empty for a sound file.

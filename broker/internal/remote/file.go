@@ -18,6 +18,11 @@ type FileMachine interface {
 	Replay(e Entry)
 	// End ends the entry's session. If lost is true, that counts like the end of a lease.
 	End(e Entry, lost bool) Effect
+	// SetBack is [Machine.SetBack]. It counts like a call with the effect Changed.
+	SetBack(by time.Duration)
+	// Quarantine follows a [BlockError] of Try or End. It returns a call of the level [codec.Latest] after which the
+	// failed call may succeed without that block, or nil.
+	Quarantine() []byte
 	// Watch is [Machine.Watch].
 	Watch(level codec.Level, condition []byte) (due func() int64)
 	// WakeUpFor returns the wake-up that is sent when the result of Watch may have changed.

@@ -84,6 +84,8 @@ type Machine interface {
 	SetPresence(Session, Presence, time.Time)
 	// Pause tells that the cluster has not worked for this long, before the next call.
 	Pause(outage time.Duration)
+	// SetBack tells that the log's time has gone back by this much, before the next call.
+	SetBack(by time.Duration)
 	// Snapshot returns a pointer to a copy of the whole state, for package codec.
 	Snapshot() any
 	// Restore gives a new state machine the state of a snapshot.
@@ -123,11 +125,12 @@ type Error struct {
 	Text     string
 	Full     bool
 	Argument *broker.ArgumentError
+	Damaged  bool `level:"5"`
 }
 
 // NewError converts an error that is not nil.
 func NewError(err error) *Error {
-	e := &Error{Text: err.Error(), Full: errors.Is(err, broker.ErrFull)}
+	e := &Error{Text: err.Error(), Full: errors.Is(err, broker.ErrFull), Damaged: errors.As(err, new(*DamageError))}
 	errors.As(err, &e.Argument)
 	return e
 }
@@ -141,6 +144,8 @@ func (e *Error) Unwrap() error {
 		return e.Argument
 	case e.Full:
 		return broker.ErrFull
+	case e.Damaged:
+		return broker.ErrDamaged
 	}
 	return broker.ErrUnknownOutcome
 }

@@ -114,4 +114,6 @@ type NextResult struct {
 
 	Repeat bool `level:"4"` // the call has moved records, and another call may take one (EX-23)
 	Return bool `level:"4"` // a record is available, but not for this call, for example because it does not fit
+
+	Quarantined uint64 `level:"5"` // the set of partitions in which a damaged block holds up records (FI-10)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -15,6 +16,11 @@ import (
 // A Consumer makes the calls of one member. Any number of goroutines may use it.
 type Consumer struct {
 	Connection *Connection
+	// TellsQuarantine makes one call of Next for each new quarantine carry out only its settlements, and return a
+	// [remote.Quarantine]. Set it before the first call.
+	TellsQuarantine bool
+
+	quarantined, told atomic.Uint64 // sets of partitions: as in the last result, and as Next has last told
 
 	member   base.Member
 	hurried  context.Context    // ends with Hurry
@@ -129,6 +135,10 @@ func (c *Consumer) Next(
 	if ctx.Err() != nil {
 		maxRecords = 0
 	}
+	mayTell := maxRecords > 0 && batch.State != base.BegunBatch
+	if mayTell && c.hasNewQuarantine() {
+		maxRecords = 0
+	}
 	take := c.named(protocol.Call{Count: maxRecords, Room: o.Room, Batch: batch.State})
 	first := take
 	first.Settlements = onHeap(settlements)
@@ -147,7 +157,15 @@ func (c *Consumer) Next(
 		batch.Closed = result.Return
 	}
 	dst.Records = append(dst.Records, result.Records...)
+	if mayTell && err == nil && len(result.Records) == 0 && (maxRecords == 0 || c.hasNewQuarantine()) {
+		now := c.quarantined.Load()
+		err = remote.Quarantine(base.Partitions(now &^ c.told.Swap(now)))
+	}
 	return dst, err
+}
+
+func (c *Consumer) hasNewQuarantine() bool {
+	return c.TellsQuarantine && c.quarantined.Load()&^c.told.Load() != 0
 }
 
 // askNext treats Hurry like the end of ctx.
@@ -155,7 +173,12 @@ func (c *Consumer) askNext(ctx context.Context, next protocol.Call) (base.NextRe
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(c.hurried, cancel)()
-	return AskUntil[base.NextResult](ctx, c.Connection, protocol.Next, next)
+	result, err := AskUntil[base.NextResult](ctx, c.Connection, protocol.Next, next)
+	if err == nil && next.Count > 0 {
+		c.quarantined.Store(result.Quarantined)
+		result.Return = result.Return || c.hasNewQuarantine()
+	}
+	return result, err
 }
 
 // waitAndTake makes the call whenever it is worth making, until it takes records or the time is over.

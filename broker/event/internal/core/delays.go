@@ -16,11 +16,12 @@ import (
 // delays has the delayed records of a topic (EX-27). No timer publishes them, because a replicated broker reads no
 // clock; the calls that take records do.
 type delays struct {
-	partitions []delayQueue
-	count      int    // number of records; at least 1
-	first      int64  // when the earliest record is due
-	last       int64  // number of the last record
-	blocked    uint64 // set of the partitions whose first record has found no room (EX-28)
+	partitions  []delayQueue
+	count       int    // number of records; at least 1
+	first       int64  // when the earliest record is due
+	last        int64  // number of the last record
+	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
+	quarantined uint64 // set of the partitions whose first record is in a damaged block of a file
 }
 
 // A delayQueue has the delayed records of a partition.
@@ -107,7 +108,7 @@ func (b *Broker) dueAt(o *base.SendOptions) (int64, error) {
 }
 
 // delay adds a delayed record to the wanted partition, which may be anyPartition.
-func (t *topicState) delay(wanted int, record stored.Record, due int64) (base.Position, error) {
+func (t *topicState) delay(wanted int, record stored.Record, due int64, isRelative bool) (base.Position, error) {
 	if t.budget.isFull() {
 		return base.Position{}, t.budget.fullError()
 	}
@@ -134,7 +135,11 @@ func (t *topicState) delay(wanted int, record stored.Record, due int64) (base.Po
 	if len(q.inMemory) == 0 && t.replicated.isFile() {
 		t.replicated.Estimate.AddRun(len(t.partitions))
 	}
-	q.inMemory.Add(&stored.Delayed{Time: stored.DueTime{Due: due, Number: d.last}, Record: record})
+	q.inMemory.Add(&stored.Delayed{
+		Time:     stored.DueTime{Due: due, Number: d.last},
+		Record:   record,
+		Relative: isRelative && t.replicated.hasLevel(relativeLevel),
+	})
 	t.count(record.Size())
 	return base.Position{Partition: partition, Offset: base.Delayed}, nil
 }
@@ -186,9 +191,10 @@ func (t *topicState) publishDue(now int64) {
 	}
 }
 
-// mayPublish reports false if a full disk keeps due records out of the partition (FI-06).
+// mayPublish reports false if a full disk (FI-06) or a quarantine keeps due records out of the partition.
 func (t *topicState) mayPublish(partition int) bool {
-	return t.diskFullUntil <= t.replicated.time() || t.retained(partition) == 0
+	return t.delays.quarantined&base.Bit(partition) == 0 &&
+		(t.diskFullUntil <= t.replicated.time() || t.retained(partition) == 0)
 }
 
 // publishBlocked publishes the records that have waited for room, if they have room now.
@@ -208,7 +214,7 @@ func (t *topicState) publishFirst(partition int) int {
 	var record stored.Record
 	first, inRun := q.first()
 	if inRun {
-		record = q.popRun(t.replicated.blocks)
+		record = q.popRun(t.delayedBlocksOf(partition))
 		record.Text = strings.Clone(record.Text) // otherwise it would keep its whole block in memory
 		t.replicated.Estimate.AddMoved(record, false)
 	} else {
@@ -237,7 +243,7 @@ func (t *topicState) nextDue(partitions uint64) int64 {
 	for i := range t.partitions {
 		retained := t.retained(i)
 		isBlocked := t.delays.blocked&base.Bit(i) != 0 && retained >= t.capacity
-		if partitions&base.Bit(i) == 0 || isBlocked {
+		if partitions&^t.delays.quarantined&base.Bit(i) == 0 || isBlocked {
 			continue
 		}
 		due := t.delays.partitions[i].due()

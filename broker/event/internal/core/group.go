@@ -24,6 +24,8 @@ type group struct {
 	inFlight  uint64  // partitions with a record in flight: the record at the committed offset, or a redelivery
 	watched   uint64  // partitions whose owner waits for a record; deliveries is then not nil
 
+	quarantined uint64 // partitions in which the group needs a damaged block of a file
+
 	deliveries *deliveryState // nil until a call needs it; a replicated group always has it
 	keys       *keyState      // nil unless the group is ordered by key
 	idle       *idleWait      // nil if no call of WaitIdle waits
@@ -34,7 +36,7 @@ type group struct {
 	counters    stored.Counters
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
 
-	_ [48]byte // pads to four cache lines
+	_ [40]byte // pads to four cache lines
 }
 
 func (g *group) order() base.Order {

@@ -83,7 +83,7 @@ func (t *topicState) windowRecords(w *window, from int64) iter.Seq[stored.Number
 		var cursors pqueue.Queue[*keyCursor]
 		addHeldBack := func(e *entry, index int) {
 			if index < e.backlog.len() {
-				cursors.Add(&keyCursor{e, index, t.heldBackAt(e.backlog, index)})
+				cursors.Add(&keyCursor{e, index, t.heldBackAt(e, index)})
 			}
 		}
 		for _, e := range w.entries {
@@ -91,7 +91,7 @@ func (t *topicState) windowRecords(w *window, from int64) iter.Seq[stored.Number
 				cursors.Add(&keyCursor{e, -1, stored.Numbered{Number: e.Offset}})
 				continue
 			}
-			isWanted := func(i int) bool { return t.heldBackAt(e.backlog, i).Number >= from }
+			isWanted := func(i int) bool { return t.heldBackAt(e, i).Number >= from }
 			addHeldBack(e, sort.Search(e.backlog.len(), isWanted))
 		}
 		for len(cursors) > 0 {

@@ -107,12 +107,12 @@ func (t *topicState) describeBacklog(g *group) string {
 		text += fmt.Sprintf(", %d of them delayed", t.delays.count)
 	}
 	for i, p := range t.describeGroup(g).Partitions {
-		if p.Lag == 0 {
+		if p.Lag == 0 || g.quarantined&base.Bit(i) != 0 {
 			continue
 		}
 		first := base.ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1}
-		if g.keys == nil {
-			t.readNext(&first, g, i, g.deliveries.toRedeliver&base.Bit(i) != 0)
+		if g.keys == nil && g.deliveries.toRedeliver&base.Bit(i) != 0 {
+			t.readNext(&first, g, i, true)
 		}
 		return text + fmt.Sprintf(", the first in partition %d at offset %d, attempt %d",
 			i, first.Offset, first.Attempt)

@@ -186,7 +186,7 @@ func (t *topicState) verifyWindows(g *group) error {
 			}
 			for n := range e.backlog.len() {
 				records++
-				bytes += t.heldBackAt(e.backlog, n).Record.Size()
+				bytes += t.heldBackAt(e, n).Record.Size()
 			}
 		}
 		if records != w.records || bytes != w.bytes || records > t.capacity {

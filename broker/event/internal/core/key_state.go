@@ -102,6 +102,9 @@ func (t *topicState) windowsReadyAt(g *group) int64 {
 	at := int64(base.Never)
 	for i := range g.keys.windows {
 		w := &g.keys.windows[i]
+		if g.quarantined&base.Bit(i) != 0 {
+			continue
+		}
 		if len(w.ready) > 0 {
 			return 0
 		}
@@ -135,7 +138,7 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		m.next = r.Partition + 1
 		return true
 	}
-	set := base.AllPartitions >> (base.MaxPartitions - len(k.windows))
+	set := base.AllPartitions >> (base.MaxPartitions - len(k.windows)) &^ g.quarantined
 	if k.hasSuspects() {
 		othersAt, suspectAt := t.replicated.isolateByKey(m, now)
 		if suspectAt <= now {

@@ -26,6 +26,7 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	for _, t := range topics {
 		for _, g := range t.sortedGroups() {
 			if isLost {
+				r.call.Group = g.name
 				t.failLost(g, c.Session, r.time(), makesSuspects)
 				t.failLostByKey(g, c.Session, r.time(), makesSuspects)
 			}

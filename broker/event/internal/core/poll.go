@@ -35,7 +35,7 @@ func (c *Consumer) Poll(dst []base.Record, maxRecords, room int) (records []base
 
 func (t *topicState) poll(dst []base.Record, m *member, limit, room int) (records []base.Record, need int) {
 	g := m.group
-	chosen := lowest(m.owned&g.ready&^g.inFlight, limit)
+	chosen := lowest(m.owned&g.ready&^(g.inFlight|g.quarantined), limit)
 	if room != base.AnyRoom {
 		need = t.pollSize(g, chosen)
 		if need > room {

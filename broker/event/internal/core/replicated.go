@@ -29,6 +29,7 @@ type Replicated struct {
 	lastNumber     int64       // of the call before it
 	topic          *topicState // that Call.Topic names, or nil
 	progressBefore int         // the progressCount of that topic when the call began
+	reading        Reading     // for what the call has last read a block
 }
 
 // A Call has the facts beside its arguments on which the result of a call depends.
@@ -39,6 +40,7 @@ type Call struct {
 
 	// The rest is only for a file.
 	Topic         string // whose records the call may move, or empty
+	Group         string // for which the call takes or settles records, or empty
 	DiskFull      bool   // the call must add no dead letter, and must move few records (FI-06)
 	SkipsPayloads bool   // the call treats records on the disk as empty, so that it need not read them
 }
@@ -65,6 +67,7 @@ func (r *Replicated) Begin(c Call) {
 	r.lastNumber = r.number
 	r.number++
 	r.topic = nil
+	r.reading = Reading{}
 	if c.Topic != "" {
 		r.topic, _ = r.Broker.topics.find(c.Topic)
 	}
@@ -116,6 +119,7 @@ func (r *Replicated) End() {
 		}
 	}
 	clear(r.revocations)
+	r.reading = Reading{}
 }
 
 // orCallTime replaces the zero time by the time of the call; otherwise the broker would read the clock.

@@ -58,7 +58,8 @@ func (r *Replicated) findCurrent(m base.Member) (*topicState, *group) {
 }
 
 func (r *Replicated) claimMember(m base.Member, isNew bool) {
-	_, g := r.findGroup(m.Topic, m.Group)
+	t, g := r.findGroup(m.Topic, m.Group)
+	t.liftQuarantine(g)
 	claim := stored.MemberClaim{Session: r.call.Session, Joined: r.number, Rules: g.byName[m.Name].rules}
 	if !isNew {
 		claim.Joined = g.claims.Members[m.Name].Joined
@@ -112,6 +113,10 @@ func (r *Replicated) Poll(m base.Member, maxRecords, room int) (records []base.R
 	if err != nil {
 		return nil, 0, err
 	}
+	t := c.topic.state
+	if err := t.checkQuarantine(t.find(&c), false, r.time()); err != nil {
+		return nil, 0, err
+	}
 	records, need, err = c.Poll(nil, maxRecords, room)
 	for i := range records {
 		r.claimDelivery(c.cached.group, records[i].Partition, 0)
@@ -137,12 +142,16 @@ func (r *Replicated) Next(
 	t := c.topic.state
 	progress := t.progressCount
 	o.Now = r.orCallTime(o.Now)
+	if err := t.checkQuarantine(t.find(&c), len(settlements) > 0, o.Now.UnixMilli()); err != nil && maxRecords > 0 {
+		return base.NextResult{}, err
+	}
 	taken, err := c.Next(context.Background(), base.Taken{}, settlements, maxRecords, &o, &batch)
 	result := base.NextResult{Settled: taken.Settled, Records: taken.Records}
 	if err != nil || maxRecords == 0 {
 		return result, err
 	}
 	taker := c.cached
+	result.Quarantined = t.quarantined(taker.group)
 	for i := range taken.Records {
 		r.claimDelivery(taker.group, taken.Records[i].Partition, taken.Records[i].Delivery)
 	}
@@ -220,6 +229,8 @@ func (r *Replicated) Backlog(topic, group string, untilDelayed bool) (string, er
 		return "", unknownGroup(group)
 	case t.isIdle(g):
 		return "", nil
+	case t.isStranded(g):
+		return "", t.quarantineError(g)
 	case untilDelayed && t.delays != nil:
 		return base.ErrDelayed.Error(), nil
 	}

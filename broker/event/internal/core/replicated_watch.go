@@ -14,7 +14,7 @@ func (r *Replicated) SenderDue(number int64) int64 {
 // BacklogDue is for a client that waits for an idle group.
 func (r *Replicated) BacklogDue(m base.Member, untilDelayed bool) int64 {
 	t, g := r.findCurrent(m)
-	return neverIf(g != nil && !t.isIdle(g) && (!untilDelayed || t.delays == nil))
+	return neverIf(g != nil && !t.isIdle(g) && !t.isStranded(g) && (!untilDelayed || t.delays == nil))
 }
 
 // OwnershipDue is for a client that waits for a change of the group after the call with this number.
@@ -38,6 +38,9 @@ func (r *Replicated) RecordDue(m base.Member) int64 {
 	}
 	taker := g.byName[m.Name]
 	now := r.time() // of the last call; if it is too early, the client makes one call in vain
+	if t.checkQuarantine(taker, false, now) != nil {
+		return 0
+	}
 	at := t.readyAt(taker, now)
 	if g.keys != nil {
 		at = g.keys.turns.postpone(taker, at, now)

@@ -109,6 +109,7 @@ func (t *topicState) restore(saved stored.Topic) {
 
 func (t *topicState) restoreDelays(saved *stored.Delays) {
 	d := &delays{partitions: make([]delayQueue, len(saved.Partitions)), last: saved.Last, blocked: saved.Blocked}
+	d.quarantined = saved.Quarantined
 	for i, savedQueue := range saved.Partitions {
 		q := &d.partitions[i]
 		for _, delayed := range savedQueue.Records { // a sorted list is a valid queue
@@ -144,6 +145,7 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 		g.join(member, saved.Claims.Members[member].Rules).next = next
 	}
 	g.inFlight = saved.InFlight
+	g.quarantined = saved.Quarantined
 	g.deliveries = restoreDeliveries(&saved)
 	for member, partitions := range saved.Kept {
 		for _, i := range base.Partitions(partitions) {

@@ -40,7 +40,7 @@ func (t *Topic) StartSend(payload string, o *base.SendOptions) (base.Position, *
 	s.state.mu.DeferWake()
 	defer s.state.mu.UnlockAndWake()
 	if due != 0 {
-		position, err := s.state.delay(s.partition, record, due)
+		position, err := s.state.delay(s.partition, record, due, o.Delay != 0)
 		return position, nil, err
 	}
 	if s.state.send(&s) {

@@ -68,6 +68,7 @@ func (d *delays) snapshot() *stored.Delays {
 		return nil
 	}
 	copied := &stored.Delays{Partitions: make([]stored.DelayQueue, len(d.partitions)), Last: d.last, Blocked: d.blocked}
+	copied.Quarantined = d.quarantined
 	for i := range d.partitions {
 		q := &copied.Partitions[i]
 		for _, delayed := range d.partitions[i].inMemory {
@@ -95,6 +96,7 @@ func (g *group) snapshot() stored.Group {
 		Causes:         map[int64]stored.Cause{},
 		Suspects:       d.suspects,
 		SuspectLetters: d.suspectRedeliveries,
+		Quarantined:    g.quarantined,
 	}
 	copied.Claims.Members = maps.Clone(g.claims.Members)
 	copied.Claims.Partitions = slices.Clone(g.claims.Partitions)

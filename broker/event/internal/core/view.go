@@ -139,7 +139,7 @@ func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
 			p.Committed = e.Offset
 			p.Attempts = e.Failures
 		case e.Letter && e.backlog.len() > 0:
-			if offset := t.heldBackAt(e.backlog, 0).Number; offset < p.Committed {
+			if offset := t.heldBackAt(e, 0).Number; offset < p.Committed {
 				p.Committed = offset
 				p.Attempts = 0
 			}

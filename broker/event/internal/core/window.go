@@ -82,10 +82,11 @@ func (b *backlog) len() int {
 	return b.onDisk.Len() + b.log.Len()
 }
 
-// heldBackAt returns the record at this index of the backlog.
-func (t *topicState) heldBackAt(b *backlog, i int) stored.Numbered {
+// heldBackAt returns the record at this index of the entry's backlog.
+func (t *topicState) heldBackAt(e *entry, i int) stored.Numbered {
+	b := e.backlog
 	if i < b.onDisk.Len() {
-		return stored.ReadNumbered(t.replicated.blocks, &b.onDisk, b.onDisk.First+int64(i))
+		return stored.ReadNumbered(t.blocksOf(e.partition), &b.onDisk, b.onDisk.First+int64(i))
 	}
 	return *b.log.At(b.log.Base() + int64(i-b.onDisk.Len()))
 }
@@ -93,7 +94,7 @@ func (t *topicState) heldBackAt(b *backlog, i int) stored.Numbered {
 // entryRecord returns the record of an entry.
 func (t *topicState) entryRecord(e *entry) stored.Record {
 	if e.Stored != nil && !t.replicated.call.SkipsPayloads {
-		return e.Stored.Read(t.replicated.blocks)
+		return e.Stored.Read(t.blocksOf(e.partition))
 	}
 	return e.record
 }
@@ -249,7 +250,7 @@ func (t *topicState) removeHead(g *group, e *entry) bool {
 // popBacklog moves the first record of the entry's backlog into the entry.
 func (t *topicState) popBacklog(e *entry) {
 	b := e.backlog
-	first := t.heldBackAt(b, 0)
+	first := t.heldBackAt(e, 0)
 	e.Offset = first.Number
 	e.Size = first.Record.Size()
 	if q := &b.onDisk; q.Len() > 0 {

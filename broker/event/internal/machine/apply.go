@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -63,6 +64,8 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 	case protocol.GiveBack:
 		r.GiveBack(c.Topic, c.Group, c.Stamp)
 		return true, nil
+	case protocol.Quarantine:
+		return r.Quarantine(core.Reading{Topic: c.Topic, Group: c.Group, Partition: c.Partition}), nil
 
 	case protocol.Topic:
 		_, err := b.Topic(c.Topic)

@@ -3,6 +3,7 @@ package machine
 import (
 	"bytes"
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -72,6 +73,9 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Ef
 		return value, remote.Nothing, err
 	}
 	call.Topic = c.Topic
+	if op.Kind == protocol.Flows {
+		call.Group = c.Group
+	}
 	call.DiskFull = e.NoRoom
 	call.SkipsPayloads = isReplay && m.needsNoPayloads(op, c)
 	before := m.core.Estimate
@@ -161,6 +165,20 @@ func (m *fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 		return remote.DeadLettered
 	}
 	return remote.Changed
+}
+
+func (m *fileMachine) SetBack(by time.Duration) {
+	m.wakeUps = append(m.wakeUps[:0], remote.RareChange)
+	m.core.SetBack(by)
+}
+
+func (m *fileMachine) Quarantine() []byte {
+	r := m.core.LastReading()
+	if r.Topic == "" {
+		return nil
+	}
+	c := protocol.Call{Op: protocol.Quarantine.Name, Topic: r.Topic, Group: r.Group, Partition: r.Partition}
+	return codec.Latest.Append(nil, &c)
 }
 
 func (m *fileMachine) Stored() int64 { return m.core.BlockBytes() }

@@ -78,6 +78,8 @@ func (m *stateMachine) SetPresence(session remote.Session, presence remote.Prese
 
 func (m *stateMachine) Pause(outage time.Duration) { m.core.Pause(outage) }
 
+func (m *stateMachine) SetBack(by time.Duration) { m.core.SetBack(by) }
+
 func (m *stateMachine) Snapshot() any { return m.core.Snapshot() }
 
 func (m *stateMachine) Restore(state any) { m.core.Restore(state.(*stored.State)) }

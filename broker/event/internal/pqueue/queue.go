@@ -15,6 +15,9 @@ func (q *Queue[T]) Add(element T) { heap.Push((*elements[T])(q), element) }
 // RemoveFirst removes and returns the first element. The queue must not be empty.
 func (q *Queue[T]) RemoveFirst() T { return heap.Pop((*elements[T])(q)).(T) }
 
+// Reorder restores the queue after the order of its elements has changed.
+func (q *Queue[T]) Reorder() { heap.Init((*elements[T])(q)) }
+
 // elements implements [heap.Interface].
 type elements[T Element[T]] []T
 

@@ -36,6 +36,8 @@ var (
 	Next     = define(1, "next", Flows, nextEffect)
 	GiveBack = define(1, "give_back", Changes, always(remote.Changed))
 
+	Quarantine = define(5, "quarantine", Changes, ifTrue(remote.Changed)) // only a file makes this call
+
 	Topic       = define(1, "topic", Reads, nil)
 	Topics      = define(1, "topics", Reads, nil)
 	Groups      = define(1, "groups", Reads, nil)

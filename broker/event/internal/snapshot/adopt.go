@@ -77,7 +77,11 @@ func adoptTopic(t *stored.Topic, s scope) error {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
-	if t.Delays != nil && !validDelays(t.Delays, s.partitions) {
+	if t.Delays == nil {
+		return nil
+	}
+	t.Delays.Quarantined = 0
+	if !validDelays(t.Delays, s.partitions) {
 		return malformed("delayed record")
 	}
 	return nil
@@ -125,6 +129,7 @@ func adoptGroup(g *stored.Group, s scope) error {
 	g.InFlight = 0
 	g.Redelivered = 0
 	g.Offered = 0
+	g.Quarantined = 0
 	for i := range g.Places {
 		if err := adoptProgress(g, i, s); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)

@@ -175,6 +175,7 @@ func (s *salvager) salvageDelays() {
 	if d == nil {
 		return
 	}
+	d.Quarantined = 0
 	left := 0
 	for i := range d.Partitions {
 		q := &d.Partitions[i]

@@ -12,6 +12,7 @@ import (
 // salvageGroup removes the damaged blocks from the windows and the dead letters of the group.
 func (s *salvager) salvageGroup(name string) {
 	g := s.topic.Groups[name]
+	g.Quarantined = 0
 	hasLost := s.salvageDeadLetters(name, &g)
 	for i := range g.Windows {
 		hasLost = s.salvageWindow(name, &g, i) || hasLost

@@ -132,22 +132,33 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
 	}
 }
 
-// writeDelayed moves the records into a new run. It merges the runs that are not much longer into that run, so a
-// record is written again only when its run doubles.
+// writeDelayed keeps the relative records apart from the others, because a clock that is set back moves only these.
 func writeDelayed(q *stored.DelayQueue, w *block.Writer) {
+	var runs []stored.Run
+	for _, isRelative := range []bool{false, true} {
+		isOther := func(d stored.Delayed) bool { return d.Relative != isRelative }
+		records := slices.DeleteFunc(slices.Clone(q.Records), isOther)
+		old := slices.DeleteFunc(slices.Clone(q.Runs), func(r stored.Run) bool { return r.Relative != isRelative })
+		runs = append(runs, writeRun(records, old, w)...)
+	}
+	*q = stored.DelayQueue{Runs: runs}
+}
+
+// writeRun moves the records into a new run, and returns all runs. It merges the old runs that are not much longer into
+// the new run, so a record is written again only when its run doubles.
+func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer) (runs []stored.Run) {
 	complete, small := w.To.Sizes()
-	records := q.Records
 	var size int64
 	for i := range records {
 		size += int64(len(records[i].Record.Text) + stored.MovedItemOverhead)
 	}
-	slices.SortStableFunc(q.Runs, func(a, b stored.Run) int { return cmp.Compare(a.Records.Size(), b.Records.Size()) })
-	var runs []stored.Run
-	for _, r := range q.Runs {
+	slices.SortStableFunc(old, func(a, b stored.Run) int { return cmp.Compare(a.Records.Size(), b.Records.Size()) })
+	for _, r := range old {
 		runSize := r.Records.Size()
 		isShort := runSize <= max(size+size/2, small) && size+runSize <= mergedBlocks*complete
 		if size == 0 || small == 0 || !isShort || !isReadable(&r.Records, w.From) {
-			runs = append(runs, stored.Run{Next: r.Next, Records: r.Records.Extend(w, 0, nil)})
+			r.Records = r.Records.Extend(w, 0, nil)
+			runs = append(runs, r)
 			continue
 		}
 		records = slices.AppendSeq(records, runRecords(&r, w.From))
@@ -155,9 +166,10 @@ func writeDelayed(q *stored.DelayQueue, w *block.Writer) {
 	}
 	if len(records) > 0 {
 		slices.SortFunc(records, stored.CompareDelayed)
-		runs = append(runs, stored.Run{Next: records[0].Time, Records: extend(&block.Queue{}, w, records)})
+		written := extend(&block.Queue{}, w, records)
+		runs = append(runs, stored.Run{Next: records[0].Time, Records: written, Relative: records[0].Relative})
 	}
-	*q = stored.DelayQueue{Runs: runs}
+	return runs
 }
 
 // isReadable reports whether all blocks of the queue can be read. A damaged block must not stop all checkpoints.

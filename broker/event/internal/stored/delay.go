@@ -12,6 +12,8 @@ type Delays struct {
 	Partitions []DelayQueue
 	Last       int64  // number of the last record
 	Blocked    uint64 // set of the partitions whose first record is due, and has found no room
+
+	Quarantined uint64 `level:"5"` // set of the partitions whose first record is in a damaged block
 }
 
 // A DelayQueue has the delayed records of a partition.
@@ -35,6 +37,8 @@ func (a DueTime) Compare(b DueTime) int {
 type Delayed struct {
 	Time   DueTime
 	Record Record
+
+	Relative bool `level:"5"` // it was sent with a delay, not for a point in time
 }
 
 // CompareDelayed orders delayed records, for package slices.
@@ -54,6 +58,9 @@ func (d Delayed) AppendItem(dst []byte) []byte {
 type Run struct {
 	Next    DueTime // of the first record
 	Records block.Queue
+
+	Relative bool  `level:"5"` // of all its records
+	SetBack  int64 `level:"5"` // milliseconds by which the times in its blocks are too late
 }
 
 // Before implements [pqueue.Element].
@@ -61,7 +68,9 @@ func (r *Run) Before(other *Run) bool { return r.Next.Compare(other.Next) < 0 }
 
 // Read returns the record with this number in the run. It fails like [block.Must].
 func (r *Run) Read(from remote.BlockReader, number int64) Delayed {
-	item := block.Must(r.Records.At(from, number))
+	item, err := r.Records.At(from, number)
+	item = block.Must(item, remote.WithContent(err, "delayed records"))
 	rest := decodeNumbered(item[numberBytes:])
-	return Delayed{Time: DueTime{Due: decodeNumber(item), Number: rest.Number}, Record: rest.Record}
+	due := max(decodeNumber(item)-r.SetBack, 1)
+	return Delayed{Time: DueTime{Due: due, Number: rest.Number}, Record: rest.Record, Relative: r.Relative}
 }

@@ -65,8 +65,8 @@ func (e *Estimate) AddSender(topic string, bytes int) {
 	e.Growth += int64(nameBytes + len(topic) + bytes)
 }
 
-// AddRun counts a new run of delayed records in a topic with this many partitions.
-func (e *Estimate) AddRun(partitions int) { e.Growth += int64(entryBytes + partitions) }
+// AddRun counts the new runs of a partition's delayed records, one of each kind, in a topic with this many partitions.
+func (e *Estimate) AddRun(partitions int) { e.Growth += int64(2*entryBytes + partitions) }
 
 // AddMoved counts a record that must be written again, because it has moved to a backlog or to the log.
 func (e *Estimate) AddMoved(r Record, beginsBacklog bool) {

@@ -57,6 +57,8 @@ type Group struct {
 
 	Windows []Window  `level:"4"` // by partition; empty unless the group is ordered by key
 	Tally   *Counters `level:"4"` // nil if the group counts nothing yet
+
+	Quarantined uint64 `level:"5"` // set of the partitions in which the group needs a damaged block
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.

@@ -1,0 +1,230 @@
+package file
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+const ledgerBlock = 2048
+
+func ledgerTuning() tuning {
+	t := small(&fakeDisk{})
+	t.block = ledgerBlock
+	t.room = 3 * pageSize
+	t.maxRoom = t.room
+	t.delay = time.Hour
+	t.retired = 1 << 30
+	return t
+}
+
+func noMeter(int64) error { return nil }
+
+func check(path string) (remote.Damage, error) {
+	return Check(path, Options{}, noMeter, func(*Instant) error { return nil })
+}
+
+func salvageTo(path, to string) (remote.Damage, error) {
+	return Salvage(path, noMeter, func(i *Instant) error {
+		must(i.Machine.Fit(i.Settings))
+		return i.Write(to, i.Settings, false, noMeter)
+	})
+}
+
+// writeLedgerFile returns a closed file, a killed file or a backup, depending on the seed.
+func writeLedgerFile(t *testing.T, seed int) (l *ledger, content []byte) {
+	path := tempPath(t)
+	b, c := connect(t, path, Options{MaxBytes: int64(seed%2) << 30}, ledgerTuning())
+	l = newLedger(seed, b)
+	joinAll(b)
+	for i := range 1000 {
+		l.step(b)
+		if i%100 == 50 {
+			require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+		}
+	}
+	switch seed % 4 {
+	case 0:
+		require.NoError(t, b.Close())
+	case 1:
+		path += ".backup"
+		require.NoError(t, b.Backup(path))
+	default:
+		kill(b, c)
+	}
+	return l, must(os.ReadFile(path))
+}
+
+// spoil returns a damaged copy, and says how it is damaged. It often hits the small parts that all records need.
+func (l *ledger) spoil(t *testing.T, whole []byte) (damaged []byte, how string, at int) {
+	_, found := storeWith(t, whole)
+	part := extent{0, int64(len(whole))}
+	switch first := found.header.Segment; l.random.IntN(10) {
+	case 0:
+		part = extent{int64(l.random.IntN(2)) * pageSize, 80}
+	case 1:
+		part = extent{first.Checkpoint.Offset, first.Checkpoint.Size}
+	case 2:
+		part = extent{first.offset(first.Start), found.header.End - first.Start + frameHead}
+	case 3:
+		part = extent{found.segment.Checkpoint.Offset, found.segment.offset(found.at) - found.segment.Checkpoint.Offset}
+	case 4, 5, 6, 7:
+		used := must(found.store.checkpointAt(found.segment)).Used
+		part = used[l.random.IntN(len(used))]
+	}
+	at = int(part.Offset + l.random.Int64N(part.Size))
+	damaged = slices.Clone(whole)
+	switch n := l.random.IntN(20); {
+	case n < 8:
+		damaged[at] ^= 1 << l.random.IntN(8)
+		return damaged, "bit", at
+	case n < 15:
+		at -= at % pageSize
+		clear(damaged[at:min(at+pageSize, len(damaged))])
+		return damaged, "page", at
+	case n < 16:
+		clear(damaged[:spareEnd(found.segment.Checkpoint.Size)])
+		return damaged, "beginning", 0
+	}
+	return damaged[:at+1], "end", at
+}
+
+func (s *store) checkpointAt(seg segment) (checkpoint, error) {
+	saved, _, err := s.readCheckpoint(seg)
+	return saved, err
+}
+
+// drainCopy opens a file with this content, and takes all that it has.
+func drainCopy(t *testing.T, content []byte) map[string]handout {
+	path := tempPath(t)
+	require.NoError(t, os.WriteFile(path, content, 0o600))
+	b, c := connect(t, path, Options{}, ledgerTuning())
+	defer os.RemoveAll(filepath.Dir(path)) //nolint:errcheck // the test removes the rest
+	defer kill(b, c)
+	return drainAll(b)
+}
+
+// FI-12, FI-13. Each round damages a file in 25 ways.
+func TestSalvage_AfterRandomDamage(t *testing.T) {
+	outcomes := map[string]int{}
+	for seed := range rounds() {
+		bubble.Test(t, func(t *testing.T) {
+			l, whole := writeLedgerFile(t, seed)
+			want := drainCopy(t, whole)
+			for range 25 {
+				damaged, how, at := l.spoil(t, whole)
+				name := fmt.Sprintf("seed %d, %s at %d", seed, how, at)
+				outcomes[how+": "+l.salvage(t, name, damaged, how == "bit", want)]++
+			}
+		})
+	}
+	t.Log(outcomes)
+	for _, outcome := range []string{"bit: nothing lost", "bit: records lost", "page: records lost", "end: calls lost"} {
+		assert.Positive(t, outcomes[outcome], outcome)
+	}
+}
+
+// salvage compares the results of a check and a salvage with the ledger, and returns the outcome.
+func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit bool, want map[string]handout) string {
+	path := tempPath(t)
+	defer os.RemoveAll(filepath.Dir(path)) //nolint:errcheck // the test removes the rest
+	require.NoError(t, os.WriteFile(path, damaged, 0o600))
+	checked, checkErr := check(path)
+	d, err := salvageTo(path, path+".new")
+	require.Equal(t, checkErr, err, name)
+	require.True(t, bytes.Equal(damaged, must(os.ReadFile(path))), name)
+	if errors.Is(err, broker.ErrDamaged) {
+		require.NotContains(t, string(damaged), "xxxxx", "%s: nothing is salvaged of a file that has records", name)
+		return "no record is left"
+	}
+	require.NoError(t, err, name)
+	require.Equal(t, checked, d, name)
+	require.Empty(t, must(check(path+".new")), name)
+
+	missing := map[int]bool{}
+	for group, got := range drainCopy(t, must(os.ReadFile(path+".new"))) {
+		numbers, err := l.compare(group, got, &d)
+		require.NoError(t, err, "%s, group %s: %+v", name, group, d)
+		for _, n := range numbers {
+			missing[n] = true
+		}
+	}
+	const shortestItem = 40
+	switch {
+	case len(d.Faults) == 0:
+		require.Empty(t, d, name)
+		require.Empty(t, cmp.Diff(want, drainCopy(t, damaged), cmp.AllowUnexported(handout{})), name)
+		return "sound"
+	case isOneBit && len(missing) > ledgerBlock/shortestItem+1:
+		require.FailNow(t, "one bit has cost more than a block", "%s: %d records", name, len(missing))
+	case len(d.Gaps) > 0:
+		return "calls lost"
+	case len(missing) > 0:
+		return "records lost"
+	}
+	return "nothing lost"
+}
+
+// The files of a release have no spare and no labels.
+func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
+	for _, sample := range codectest.FileSamples(t, "closed.db.gz") {
+		content := unpack(sample)
+		_, found := storeWith(t, content)
+		b := found.segment.Checkpoint
+		content[b.Offset+b.Size/3] ^= 0x10
+		path := tempPath(t)
+		require.NoError(t, os.WriteFile(path, content, 0o600))
+		d := must(salvageTo(path, path+".new"))
+		assert.Equal(t, remote.Damage{Faults: d.Faults}, d)
+		assert.Len(t, d.Faults, 1)
+		require.NoError(t, os.WriteFile(path, unpack(sample), 0o600))
+		must(salvageTo(path, path+".whole"))
+		var level codec.Level
+		must(fmt.Sscanf(filepath.Base(filepath.Dir(sample)), "file-%d", &level))
+		assert.Equal(t, answersOf(t, level, must(os.ReadFile(path+".whole"))),
+			answersOf(t, level, must(os.ReadFile(path+".new"))))
+	}
+}
+
+// An unreadableDevice fails each read that includes a byte of one page.
+type unreadableDevice struct {
+	device
+	at int64
+}
+
+func (d unreadableDevice) ReadAt(data []byte, offset int64) (int, error) {
+	if offset < d.at+pageSize && d.at < offset+int64(len(data)) {
+		return 0, errUnreadable
+	}
+	return d.device.ReadAt(data, offset)
+}
+
+func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		_, whole := writeLedgerFile(t, 0)
+		s, found := storeWith(t, whole)
+		at := must(s.checkpointAt(found.segment)).Used[0].Offset / pageSize * pageSize
+		f := closedFile{store: &store{unreadableDevice{s.device, at}, s.path}, info: must(os.Stat(s.path))}
+		got := must(f.salvage(noMeter, func(*Instant) error { return nil }))
+		assert.NotEmpty(t, got.Losses)
+
+		clear(whole[at:][:pageSize])
+		require.NoError(t, os.WriteFile(s.path, whole, 0o600))
+		assert.Equal(t, must(check(s.path)), got)
+	})
+}
