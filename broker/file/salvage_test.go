@@ -119,7 +119,7 @@ func drainCopy(t *testing.T, content []byte) map[string]handout {
 	return drainAll(b)
 }
 
-// FI-12, FI-13. Each round damages a file in 25 ways.
+// MV-06. Each round damages a file in 25 ways.
 func TestSalvage_AfterRandomDamage(t *testing.T) {
 	outcomes := map[string]int{}
 	for seed := range rounds() {

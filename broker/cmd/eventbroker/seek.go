@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,7 +32,9 @@ func (a *app) seekCommand() *cobra.Command {
 		Short: "skip records, or deliver them again",
 		Long: `seek makes a group continue at another offset. It says how many records the group
 will skip or get again, and asks. A skipped record does not become a dead letter.
-You can go back only to records that the topic still keeps for another group.`,
+You can go back only to records that the topic still keeps for another group.
+A seek to the offset of a failing record ends its back-off, unless the group is
+ordered by key.`,
 		Example: `  eventbroker seek orders.db orders billing --partition 2 --to 18   skip up to offset 17
   eventbroker seek orders.db orders billing --to end                skip all that wait now
   eventbroker seek orders.db orders billing --to earliest           repeat all that are kept`,
@@ -100,7 +103,8 @@ func planSeek(ctx context.Context, t *target, only *int, to string) ([]seekStep,
 				return nil, err
 			}
 		}
-		if s.Skipped+s.Repeated > 0 {
+		isResting := t.groupStatus.Order == event.ByPartition && positions[p].Attempts > 0 && !positions[p].InFlight
+		if s.Skipped+s.Repeated > 0 || isNumber && isResting {
 			steps = append(steps, s)
 		}
 	}
@@ -176,5 +180,5 @@ func seekEffect(steps []seekStep) string {
 	if repeated > 0 {
 		effects = append(effects, "get "+figure.Count(repeated, "settled record")+" again")
 	}
-	return strings.Join(effects, ", and ")
+	return cmp.Or(strings.Join(effects, ", and "), "try its failing record at once, beginning with attempt 1")
 }

@@ -163,8 +163,13 @@ func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestio
 	case admin.Stuck, admin.Failing:
 		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; p.Kind == admin.Failing && r != nil && t.seekSkipsOnly(p, order) {
-			commands = append(commands, line("skip it", "seek", "--partition", strconv.Itoa(r.Partition), "--to",
-				strconv.FormatInt(r.Offset+1, 10)))
+			seek := func(purpose string, to int64) suggestion {
+				return line(purpose, "seek", "--partition", strconv.Itoa(r.Partition), "--to", strconv.FormatInt(to, 10))
+			}
+			commands = append(commands, seek("skip it", r.Offset+1))
+			if r.Member == "" {
+				commands = append(commands, seek("try now", r.Offset))
+			}
 		}
 		return commands
 	case admin.NoMembers:
