@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -227,4 +228,65 @@ func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
 		require.NoError(t, os.WriteFile(s.path, whole, 0o600))
 		assert.Equal(t, must(check(s.path)), got)
 	})
+}
+
+// MV-06. The workload keeps writing checkpoints and reusing space.
+func TestCheck_OfAFileInUse(t *testing.T) {
+	path := tempPath(t)
+	b := openTuned(t, path, Options{}, small(&fakeDisk{}))
+	must(b.Create("quiet", 1))
+	must(b.Publish("quiet", 0, strings.Repeat("needle", 200)))
+	w := newWorkload(1)
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		for i := 0; i < 300 && err == nil; i++ {
+			err = w.step(b)
+		}
+		done <- err
+	}()
+	for checks := 0; checks < 3 || len(done) == 0; checks++ {
+		require.Empty(t, must(check(path)))
+	}
+	require.NoError(t, <-done)
+
+	_, err := salvageTo(path, path+".new")
+	require.ErrorIs(t, err, broker.ErrInUse)
+	require.NoError(t, b.Close())
+	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), []byte("needle"), []byte("noodle")), 0))
+	openTuned(t, path, Options{}, small(&fakeDisk{}))
+	want := remote.Loss{Kind: remote.LostRecords, Topic: "quiet", Count: 1, Offsets: []remote.Range{{}}}
+	assert.Equal(t, []remote.Loss{want}, must(check(path)).Losses)
+}
+
+func TestSalvage_FailsIfAProcessOpensTheFileMeanwhile(t *testing.T) {
+	path := tempPath(t)
+	require.NoError(t, openTuned(t, path, Options{}, newTuning()).Close())
+	_, err := Salvage(path, noMeter, func(i *Instant) error {
+		openTuned(t, path, Options{}, newTuning())
+		return i.Write(path+".new", i.Settings, false, noMeter)
+	})
+	require.ErrorIs(t, err, broker.ErrInUse)
+	assert.NoFileExists(t, path+".new")
+}
+
+// The last call makes the checkpoint outgrow the space of its spare, in which a block lies.
+func TestSpare_IsThereAfterClose(t *testing.T) {
+	path := tempPath(t)
+	tuned := ledgerTuning()
+	tuned.room = 1 << 20
+	tuned.maxRoom = tuned.room
+	for _, groups := range []int{0, 0, 0, 300} {
+		b := openTuned(t, path, Options{}, tuned)
+		must(b.Create("t", 8))
+		must(b.Publish("t", 0, strings.Repeat("x", 10_000)))
+		for i := range groups {
+			must(b.CreateGroup("t", fmt.Sprint(i)))
+		}
+		require.NoError(t, b.Close())
+		s, found := storeWith(t, must(os.ReadFile(path)))
+		_, err := s.readBlock(spareOf(found.segment))
+		require.NoError(t, err)
+	}
+	assert.Empty(t, must(check(path)))
 }

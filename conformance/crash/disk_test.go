@@ -4,6 +4,7 @@ package crash
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -13,11 +14,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func TestFullDisk(t *testing.T) { onSmallDisk(t, "a", false) }
@@ -127,6 +129,11 @@ func TestReadOnly_FileSystem(t *testing.T) {
 		mount(t, folder, syscall.MS_REMOUNT|syscall.MS_RDONLY, 8)
 		refusesPath(t, r.path, "read-only file system")
 		refusesPath(t, r.path+"-missing", "read-only file system")
+		view, err := file.View(r.path, file.Options{})
+		require.NoError(t, err)
+		topics, err := view.Topics()
+		require.NoError(t, errors.Join(err, view.Close()))
+		assert.Len(t, topics, 1)
 	})
 }
 

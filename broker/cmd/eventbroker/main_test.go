@@ -168,7 +168,7 @@ func TestAFileOfAnotherUser(t *testing.T) {
 		require.NoError(t, writable.Close())
 		t.Skip("root may write every file")
 	}
-	assert.Contains(t, run(t, "status", path).err, "as the user of the workers")
+	assert.Contains(t, run(t, "send", path, "orders", "x").err, "as the user of the workers")
 }
 
 func TestAFailedOutputIsAFailure(t *testing.T) {
