@@ -45,6 +45,7 @@ type Group struct {
 	Failed       int64       `json:"failed"`
 	Reason       string      `json:"reason"`
 	FailedAt     *time.Time  `json:"failed_at"`
+	Damaged      int         `json:"damaged"`
 }
 
 // Look returns the overview of the broker. It changes nothing, and its time does not depend on the number of records.
@@ -85,6 +86,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 			Failed:       g.Failed,
 			Reason:       g.Reason,
 			FailedAt:     optional(g.FailedAt),
+			Damaged:      g.Damaged,
 		})
 	}
 	return t

@@ -32,6 +32,7 @@ type Kind string
 
 // The kinds, the worst first.
 const (
+	Damaged     Kind = "damaged"      // a damaged block of a file holds up a group
 	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
 	Failing     Kind = "failing"      // a record has failed twice, or its back-off lasts 5 more seconds
 	NoMembers   Kind = "no_members"   // records wait for a group without members
@@ -41,7 +42,7 @@ const (
 	NoGroups    Kind = "no_groups"    // a topic has records but no group
 )
 
-var kinds = []Kind{Stuck, Failing, NoMembers, Full, DeadLetters, Behind, NoGroups}
+var kinds = []Kind{Damaged, Stuck, Failing, NoMembers, Full, DeadLetters, Behind, NoGroups}
 
 const (
 	stuckAfter   = 10 * time.Second
@@ -53,6 +54,8 @@ const (
 
 	pendingRecords = 4 // more than one, because records from poll come first and have no time
 )
+
+const damageAdvice = "The command check lists what is lost, and salvage saves the rest in a new file."
 
 // A finder collects the problems of one overview.
 type finder struct {
@@ -112,6 +115,13 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 		f.problems = append(f.problems, p)
 	}
 	before := len(f.problems)
+	if g.Damaged > 0 {
+		add(Problem{
+			Kind:   Damaged,
+			Text:   fmt.Sprintf("The file is damaged, and that holds up %s.", figure.Count(g.Damaged, "partition")),
+			Advice: damageAdvice,
+		})
+	}
 	stuck := g.Since != nil && f.now.Sub(*g.Since) >= stuckAfter
 	var pending []event.PendingRecord
 	if stuck || g.Retrying > 0 {
@@ -200,7 +210,12 @@ func (f *finder) failing(t *Topic, g *Group, pending []event.PendingRecord) (Pro
 
 func (f *finder) addDeadLetter(p *Problem) {
 	first := read(f, func() ([]event.Failure, error) {
-		return f.broker.FailuresAfter(p.Topic, p.Group, 0, 1)
+		letters, err := f.broker.FailuresAfter(p.Topic, p.Group, 0, 1)
+		if errors.Is(err, broker.ErrDamaged) {
+			p.Text += " Some are in a damaged part of the file."
+			p.Advice = damageAdvice
+		}
+		return letters, err
 	})
 	if len(first) > 0 {
 		p.Reason = first[0].Reason

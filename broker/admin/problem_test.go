@@ -167,6 +167,7 @@ func TestLook_AsJSON(t *testing.T) {
 			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null,
 			"groups": [{"name": "g", "order": "partition",
 			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,
-			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null}]}]}`, string(must(json.Marshal(o))))
+			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null, "damaged": 0}]}]}`,
+			string(must(json.Marshal(o))))
 	})
 }

@@ -19,8 +19,6 @@ const (
 	leaseCheck = 100 * time.Millisecond
 	// retention is how long a session is kept after its lease has ended.
 	retention = time.Hour
-	// clockLevel is the level from which the state machines follow a time that goes back.
-	clockLevel codec.Level = 5
 	// longResults is the size in bytes of results after which a request makes no more calls.
 	longResults = 8 << 20
 )
@@ -73,9 +71,9 @@ func (s *state) apply(e Entry, requests []request) []*answer {
 	before := s.Clock
 	s.Position = e.Position
 	s.level = max(s.level, e.level())
-	if back := s.Time.Sub(e.Time); back >= time.Millisecond && s.level >= clockLevel {
+	if step := e.Time.Sub(s.Time); step <= -time.Millisecond && s.level >= remote.ClockLevel {
 		for _, m := range s.machines {
-			m.SetBack(back)
+			m.MoveWaits(step)
 		}
 	}
 	s.Time = e.Time.Round(0)

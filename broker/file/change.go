@@ -17,7 +17,10 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 	for reclaimed := false; ; {
 		var quarantine []byte
 		result, effect, quarantine, err = c.tryChange(e)
-		if quarantine != nil && c.quarantine(quarantine, err) {
+		if quarantine != nil {
+			if err = c.quarantine(quarantine, err); err != nil {
+				return result, effect, err
+			}
 			continue
 		}
 		if !errors.Is(err, broker.ErrDiskFull) {
@@ -42,15 +45,14 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 	}
 }
 
-// quarantine makes a call of [remote.FileMachine.Quarantine], and reports whether that has changed something.
-func (c *client) quarantine(call []byte, cause error) bool {
+// quarantine makes a call of [remote.FileMachine.Quarantine]. It returns the cause if that changes nothing.
+func (c *client) quarantine(call []byte, cause error) error {
 	e := c.entryFor(call, time.Now())
-	_, effect, err := c.change(&e)
-	if err != nil || effect == remote.Nothing {
-		return false
+	if _, effect, err := c.change(&e); err != nil || effect == remote.Nothing {
+		return cmp.Or(err, cause)
 	}
 	c.options.Logger.Error("a damaged block holds up a partition", slog.Any("error", cause))
-	return true
+	return nil
 }
 
 // tryChange is change without the retries for a full disk and a damaged block. If it fails, the result is empty.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -15,7 +14,7 @@ import (
 // [broker.ErrDamaged] only if nothing can be salvaged.
 func Check(path string, o Options, read remote.Meter, use func(*Instant) error) (damage remote.Damage, err error) {
 	err = readClosed(path, func(f *closedFile) (err error) {
-		if damage, err = f.salvage(read, use); len(damage.Faults) > 0 && (f.hasChanged() || f.isInUse()) {
+		if damage, err = f.salvage(read, use); len(damage.Faults) > 0 && f.isDisturbed() {
 			return errBusy
 		}
 		return err
@@ -27,7 +26,8 @@ func Check(path string, o Options, read remote.Meter, use func(*Instant) error) 
 	if !errors.Is(err, broker.ErrDamaged) {
 		return damage, err
 	}
-	// No new connection can work, and the others end at their next checkpoint.
+	// The damage keeps this process from connecting. So it reads without a pin, and may report blocks that the other
+	// connections have just reused.
 	f, err := openForReading(path)
 	if err != nil {
 		return damage, err
@@ -44,25 +44,22 @@ func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) err
 	}
 	defer c.Close(context.Background())
 	defer c.users.Done()
-	s := newSalvage(c.store.metered(read), 0)
-	s.isLive = true
-	if err = s.readHeader(); len(s.damage.Faults) > 0 { // another connection may have been writing it
-		s.damage.Faults = nil
-		err = c.retry(context.Background(), func() error { return c.locked(s.readHeader) })
-	}
-	if err != nil {
-		return remote.Damage{}, err
-	}
-	err = c.whilePinned(func(seg segment, end int64) error {
-		s.header = header{ID: c.id, Segment: seg, End: end}
-		s.size = c.shared.size.Load()
-		local, err := s.run()
+	return salvageWith(c.store, read, func(s *salvage) error {
+		s.isLive = true
+		err := s.readHeader()
+		if len(s.damage.Faults) > 0 { // another connection may have been writing it
+			s.damage.Faults = nil
+			err = c.retry(context.Background(), func() error { return c.locked(s.readHeader) })
+		}
 		if err != nil {
 			return err
 		}
-		return use(local.instant(c.info))
+		return c.whilePinned(func(seg segment, end int64) error {
+			s.header = header{ID: c.id, Segment: seg, End: end}
+			s.size = c.shared.size.Load()
+			return s.runFor(use, c.info)
+		})
 	})
-	return s.damage, err
 }
 
 // Salvage is for package transfer. It is [Check] for a file that no process has open, and otherwise fails with
@@ -74,7 +71,7 @@ func Salvage(path string, read remote.Meter, use func(*Instant) error) (damage r
 	err = readClosed(path, func(f *closedFile) (err error) {
 		damage, err = f.salvage(read, func(i *Instant) error {
 			i.CheckSource = func() error {
-				if now, err := os.Stat(path); err != nil || !now.ModTime().Equal(f.info.ModTime()) || f.isInUse() {
+				if f.isDisturbed() {
 					return inUse
 				}
 				return nil
@@ -90,16 +87,24 @@ func Salvage(path string, read remote.Meter, use func(*Instant) error) (damage r
 }
 
 func (f *closedFile) salvage(read remote.Meter, use func(*Instant) error) (remote.Damage, error) {
-	s := newSalvage(f.store.metered(read), f.info.Size())
-	err := catching(f.store.path, func() error {
+	return salvageWith(f.store, read, func(s *salvage) error {
+		s.size = f.info.Size()
 		if err := s.readHeader(); err != nil {
 			return err
 		}
-		local, err := s.run()
-		if err != nil {
-			return err
-		}
-		return use(local.instant(f.info))
+		return s.runFor(use, f.info)
 	})
-	return s.damage, err
+}
+
+// salvageWith calls do with a new salvage of the store. It begins again if the disk loses a page that it has read.
+func salvageWith(from *store, read remote.Meter, do func(*salvage) error) (remote.Damage, error) {
+	disk := &tolerantDevice{device: from.metered(read).device}
+	for {
+		lost := disk.lost.size()
+		s := &salvage{store: &store{disk, from.path}}
+		err := catching(from.path, func() error { return do(s) })
+		if !errors.Is(err, broker.ErrDamaged) || disk.lost.size() == lost {
+			return s.damage, err
+		}
+	}
 }

@@ -21,7 +21,8 @@ type checkpoint struct {
 	Added    []remote.Block // the blocks that were written with this checkpoint
 	State    []byte         // the saved state machine
 
-	Time int64 `level:"5"` // of the last call, in milliseconds since 1970; 0 if that is unknown
+	Time        int64 `level:"5"` // of the last call, in milliseconds since 1970; 0 if that is unknown
+	HighestTime int64 `level:"5"` // of any call; it is above Time after the clock was set back
 }
 
 // A retired space belongs to earlier checkpoints. It is free when the header has reached the position Since;
@@ -65,6 +66,7 @@ type saver struct {
 	minimal  bool   // write nothing that can wait, because the disk is full
 	keepFree int64  // bytes that must stay free for the next checkpoint
 	spareEnd int64  // blocks before this offset should make room for the spare
+	grown    extent // what is left of the space by which the file has grown for these blocks
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 
@@ -156,10 +158,11 @@ func (s *saver) Sizes() (complete, small int64) {
 // save writes the local state, and returns the new segment. No link or header names it yet.
 func (s *saver) save(local *localState) (next segment, err error) {
 	saved := checkpoint{
-		Start:    local.segment.Start + local.segment.Room,
-		Settings: local.saved.Settings,
-		Sessions: local.saved.Sessions,
-		Time:     local.saved.Time,
+		Start:       local.segment.Start + local.segment.Room,
+		Settings:    local.saved.Settings,
+		Sessions:    local.saved.Sessions,
+		Time:        local.saved.Time,
+		HighestTime: local.saved.HighestTime,
 	}
 	if saved.State, err = local.machine.Save(local.level, s); err != nil {
 		return next, err

@@ -61,6 +61,7 @@ type client struct {
 	blocks   cache
 	reserve  knownReserve
 	checked  time.Time // when the file was last found in its place
+	skew     int64     // the result of skewAt when the clock was last followed
 	stuck    stuckHolder
 	wrote    bool     // the connection has committed a change
 	pending  [][]byte // calls that come before all others, although their callers are gone
@@ -80,6 +81,7 @@ func (s signal) raise() {
 
 func newClient(path string, o Options, t tuning) *client {
 	c := &client{path: path, options: o, tuning: t, written: make(signal, 1), urgent: make(signal, 1)}
+	c.skew = skewAt(time.Now())
 	c.closing, c.beginClose = context.WithCancel(context.Background())
 	return c
 }
@@ -110,6 +112,8 @@ func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 		}
 	}
 	switch {
+	case err == nil && result.Error != nil && result.Error.Damaged:
+		return nil, result.Error.InFile(c.path)
 	case err == nil && result.Error != nil:
 		return nil, result.Error
 	case keepTrying && (errors.Is(err, broker.ErrTimedOut) || errors.Is(err, broker.ErrDiskFull)):

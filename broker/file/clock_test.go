@@ -1,6 +1,7 @@
 package file
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"testing"
@@ -31,9 +32,11 @@ func TestClock_SetBackStretchesNoWait(t *testing.T) {
 				must(b.NextAt(topic, "g", "m", []event.Settlement{s}, 0, time.Now()))
 			}
 			must(b.Create("delayed", 1))
+			point := event.SendOptions{NotBefore: time.Now()}
+			delay := event.SendOptions{Delay: 2 * time.Minute}
 			for i := range 20 { // so that some are in blocks
-				must(b.Send(t.Context(), "delayed", fmt.Sprintf("point%99d", i), event.SendOptions{NotBefore: time.Now()}))
-				must(b.Send(t.Context(), "delayed", fmt.Sprintf("delay%99d", i), event.SendOptions{Delay: 2 * time.Minute}))
+				must(b.Send(t.Context(), "delayed", fmt.Sprintf("point%99d", i), point))
+				must(b.Send(t.Context(), "delayed", fmt.Sprintf("delay%99d", i), delay))
 			}
 			if isKilled {
 				kill(b, c)
@@ -95,8 +98,37 @@ func TestClock_AWaitingCallNotices(t *testing.T) {
 		return len(c.watchers.all) > 0
 	})
 	require.NoError(t, c.lockedUntil(ctx)(func() error { // any change shows the time that the clock had
-		_, _, err := c.change(&entry{closeFrame, remote.Entry{Time: ahead, Level: clockLevel}})
+		_, _, err := c.change(&entry{closeFrame, remote.Entry{Time: ahead, Level: remote.ClockLevel}})
 		return err
 	}))
 	assert.Len(t, (<-taken).Records, 1)
+}
+
+// FI-11. The machine boots with a clock that is a month behind, and then gets the right time.
+func TestClock_AJumpAheadUndoesAStepBack(t *testing.T) {
+	const month = 30 * 24 * time.Hour
+	path := tempPath(t)
+	var due time.Time
+	bubble.Test(t, func(t *testing.T) {
+		time.Sleep(month)
+		b := openTuned(t, path, Options{}, small(&fakeDisk{}))
+		must(b.Create("t", 1))
+		must(b.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Hour}))
+		due = must(b.Details("t")).NextDue
+	})
+	bubble.Test(t, func(t *testing.T) {
+		var warnings bytes.Buffer
+		b, c := connect(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
+		other, d := connect(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
+		assert.Equal(t, due.Add(-month), must(b.Details("t")).NextDue)
+		assert.Contains(t, warnings.String(), "the clock was set")
+		for _, jump := range []time.Duration{month / 2, month} {
+			time.Sleep(jump)
+			c.skew -= jump.Milliseconds()
+			d.skew -= jump.Milliseconds()
+			must(b.Details("t"))
+			must(other.Create(fmt.Sprint(jump.Hours()), 1))
+			assert.Equal(t, due.Add(jump-month), must(other.Details("t")).NextDue)
+		}
+	})
 }

@@ -14,10 +14,11 @@ import (
 // A closedFile is open only for reading, and keeps no lock. So it needs no right to write, and leaves nothing behind.
 // A connection may open the file meanwhile, but reuses no space before it has changed the header.
 type closedFile struct {
-	file    *os.File
-	store   *store
-	info    fs.FileInfo
-	headers []byte // the beginning of both copies, as they were at the open
+	file     *os.File
+	store    *store
+	wasInUse bool // at the open
+	info     fs.FileInfo
+	headers  []byte // the beginning of both copies, as they were at the open
 }
 
 func openForReading(path string) (*closedFile, error) {
@@ -39,6 +40,7 @@ func openForReading(path string) (*closedFile, error) {
 	}
 	OnLock(file.Fd(), true)
 	f := &closedFile{file: file, store: &store{dataFile{file}, path}}
+	f.wasInUse = f.isInUse()
 	f.headers = f.readHeaderBytes()
 	if f.info, err = file.Stat(); err != nil {
 		f.close()
@@ -55,14 +57,26 @@ func (f *closedFile) readHeaderBytes() []byte {
 	return headers
 }
 
-// hasChanged reports whether a connection may have reused space since the open.
-func (f *closedFile) hasChanged() bool { return !bytes.Equal(f.headers, f.readHeaderBytes()) }
+// isLike reports whether the other is the same file, and nothing seems to have written to it between the two opens.
+func (f *closedFile) isLike(other *closedFile) bool {
+	return os.SameFile(f.info, other.info) && f.info.Size() == other.info.Size() &&
+		f.info.ModTime().Equal(other.info.ModTime()) && bytes.Equal(f.headers, other.headers)
+}
+
+// isDisturbed reports whether a connection has the file open, or has changed it since the open.
+func (f *closedFile) isDisturbed() bool {
+	if f.isInUse() {
+		return true
+	}
+	info, err := f.file.Stat()
+	return err != nil || !f.isLike(&closedFile{info: info, headers: f.readHeaderBytes()})
+}
 
 // isInUse reports whether a connection has the file open. It takes the file's lock for a moment, and tries several
 // times, because other readers do the same.
 func (f *closedFile) isInUse() bool {
 	for pause := retryInterval / 32; ; pause *= 2 {
-		if got, err := lockFile(f.file, false); got || err != nil { // no connection can use a file without locks
+		if got, err := lockFile(f.file, false); got || err != nil { // a connection would fail likewise
 			unlockFile(f.file)
 			return false
 		}
@@ -91,7 +105,7 @@ func readState(s *store, size int64) (*localState, *recovery, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if e := local.clockEntry(time.Now()); e != nil {
+	if e := local.clockEntry(time.Now(), 0); e != nil {
 		local.apply(e)
 	}
 	local.endSessions(lossFrame)
@@ -109,11 +123,11 @@ func readClosed(path string, read func(*closedFile) error) error {
 		return err
 	}
 	defer f.close()
-	if f.isInUse() {
+	if f.wasInUse {
 		return errBusy
 	}
 	err = catching(path, func() error { return read(f) })
-	if errors.Is(err, broker.ErrDamaged) && (f.hasChanged() || f.isInUse()) {
+	if errors.Is(err, broker.ErrDamaged) && f.isDisturbed() {
 		return errBusy
 	}
 	return err

@@ -50,7 +50,7 @@ func (foreignError) Unwrap() error { return broker.ErrDamaged }
 type hopelessError string
 
 func (e hopelessError) Error() string {
-	return fmt.Sprintf("%s: %q has no intact checkpoint, so nothing can be salvaged; restore a backup",
+	return fmt.Sprintf("%s: %q has no intact checkpoint, which is needed to find its records",
 		broker.ErrDamaged, string(e))
 }
 

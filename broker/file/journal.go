@@ -31,9 +31,10 @@ const (
 	closeFrame      // the session has ended
 	lossFrame       // the process of the session has died
 	linkFrame       // the last frame of a journal; it names the next checkpoint
-	clockFrame      // the system's clock was set back to the frame's time
+	clockFrame      // the system's clock was set
 
-	noRoomBit = 0x80 // set in the byte of the kind if the entry has NoRoom
+	noRoomBit    = 0x80 // set in the byte of the kind if the entry has NoRoom
+	leavesOutBit = 0x40 // likewise for LeavesOut, from level 5 on
 )
 
 // An entry is a frame that changes the state machine.
@@ -49,17 +50,32 @@ func (e *entry) appendBody(dst []byte) []byte {
 	if e.NoRoom {
 		first |= noRoomBit
 	}
+	if e.LeavesOut {
+		first |= leavesOutBit
+	}
 	dst = le.AppendUint32(append(dst, first, byte(e.Level)), uint32(e.Session))
 	return append(le.AppendUint64(dst, uint64(e.Time.UnixMilli())), e.Call...)
 }
 
+func kindOf(body []byte) kind { return kind(body[0] &^ (noRoomBit | leavesOutBit)) }
+
+// isEntry reports whether the body of a frame has the form of an entry.
+func isEntry(body []byte) bool {
+	if len(body) < entryHead {
+		return false
+	}
+	k := kindOf(body)
+	return callFrame <= k && k <= clockFrame && k != linkFrame && codec.Level(body[1]) >= firstLevel
+}
+
 func readEntry(body []byte) entry {
-	return entry{kind(body[0] &^ noRoomBit), remote.Entry{
-		NoRoom:  body[0]&noRoomBit != 0,
-		Level:   codec.Level(body[1]),
-		Session: remote.Session(le.Uint32(body[2:])),
-		Time:    time.UnixMilli(int64(le.Uint64(body[6:]))),
-		Call:    body[entryHead:],
+	return entry{kindOf(body), remote.Entry{
+		NoRoom:    body[0]&noRoomBit != 0,
+		LeavesOut: body[0]&leavesOutBit != 0,
+		Level:     codec.Level(body[1]),
+		Session:   remote.Session(le.Uint32(body[2:])),
+		Time:      time.UnixMilli(int64(le.Uint64(body[6:]))),
+		Call:      body[entryHead:],
 	}}
 }
 

@@ -210,8 +210,9 @@ func isInGap(d *remote.Damage, sent time.Time) bool {
 }
 
 func isListed(d *remote.Damage, group string, r sentRecord) bool {
+	hasOffset := func(o remote.Range) bool { return o.First <= r.Offset && r.Offset <= o.Last }
 	return slices.ContainsFunc(d.Losses, func(loss remote.Loss) bool {
 		return loss.Group == group && loss.Partition == r.Partition && cmp.Or(loss.Key, r.key) == r.key &&
-			slices.ContainsFunc(loss.Offsets, func(o remote.Range) bool { return o.First <= r.Offset && r.Offset <= o.Last })
+			slices.ContainsFunc(loss.Offsets, hasOffset)
 	})
 }

@@ -15,7 +15,7 @@ import (
 // concurrent use, and it is unusable after an error or a panic.
 type localState struct {
 	journal
-	saved   checkpoint  // without its State; Sessions and Time are kept up to date
+	saved   checkpoint  // without its State; Sessions and the times are kept up to date
 	level   codec.Level // the highest level of the checkpoint and the frames
 	machine remote.FileMachine
 }
@@ -55,7 +55,7 @@ func (l *localState) follow(end int64) error {
 		if body, _, err = l.peek(data); err != nil {
 			return err
 		}
-		if len(body) < entryHead || kind(body[0]) == linkFrame || kind(body[0]&^noRoomBit) > clockFrame {
+		if !isEntry(body) {
 			return l.damagedError()
 		}
 		e := readEntry(body)
@@ -87,8 +87,10 @@ func (l *localState) apply(e *entry) (result remote.Result, effect remote.Effect
 	switch e.kind {
 	case callFrame:
 		result, effect = l.machine.Try(e.Entry)
+		e.LeavesOut = l.machine.LeftOut()
 	case clockFrame:
-		return result, l.setBack(e.Time)
+		l.moveWaits(e)
+		effect = remote.Changed
 	default:
 		effect = l.machine.End(e.Entry, e.kind == lossFrame)
 	}
@@ -101,8 +103,9 @@ func (l *localState) apply(e *entry) (result remote.Result, effect remote.Effect
 // track updates the level, the time and the sessions after an entry that had an effect.
 func (l *localState) track(e *entry) {
 	l.level = max(l.level, e.Level)
-	if l.level >= clockLevel {
+	if l.level >= remote.ClockLevel {
 		l.saved.Time = max(l.saved.Time, e.Time.UnixMilli())
+		l.saved.HighestTime = max(l.saved.HighestTime, l.saved.Time)
 	}
 	if e.kind == callFrame {
 		l.saved.Sessions[e.Session] = true

@@ -85,7 +85,8 @@ func (c *client) claimLockFile() error {
 	path := c.absolute + "-lock"
 	size, err := c.openLockFile(0, true)
 	if errors.Is(err, errOtherFile) {
-		return osfile.InvalidPath(c.path, fmt.Sprintf("needs the name %q for its lock file, but another file has it", path))
+		return osfile.InvalidPath(c.path,
+			fmt.Sprintf("needs the name %q for its lock file, but another file has it", path))
 	}
 	reusable := false
 	if err == nil {

@@ -80,8 +80,8 @@ func (c *client) finish(ctx context.Context) {
 // tidy is the maintenance of a file whose header has reached the last call.
 func (c *client) tidy(ctx context.Context) error {
 	return runSteps(
-		func() error { return c.shrink(ctx, 0) },
 		func() error { return c.makeRoomForSpare(c.lockedUntil(ctx)) },
+		func() error { return c.shrink(ctx, 0) },
 	)
 }
 

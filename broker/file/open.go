@@ -242,6 +242,10 @@ func (c *client) recover(created bool) error {
 		return err
 	}
 	c.warn(found, created)
+	if !isEmpty && len(headers) < 2 {
+		c.options.Logger.Warn("a copy of the header was damaged, and is restored; run `eventbroker check`",
+			slog.String("path", c.path))
+	}
 	switch {
 	case isEmpty:
 		h, size, err = c.create()

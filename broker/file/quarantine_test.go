@@ -109,6 +109,7 @@ func TestQuarantine_OtherPartitionsGoOn(t *testing.T) {
 		assert.Equal(t, numbersBelow(len(handled[0])), handled[0], order)
 		assert.Equal(t, recordsOfAPartition-len(handled[0]), must(other.Inspect("t")).Groups[0].Lag,
 			"all handled records are acknowledged")
+		assert.Equal(t, 1, must(other.Inspect("t")).Groups[0].Damaged)
 		assert.Equal(t, must(b.Describe("t")), must(other.Describe("t")))
 
 		_, err := b.Peek("t", "g", 0, 0, 100)
@@ -193,4 +194,52 @@ func TestQuarantine_AMemberWithoutOtherWorkFails(t *testing.T) {
 	require.NoError(t, poll())
 	assert.Equal(t, "0/030", polled[len(polled)-1].Payload[:5])
 	assert.True(t, slices.ContainsFunc(polled, func(r event.Record) bool { return r.Payload[:5] == "1/039" }))
+}
+
+// FI-10. The first member gets the damaged partition, and nothing else.
+func TestQuarantine_ALoopWaitsUntilItsTimeout(t *testing.T) {
+	b := openQuietly(t, damagedFile(t, 2, event.ByPartition, func(b *event.Broker) {
+		fillPartitions(b, 2, event.SendOptions{})
+	}))
+	defer slog.SetDefault(slog.Default())
+	slog.SetDefault(slog.New(slog.DiscardHandler))
+	must(b.JoinWith("t", "g", "z", event.Rules{}))
+	consume := func() (err error) {
+		o := event.ConsumeOptions{Member: "a", Timeout: time.Millisecond}
+		for _, err = range b.Consume(t.Context(), "t", "g", o) { //nolint:revive // only the last error counts
+		}
+		return err
+	}
+	require.NoError(t, consume(), "the group still has sound records")
+	must(b.Leave("t", "g", "z"))
+	require.ErrorIs(t, consume(), broker.ErrDamaged)
+}
+
+// FI-10. The acknowledgement of a suspect needs the damaged block with the next record of its key.
+func TestQuarantine_EndsOnlyTheDeliveryThatNeedsTheBlock(t *testing.T) {
+	rules := event.Rules{Order: event.ByKey, MaxAttempts: 2}
+	path := damagedFile(t, 2, event.ByKey, func(b *event.Broker) {
+		for _, payload := range []string{"head", "0/020", "other"} {
+			o := event.SendOptions{Key: fmt.Sprint(payload == "other"), Partition: new(0)}
+			must(b.Send(t.Context(), "t", fmt.Sprintf("%600s", payload), o)) // fills a block
+		}
+		must(b.JoinWith("t", "g", "m", rules))
+		must(b.NextAt("t", "g", "m", nil, 64, time.Now()))
+	})
+	quiet := Options{Logger: slog.New(slog.DiscardHandler)}
+	lost, c := connect(t, path, quiet, small(&fakeDisk{}))
+	must(lost.JoinWith("t", "g", "m", rules))
+	must(lost.NextAt("t", "g", "m", nil, 1, time.Now()))
+	kill(lost, c)
+
+	b := openQuietly(t, path)
+	second := openQuietly(t, path)
+	must(b.JoinWith("t", "g", "m", rules))
+	must(second.JoinWith("t", "g", "n", rules))
+	head := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+	other := must(second.NextAt("t", "g", "n", nil, 1, time.Now())).Records[0]
+	assert.Equal(t, event.Taken{Settled: []int{event.Late}},
+		must(b.NextAt("t", "g", "m", []event.Settlement{head.Settle(event.Ack)}, 1, time.Now())))
+	assert.Equal(t, event.Taken{Settled: []int{event.Settled}},
+		must(second.NextAt("t", "g", "n", []event.Settlement{other.Settle(event.Ack)}, 1, time.Now())))
 }

@@ -2,10 +2,12 @@ package file
 
 import (
 	"errors"
+	"fmt"
 	"log/slog"
 	"math/rand/v2"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // writeNew writes a file with the local state, over whatever the store has. It returns the header and the
@@ -55,8 +57,8 @@ func scan(s *store, h header, size int64) (*recovery, error) {
 	if err != nil {
 		return nil, err
 	}
-	if end := max(saved.Used.end(), h.Segment.extent().end()); size < end {
-		return nil, damagedError(s.path, "the file is cut off: it has %d bytes instead of at least %d", size, end)
+	if cut := s.checkSize(&saved, h.Segment, size); cut != nil {
+		return nil, cut
 	}
 	r := &recovery{journal: newJournal(s, h.Segment), header: h}
 	for linked := true; linked; {
@@ -68,6 +70,16 @@ func scan(s *store, h header, size int64) (*recovery, error) {
 		}
 	}
 	return r, nil
+}
+
+// checkSize returns an error if the file is too short for the checkpoint.
+func (s *store) checkSize(saved *checkpoint, seg segment, size int64) *remote.DamageError {
+	end := max(saved.Used.end(), seg.extent().end())
+	if size >= end {
+		return nil
+	}
+	cause := fmt.Sprintf("the file is cut off: it has %d bytes instead of at least %d", size, end)
+	return &remote.DamageError{Path: s.path, Cause: cause}
 }
 
 // scanJournal reports whether it has moved on to the next journal.

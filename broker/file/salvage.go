@@ -3,11 +3,11 @@ package file
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -16,16 +16,12 @@ import (
 type salvage struct {
 	store  *store
 	size   int64
-	header header // the zero value if both copies are lost
+	header header // zero if both copies are lost; for a file in use, it has the current position
 	isLive bool   // connections go on writing behind the header's end
 	damage remote.Damage
 
 	lastCall time.Time // of the last call that was read; zero if that is unknown
 	inGap    bool      // the last gap has no end yet
-}
-
-func newSalvage(s *store, size int64) *salvage {
-	return &salvage{store: &store{tolerantDevice{s.device}, s.path}, size: size}
 }
 
 func (s *salvage) fault(format string, arguments ...any) {
@@ -44,30 +40,27 @@ func (s *salvage) readHeader() error {
 	case err != nil:
 		return err
 	case headers[0].ID == 0:
-		return osfile.InvalidPath(s.store.path, "is empty")
+		return hopelessError(s.store.path)
 	case len(headers) == 1:
-		s.fault("one of the two copies of the header is damaged")
+		s.fault("one of the two copies of the header is damaged; the next program that opens the file mends that")
 	}
 	s.header = headers[0]
 	return nil
 }
 
-// run returns the state without sessions and damaged blocks. It panics like a state machine.
-func (s *salvage) run() (*localState, error) {
+// runFor calls use with the state without sessions and damaged blocks. It panics like a state machine.
+func (s *salvage) runFor(use func(*Instant) error, info fs.FileInfo) error {
 	base, err := s.findBase()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	local, err := s.replay(base)
 	if err != nil {
-		return nil, err
-	}
-	if s.damage.Undone != nil {
-		s.damage.Refused += local.machine.Waiting()
+		return err
 	}
 	local.endSessions(closeFrame)
 	local.machine.DropDamaged(&s.damage)
-	return local, nil
+	return use(local.instant(info))
 }
 
 // findBase returns the last checkpoint at which a replay can begin.
@@ -81,8 +74,8 @@ func (s *salvage) findBase() (base *foundCheckpoint, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if end := max(base.saved.Used.end(), base.segment.extent().end()); s.size < end {
-		s.fault("the file is cut off: it has %d bytes instead of at least %d", s.size, end)
+	if cut := s.store.checkSize(&base.saved, base.segment, s.size); cut != nil {
+		s.damage.Faults = slices.Insert(s.damage.Faults, 0, cut.Cause) // it explains the others
 	}
 	for {
 		found, err := s.readJournal(base.segment)
@@ -100,25 +93,30 @@ func (s *salvage) findBase() (base *foundCheckpoint, err error) {
 	}
 }
 
-// ifComplete returns nil if a new block of the checkpoint is damaged. After a loss of power, only the calls before the
-// checkpoint have the records of that block.
+// ifComplete returns nil if a loss of power may have torn a new block of the checkpoint, because then only the calls
+// before the checkpoint have the records of that block. One flipped bit has another cause.
 func (s *salvage) ifComplete(c *foundCheckpoint) (*foundCheckpoint, error) {
 	for _, b := range c.saved.Added {
-		if _, err := s.store.readBlock(b); errors.Is(err, broker.ErrDamaged) {
-			s.fault("the %d bytes from byte %d on, a new block, are damaged or missing", b.Size, b.Offset)
-			return nil, nil
-		} else if err != nil {
+		data, err := s.readUpToEnd(b.Offset, b.Size)
+		if err != nil {
 			return nil, err
+		}
+		if !isIntact(b, data) && !correctBlock(b, data) {
+			s.fault("a new block at byte %d is incomplete%s", b.Offset, afterPowerLoss)
+			return nil, nil
 		}
 	}
 	return c, nil
 }
 
+// afterPowerLoss ends the description of a fault behind the header's end.
+const afterPowerLoss = "; that is normal after a loss of power, and opening the file undoes the calls from there on"
+
 // replay applies the calls after the checkpoint. If a call needs a damaged block, it begins again, and treats that
 // call like the first after a gap.
 func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 	faults := s.damage.Faults
-	for exact := -1; ; {
+	for firstUndone := -1; ; {
 		s.damage = remote.Damage{Faults: faults}
 		s.lastCall = time.Time{}
 		if base.saved.Time != 0 {
@@ -132,8 +130,8 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 		applied := 0
 		err = catching(s.store.path, func() error {
 			return s.eachCall(base.segment, func(e *entry) {
-				if applied == exact {
-					s.beginUndone()
+				if applied == firstUndone {
+					s.beginUndone(local)
 				}
 				s.apply(local, e)
 				applied++
@@ -143,7 +141,7 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 			return local, err
 		}
 		faults = append(faults, "a call since the last checkpoint needs a damaged block")
-		exact = applied
+		firstUndone = applied
 	}
 }
 
@@ -180,9 +178,10 @@ func (s *salvage) beginGap() {
 	}
 }
 
-func (s *salvage) beginUndone() {
+func (s *salvage) beginUndone(local *localState) {
 	if s.damage.Undone == nil {
 		s.damage.Undone = &remote.Period{From: s.lastCall}
+		s.damage.Dropped = local.machine.BeginAdditions()
 	}
 }
 
@@ -190,7 +189,7 @@ func (s *salvage) apply(local *localState, e *entry) {
 	if s.inGap {
 		s.inGap = false
 		s.damage.Gaps[len(s.damage.Gaps)-1].Until = e.Time
-		s.beginUndone()
+		s.beginUndone(local)
 	}
 	s.lastCall = e.Time
 	if s.damage.Undone == nil {
@@ -199,27 +198,7 @@ func (s *salvage) apply(local *localState, e *entry) {
 	}
 	s.damage.Undone.Until = e.Time
 	if e.kind == callFrame {
-		s.damage.Refused += local.machine.ReplayAdditions(e.Entry)
+		s.damage.Dropped += local.machine.ReplayAdditions(e.Entry)
 		local.track(e)
 	}
-}
-
-// A tolerantDevice reads zeros in place of the pages that the disk has lost. The checksums then show the damage.
-type tolerantDevice struct{ device }
-
-func (d tolerantDevice) ReadAt(data []byte, offset int64) (int, error) {
-	n, err := d.device.ReadAt(data, offset)
-	if !osfile.Unreadable(err) {
-		return n, err
-	}
-	for done := 0; done < len(data); done += n {
-		at := offset + int64(done)
-		page := data[done:min(len(data), done+pageSize-int(at%pageSize))]
-		if n, err = d.device.ReadAt(page, at); osfile.Unreadable(err) {
-			n = copy(page, zeros[:])
-		} else if err != nil {
-			return done + n, err
-		}
-	}
-	return len(data), nil
 }

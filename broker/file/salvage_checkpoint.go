@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 type foundCheckpoint struct {
@@ -43,8 +44,8 @@ func (s *salvage) tryCheckpoint(seg segment) (found *foundCheckpoint, remedy str
 		var spare []byte
 		if spare, err = s.readUpToEnd(spareOf(seg).Offset, b.Size); isIntact(b, spare) {
 			data = spare
-			remedy = ", but its spare is intact"
-		} else if int64(len(data)) == b.Size && flipBack(data, uint32(sumOf(uint32(b.Sum>>32), data)^b.Sum)) {
+			remedy = ", but its copy is intact"
+		} else if correctBlock(b, data) {
 			remedy = ", but only one bit has flipped"
 		}
 	}
@@ -61,6 +62,11 @@ func (s *salvage) tryCheckpoint(seg segment) (found *foundCheckpoint, remedy str
 // readUpToEnd allocates no more than the file has, because a search may find any size.
 func (s *salvage) readUpToEnd(offset, size int64) ([]byte, error) {
 	return s.store.read(make([]byte, max(min(size, s.size-offset), 0)), offset)
+}
+
+// correctBlock corrects one flipped bit, and reports whether the data then has the block's checksum.
+func correctBlock(b remote.Block, data []byte) bool {
+	return int64(len(data)) == b.Size && flipBack(data, uint32(sumOf(uint32(b.Sum>>32), data)^b.Sum))
 }
 
 // flipBack corrects one flipped bit of the data, and reports whether such a bit explains the difference between the

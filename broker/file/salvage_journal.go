@@ -35,7 +35,11 @@ func (s *salvage) readJournal(seg segment) (found foundJournal, err error) {
 		case !intact && j.correct(data):
 			s.fault("the call at byte %d is damaged, but only one bit has flipped", offset)
 		case !intact || len(body) == 0 && j.at < certain:
-			s.fault("the calls from byte %d on are damaged or missing", offset)
+			if j.at >= certain && len(data) > 0 && seg.Start >= s.header.Segment.Start {
+				s.fault("the call at byte %d is incomplete%s", offset, afterPowerLoss)
+			} else {
+				s.fault("the latest calls are damaged or missing from byte %d on", offset)
+			}
 			found.entries = append(found.entries, nil)
 			if data = j.resume(data, certain); data == nil {
 				return found, nil
@@ -92,7 +96,7 @@ func (j *journal) resume(data []byte, certain int64) []byte {
 	end := min(certain-j.at, int64(len(data)))
 	for skipped := int64(0); skipped+frameHead <= end; skipped++ {
 		length := int64(le.Uint32(data[skipped:]))
-		if length < entryHead || skipped+frameHead+length > end {
+		if skipped+frameHead+length > end || !isEntry(data[skipped+frameHead:][:length]) {
 			continue
 		}
 		first := *j

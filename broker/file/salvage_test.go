@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -135,7 +136,8 @@ func TestSalvage_AfterRandomDamage(t *testing.T) {
 		})
 	}
 	t.Log(outcomes)
-	for _, outcome := range []string{"bit: nothing lost", "bit: records lost", "page: records lost", "end: calls lost"} {
+	expected := []string{"bit: nothing lost", "bit: records lost", "page: records lost", "end: calls lost"}
+	for _, outcome := range expected {
 		assert.Positive(t, outcomes[outcome], outcome)
 	}
 }
@@ -202,32 +204,85 @@ func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
 	}
 }
 
-// An unreadableDevice fails each read that includes a byte of one page.
+// An unreadableDevice fails the reads that include a byte of one page, after some good reads.
 type unreadableDevice struct {
 	device
-	at int64
+	at        int64
+	goodReads int
 }
 
-func (d unreadableDevice) ReadAt(data []byte, offset int64) (int, error) {
+func (d *unreadableDevice) ReadAt(data []byte, offset int64) (int, error) {
 	if offset < d.at+pageSize && d.at < offset+int64(len(data)) {
-		return 0, errUnreadable
+		if d.goodReads--; d.goodReads < 0 {
+			return 0, errUnreadable
+		}
 	}
 	return d.device.ReadAt(data, offset)
 }
 
 func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		_, whole := writeLedgerFile(t, 0)
-		s, found := storeWith(t, whole)
-		at := must(s.checkpointAt(found.segment)).Used[0].Offset / pageSize * pageSize
-		f := closedFile{store: &store{unreadableDevice{s.device, at}, s.path}, info: must(os.Stat(s.path))}
-		got := must(f.salvage(noMeter, func(*Instant) error { return nil }))
-		assert.NotEmpty(t, got.Losses)
-
-		clear(whole[at:][:pageSize])
-		require.NoError(t, os.WriteFile(s.path, whole, 0o600))
-		assert.Equal(t, must(check(s.path)), got)
+	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		must(b.Publish("t", 0, strings.Repeat("x", 5*pageSize)))
+		must(b.Publish("t", 0, "intact"))
 	})
+	content := must(os.ReadFile(path))
+	page := int64(bytes.Index(content, []byte("xxxxx"))/pageSize+1) * pageSize
+	for goodReads := range 2 { // the second read is that for the new file
+		s, _ := storeWith(t, content)
+		f := closedFile{store: &store{&unreadableDevice{s.device, page, goodReads}, path}, info: must(os.Stat(path))}
+		d := must(f.salvage(noMeter, func(i *Instant) error { return i.Write(tempPath(t), i.Settings, false, noMeter) }))
+		require.Len(t, d.Losses, 1)
+		assert.Equal(t, []remote.Range{{}}, d.Losses[0].Offsets)
+	}
+}
+
+// killedFile returns a file whose journal has the calls, and in which the text is damaged.
+func killedFile(t *testing.T, o Options, calls func(*event.Broker, *client), text, damaged string) string {
+	path := tempPath(t)
+	b, c := connect(t, path, o, ledgerTuning())
+	must(b.Create("t", 1))
+	must(b.Join("t", "g", "m"))
+	calls(b, c)
+	kill(b, c)
+	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), []byte(text), []byte(damaged)), 0))
+	return path
+}
+
+func payloadsOf(t *testing.T, path string) (payloads []string) {
+	for _, r := range must(openQuietly(t, path).Peek("t", "g", 0, 0, 1000)) {
+		payloads = append(payloads, strings.TrimSpace(r.Payload))
+	}
+	return payloads
+}
+
+// MV-06
+func TestSalvage_AfterAGapKeepsOnlyWhatWasAccepted(t *testing.T) {
+	path := killedFile(t, Options{Capacity: 2}, func(b *event.Broker, c *client) {
+		must(b.PublishMany("t", []event.Message{{Payload: "first"}}))
+		must(b.Publish("t", 0, "needle"))
+		_, err := b.Send(t.Context(), "t", "timed out", event.SendOptions{Timeout: time.Millisecond})
+		require.ErrorIs(t, err, broker.ErrFull)
+		must(b.Seek("t", "g", 0, 1))
+		must(b.PublishMany("t", []event.Message{{Payload: "accepted"}, {Payload: "refused"}}))
+		must(b.Seek("t", "g", 0, 3))
+		must(b.PublishMany("t", []event.Message{{Payload: "second"}, {Payload: "third"}}))
+		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+	}, "needle", "noodle")
+	d := must(salvageTo(path, path+".new"))
+	assert.Len(t, d.Gaps, 1)
+	assert.EqualValues(t, 3, d.Dropped)
+	assert.Equal(t, []string{"first", "second", "third"}, payloadsOf(t, path+".new"))
+}
+
+// MV-06. Each record is in a checkpoint of its own, and the header names none of these.
+func TestSalvage_OneBitInANewBlockCostsOnlyThatBlock(t *testing.T) {
+	path := killedFile(t, Options{}, func(b *event.Broker, _ *client) {
+		for _, payload := range []string{"needle", "second", "third"} {
+			must(b.Publish("t", 0, fmt.Sprintf("%20000s", payload)))
+		}
+	}, "needle", "needld")
+	assert.Empty(t, must(salvageTo(path, path+".new")).Gaps)
+	assert.Equal(t, []string{"second", "third"}, payloadsOf(t, path+".new"))
 }
 
 // MV-06. The workload keeps writing checkpoints and reusing space.
@@ -253,7 +308,8 @@ func TestCheck_OfAFileInUse(t *testing.T) {
 	_, err := salvageTo(path, path+".new")
 	require.ErrorIs(t, err, broker.ErrInUse)
 	require.NoError(t, b.Close())
-	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), []byte("needle"), []byte("noodle")), 0))
+	damaged := bytes.ReplaceAll(must(os.ReadFile(path)), []byte("needle"), []byte("noodle"))
+	require.NoError(t, os.WriteFile(path, damaged, 0))
 	openTuned(t, path, Options{}, small(&fakeDisk{}))
 	want := remote.Loss{Kind: remote.LostRecords, Topic: "quiet", Count: 1, Offsets: []remote.Range{{}}}
 	assert.Equal(t, []remote.Loss{want}, must(check(path)).Losses)
@@ -270,16 +326,18 @@ func TestSalvage_FailsIfAProcessOpensTheFileMeanwhile(t *testing.T) {
 	assert.NoFileExists(t, path+".new")
 }
 
-// The last call makes the checkpoint outgrow the space of its spare, in which a block lies.
+// The last calls make the checkpoint outgrow the space of its spare, in which many short blocks lie.
 func TestSpare_IsThereAfterClose(t *testing.T) {
 	path := tempPath(t)
-	tuned := ledgerTuning()
-	tuned.room = 1 << 20
-	tuned.maxRoom = tuned.room
-	for _, groups := range []int{0, 0, 0, 300} {
+	var size int64
+	tuned := newTuning()
+	tuned.wrap = small(&fakeDisk{observe: func(op diskOp) { size = max(size, op.offset) }}).wrap
+	for _, groups := range []int{0, 0, 0, 100} {
 		b := openTuned(t, path, Options{}, tuned)
-		must(b.Create("t", 8))
-		must(b.Publish("t", 0, strings.Repeat("x", 10_000)))
+		must(b.Create("t", event.MaxPartitions))
+		for i := range event.MaxPartitions {
+			must(b.Publish("t", i, "x"))
+		}
 		for i := range groups {
 			must(b.CreateGroup("t", fmt.Sprint(i)))
 		}
@@ -288,5 +346,6 @@ func TestSpare_IsThereAfterClose(t *testing.T) {
 		_, err := s.readBlock(spareOf(found.segment))
 		require.NoError(t, err)
 	}
+	assert.Less(t, size, event.MaxPartitions*tuned.step/2, "the file does not grow by a step for each block")
 	assert.Empty(t, must(check(path)))
 }

@@ -1,7 +1,6 @@
 package file
 
 import (
-	"bytes"
 	"errors"
 	"math"
 	"math/bits"
@@ -27,14 +26,9 @@ func labelOf(seg segment) []byte {
 	return frame
 }
 
-func (s *store) readLabel() []byte {
-	label, _ := s.read(make([]byte, linkSize), headerAreaSize)
-	return label
-}
-
 // hasSpare reports whether the file has the label of a spare, and so belongs to an event broker.
 func (s *store) hasSpare() bool {
-	label := s.readLabel()
+	label, _ := s.read(make([]byte, linkSize), headerAreaSize)
 	return len(label) == linkSize && le.Uint32(label[4:]) == frameSum(0, label)
 }
 
@@ -65,7 +59,10 @@ func (s *store) writeSpare(seg segment, free space) error {
 
 // updateSpare follows the header to a segment. It needs mu and the write lock.
 func (c *client) updateSpare(seg segment) error {
-	if err := c.catchUpLocked(); err != nil || bytes.Equal(c.store.readLabel(), labelOf(seg)) {
+	if _, err := c.store.readBlock(spareOf(seg)); err == nil {
+		return nil
+	}
+	if err := c.catchUpLocked(); err != nil {
 		return err
 	}
 	if err := c.store.writeSpare(seg, c.newMinimalSaver().free); !errors.Is(err, broker.ErrDiskFull) {
@@ -94,16 +91,22 @@ func (c *client) makeRoomForSpare(locked func(step func() error) error) error {
 // evict moves a block out of the space of the spare, even if the block is damaged. The file grows for it, so that the
 // reserve stays whole. On a full disk, the block stays where it is.
 func (s *saver) evict(b remote.Block) (remote.Block, error) {
-	if err := s.grow(s.free.tail(s.size) + b.Size); errors.Is(err, broker.ErrDiskFull) {
-		return b, nil
-	} else if err != nil {
-		return b, err
+	if s.grown.Size < b.Size {
+		from := max(s.size, s.spareEnd)
+		if err := s.grow(s.free.tail(s.size) + b.Size); errors.Is(err, broker.ErrDiskFull) {
+			return b, nil
+		} else if err != nil {
+			return b, err
+		}
+		s.grown = extent{from, s.size - from}
+		s.free = s.free.without(space{s.grown})
 	}
 	data, err := s.store.read(make([]byte, b.Size), b.Offset)
 	if err != nil {
 		return b, err
 	}
-	b.Offset, _ = s.free.take(b.Size, math.MaxInt64)
+	b.Offset = s.grown.Offset
+	s.grown = extent{b.Offset + b.Size, s.grown.Size - b.Size}
 	if isIntact(b, data) { // otherwise a recovery would take the checkpoint for incomplete
 		s.added = append(s.added, b)
 	}

@@ -72,7 +72,7 @@ func (c *client) verifyFile() error {
 }
 
 // refresh does the work of [client.locked] and [client.prepare], but needs the write lock only if a process has died,
-// or the clock was set back. If it fails, the caller must use those two methods.
+// or the clock was set. If it fails, the caller must use those two methods.
 func (c *client) refresh(now time.Time) error {
 	if err := c.checkFile(now); err != nil {
 		return err
@@ -80,7 +80,7 @@ func (c *client) refresh(now time.Time) error {
 	if err := c.catchUp(); err != nil || !c.shared.isTimeToReap(now) {
 		return err
 	}
-	mustWrite := c.local.clockEntry(now) != nil
+	mustWrite := c.isClockSet(now)
 	for session := range c.local.saved.Sessions {
 		mustWrite = mustWrite || c.isDead(session)
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"os"
 	"sync"
 	"time"
 
@@ -56,45 +55,33 @@ func (v *viewer) read(use func(*localState)) (*client, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if v.client == nil && !v.isClosed {
-		if err := v.readClosed(use); !errors.Is(err, errBusy) {
+		err := readClosed(v.path, func(f *closedFile) error {
+			if err := v.update(f); err != nil {
+				return err
+			}
+			use(v.local)
+			if f.isDisturbed() { // an inspection skips a block that it cannot read
+				return errBusy
+			}
+			return nil
+		})
+		if err != nil {
+			v.local = nil
+		}
+		if !errors.Is(err, errBusy) {
 			return nil, err
 		}
 	}
 	return v.connectLocked()
 }
 
-func (v *viewer) readClosed(use func(*localState)) error {
-	f, err := openForReading(v.path)
-	if err != nil {
-		return err
-	}
-	defer f.close()
-	err = catching(v.path, func() error {
-		if err := v.update(f); err != nil {
-			return err
-		}
-		use(v.local)
-		return nil
-	})
-	if f.hasChanged() || errors.Is(err, broker.ErrDamaged) && f.isInUse() {
-		err = errBusy
-	}
-	if err != nil {
-		v.local = nil
-	}
-	return err
-}
-
 // update loads the state unless the file is unchanged, and makes it read its blocks from f.
 func (v *viewer) update(f *closedFile) error {
-	if v.local != nil && os.SameFile(f.info, v.source.info) && bytes.Equal(f.headers, v.source.headers) {
+	if v.local != nil && f.isLike(v.source) {
 		v.local.store.device = f.store.device
-		if bytes.Equal(v.end, v.readEnd()) {
+		if bytes.Equal(v.end, v.readEnd()) { // the time of a change is coarse
 			return nil
 		}
-	}
-	if f.isInUse() {
-		return errBusy
 	}
 	local, found, err := readState(f.store, f.info.Size())
 	if err != nil {

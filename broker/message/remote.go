@@ -65,7 +65,7 @@ func (stateMachine) SetPresence(remote.Session, remote.Presence, time.Time) {}
 
 func (stateMachine) Pause(time.Duration) {}
 
-func (stateMachine) SetBack(time.Duration) {}
+func (stateMachine) MoveWaits(time.Duration) {}
 
 func (stateMachine) Query(level codec.Level, _ []byte) remote.Result {
 	return remote.NewResult(level, nil, remote.ErrMalformed)

@@ -74,6 +74,8 @@ var groupMetrics = []metric[event.GroupStatus]{
 		func(g event.GroupStatus) float64 { return float64(g.Retrying) }},
 	{ofGroup("dead_letters", "Dead letters of the group."), gauge,
 		func(g event.GroupStatus) float64 { return float64(g.DeadLetters) }},
+	{ofGroup("damaged_partitions", "Partitions in which a damaged block of a file holds up the group."), gauge,
+		func(g event.GroupStatus) float64 { return float64(g.Damaged) }},
 	{ofGroup("members", "Members of the group."), gauge,
 		func(g event.GroupStatus) float64 { return float64(len(g.Members)) }},
 	{ofGroup("acknowledged_records_total", "Deliveries that were acknowledged."), counter,

@@ -55,6 +55,7 @@ func TestMetrics(t *testing.T) {
 			InFlight:     3,
 			Retrying:     5,
 			DeadLetters:  7,
+			Damaged:      4,
 			Acknowledged: 71,
 			Failed:       26,
 			Oldest:       time.Now().Add(-time.Minute),
@@ -63,6 +64,7 @@ func TestMetrics(t *testing.T) {
 			FailedAt:     time.Now(),
 		}), nil), "/metrics").Body.String()
 		assert.Equal(t, `eventbroker_group_acknowledged_records_total{group="g",topic="t"} 71
+eventbroker_group_damaged_partitions{group="g",topic="t"} 4
 eventbroker_group_dead_letters{group="g",topic="t"} 7
 eventbroker_group_failed_attempts_total{group="g",topic="t"} 26
 eventbroker_group_in_flight_records{group="g",topic="t"} 3

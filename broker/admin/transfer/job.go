@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -36,6 +38,9 @@ func (j *job) run() (Summary, error) {
 			Reason:   fmt.Sprintf("%q is the source; choose a new path", j.to.Path),
 		})
 	}
+	if source, isLockFile := strings.CutSuffix(j.to.Path, "-lock"); isLockFile && isSameFile(j.from.Path, source) {
+		return Summary{}, ofTarget(osfile.InvalidPath(j.to.Path, "is the lock file of the source; choose a new path"))
+	}
 	var err error
 	if j.isArchive = j.from.URL != ""; !j.isArchive {
 		if j.isArchive, err = isArchive(j.from.Path); err != nil {
@@ -46,7 +51,7 @@ func (j *job) run() (Summary, error) {
 	case !j.isArchive:
 		err = j.copyFile()
 	case j.damage != nil:
-		err = &broker.ArgumentError{Argument: "source", Reason: "is a cluster or its backup; only a file can be salvaged"}
+		err = &broker.ArgumentError{Argument: "source", Reason: "is a cluster's backup; only a file can be salvaged"}
 	default:
 		err = j.copyArchive()
 	}

@@ -56,10 +56,11 @@ func (a *app) describeCheck(h home, r transfer.Report) string {
 	case len(r.Faults) == 0:
 		return fmt.Sprintf("%s is sound.%s", h, contents)
 	case r.Event == nil:
-		return fmt.Sprintf("%s\nNothing can be salvaged. If the path is right, restore a backup that is sound.", r.Faults[0])
+		return r.Faults[0] + "\nNothing can be salvaged. If the path is right, restore a backup that is sound."
 	}
-	return fmt.Sprintf("%s\nA salvage keeps:%s\n\nTo make a sound file, stop all programs that use this one, and run:\n  %s",
-		describeDamage(h, r.Damage), contents, a.commandLine("salvage", h, []string{freePath(h.path + ".new")}))
+	return describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents +
+		"\n\nTo make a sound file, stop all programs that use this one, and run:\n  " +
+		a.commandLine("salvage", h, []string{freePath(h.path + ".new")})
 }
 
 func (a *app) salvageCommand() *cobra.Command {

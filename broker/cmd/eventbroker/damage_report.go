@@ -39,13 +39,13 @@ func describeDamage(h home, d transfer.Damage) string {
 	}
 	text := paragraph(h.String()+" is damaged:", faults)
 	if lost := listLost(d); len(lost) > 0 {
-		text += "\n" + paragraph("Lost:", lost)
+		text += "\n" + paragraph("Lost (a record is listed for each group that still needed it):", lost)
 	} else {
 		text += "\nNo record is lost.\n"
 	}
 	var changes []string
 	if d.Undone != nil {
-		changes = append(changes, fmt.Sprintf("of the calls %s, only new topics, groups and records are kept; "+
+		changes = append(changes, fmt.Sprintf("%s, only new topics, groups and records are kept; "+
 			"records that were settled then come again, and those that were sent then may get other offsets",
 			describePeriod(*d.Undone)))
 	}
@@ -72,10 +72,10 @@ func listLost(d transfer.Damage) (lines []string) {
 		lines = append(lines, where+": "+describeLoss(loss))
 	}
 	for _, gap := range d.Gaps {
-		lines = append(lines, fmt.Sprintf("any calls %s, with the records that they have sent", describePeriod(gap)))
+		lines = append(lines, fmt.Sprintf("whatever was sent or changed %s", describePeriod(gap)))
 	}
-	if d.Refused > 0 {
-		lines = append(lines, figure.Count(d.Refused, "later record")+" without room or without a topic")
+	if d.Dropped > 0 {
+		lines = append(lines, figure.Count(d.Dropped, "later record")+" that waited for room, or lack their topic")
 	}
 	return lines
 }
@@ -102,20 +102,25 @@ func describeLoss(loss transfer.Loss) string {
 	case transfer.LostDeadLetters:
 		return figure.Count(loss.Count, "dead letter")
 	}
+	text := records + ", offsets " + someOf(ranges, shownRanges)
 	if loss.Count == 1 {
-		return records + ", offset " + ranges[0]
+		text = records + ", offset " + ranges[0]
 	}
-	return records + ", offsets " + someOf(ranges, shownRanges)
+	if loss.Sent != (transfer.Period{}) {
+		text += ", sent " + describePeriod(loss.Sent)
+	}
+	return text
 }
 
 func describePeriod(p transfer.Period) string {
 	format := func(t time.Time) string { return t.Local().Format(time.DateTime + ".000 MST") }
-	from := "from the last intact checkpoint"
-	if !p.From.IsZero() {
-		from = "from " + format(p.From)
+	switch {
+	case p.From.IsZero() && p.Until.IsZero():
+		return "since the last intact checkpoint"
+	case p.From.IsZero():
+		return "until " + format(p.Until)
+	case p.Until.IsZero():
+		return "from " + format(p.From) + " on"
 	}
-	if p.Until.IsZero() {
-		return from + " on"
-	}
-	return from + " until " + format(p.Until)
+	return "from " + format(p.From) + " until " + format(p.Until)
 }

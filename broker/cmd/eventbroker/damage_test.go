@@ -31,9 +31,10 @@ func TestCheckAndSalvage(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile("orders.db", bytes.ReplaceAll(content, []byte("order 2"), []byte("order 7")), 0))
 	assert.Contains(t, run(t, "peek", "orders.db", "orders").err, "`eventbroker salvage FILE NEW`")
-	const lost = "\nLost:\n  topic orders, partition 0, group billing: 2 records, offsets 2 through 3\n\n" +
-		"Different in the new broker:\n" +
+	lost := "\n  topic orders, partition 0, group billing: 2 records, offsets 2 through 3, sent " +
+		describePeriod(transfer.Period{From: f.then, Until: f.then}) + "\n\nDifferent in the new broker:\n" +
 		"  topic orders, partition 0: the records from offset 0 on get the offsets from 6 on, in the same order\n"
+	assert.Contains(t, run(t, "salvage", "orders.db", "orders.db-lock").err, "lock file")
 	r := run(t, "check", "orders.db")
 	assert.Equal(t, exitProblem, r.code)
 	assert.Contains(t, r.out, lost)
@@ -42,11 +43,15 @@ func TestCheckAndSalvage(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(run(t, "check", "orders.db", "--json").out), &report))
 	assert.Equal(t, []transfer.Range{{First: 2, Last: 3}}, report.Losses[0].Offsets)
 
+	assert.NotContains(t, ok(t, "status", "orders.db"), "DAMAGED", "the group does not need the block yet")
 	out := ok(t, "salvage", "orders.db", "orders.db.new")
 	assert.Contains(t, out, lost)
 	assert.Contains(t, out, " orders.db orders.db.damaged\n  "+moveCommand+" orders.db.new orders.db\n")
 	assert.Contains(t, ok(t, "check", "orders.db.new"), "is sound.\n  event broker:   1 topic, 1 group, 4 records")
 	assert.Contains(t, run(t, "salvage", "orders.db", "orders.db.new").err, "is never overwritten")
+
+	ok(t, "seek", "orders.db", "orders", "billing", "--to", "2", "--yes")
+	assert.Regexp(t, `(?s)problems:\n\nDAMAGED: .* eventbroker check orders.db\n`, ok(t, "status", "orders.db"))
 }
 
 func TestCheck_OfOtherFiles(t *testing.T) {
@@ -59,6 +64,7 @@ func TestCheck_OfOtherFiles(t *testing.T) {
 	assert.Equal(t, exitUsage, run(t, "check", path).code)
 	for content, says := range map[string]string{
 		string(backup[:len(backup)/2]): "the backup",
+		"":                             "no intact checkpoint",
 		"These are my notes.":          "is not the file of an event broker",
 	} {
 		require.NoError(t, os.WriteFile(path, []byte(content), 0o600))

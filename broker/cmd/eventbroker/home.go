@@ -150,8 +150,7 @@ var addressPattern = regexp.MustCompile(`^[^/]+:[0-9]+(/|,|$)|^(nats|tls):`)
 func (h home) explainPath(err error) error {
 	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "path" {
 		if strings.HasSuffix(invalid.Reason, errDenied.Error()) {
-			return fmt.Errorf("%w\nRun the command as the user of the workers. "+
-				"While the file is in use, even a command that only reads must write its lock file", err)
+			return fmt.Errorf("%w\nRun the command as the user of the workers, or as another user with that right", err)
 		}
 		if _, noFile := os.Stat(h.path); noFile != nil && addressPattern.MatchString(h.path) {
 			return fmt.Errorf("%w\nFor a cluster, write nats://HOST:PORT/NAME", err)

@@ -89,6 +89,10 @@ func TestSeek(t *testing.T) {
 
 	typed(t, "y\n", func() { f.send("", "new") }, append(seek, "--to", "end")...)
 	assert.Equal(t, []string{"new"}, f.payloads("billing"))
+
+	f.settle("billing", event.Retry, "")
+	assert.Contains(t, ok(t, append(seek, "--partition", "0", "--to", "3", "--yes")...), "its failing record at once")
+	assert.Equal(t, 1, f.take("billing").Attempt)
 }
 
 func TestSeek_CountsTheRecordsOfAGroupByKey(t *testing.T) {

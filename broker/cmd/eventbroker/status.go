@@ -164,7 +164,7 @@ func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestio
 		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; p.Kind == admin.Failing && r != nil && t.seekSkipsOnly(p, order) {
 			seek := func(purpose string, to int64) suggestion {
-				return line(purpose, "seek", "--partition", strconv.Itoa(r.Partition), "--to", strconv.FormatInt(to, 10))
+				return line(purpose, "seek", "--partition", strconv.Itoa(r.Partition), "--to", fmt.Sprint(to))
 			}
 			commands = append(commands, seek("skip it", r.Offset+1))
 			if r.Member == "" {
@@ -172,6 +172,8 @@ func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestio
 			}
 		}
 		return commands
+	case admin.Damaged:
+		return []suggestion{{"see more", a.commandLine("check", t.home, nil)}}
 	case admin.NoMembers:
 		return []suggestion{line("see more", "peek"), line("delete", "delete")}
 	case admin.DeadLetters:

@@ -112,7 +112,7 @@ func (s *Service) beginBatch(done []Settlement, size int, timeout, slice time.Du
 	}
 	wait, sliced := shorter(timeout, slice)
 	_, records, err := s.member.NextBatch(s.taking, done, size, false, wait)
-	if errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
+	if errors.Is(err, broker.ErrDamaged) { // then the call has settled nothing
 		_, _ = s.sendSettlements(s.taking, done)
 	}
 	if len(records) > 0 {

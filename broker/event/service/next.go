@@ -70,7 +70,7 @@ func (s *Service) Next(thread Thread, last int64, timeout, slice time.Duration) 
 		}
 		return s.endNext(Step{End: true})
 	}
-	if done != nil && errors.Is(err, broker.ErrDamaged) { // a file may have lost only the next record
+	if done != nil && errors.Is(err, broker.ErrDamaged) { // then the call has settled nothing
 		_, _ = s.member.Settle(s.taking, done.settlement(Ack))
 	}
 	return s.endNext(s.stepWithoutRecord(err, timeout, sliced))
@@ -137,6 +137,11 @@ func (s *Service) timeOut(timeout time.Duration) Step {
 	_, err := s.member.Settle(s.taking, Settlement{}) // the wait also ends if the member is gone
 	if err == nil {
 		backlog, err = s.member.Backlog(s.taking)
+	}
+	if err == nil && s.group.Home == "file" {
+		if damage := s.member.WaitIdle(expired()); errors.Is(damage, broker.ErrDamaged) {
+			err = damage
+		}
 	}
 	if err != nil && !s.isStopping() {
 		return s.stepAfterError(err, timeout)

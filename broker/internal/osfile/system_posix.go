@@ -45,10 +45,10 @@ func syncFolder(path string) error {
 	if err == nil {
 		err = cmp.Or(Sync(folder), folder.Close())
 	}
-	if find(err, noFolderSyncErrors) != nil {
-		return nil
+	if find(err, noFolderSyncErrors) == nil {
+		return err
 	}
-	return err
+	return nil
 }
 
 // CopyOwner gives a file the owner and the group of another file, as far as the process may.

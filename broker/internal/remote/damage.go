@@ -3,6 +3,7 @@ package remote
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -32,6 +33,11 @@ func (e *DamageError) Error() string {
 // Unwrap returns [broker.ErrDamaged].
 func (*DamageError) Unwrap() error { return broker.ErrDamaged }
 
+// InFile returns the [DamageError] of a state machine with the path of its file.
+func (e *Error) InFile(path string) error {
+	return fmt.Errorf("%w: %q%s", broker.ErrDamaged, path, strings.TrimPrefix(e.Text, broker.ErrDamaged.Error()))
+}
+
 // WithContent sets the Content of a [DamageError]. It returns other errors unchanged.
 func WithContent(err error, format string, arguments ...any) error {
 	if e, ok := errors.AsType[*DamageError](err); ok {
@@ -58,8 +64,9 @@ type Damage struct {
 	// Undone is the period of which only new topics, groups and records are kept, or nil. So the groups get again
 	// what they have settled in this period, and its records may get other offsets.
 	Undone *Period `json:"undone"`
-	// Refused counts the records of that period that are lost, because they found no room or no topic.
-	Refused int64 `json:"refused"`
+	// Dropped counts the records of that period that are lost, because they had to wait for room and may have been
+	// refused, or because their topic is lost.
+	Dropped int64 `json:"dropped"`
 	// Renumbered lists the partitions whose records get new offsets.
 	Renumbered []Renumbering `json:"renumbered"`
 }
@@ -81,6 +88,7 @@ type Loss struct {
 	Offsets []Range `json:"offsets,omitempty"`
 	Key     string  `json:"key,omitempty"` // of held-back records; empty if that is lost, too
 	Due     Period  `json:"due,omitzero"`  // of delayed records
+	Sent    Period  `json:"sent,omitzero"` // the times of the intact records before and after the Offsets, if known
 }
 
 // A LossKind says what a [Loss] is about.

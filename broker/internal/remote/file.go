@@ -18,8 +18,8 @@ type FileMachine interface {
 	Replay(e Entry)
 	// End ends the entry's session. If lost is true, that counts like the end of a lease.
 	End(e Entry, lost bool) Effect
-	// SetBack is [Machine.SetBack]. It counts like a call with the effect Changed.
-	SetBack(by time.Duration)
+	// MoveWaits is [Machine.MoveWaits]. It counts like a call with the effect Changed.
+	MoveWaits(by time.Duration)
 	// Quarantine follows a [BlockError] of Try or End. It returns a call of the level [codec.Latest] after which the
 	// failed call may succeed without that block, or nil.
 	Quarantine() []byte
@@ -42,12 +42,15 @@ type FileMachine interface {
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
+	// LeftOut reports whether the last Try has refused a part of its records, or lets them wait for room.
+	LeftOut() bool
+	// BeginAdditions prepares for ReplayAdditions. It lifts the limits, because the room that was free is unknown. It
+	// drops the records that wait for room, and returns their number.
+	BeginAdditions() (dropped int64)
 	// ReplayAdditions is Replay for a call that follows a lost call. It carries out only a call that adds a topic, a
 	// group or records, because any other call might now remove the wrong record. It returns the number of records
-	// that the call could not add, without those that wait for room.
-	ReplayAdditions(e Entry) (refused int64)
-	// Waiting returns the number of records that wait for room.
-	Waiting() int64
+	// that it drops, because they may have been refused, or their topic is lost.
+	ReplayAdditions(e Entry) (dropped int64)
 	// DropDamaged reads every block, removes what the damaged blocks have, and adds that to the report. All sessions
 	// must have ended. Call Fit before Save.
 	DropDamaged(report *Damage)
@@ -71,7 +74,9 @@ type Entry struct {
 	NoRoom  bool // the disk has no room for a dead letter
 	Call    []byte
 
-	Undoable bool // the result needs its Undo; this is not stored
+	// LeavesOut says that the call has not published all its records at once. Only a salvage reads it.
+	LeavesOut bool
+	Undoable  bool // the result needs its Undo; this is not stored
 }
 
 // An Effect says what a call has done to a [FileMachine]. From Joined on, the state has grown, and each effect

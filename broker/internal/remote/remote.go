@@ -84,13 +84,16 @@ type Machine interface {
 	SetPresence(Session, Presence, time.Time)
 	// Pause tells that the cluster has not worked for this long, before the next call.
 	Pause(outage time.Duration)
-	// SetBack tells that the log's time has gone back by this much, before the next call.
-	SetBack(by time.Duration)
+	// MoveWaits tells that the log's clock was set by this much, before the next call.
+	MoveWaits(by time.Duration)
 	// Snapshot returns a pointer to a copy of the whole state, for package codec.
 	Snapshot() any
 	// Restore gives a new state machine the state of a snapshot.
 	Restore(snapshot any)
 }
+
+// ClockLevel is the level from which the waits of a state machine move with a clock that is set back.
+const ClockLevel codec.Level = 5
 
 // Never is the due time of a condition that only another call can fulfil.
 const Never = math.MaxInt64

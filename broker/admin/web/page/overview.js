@@ -5,6 +5,7 @@ const ROWS = 50; // groups on one page; a topic without groups counts as one
 
 /** @type {Record<string, {word: string, tone: string, tab?: string}>} maps a kind of problem to its appearance */
 const KINDS = {
+  damaged: { word: "Damaged", tone: "bad" },
   stuck: { word: "Stuck", tone: "bad", tab: "pending" },
   failing: { word: "Failing", tone: "bad", tab: "pending" },
   no_members: { word: "No worker", tone: "bad", tab: "waiting" },

@@ -176,6 +176,7 @@ func (c *Consumer) askNext(ctx context.Context, next protocol.Call) (base.NextRe
 	result, err := AskUntil[base.NextResult](ctx, c.Connection, protocol.Next, next)
 	if err == nil && next.Count > 0 {
 		c.quarantined.Store(result.Quarantined)
+		c.told.And(result.Quarantined)
 		result.Return = result.Return || c.hasNewQuarantine()
 	}
 	return result, err

@@ -138,7 +138,7 @@ func (t *topicState) delay(wanted int, record stored.Record, due int64, isRelati
 	q.inMemory.Add(&stored.Delayed{
 		Time:     stored.DueTime{Due: due, Number: d.last},
 		Record:   record,
-		Relative: isRelative && t.replicated.hasLevel(relativeLevel),
+		Relative: isRelative && t.replicated.hasLevel(remote.ClockLevel),
 	})
 	t.count(record.Size())
 	return base.Position{Partition: partition, Offset: base.Delayed}, nil
@@ -214,7 +214,7 @@ func (t *topicState) publishFirst(partition int) int {
 	var record stored.Record
 	first, inRun := q.first()
 	if inRun {
-		record = q.popRun(t.delayedBlocksOf(partition))
+		record = q.popRun(t.useDelayedBlocks(partition))
 		record.Text = strings.Clone(record.Text) // otherwise it would keep its whole block in memory
 		t.replicated.Estimate.AddMoved(record, false)
 	} else {

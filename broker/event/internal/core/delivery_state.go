@@ -79,7 +79,7 @@ func (t *topicState) firstRedelivery(d *deliveryState, partition int) base.Consu
 	if d.deadOnDisk.Redeliveries(partition) == 0 {
 		return first
 	}
-	onDisk := d.deadOnDisk.Redelivery(t.blocksOf(partition), partition, 0)
+	onDisk := d.deadOnDisk.Redelivery(t.useBlocks(partition, 0), partition, 0)
 	onDisk.Attempt = first.Attempt // first is only a placeholder
 	return onDisk
 }

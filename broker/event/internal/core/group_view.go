@@ -24,6 +24,9 @@ func (v GroupView) Counters() stored.Counters {
 	return v.group.counters
 }
 
+// Quarantined returns the set of partitions in which a call has found that damage holds up the group.
+func (v GroupView) Quarantined() uint64 { return v.topic.quarantined(v.group) }
+
 // DeadLettersAfter returns the dead letters whose delivery numbers are above this number, in two lists. Each list is
 // sorted by these numbers.
 func (v GroupView) DeadLettersAfter(delivery int64) (inMemory, onDisk iter.Seq[base.Failure]) {

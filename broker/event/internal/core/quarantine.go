@@ -2,6 +2,7 @@ package core
 
 import (
 	"fmt"
+	"math/bits"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -10,66 +11,64 @@ import (
 // If a call of a file needs a damaged block, the file puts the partition in quarantine, and repeats the call (FI-10). A
 // quarantine is a call of its own, because other processes replay the calls without reading the same blocks.
 
-// A Reading says for what a call reads a block.
-type Reading struct {
-	Topic     string // empty if the call has read no block that a quarantine would spare
+// A BlockUse says for what a call reads a block.
+type BlockUse struct {
+	Topic     string // empty if no quarantine would help the call
 	Group     string // empty for the delayed records of the partition
 	Partition int
+	Entry     int64 // the number of an entry of the partition's window, or 0
 }
 
-// LastReading returns for what the current call has last read a block. It also works after a panic.
-func (r *Replicated) LastReading() Reading { return r.reading }
+// LastBlockUse returns for what the current call has last read a block. It also works after a panic.
+func (r *Replicated) LastBlockUse() BlockUse { return r.blockUse }
 
-// blocksOf returns the reader for records that the group of the current call needs in this partition.
-func (t *topicState) blocksOf(partition int) remote.BlockReader {
+// useBlocks notes that the group of the current call needs a block of this partition, and returns the reader.
+func (t *topicState) useBlocks(partition int, entry int64) remote.BlockReader {
 	r := t.replicated
-	r.reading = Reading{}
+	r.blockUse = BlockUse{}
 	if r.call.Group != "" {
-		r.reading = Reading{t.name, r.call.Group, partition}
+		r.blockUse = BlockUse{t.name, r.call.Group, partition, entry}
 	}
 	return r.blocks
 }
 
-// delayedBlocksOf returns the reader for the delayed records of the partition.
-func (t *topicState) delayedBlocksOf(partition int) remote.BlockReader {
-	r := t.replicated
-	r.reading = Reading{t.name, "", partition}
-	return r.blocks
+// useDelayedBlocks is useBlocks for the delayed records of the partition.
+func (t *topicState) useDelayedBlocks(partition int) remote.BlockReader {
+	t.replicated.blockUse = BlockUse{Topic: t.name, Partition: partition}
+	return t.replicated.blocks
 }
 
-// Quarantine keeps the group from taking records of the partition, or keeps its delayed records from being published.
-// If the group is kept already, a settlement needs the block, and so Quarantine ends the partition's deliveries. It
-// reports whether it has changed something.
-func (r *Replicated) Quarantine(where Reading) bool {
-	t, g := r.findGroup(where.Topic, where.Group)
-	if t == nil || t.checkPartition(where.Partition) != nil {
+// Quarantine keeps the group from taking records of the partition, or keeps the partition's delayed records from being
+// published. If the partition is in quarantine already, only a settlement can need the block, so Quarantine ends that
+// delivery. It reports whether it has changed something.
+func (r *Replicated) Quarantine(use BlockUse) bool {
+	t, g := r.findGroup(use.Topic, use.Group)
+	if t == nil || t.checkPartition(use.Partition) != nil {
 		return false
 	}
-	mask := base.Bit(where.Partition)
+	mask := base.Bit(use.Partition)
 	switch {
-	case where.Group == "" && t.delays != nil:
+	case use.Group == "" && t.delays != nil:
 		isNew := t.delays.quarantined&mask == 0
 		t.delays.quarantined |= mask
 		return isNew
 	case g == nil:
 		return false
 	}
-	if hadSuspects := g.keys.acquit(where.Partition); hadSuspects || g.quarantined&mask == 0 {
-		g.quarantined |= mask
-		return true
+	needsBlock := func(e *entry) bool { return e.partition == use.Partition && e.Number == use.Entry }
+	changed := g.quarantined&mask == 0
+	if !changed && (g.inFlight&mask != 0 || len(g.keys.inFlightWhere(needsBlock)) > 0) {
+		g.keys.release(needsBlock)
+		g.revoke(mask, 0)
+		changed = true
 	}
-	isThere := func(e *entry) bool { return e.partition == where.Partition }
-	if g.inFlight&mask == 0 && len(g.keys.inFlightWhere(isThere)) == 0 {
-		return false
-	}
-	g.keys.release(isThere)
-	g.revoke(mask, 0)
-	return true
+	g.quarantined |= mask
+	return g.keys.clearSuspects(use.Partition) || changed
 }
 
-// acquit makes the partition's waiting suspects ordinary records, because all partitions share the queue of suspects.
-// It reports whether there were some. k may be nil.
-func (k *keyState) acquit(partition int) (found bool) {
+// clearSuspects makes the partition's waiting suspects ordinary records, because all partitions share the queue of
+// suspects. It reports whether there were some. k may be nil.
+func (k *keyState) clearSuspects(partition int) (found bool) {
 	if k == nil {
 		return false
 	}
@@ -99,44 +98,33 @@ func (t *topicState) quarantined(g *group) uint64 {
 	return g.quarantined | t.delays.quarantined
 }
 
-// isShutOut reports whether all partitions from which the member takes records are in quarantine.
-func (t *topicState) isShutOut(m *member) bool {
-	partitions := m.owned
-	if m.group.keys != nil {
-		partitions = base.AllPartitions >> (base.MaxPartitions - len(t.partitions))
-	}
-	return partitions != 0 && partitions&^m.group.quarantined == 0
-}
-
-// checkQuarantine fails a call that asks for records, before it has any effect. It does so if the member is shut out.
-// A member without rules has no service that would log the quarantine, so its call also fails if it has nothing else
-// to do.
+// checkQuarantine fails a call that asks for records if all partitions are in quarantine. A member without rules has
+// no service that would log a quarantine, so its call also fails if it has nothing else to do. m may be nil.
 func (t *topicState) checkQuarantine(m *member, settles bool, now int64) error {
 	if m == nil || t.quarantined(m.group) == 0 {
 		return nil
 	}
-	held := t.quarantined(m.group)
-	if m.group.keys == nil {
-		held &= m.owned
-	}
-	if t.isShutOut(m) || held != 0 && m.rules == nil && !settles && t.readyAt(m, now) > now {
-		return t.quarantineError(m.group)
+	g := m.group
+	isTotal := bits.OnesCount64(g.quarantined) == len(t.partitions)
+	if isTotal || m.rules == nil && t.quarantined(g)&m.owned != 0 && !settles && t.readyAt(m, now) > now {
+		return t.quarantineError(g)
 	}
 	return nil
 }
 
-// isStranded reports whether the group is not idle only because of a quarantine.
-func (t *topicState) isStranded(g *group) bool {
+// hasOnlyQuarantined reports whether the group has records left, and a quarantine holds up all of them.
+func (t *topicState) hasOnlyQuarantined(g *group) bool {
 	if t.quarantined(g) == 0 || t.isIdle(g) {
 		return false
 	}
 	busy := g.ready | g.deliveries.toRedeliver
-	for i, w := range g.keys.allWindows() {
-		if len(w.entries) > 0 {
+	for i := range t.partitions {
+		hasDelayed := t.delays != nil && t.delays.partitions[i].count > 0 && t.delays.quarantined&base.Bit(i) == 0
+		if hasDelayed || g.keys != nil && len(g.keys.windows[i].entries) > 0 {
 			busy |= base.Bit(i)
 		}
 	}
-	return busy&^g.quarantined == 0 && t.nextDue(^g.quarantined) == base.Never
+	return busy&^g.quarantined == 0
 }
 
 func (t *topicState) quarantineError(g *group) error {

@@ -29,7 +29,7 @@ type Replicated struct {
 	lastNumber     int64       // of the call before it
 	topic          *topicState // that Call.Topic names, or nil
 	progressBefore int         // the progressCount of that topic when the call began
-	reading        Reading     // for what the call has last read a block
+	blockUse       BlockUse    // for what the call has last read a block
 }
 
 // A Call has the facts beside its arguments on which the result of a call depends.
@@ -67,7 +67,7 @@ func (r *Replicated) Begin(c Call) {
 	r.lastNumber = r.number
 	r.number++
 	r.topic = nil
-	r.reading = Reading{}
+	r.blockUse = BlockUse{}
 	if c.Topic != "" {
 		r.topic, _ = r.Broker.topics.find(c.Topic)
 	}
@@ -119,7 +119,7 @@ func (r *Replicated) End() {
 		}
 	}
 	clear(r.revocations)
-	r.reading = Reading{}
+	r.blockUse = BlockUse{}
 }
 
 // orCallTime replaces the zero time by the time of the call; otherwise the broker would read the clock.

@@ -229,7 +229,7 @@ func (r *Replicated) Backlog(topic, group string, untilDelayed bool) (string, er
 		return "", unknownGroup(group)
 	case t.isIdle(g):
 		return "", nil
-	case t.isStranded(g):
+	case t.hasOnlyQuarantined(g):
 		return "", t.quarantineError(g)
 	case untilDelayed && t.delays != nil:
 		return base.ErrDelayed.Error(), nil

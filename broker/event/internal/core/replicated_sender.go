@@ -2,6 +2,7 @@ package core
 
 import (
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -92,16 +93,27 @@ func (r *Replicated) dropSenders() (freed bool) {
 	return freed
 }
 
-// WaitingRecords returns the number of records whose senders wait for room.
-func (r *Replicated) WaitingRecords() (records int64) {
+// LiftLimits gives every partition room for any number of records, for a salvage. It drops all senders, and returns the
+// number of the records that were waiting.
+func (r *Replicated) LiftLimits() (dropped int64) {
 	for _, s := range r.senders {
 		switch {
 		case !s.isWaiting():
 		case s.batch != nil:
-			records += int64(len(s.batch.records))
+			dropped += int64(len(s.batch.records))
 		default:
-			records++
+			dropped++
 		}
+		s.state.dequeue(s.Sender)
 	}
-	return records
+	clear(r.senders)
+	b := &r.Broker
+	b.capacity = math.MaxInt32
+	for _, t := range b.topics.all() {
+		t.capacity = b.capacity
+	}
+	if b.budget != nil {
+		b.budget.max = math.MaxInt64
+	}
+	return dropped
 }

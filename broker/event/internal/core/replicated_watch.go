@@ -14,7 +14,7 @@ func (r *Replicated) SenderDue(number int64) int64 {
 // BacklogDue is for a client that waits for an idle group.
 func (r *Replicated) BacklogDue(m base.Member, untilDelayed bool) int64 {
 	t, g := r.findCurrent(m)
-	return neverIf(g != nil && !t.isIdle(g) && !t.isStranded(g) && (!untilDelayed || t.delays == nil))
+	return neverIf(g != nil && !t.isIdle(g) && !t.hasOnlyQuarantined(g) && (!untilDelayed || t.delays == nil))
 }
 
 // OwnershipDue is for a client that waits for a change of the group after the call with this number.

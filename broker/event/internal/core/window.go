@@ -86,7 +86,7 @@ func (b *backlog) len() int {
 func (t *topicState) heldBackAt(e *entry, i int) stored.Numbered {
 	b := e.backlog
 	if i < b.onDisk.Len() {
-		return stored.ReadNumbered(t.blocksOf(e.partition), &b.onDisk, b.onDisk.First+int64(i))
+		return stored.ReadNumbered(t.useBlocks(e.partition, e.Number), &b.onDisk, b.onDisk.First+int64(i))
 	}
 	return *b.log.At(b.log.Base() + int64(i-b.onDisk.Len()))
 }
@@ -94,7 +94,7 @@ func (t *topicState) heldBackAt(e *entry, i int) stored.Numbered {
 // entryRecord returns the record of an entry.
 func (t *topicState) entryRecord(e *entry) stored.Record {
 	if e.Stored != nil && !t.replicated.call.SkipsPayloads {
-		return e.Stored.Read(t.blocksOf(e.partition))
+		return e.Stored.Read(t.useBlocks(e.partition, e.Number))
 	}
 	return e.record
 }

@@ -85,22 +85,26 @@ func groupStatus(g core.GroupView, description *base.GroupDescription, details *
 	for i, p := range description.Partitions {
 		s.Lag += p.Lag
 		s.DeadLetters += p.DeadLetters
-		s.Oldest = earlier(s.Oldest, firstTime(g, i, p.Committed))
+		first, isReadable := firstTime(g, i, p.Committed)
+		if !isReadable || g.Quarantined()&base.Bit(i) != 0 {
+			s.Damaged++
+		}
+		s.Oldest = earlier(s.Oldest, first)
 		s.Since = earlier(s.Since, p.Since)
 	}
 	return s
 }
 
-// firstTime returns the time of the group's first record that is not settled. The time is zero if a file cannot
+// firstTime returns the time of the group's first record that is not settled. It does not fail if a file cannot
 // read the record, because operators need the other numbers most when a file is damaged.
-func firstTime(g core.GroupView, partition int, committed int64) time.Time {
+func firstTime(g core.GroupView, partition int, committed int64) (_ time.Time, isReadable bool) {
 	defer func() {
 		p := recover()
 		if _, unreadable := p.(remote.BlockError); p != nil && !unreadable {
 			panic(p)
 		}
 	}()
-	return g.First(partition, committed).Time()
+	return g.First(partition, committed).Time(), true
 }
 
 // earlier returns the earlier of two times. It ignores a zero time.

@@ -65,7 +65,7 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 		r.GiveBack(c.Topic, c.Group, c.Stamp)
 		return true, nil
 	case protocol.Quarantine:
-		return r.Quarantine(core.Reading{Topic: c.Topic, Group: c.Group, Partition: c.Partition}), nil
+		return r.Quarantine(core.BlockUse{Topic: c.Topic, Group: c.Group, Partition: c.Partition, Entry: c.Offset}), nil
 
 	case protocol.Topic:
 		_, err := b.Topic(c.Topic)

@@ -23,6 +23,7 @@ type fileMachine struct {
 	blocks   remote.BlockReader
 	call     protocol.Call   // the current call; it is reused, because each process decodes the calls of all
 	wakeUps  []remote.WakeUp // that the last Try or End causes
+	leftOut  bool            // of the last Try
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -47,6 +48,7 @@ func NewFile(
 func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
 	m.wakeUps = m.wakeUps[:0]
 	value, effect, err := m.applyEntry(&e, false)
+	m.leftOut = effect == remote.Added && leavesOut(value)
 	result := remote.NewResult(e.Level, value, err)
 	if m.undo != nil && e.Undoable {
 		result.Undo = e.Level.Append(nil, m.undo)
@@ -167,18 +169,19 @@ func (m *fileMachine) End(e remote.Entry, lost bool) remote.Effect {
 	return remote.Changed
 }
 
-func (m *fileMachine) SetBack(by time.Duration) {
+func (m *fileMachine) MoveWaits(by time.Duration) {
 	m.wakeUps = append(m.wakeUps[:0], remote.RareChange)
-	m.core.SetBack(by)
+	m.core.MoveWaits(by)
 }
 
 func (m *fileMachine) Quarantine() []byte {
-	r := m.core.LastReading()
-	if r.Topic == "" {
+	use := m.core.LastBlockUse()
+	if use.Topic == "" {
 		return nil
 	}
-	c := protocol.Call{Op: protocol.Quarantine.Name, Topic: r.Topic, Group: r.Group, Partition: r.Partition}
-	return codec.Latest.Append(nil, &c)
+	return codec.Latest.Append(nil, &protocol.Call{
+		Op: protocol.Quarantine.Name, Topic: use.Topic, Group: use.Group, Partition: use.Partition, Offset: use.Entry,
+	})
 }
 
 func (m *fileMachine) Stored() int64 { return m.core.BlockBytes() }
@@ -208,7 +211,7 @@ func (m *fileMachine) Export() any { return snapshot.ReadBlocks(m.core.SnapshotF
 
 func (m *fileMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
 	file := m.core.SnapshotFile()
-	counts, err := snapshot.Fit(file, m.blocks, wanted)
+	counts, err := snapshot.Fit(file, m.blocks, wanted, wanted.Limit == m.capacity)
 	if err == nil {
 		m.core.Recount(file)
 	}

@@ -1,6 +1,8 @@
 package machine
 
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
@@ -10,37 +12,38 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-func (m *fileMachine) ReplayAdditions(e remote.Entry) (refused int64) {
+func (m *fileMachine) LeftOut() bool { return m.leftOut }
+
+// leavesOut reports whether the result of a call that adds records has some that are not published.
+func leavesOut(result any) bool {
+	offsets, _ := result.([]int64)
+	sent, _ := result.(base.Sent)
+	return sent.Waiting != 0 || slices.Contains(offsets, base.Full)
+}
+
+func (m *fileMachine) BeginAdditions() (dropped int64) { return m.core.LiftLimits() }
+
+func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 	var c protocol.Call
 	if e.Level.Decode(e.Call, &c) != nil {
 		return 0
 	}
 	switch protocol.Find(c.Op, e.Level) {
 	case protocol.Create, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
-		m.Replay(e)
-		return 0
 	case protocol.Publish, protocol.Send, protocol.StartSend:
-		refused = 1
+		dropped = 1
 	case protocol.PublishMany, protocol.SendMany, protocol.StartSendMany:
-		refused = int64(len(c.Messages) + len(c.Records))
+		dropped = int64(len(c.Messages) + len(c.Records))
 	default:
 		return 0
 	}
-	value, effect, _ := m.applyEntry(&e, true)
-	if effect != remote.Added {
-		return refused
-	}
-	refused = 0
-	offsets, _ := value.([]int64) // only PublishMany may publish a part
-	for _, offset := range offsets {
-		if offset == base.Full {
-			refused++
+	if !e.LeavesOut {
+		if _, effect, _ := m.applyEntry(&e, true); effect == remote.Added {
+			return 0
 		}
 	}
-	return refused
+	return dropped
 }
-
-func (m *fileMachine) Waiting() int64 { return m.core.WaitingRecords() }
 
 func (m *fileMachine) DropDamaged(report *remote.Damage) {
 	file := m.core.SnapshotFile()

@@ -78,7 +78,7 @@ func (m *stateMachine) SetPresence(session remote.Session, presence remote.Prese
 
 func (m *stateMachine) Pause(outage time.Duration) { m.core.Pause(outage) }
 
-func (m *stateMachine) SetBack(by time.Duration) { m.core.SetBack(by) }
+func (m *stateMachine) MoveWaits(by time.Duration) { m.core.MoveWaits(by) }
 
 func (m *stateMachine) Snapshot() any { return m.core.Snapshot() }
 
@@ -101,5 +101,5 @@ func (m *stateMachine) Import(from any) error {
 }
 
 func (m *stateMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
-	return snapshot.Fit(m.core.SnapshotFile(), nil, wanted)
+	return snapshot.Fit(m.core.SnapshotFile(), nil, wanted, false)
 }

@@ -1,7 +1,6 @@
 package snapshot
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -68,8 +67,8 @@ func (s *salvager) lose(loss remote.Loss) {
 }
 
 // loseRecords reports the records with these offsets, which are sorted.
-func (s *salvager) loseRecords(group string, partition int, offsets []remote.Range) {
-	loss := remote.Loss{Kind: remote.LostRecords, Group: group, Partition: partition}
+func (s *salvager) loseRecords(group string, partition int, offsets []remote.Range, sent remote.Period) {
+	loss := remote.Loss{Kind: remote.LostRecords, Group: group, Partition: partition, Sent: sent}
 	for _, r := range offsets {
 		loss.Offsets = appendRange(loss.Offsets, r)
 		loss.Count += size(r)
@@ -125,8 +124,12 @@ func (s *salvager) salvageLog(partition int, groups []string) {
 	if len(lost) == 0 {
 		return
 	}
+	sent := remote.Period{
+		From:  s.timeAt(partition, lost[0].First-1),
+		Until: s.timeAt(partition, lost[len(lost)-1].Last+1),
+	}
 	if len(groups) == 0 {
-		s.loseRecords("", partition, lost)
+		s.loseRecords("", partition, lost, sent)
 	}
 	p := &s.topic.Partitions[partition]
 	var shift int64
@@ -144,15 +147,23 @@ func (s *salvager) salvageLog(partition int, groups []string) {
 	}
 	s.blocks.Records[partition] = log
 	for _, name := range groups {
-		s.moveGroup(name, partition, lost, shift)
+		s.loseRecords(name, partition, s.moveGroup(name, partition, lost, shift), sent)
 	}
 }
 
-// moveGroup reports the lost records that the group has not passed, and gives its next record the new offset.
-func (s *salvager) moveGroup(name string, partition int, lost []remote.Range, shift int64) {
+// timeAt returns the time of an intact record of the partition's blocks, or zero if they have no such offset.
+func (s *salvager) timeAt(partition int, offset int64) time.Time {
+	log := s.blocks.Log(partition)
+	if offset < log.First || offset >= log.End {
+		return time.Time{}
+	}
+	return stored.ReadRecord(s.from, log, s.name, partition, offset).Frame().Time()
+}
+
+// moveGroup gives the group the new offset of its next record, and returns the lost records that it has not passed.
+func (s *salvager) moveGroup(name string, partition int, lost []remote.Range, shift int64) (ahead []remote.Range) {
 	g := s.topic.Groups[name]
 	p := &g.Places[partition]
-	var ahead []remote.Range
 	for _, r := range lost {
 		if r.Last >= p.Committed {
 			r.First = max(r.First, p.Committed)
@@ -167,7 +178,7 @@ func (s *salvager) moveGroup(name string, partition int, lost []remote.Range, sh
 	}
 	p.Committed += shift
 	s.topic.Groups[name] = g
-	s.loseRecords(name, partition, ahead)
+	return ahead
 }
 
 func (s *salvager) salvageDelays() {
@@ -216,6 +227,3 @@ func (s *salvager) salvageRun(old stored.Run, partition int) stored.Run {
 	}
 	return run
 }
-
-// byFirst orders ranges that do not overlap.
-func byFirst(a, b remote.Range) int { return cmp.Compare(a.First, b.First) }

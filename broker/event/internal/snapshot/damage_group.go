@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -118,8 +119,8 @@ func (s *salvager) salvageWindow(name string, g *stored.Group, partition int) (h
 	if !hasLost {
 		return false
 	}
-	slices.SortFunc(lost, byFirst)
-	s.loseRecords(name, partition, lost)
+	slices.SortFunc(lost, func(a, b remote.Range) int { return cmp.Compare(a.First, b.First) })
+	s.loseRecords(name, partition, lost, remote.Period{})
 	w.Slots = left
 	s.recountWindow(w)
 	return true
@@ -170,7 +171,8 @@ func (s *salvager) keyOf(e *stored.Entry) string {
 // of the same key gets them; otherwise the first of them enters the entry. It reports whether the entry stays.
 func (s *salvager) replaceEntry(e *stored.Entry, later []stored.Entry) bool {
 	for first := range s.heldBack(e) {
-		if i := slices.IndexFunc(later, func(other stored.Entry) bool { return other.State.Key == e.State.Key }); i >= 0 {
+		hasKey := func(other stored.Entry) bool { return other.State.Key == e.State.Key }
+		if i := slices.IndexFunc(later, hasKey); i >= 0 {
 			later[i].Shelved = e.Shelved
 			later[i].Backlog = e.Backlog
 			return false

@@ -1,7 +1,6 @@
 package snapshot
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,10 +12,13 @@ import (
 )
 
 // Fit reads all records, and counts them. It fails unless a broker with these settings can hold them; see
-// [remote.Copyable]. from is nil for a cluster.
+// [remote.Copyable]. from is nil for a cluster. With keepsCapacity, a partition may exceed the capacity, as after a
+// salvage.
 //
 // A broker without the option MaxBytes has not counted its bytes, so Fit also sets these counts in file.Shelved.
-func Fit(file *stored.File, from remote.BlockReader, wanted remote.Settings) (remote.Counts, error) {
+func Fit(
+	file *stored.File, from remote.BlockReader, wanted remote.Settings, keepsCapacity bool,
+) (remote.Counts, error) {
 	limits, err := base.CheckSettings(wanted.Limit, broker.Options(wanted.Limits))
 	if err != nil {
 		return remote.Counts{}, err
@@ -26,7 +28,10 @@ func Fit(file *stored.File, from remote.BlockReader, wanted remote.Settings) (re
 		topics = append(topics, &topicReader{name, file.Image.Topics[name], file.Shelved[name], from})
 	}
 	// First come the checks that read no record.
-	if err := cmp.Or(checkNames(topics, &limits), checkCapacity(topics, wanted.Limit)); err != nil {
+	if err = checkNames(topics, &limits); err == nil && !keepsCapacity {
+		err = checkCapacity(topics, wanted.Limit)
+	}
+	if err != nil {
 		return remote.Counts{}, err
 	}
 	var counts remote.Counts

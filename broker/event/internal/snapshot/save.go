@@ -16,7 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// mergedBlocks is the most blocks of delayed records that one checkpoint merges for a partition, so that the
+// mergedBlocks is the most blocks of delayed records that one checkpoint merges into a run, so that the
 // checkpoint stays short.
 const mergedBlocks = 32
 
@@ -132,7 +132,7 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
 	}
 }
 
-// writeDelayed keeps the relative records apart from the others, because a clock that is set back moves only these.
+// writeDelayed moves the records into runs. Relative records have their own, because only they move with the clock.
 func writeDelayed(q *stored.DelayQueue, w *block.Writer) {
 	var runs []stored.Run
 	for _, isRelative := range []bool{false, true} {

@@ -60,7 +60,7 @@ type Run struct {
 	Records block.Queue
 
 	Relative bool  `level:"5"` // of all its records
-	SetBack  int64 `level:"5"` // milliseconds by which the times in its blocks are too late
+	Moved    int64 `level:"5"` // milliseconds that are added to the times in its blocks
 }
 
 // Before implements [pqueue.Element].
@@ -71,6 +71,6 @@ func (r *Run) Read(from remote.BlockReader, number int64) Delayed {
 	item, err := r.Records.At(from, number)
 	item = block.Must(item, remote.WithContent(err, "delayed records"))
 	rest := decodeNumbered(item[numberBytes:])
-	due := max(decodeNumber(item)-r.SetBack, 1)
+	due := max(decodeNumber(item)+r.Moved, 1)
 	return Delayed{Time: DueTime{Due: due, Number: rest.Number}, Record: rest.Record, Relative: r.Relative}
 }

@@ -98,7 +98,8 @@ func decodeNumbered(item string) Numbered {
 
 // ReadNumbered returns an item of a queue of [Numbered] records. It fails like [block.Must].
 func ReadNumbered(from remote.BlockReader, q *block.Queue, number int64) Numbered {
-	return decodeNumbered(block.Must(q.At(from, number)))
+	item, err := q.At(from, number)
+	return decodeNumbered(block.Must(item, remote.WithContent(err, "held-back records of a key")))
 }
 
 func appendNumber(dst []byte, n int64) []byte {
