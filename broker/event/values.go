@@ -231,6 +231,7 @@ type TopicStatus = base.TopicStatus
 //	Failed       int64     // attempts, since the group exists
 //	Reason       string    // of the last failed attempt that had one
 //	FailedAt     time.Time // of that attempt
+//	Damaged      int       // partitions in which a damaged block of a file holds up the group
 type GroupStatus = base.GroupStatus
 
 // A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. Its fields are:

@@ -7,9 +7,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// If the system's clock is set back, a clockFrame moves all waits back with it (FI-11). But then the clock may be wrong,
-// as after a boot without a time server. So if it jumps ahead again, another clockFrame moves them forward. Otherwise
-// they would end early. The body of the frame has the step in milliseconds.
+// If the system's clock is set back, a clockFrame moves all waits back with it (FI-11). But the clock may be wrong
+// then, as after a boot without a time server. So if it jumps ahead again, another clockFrame moves them forward.
+// Otherwise they would end early. The frame's call is the step in milliseconds.
 
 var processStart = time.Now()
 

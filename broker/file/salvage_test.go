@@ -230,7 +230,8 @@ func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
 	for goodReads := range 2 { // the second read is that for the new file
 		s, _ := storeWith(t, content)
 		f := closedFile{store: &store{&unreadableDevice{s.device, page, goodReads}, path}, info: must(os.Stat(path))}
-		d := must(f.salvage(noMeter, func(i *Instant) error { return i.Write(tempPath(t), i.Settings, false, noMeter) }))
+		write := func(i *Instant) error { return i.Write(tempPath(t), i.Settings, false, noMeter) }
+		d := must(f.salvage(noMeter, write))
 		require.Len(t, d.Losses, 1)
 		assert.Equal(t, []remote.Range{{}}, d.Losses[0].Offsets)
 	}

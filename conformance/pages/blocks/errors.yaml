@@ -294,7 +294,7 @@ broker/docs/troubleshooting.md:
       END
       ./app
   - starts: … does not exist
-    source: broker/file/open.go broker/file/path.go broker/file/lock_file.go broker/file/errors.go
+    source: broker/file/open.go broker/internal/osfile/path.go broker/file/closed_file.go broker/file/lock_file.go broker/file/errors.go
   - starts: 'ValueError: invalid argument: capacity_per_partition'
     fails: |
       py 'from eventbroker import EventBroker as B; B.open("orders.db").close(); B.open("orders.db", 1000)'
@@ -333,11 +333,11 @@ broker/docs/troubleshooting.md:
               broker.publish("t", "x" * 100_000)
       END
   - starts: the file was deleted
-    source: broker/file/check.go broker/file/open.go broker/file/disk.go broker/file/client.go
+    source: broker/file/verify.go broker/file/open.go broker/file/disk.go broker/file/client.go broker/file/errors.go
   - starts: its header is cut off
-    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/client.go broker/event/internal/stored/record.go
+    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/errors.go broker/event/internal/core/quarantine.go
   - starts: the last calls before a crash
-    source: broker/file/open.go
+    source: broker/file/open.go broker/file/recover.go
   - starts: 'eventbroker.InUseError: in use: orders.db'
     fails: |
       py - <<'END'
