@@ -66,24 +66,22 @@ func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) err
 // [broker.ErrInUse], because the new broker would lack the later calls. [Instant.Write] fails likewise if a process has
 // opened the file meanwhile.
 func Salvage(path string, read remote.Meter, use func(*Instant) error) (damage remote.Damage, err error) {
-	inUse := fmt.Errorf("%w: %q is open; stop its senders and workers, and `eventbroker web` or `metrics`, first",
-		broker.ErrInUse, path)
 	err = readClosed(path, func(f *closedFile) (err error) {
 		damage, err = f.salvage(read, func(i *Instant) error {
-			i.CheckSource = func() error {
-				if f.isDisturbed() {
-					return inUse
-				}
-				return nil
-			}
+			i.salvaged = f
 			return use(i)
 		})
 		return err
 	})
 	if errors.Is(err, errBusy) {
-		err = inUse
+		err = stillOpenError(path)
 	}
 	return damage, err
+}
+
+func stillOpenError(path string) error {
+	return fmt.Errorf("%w: %q is open; stop its senders and workers, and `eventbroker web` or `metrics`, first",
+		broker.ErrInUse, path)
 }
 
 func (f *closedFile) salvage(read remote.Meter, use func(*Instant) error) (remote.Damage, error) {

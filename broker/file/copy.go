@@ -17,11 +17,18 @@ type Instant struct {
 	Size     int64     // about the bytes of its records in the file
 	Time     time.Time // zero for a backup
 	Clients  int       // the connections that were open, and had made a change
-	// CheckSource fails if the file has changed, and a copy would therefore be wrong. Write calls it last.
-	CheckSource func() error
 
-	local *localState
-	info  fs.FileInfo // describes the file; nil if the state comes from NewInstant
+	local    *localState
+	info     fs.FileInfo // describes the file; nil if the state comes from NewInstant
+	salvaged *closedFile // nil unless the state comes from Salvage
+}
+
+// CheckSource fails with [broker.ErrInUse] if a process has opened the file of a salvage meanwhile.
+func (i *Instant) CheckSource() error {
+	if i.salvaged != nil && i.salvaged.isDisturbed() {
+		return stillOpenError(i.salvaged.store.path)
+	}
+	return nil
 }
 
 func (local *localState) settings() remote.Settings {
@@ -30,12 +37,11 @@ func (local *localState) settings() remote.Settings {
 
 func (local *localState) instant(info fs.FileInfo) *Instant {
 	return &Instant{
-		Machine:     local.machine,
-		Settings:    local.settings(),
-		Size:        local.saved.Used.size() + local.machine.Unsaved(),
-		CheckSource: func() error { return nil },
-		local:       local,
-		info:        info,
+		Machine:  local.machine,
+		Settings: local.settings(),
+		Size:     local.saved.Used.size() + local.machine.Unsaved(),
+		local:    local,
+		info:     info,
 	}
 }
 
