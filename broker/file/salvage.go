@@ -137,7 +137,7 @@ func (s *salvage) replay(base *foundCheckpoint) (*localState, error) {
 				applied++
 			})
 		})
-		if !errors.Is(err, broker.ErrDamaged) || s.damage.Undone != nil {
+		if !errors.Is(err, broker.ErrDamaged) || firstUndone >= 0 {
 			return local, err
 		}
 		faults = append(faults, "a call since the last checkpoint needs a damaged block")

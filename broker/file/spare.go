@@ -82,7 +82,10 @@ func (c *client) makeRoomForSpare(locked func(step func() error) error) error {
 		}
 		return c.checkpoint(c.newSaver(), false)
 	})
-	if err != nil || !lacksRoom {
+	switch {
+	case errors.Is(err, broker.ErrDiskFull): // the file must still shrink
+		return nil
+	case err != nil || !lacksRoom:
 		return err
 	}
 	return c.advanceHeader(locked)

@@ -87,7 +87,7 @@ broker/event/internal/core:
     Pending.setEntry: {survivors: 1, why: "gap: the order by offset of pending records by key"}
     GroupView.pendingByPartition: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
-    topicState.describeBacklog: {survivors: 3, why: "gap: the text of the error"}
+    topicState.describeBacklog: {survivors: 2, why: "gap: the text of the error"}
     keyState.endDelivery: {survivors: 8, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
     keyState.inFlightWhere: {survivors: 1, why: "gap: the order of the dead letters of one loss"}
     topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
@@ -113,7 +113,15 @@ broker/event/internal/core:
     topicState.trim: {survivors: 1, why: only frees memory}
     topicState.trimOnDisk: {survivors: 7, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
     topicState.appendRecords: {survivors: 1, why: only capacity}
-    Replicated.Begin: {survivors: 5, why: "any change of the count will do; gap: times out of range, and a call without a topic"}
+    Replicated.Begin: {survivors: 6, why: "any change of the count will do; gap: times out of range, a call without a topic, and a block that an earlier query has read"}
+    Replicated.End: {survivors: 1, why: "gap: a damaged block that the checkpoint after a call reads"}
+    Replicated.LiftLimits: {survivors: 1, why: only frees memory}
+    Replicated.Quarantine: {survivors: 1, why: "gap: a partition that seems to have moved"}
+    topicState.useBlocks: {survivors: 1, why: "gap: an operator's call that reads a delayed record and then another block"}
+    topicState.checkQuarantine: {survivors: 1, why: "gap: a back-off that ends in the same millisecond"}
+    topicState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
+    topicState.readFromDisk: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
+    keyState.moveWaits: {survivors: 3, why: "the order changes only for times before 1970; gap: the turns of a cluster"}
     Replicated.HasRevoked: {survivors: 1, why: "gap: a revocation in exactly one group"}
     Replicated.EstimateNames: {survivors: 6, why: "gap: the estimates for names, counters and windows"}
     Replicated.time: {survivors: 2, why: "gap: the time 0"}
@@ -181,7 +189,6 @@ broker/event/internal/inspect:
     choose: {survivors: 1, why: a longer list is cut afterwards}
     keepFirst: {survivors: 2, why: only saves time}
     trueFirst: {survivors: 2, why: only the sign counts}
-    firstTime: {survivors: 1, why: "gap: a damaged block"}
 
 broker/event/internal/machine:
   package: {why: it only decodes calls and passes them to the core, tests: [broker/event/internal/machine, broker/file, broker/cluster]}

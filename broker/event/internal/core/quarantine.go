@@ -112,9 +112,9 @@ func (t *topicState) checkQuarantine(m *member, settles bool, now int64) error {
 	return nil
 }
 
-// hasOnlyQuarantined reports whether the group has records left, and a quarantine holds up all of them.
+// hasOnlyQuarantined reports whether a quarantine holds up all records of a group that is not idle.
 func (t *topicState) hasOnlyQuarantined(g *group) bool {
-	if t.quarantined(g) == 0 || t.isIdle(g) {
+	if t.quarantined(g) == 0 {
 		return false
 	}
 	busy := g.ready | g.deliveries.toRedeliver

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -44,6 +45,7 @@ func TestMoveWaits_DelayedRecords(t *testing.T) {
 		f.send(0, 0, "1", "2", "3") // so that the first due record waits for room
 		point := f.now + 1
 		for payload, o := range map[string]base.SendOptions{
+			"later": {Partition: new(0), Delay: 2 * time.Minute},
 			"point": {Partition: new(0), NotBefore: time.UnixMilli(point)},
 			"delay": {Partition: new(0), Delay: time.Minute},
 		} {
@@ -68,7 +70,7 @@ func TestMoveWaits_DelayedRecords(t *testing.T) {
 		for _, want := range []struct {
 			payload string
 			due     int64
-		}{{"delay", f.now + 60_000}, {"point", point}} {
+		}{{"delay", f.now + 60_000}, {"later", f.now + 120_000}, {"point", point}} {
 			f.now = f.due("next")
 			assert.Equal(t, want.due, f.now)
 			result = f.take()
@@ -100,4 +102,7 @@ func TestBeginAdditions_LiftsTheLimits(t *testing.T) {
 	assert.EqualValues(t, 1000, add(batch))
 	add(protocol.Call{Op: "create", Topic: "new", Count: 1})
 	assert.Zero(t, add(batch))
+	f.saved.Replay(remote.Entry{Level: codec.Latest, Call: encodeFor(protocol.Call{Op: "seek", Group: "g", Offset: 1})})
+	counts := block.Must(f.saved.Fit(remote.Settings{Limit: 100}))
+	assert.EqualValues(t, 100+21*1000, counts.Records, "the dropped records stay out")
 }

@@ -174,21 +174,25 @@ func (f *failingFile) damagedPartitions() int {
 
 // FI-10
 func TestQuarantine_HoldsUpOnePartition(t *testing.T) {
-	for _, order := range []base.Order{base.ByPartition, base.ByKey} {
-		f := newFailingFile(t, &base.Rules{Order: order})
-		f.send(0, 0, "sound")
-		f.send(1, 0, "bad")
+	for i := range 4 {
+		f := newFailingFile(t, &base.Rules{Order: []base.Order{base.ByPartition, base.ByKey}[i/2]})
+		bad := i % 2
+		f.send(1-bad, 0, "sound")
+		f.send(bad, 0, "bad")
 		f.damaged = "bad"
 		assert.Equal(t, 1, f.damagedPartitions(), "before a call needs the block")
 		taken := f.take()
 		assert.Equal(t, []string{"sound"}, payloadsOf(taken))
-		assert.Equal(t, base.Bit(1), taken.Quarantined)
+		assert.Equal(t, base.Bit(bad), taken.Quarantined)
 		assert.False(t, f.onlyDamageIsLeft())
 		assert.Empty(t, f.take(taken.Records...).Records)
 		assert.Empty(t, f.take().Records)
 		assert.True(t, f.onlyDamageIsLeft())
 		assert.EqualValues(t, remote.Never, f.due("next"))
-		assert.Equal(t, []string{"g/1"}, f.calls)
+		f.send(1-bad, 0, "later")
+		assert.Zero(t, f.due("next"))
+		f.take(f.take().Records...)
+		assert.Equal(t, []string{fmt.Sprint("g/", bad)}, f.calls)
 
 		f.damaged = ""
 		assert.Equal(t, 1, f.damagedPartitions(), "until a member joins")
@@ -225,19 +229,19 @@ func TestQuarantine_OfAllPartitionsFailsTheCall(t *testing.T) {
 // FI-10
 func TestQuarantine_FailsAMemberWithoutRulesThatHasNothingToDo(t *testing.T) {
 	f := newFailingFile(t, nil)
-	f.send(0, 0, "first", "second")
-	f.send(1, 0, "bad")
+	f.send(0, 0, "bad")
+	f.send(1, 0, "first", "second")
 	f.damaged = "bad"
 	poll := protocol.Call{Op: "poll", Group: "g", Member: "m", Count: 2, Room: base.AnyRoom}
 	f.call(poll, nil)
 	assert.ErrorIs(t, f.try(poll, nil), broker.ErrDamaged)
-	f.call(protocol.Call{Op: "ack", Group: "g", Member: "m"}, nil)
+	f.call(protocol.Call{Op: "ack", Group: "g", Member: "m", Partition: 1}, nil)
 	assert.Empty(t, f.take(f.take().Records...).Records)
 	assert.ErrorIs(t, f.try(nextCall(1, base.Ack), nil), broker.ErrDamaged)
 	assert.Zero(t, f.due("next"))
 
-	f.join("n")
-	assert.ErrorIs(t, f.try(protocol.Call{Op: "next", Group: "g", Member: "n", Count: 1}, nil), broker.ErrDamaged)
+	f.join("a")
+	assert.ErrorIs(t, f.try(protocol.Call{Op: "next", Group: "g", Member: "a", Count: 1}, nil), broker.ErrDamaged)
 	assert.Empty(t, f.take().Records, "another member owns the partition")
 }
 
@@ -279,25 +283,31 @@ func TestQuarantine_EndsADeliveryWhoseSettlementNeedsTheBlock(t *testing.T) {
 		assert.Equal(t, []int{base.Settled, base.Late, base.Settled}[:len(taken)], result.Settled)
 		assert.Equal(t, []string{"g/1", "g/1"}, f.calls)
 		assert.True(t, f.onlyDamageIsLeft())
+		again := protocol.Call{Op: "quarantine", Group: "g", Partition: 1}
+		_, effect := f.machine.Try(f.entry(encodeFor(again)))
+		assert.Equal(t, remote.Nothing, effect, "otherwise a file would repeat a call for ever")
 	}
 }
 
 // FI-10. All partitions share the queue of suspects.
 func TestQuarantine_OfASuspect(t *testing.T) {
-	f := newFailingFile(t, &base.Rules{Order: base.ByKey, MaxAttempts: 1})
-	lose := func() {
-		require.True(t, f.change(func() { f.machine.End(f.entry(nil), true) }))
-		f.join("m")
+	for _, isInFlight := range []bool{false, true} {
+		f := newFailingFile(t, &base.Rules{Order: base.ByKey, MaxAttempts: 1})
+		lose := func() {
+			require.True(t, f.change(func() { f.machine.End(f.entry(nil), true) }))
+			f.join("m")
+		}
+		f.send(0, 0, "bad")
+		f.send(1, 0, "first", "second")
+		f.take()
+		lose()
+		if isInFlight { // then its dead letter needs the block
+			assert.Equal(t, []string{"bad"}, payloadsOf(f.take()))
+		}
+		f.damaged = "bad"
+		lose()
+		assert.Equal(t, []string{"first"}, payloadsOf(f.take()), "the other suspects still come alone")
 	}
-	f.send(0, 0, "bad")
-	f.send(1, 0, "first", "second")
-	f.take()
-	lose()
-	assert.Equal(t, []string{"bad"}, payloadsOf(f.take()))
-	f.damaged = "bad"
-	lose()
-	assert.Equal(t, []string{"g/0", "g/0"}, f.calls, "its dead letter needs the block")
-	assert.Equal(t, []string{"first"}, payloadsOf(f.take()), "the other suspects still come alone")
 }
 
 // FI-10

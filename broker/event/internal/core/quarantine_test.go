@@ -1,0 +1,31 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A file repeats its call only while a quarantine changes something.
+func TestQuarantine_ReportsEachChange(t *testing.T) {
+	r := newReplica(t, 4, 2)
+	quarantine := func(entry int64) (changed bool) {
+		r.call(1, func() { changed = r.Quarantine(BlockUse{"t", "g", 0, entry}) })
+		return changed
+	}
+	rules := base.Rules{Order: base.ByKey, MaxAttempts: 1}
+	lost := r.join(2, "g", "lost", rules)
+	r.send(0, "a", "b")
+	r.send(1, "c")
+	r.take(lost, 3)
+	assert.True(t, quarantine(1))
+	assert.True(t, quarantine(1), "the delivery ends")
+	assert.False(t, quarantine(1))
+
+	r.setPresence(2, remote.Absent)
+	assert.True(t, quarantine(2), "the record is no suspect any more")
+	assert.False(t, quarantine(2))
+}
