@@ -16,11 +16,11 @@ import (
 // A Consumer makes the calls of one member. Any number of goroutines may use it.
 type Consumer struct {
 	Connection *Connection
-	// TellsQuarantine makes one call of Next for each new quarantine carry out only its settlements, and return a
-	// [remote.Quarantine]. Set it before the first call.
+	// With TellsQuarantine, Next tells once of each partition in quarantine: it carries out only its settlements, and
+	// returns a [remote.Quarantine]. Set it before the first call.
 	TellsQuarantine bool
 
-	quarantined, told atomic.Uint64 // sets of partitions: as in the last result, and as Next has last told
+	quarantined, told atomic.Uint64 // sets of partitions: those that any result had, and those that Next has told
 
 	member   base.Member
 	hurried  context.Context    // ends with Hurry
@@ -158,8 +158,8 @@ func (c *Consumer) Next(
 	}
 	dst.Records = append(dst.Records, result.Records...)
 	if mayTell && err == nil && len(result.Records) == 0 && (maxRecords == 0 || c.hasNewQuarantine()) {
-		now := c.quarantined.Load()
-		err = remote.Quarantine(base.Partitions(now &^ c.told.Swap(now)))
+		all := c.quarantined.Load()
+		err = remote.Quarantine(base.Partitions(all &^ c.told.Or(all)))
 	}
 	return dst, err
 }
@@ -175,8 +175,7 @@ func (c *Consumer) askNext(ctx context.Context, next protocol.Call) (base.NextRe
 	defer context.AfterFunc(c.hurried, cancel)()
 	result, err := AskUntil[base.NextResult](ctx, c.Connection, protocol.Next, next)
 	if err == nil && next.Count > 0 {
-		c.quarantined.Store(result.Quarantined)
-		c.told.And(result.Quarantined)
+		c.quarantined.Or(result.Quarantined)
 		result.Return = result.Return || c.hasNewQuarantine()
 	}
 	return result, err

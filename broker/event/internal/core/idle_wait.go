@@ -107,7 +107,8 @@ func (t *topicState) describeBacklog(g *group) string {
 		text += fmt.Sprintf(", %d of them delayed", t.delays.count)
 	}
 	for i, p := range t.describeGroup(g).Partitions {
-		if p.Lag == 0 || g.quarantined&base.Bit(i) != 0 {
+		onDisk := g.deliveries.deadOnDisk
+		if p.Lag == 0 || onDisk != nil && t.isFirstDamaged(onDisk.Offered[i]) {
 			continue
 		}
 		first := base.ConsumerRecord{Offset: p.Committed, Attempt: p.Attempts + 1}

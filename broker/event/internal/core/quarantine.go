@@ -5,6 +5,7 @@ import (
 	"math/bits"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -36,6 +37,15 @@ func (t *topicState) useBlocks(partition int, entry int64) remote.BlockReader {
 func (t *topicState) useDelayedBlocks(partition int) remote.BlockReader {
 	t.replicated.blockUse = BlockUse{Topic: t.name, Partition: partition}
 	return t.replicated.blocks
+}
+
+// isFirstDamaged reports whether the queue begins with an item that cannot be read. It is for calls that only describe.
+func (t *topicState) isFirstDamaged(q *block.Queue) bool {
+	if q == nil || q.Len() == 0 {
+		return false
+	}
+	_, err := q.At(t.replicated.blocks, q.First)
+	return err != nil
 }
 
 // Quarantine keeps the group from taking records of the partition, or keeps the partition's delayed records from being

@@ -138,7 +138,7 @@ func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
 		case !e.Letter && e.Offset < p.Committed:
 			p.Committed = e.Offset
 			p.Attempts = e.Failures
-		case e.Letter && t.canReadFirst(e.backlog):
+		case e.Letter && e.backlog.len() > 0 && !t.isFirstDamaged(&e.backlog.onDisk):
 			if offset := t.heldBackAt(e, 0).Number; offset < p.Committed {
 				p.Committed = offset
 				p.Attempts = 0
@@ -148,15 +148,6 @@ func (t *topicState) describeWindow(p *base.GroupPartition, w *window) {
 	if p.InFlight {
 		p.Since = time.UnixMilli(since)
 	}
-}
-
-// canReadFirst reports whether the backlog has a record, and that is not damaged. b may be nil.
-func (t *topicState) canReadFirst(b *backlog) bool {
-	if b.len() == 0 || b.onDisk.Len() == 0 {
-		return b.len() > 0
-	}
-	_, err := b.onDisk.At(t.replicated.blocks, b.onDisk.First)
-	return err == nil
 }
 
 // Details returns the numbers of delayed records, and of the records that each group is working on.

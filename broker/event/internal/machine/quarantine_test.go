@@ -311,6 +311,20 @@ func TestQuarantine_OfASuspect(t *testing.T) {
 }
 
 // FI-10
+func TestQuarantine_AWaitForAnIdleGroupReadsNoDamagedRedelivery(t *testing.T) {
+	f := newFailingFile(t, &base.Rules{})
+	f.send(0, 0, "bad")
+	letter := f.take().Records
+	f.call(nextCall(0, base.Reject, letter...), nil)
+	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: []int64{letter[0].Delivery}}, nil)
+	f.send(1, 0, "sound")
+	f.damaged = "bad"
+	var backlog string
+	f.call(protocol.Call{Op: "backlog", Group: "g"}, &backlog)
+	assert.Contains(t, backlog, "2 left, the first in partition 1 at offset 0")
+}
+
+// FI-10
 func TestQuarantine_DoesNotHelpAnOperatorsCall(t *testing.T) {
 	f := newFailingFile(t, &base.Rules{Order: base.ByKey})
 	f.send(0, 0, "a dead letter")
