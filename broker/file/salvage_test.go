@@ -234,6 +234,8 @@ func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
 		d := must(f.salvage(noMeter, write))
 		require.Len(t, d.Losses, 1)
 		assert.Equal(t, []remote.Range{{}}, d.Losses[0].Offsets)
+		_, err := f.store.read(make([]byte, 1), page)
+		assert.ErrorContains(t, err, remote.DamageAdvice)
 	}
 }
 

@@ -3,6 +3,7 @@ package file
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"hash/crc32"
 	"io"
 	"maps"
@@ -10,6 +11,7 @@ import (
 	"os"
 	"unsafe"
 
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -47,6 +49,9 @@ func (s *store) read(buffer []byte, offset int64) ([]byte, error) {
 	n, err := s.device.ReadAt(buffer, offset)
 	if errors.Is(err, io.EOF) {
 		err = nil
+	}
+	if osfile.Unreadable(err) {
+		return buffer[:n], fmt.Errorf("%w; %s", systemError(s.path, err), remote.DamageAdvice)
 	}
 	return buffer[:n], systemError(s.path, err)
 }
