@@ -220,7 +220,8 @@ func TestQuarantine_OfAllPartitionsFailsTheCall(t *testing.T) {
 	var settled base.NextResult
 	f.call(nextCall(0, base.Ack, taken.Records...), &settled)
 	assert.Equal(t, []int{base.Settled}, settled.Settled, "the failed call has settled nothing")
-	assert.ErrorIs(t, f.try(protocol.Call{Op: "next", Group: "g", Member: "x", Count: 1}, nil), broker.ErrInvalidArgument)
+	stranger := protocol.Call{Op: "next", Group: "g", Member: "x", Count: 1}
+	assert.ErrorIs(t, f.try(stranger, nil), broker.ErrInvalidArgument)
 
 	f.call(protocol.Call{Op: "seek", Group: "g", Partition: 1, Offset: 1}, nil)
 	assert.Equal(t, base.Bit(0), f.take().Quarantined)
