@@ -87,7 +87,6 @@ broker/event/internal/core:
     Pending.setEntry: {survivors: 1, why: "gap: the order by offset of pending records by key"}
     GroupView.pendingByPartition: {survivors: 3, why: the inner loop ends anyway; choose leaves out the others; no caller stops early}
     member.handsOver: {survivors: 1, why: "gap: a hand-over of 1 ns, and a member of level 2"}
-    topicState.describeBacklog: {survivors: 2, why: "gap: the text of the error"}
     keyState.endDelivery: {survivors: 8, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
     keyState.inFlightWhere: {survivors: 1, why: "gap: the order of the dead letters of one loss"}
     topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
