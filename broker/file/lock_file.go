@@ -23,7 +23,7 @@ func (c *client) inUseError() error {
 
 // joinSharedPage maps the shared page of the other connections.
 func (c *client) joinSharedPage() error {
-	size, err := c.openLockFile(0, false)
+	size, err := c.openLockFile(0)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errOtherFile), err == nil && size != pageSize:
 		return c.inUseError()
@@ -47,9 +47,9 @@ func (c *client) joinSharedPage() error {
 
 var errOtherFile = errors.New("is no lock file")
 
-func (c *client) openLockFile(flags int, create bool) (size int64, err error) {
+func (c *client) openLockFile(flags int) (size int64, err error) {
 	c.releaseSharedPage() // an earlier attempt may have opened the file
-	if c.lockFile, err = openForWriting(c.absolute+"-lock", noFollow|flags, create); err != nil {
+	if c.lockFile, err = osfile.OpenFile(c.absolute+"-lock", os.O_RDWR|noFollow|flags, 0o600); err != nil {
 		return 0, err
 	}
 	OnLock(c.lockFile.Fd(), true)
@@ -83,7 +83,7 @@ func (c *client) mapSharedPage() (err error) {
 // may be full. It creates a new one if the connections of a replaced file still use the existing one.
 func (c *client) claimLockFile() error {
 	path := c.absolute + "-lock"
-	size, err := c.openLockFile(0, true)
+	size, err := c.openLockFile(os.O_CREATE)
 	if errors.Is(err, errOtherFile) {
 		return osfile.InvalidPath(c.path,
 			fmt.Sprintf("needs the name %q for its lock file, but another file has it", path))
@@ -95,7 +95,7 @@ func (c *client) claimLockFile() error {
 		reusable = alone || !osfile.RenamesOpenFiles
 	}
 	if !reusable && (err == nil || errors.Is(err, fs.ErrPermission)) && os.Remove(path) == nil {
-		size, err = c.openLockFile(os.O_CREATE|os.O_EXCL, false)
+		size, err = c.openLockFile(os.O_CREATE | os.O_EXCL)
 	} else if !reusable && err == nil {
 		return c.inUseError()
 	}

@@ -109,14 +109,6 @@ func checkLocal(path string) error {
 	return nil
 }
 
-func openForWriting(path string, flags int, create bool) (*os.File, error) {
-	if !create {
-		return osfile.OpenFile(path, os.O_RDWR|flags, 0o600)
-	}
-	file, _, err := osfile.OpenOrCreate(path, os.O_RDWR|flags)
-	return file, err
-}
-
 func (c *client) openFile() (created bool, err error) {
 	if err := checkLocal(c.path); err != nil {
 		return false, err
@@ -128,7 +120,11 @@ func (c *client) openFile() (created bool, err error) {
 	if !exists && c.options.NoCreate {
 		return false, osfile.InvalidPath(c.path, "does not exist")
 	}
-	if c.file, err = openForWriting(c.path, 0, !exists); err != nil {
+	flags := os.O_RDWR
+	if !exists {
+		flags |= os.O_CREATE
+	}
+	if c.file, err = osfile.OpenFile(c.path, flags, 0o600); err != nil {
 		return false, openError(c.path, err)
 	}
 	OnLock(c.file.Fd(), true)

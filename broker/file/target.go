@@ -62,22 +62,22 @@ func (t *target) check() (string, error) {
 	if exists, err := osfile.CheckPath(t.path); err != nil || !exists {
 		return t.path, err
 	}
-	return t.withOld(false, func(string) {})
+	return t.withOld(0, func(string) {})
 }
 
 // replace renames a file to the path. It creates the path to lock it, because some file systems have no links.
 func (t *target) replace(made string) error {
 	var refusal error
 	err := osfile.Retry(func() (err error) {
-		_, refusal = t.withOld(true, func(resolved string) { err = osfile.Rename(made, resolved) })
+		_, refusal = t.withOld(os.O_CREATE, func(resolved string) { err = osfile.Rename(made, resolved) })
 		return err
 	})
 	return cmp.Or(refusal, openError(t.path, err))
 }
 
 // withOld locks the file at the path, and calls do if that file may be replaced. It returns the path without links.
-func (t *target) withOld(create bool, do func(resolved string)) (resolved string, err error) {
-	old, err := openForWriting(t.path, 0, create)
+func (t *target) withOld(flags int, do func(resolved string)) (resolved string, err error) {
+	old, err := osfile.OpenFile(t.path, os.O_RDWR|flags, 0o600)
 	if err != nil {
 		return "", openError(t.path, err)
 	}

@@ -33,23 +33,19 @@ func Retry(do func() error) error {
 	}
 }
 
-// OpenFile is [os.OpenFile] with [Retry].
+// OpenFile is [os.OpenFile] with [Retry]. It passes O_CREATE only for a missing file, because Linux may refuse that
+// flag for another user's file in a sticky folder, also to root.
 func OpenFile(path string, flags int, mode fs.FileMode) (file *os.File, err error) {
+	if flags&(os.O_CREATE|os.O_EXCL) == os.O_CREATE {
+		if file, err = OpenFile(path, flags&^os.O_CREATE, mode); !errors.Is(err, fs.ErrNotExist) {
+			return file, err
+		}
+	}
 	err = Retry(func() (err error) {
 		file, err = os.OpenFile(path, flags, mode)
 		return err
 	})
 	return file, err
-}
-
-// OpenOrCreate opens the file, or creates it with the mode 0600. It asks to create only a missing file, because Linux
-// may refuse that flag for another user's file in a sticky folder, also to root.
-func OpenOrCreate(path string, flags int) (file *os.File, created bool, err error) {
-	file, err = OpenFile(path, flags, 0)
-	if created = errors.Is(err, fs.ErrNotExist); created {
-		file, err = OpenFile(path, flags|os.O_CREATE, 0o600)
-	}
-	return file, created, err
 }
 
 // CopyAccess gives a file the owner, group and mode of another file, as far as the process may.

@@ -46,7 +46,11 @@ func lockPath(path string) (*lock, error) {
 		return nil, err
 	}
 	l := &lock{}
-	l.file, l.created, err = osfile.OpenOrCreate(path, os.O_RDWR)
+	l.file, err = osfile.OpenFile(path, os.O_RDWR, 0)
+	if errors.Is(err, fs.ErrNotExist) {
+		l.file, err = osfile.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+		l.created = true
+	}
 	if errors.Is(err, fs.ErrNotExist) { // a link leads there
 		return nil, osfile.InvalidPath(path, "is in a folder that does not exist")
 	}
