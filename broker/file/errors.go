@@ -46,15 +46,10 @@ func (e foreignError) Error() string {
 
 func (foreignError) Unwrap() error { return broker.ErrDamaged }
 
-// A hopelessError is a [broker.ErrDamaged] for a file of which nothing can be salvaged. Its value is the path.
-type hopelessError string
-
-func (e hopelessError) Error() string {
-	return fmt.Sprintf("%s: %q has no intact checkpoint, which is needed to find its records",
-		broker.ErrDamaged, string(e))
+// hopelessError returns the [broker.ErrDamaged] for a file of which nothing can be salvaged.
+func hopelessError(path string) error {
+	return fmt.Errorf("%w: %q has no intact checkpoint, which is needed to find its records", broker.ErrDamaged, path)
 }
-
-func (hopelessError) Unwrap() error { return broker.ErrDamaged }
 
 func damagedError(path, format string, arguments ...any) error {
 	return &remote.DamageError{Path: path, Cause: fmt.Sprintf(format, arguments...)}

@@ -38,7 +38,7 @@ const (
 // A Report is the result of [Check] or [Salvage].
 type Report struct {
 	Damage
-	// Event and Message say what is intact. Both are nil if nothing can be salvaged.
+	// Event and Message count the intact contents. Both are nil if nothing can be salvaged.
 	Event   *Contents `json:"event"`
 	Message *Contents `json:"message"`
 }
@@ -77,12 +77,12 @@ func (j *job) checkArchive() error {
 	if err != nil {
 		return err
 	}
+	stateMachines, err := importAll(a)
+	if err != nil {
+		return err
+	}
 	for _, name := range a.Names() {
-		m, _ := archive.NewMachine(name, a.Settings[name]) // the reader has done the same
-		if err := m.Import(a.Snapshots[name]); err != nil {
-			return err
-		}
-		if err := j.countAll(name, m, a.Settings[name]); err != nil {
+		if err := j.countAll(name, stateMachines[name], a.Settings[name]); err != nil {
 			return err
 		}
 	}

@@ -230,15 +230,13 @@ func (j *job) copyArchive() error {
 	if err := meter(0); err != nil {
 		return err
 	}
+	stateMachines, err := importAll(a)
+	if err != nil {
+		return err
+	}
 	source := map[string]*remote.ExistingBroker{}
-	stateMachines := map[string]remote.Machine{}
-	for _, name := range a.Names() {
-		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
-		if err := m.Import(a.Snapshots[name]); err != nil {
-			return err
-		}
+	for name, m := range stateMachines {
 		source[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}
-		stateMachines[name] = m
 	}
 	if a.Settings, err = j.plan(source); err != nil {
 		return err
@@ -254,6 +252,19 @@ func (j *job) copyArchive() error {
 		}
 	}
 	return ofTarget(j.write(a))
+}
+
+// importAll validates the brokers of an archive, and returns their state machines by name.
+func importAll(a *archive.Archive) (map[string]remote.Machine, error) {
+	stateMachines := map[string]remote.Machine{}
+	for _, name := range a.Names() {
+		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
+		if err := m.Import(a.Snapshots[name]); err != nil {
+			return nil, err
+		}
+		stateMachines[name] = m
+	}
+	return stateMachines, nil
 }
 
 func (j *job) readArchive() (a *archive.Archive, err error) {

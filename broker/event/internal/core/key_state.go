@@ -57,6 +57,20 @@ func (k *keyState) enqueue(e *entry) {
 	}
 }
 
+// removeSuspects takes the partition's suspects out of their queue, and returns them.
+func (k *keyState) removeSuspects(partition int) (removed []*entry) {
+	suspects := k.suspects
+	k.suspects = nil
+	for _, e := range suspects {
+		if e.partition == partition {
+			removed = append(removed, e)
+		} else {
+			k.suspects.Add(e)
+		}
+	}
+	return removed
+}
+
 // beginDelivery puts an entry in flight that has the number of its delivery.
 func (k *keyState) beginDelivery(e *entry, m *member) {
 	e.holder = m

@@ -78,18 +78,16 @@ func (r *Replicated) Quarantine(use BlockUse) bool {
 
 // clearSuspects makes the partition's waiting suspects ordinary records, because all partitions share the queue of
 // suspects. It reports whether there were some. k may be nil.
-func (k *keyState) clearSuspects(partition int) (found bool) {
+func (k *keyState) clearSuspects(partition int) bool {
 	if k == nil {
 		return false
 	}
-	suspects := k.suspects
-	k.suspects = nil
-	for _, e := range suspects {
-		e.Suspect = e.partition != partition
-		found = found || !e.Suspect
+	removed := k.removeSuspects(partition)
+	for _, e := range removed {
+		e.Suspect = false
 		k.enqueue(e)
 	}
-	return found
+	return len(removed) > 0
 }
 
 // liftQuarantine lets the group try the blocks again, because the cause may be gone.

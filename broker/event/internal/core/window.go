@@ -271,13 +271,7 @@ func (t *topicState) clearWindow(g *group, partition int) {
 	entries := w.sorted()
 	t.count(-w.bytes)
 	*w = window{redeliveries: w.redeliveries, last: w.last}
-	suspects := k.suspects
-	k.suspects = nil
-	for _, e := range suspects {
-		if e.partition != partition {
-			k.suspects.Add(e)
-		}
-	}
+	k.removeSuspects(partition)
 	for _, e := range entries {
 		e.next = nil
 		e.backlog = nil
