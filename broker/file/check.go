@@ -10,7 +10,7 @@ import (
 )
 
 // Check is for package transfer. It reads the whole state of a file, which may be in use. If the file is closed, Check
-// needs no right to write. It calls use with what a salvage would keep, and returns what is damaged. It fails with
+// needs no right to write. It calls use with the intact part of the state, and returns the damage. It fails with
 // [broker.ErrDamaged] only if nothing can be salvaged.
 func Check(path string, o Options, read remote.Meter, use func(*Instant) error) (damage remote.Damage, err error) {
 	err = readClosed(path, func(f *closedFile) (err error) {

@@ -66,7 +66,7 @@ type saver struct {
 	minimal  bool   // write nothing that can wait, because the disk is full
 	keepFree int64  // bytes that must stay free for the next checkpoint
 	spareEnd int64  // blocks before this offset should make room for the spare
-	grown    extent // what is left of the space by which the file has grown for these blocks
+	grown    extent // unused space that evict has added to the file
 	moveFrom int64  // blocks from this offset on should move towards the beginning
 	moveLeft int64  // bytes that may still move
 

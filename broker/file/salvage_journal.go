@@ -8,7 +8,7 @@ import (
 // like one bit at most once in 100,000 times.
 const maxCorrectedFrame = 4 << 10
 
-// A foundJournal has what is left of a journal.
+// A foundJournal has the intact calls of a journal, and its gaps.
 type foundJournal struct {
 	entries []*entry // nil stands for lost calls
 	next    *segment // nil unless the journal ends with a link

@@ -20,7 +20,8 @@ type Consumer struct {
 	// returns a [remote.Quarantine]. Set it before the first call.
 	TellsQuarantine bool
 
-	quarantined, told atomic.Uint64 // sets of partitions: those that any result had, and those that Next has told
+	quarantined atomic.Uint64 // the partitions that any result has shown in quarantine
+	told        atomic.Uint64 // the partitions that Next has reported
 
 	member   base.Member
 	hurried  context.Context    // ends with Hurry

@@ -14,7 +14,7 @@ import (
 
 func (m *fileMachine) LeftOut() bool { return m.leftOut }
 
-// leavesOut reports whether the result of a call that adds records has some that are not published.
+// leavesOut reports whether a result shows that some records of the call were refused, or wait for room.
 func leavesOut(result any) bool {
 	offsets, _ := result.([]int64)
 	sent, _ := result.(base.Sent)
