@@ -19,6 +19,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
@@ -86,14 +87,16 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	flags.BoolVar(&o.NoCreate, "no-create", false, "fail if the log is missing, instead of creating an empty one")
 	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
 	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
-	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0, "save a snapshot after `N` bytes of log (default 16777216)")
+	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
+		"save a snapshot after this many `BYTES` of log (default 16MiB)")
 	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
 	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
 	flags.StringVar(&o.Security.Key, "key", "", "PEM `FILE` with the key of that certificate")
 	printVersion := flags.BoolP("version", "v", false, "print the version and exit")
 	flags.Usage = func() { fmt.Fprintf(out, help, flags.FlagUsagesWrapped(84)) }
-	err := flags.Parse(arguments)
+	cmdline.UseReaders(flags)
+	err := cmdline.Explain(flags.Parse(arguments))
 	url := cmp.Or(*server, os.Getenv("NATS_URL"), "nats://127.0.0.1:4222")
 	switch {
 	case errors.Is(err, pflag.ErrHelp):
