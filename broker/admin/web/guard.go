@@ -78,7 +78,8 @@ func (h *Handler) allowsOrigin(r *http.Request) bool {
 }
 
 func (h *Handler) authorize(r *http.Request) error {
-	if subtle.ConstantTimeCompare([]byte(r.Header.Get(tokenHeader)), []byte(h.options.Token)) != 1 {
+	token, _ := url.PathUnescape(r.Header.Get(tokenHeader)) // the page escapes it; a malformed token becomes empty
+	if subtle.ConstantTimeCompare([]byte(token), []byte(h.options.Token)) != 1 {
 		return refusal{http.StatusUnauthorized,
 			"the token is missing or wrong; open the address that the program has printed"}
 	}

@@ -44,7 +44,7 @@ type Options struct {
 	// ReadOnly hides the buttons and refuses every change. The default is false.
 	ReadOnly bool
 	// Token is the secret that every request for data needs. It has 16 to 256 letters, digits and
-	// characters of "-._~". The default is a random token.
+	// characters of "-._~+/=". The default is a random token.
 	Token string
 	// Hosts are the names or addresses under which browsers reach the page, for example
 	// "ops.example.com" for any port or "10.0.0.7:8080" for one. Loopback addresses and "localhost"
@@ -62,7 +62,7 @@ type Handler struct {
 	tickets       tickets
 }
 
-var validToken = regexp.MustCompile(`^[A-Za-z0-9._~-]{16,256}$`)
+var validToken = regexp.MustCompile(`^[A-Za-z0-9._~+/=-]{16,256}$`)
 
 // NewHandler returns the page of the broker. It fails with [broker.ErrInvalidArgument] if the broker is
 // nil or an option is malformed.
@@ -77,7 +77,7 @@ func NewHandler(b *event.Broker, o Options) (*Handler, error) {
 		o.Token = rand.Text()
 	}
 	if !validToken.MatchString(o.Token) {
-		return nil, invalid(`the token must have 16 to 256 letters, digits and characters of "-._~"`)
+		return nil, invalid(`the token must have 16 to 256 letters, digits and characters of "-._~+/="`)
 	}
 	o.Hosts = slices.Clone(o.Hosts)
 	for _, host := range o.Hosts {
@@ -92,7 +92,7 @@ func NewHandler(b *event.Broker, o Options) (*Handler, error) {
 // Link returns the address to open in a browser, given the address at which the handler is mounted.
 // The token is in the fragment, which browsers send neither to servers nor in a Referer.
 func (h *Handler) Link(address string) string {
-	return address + "#token=" + h.options.Token
+	return address + "#token=" + url.QueryEscape(h.options.Token)
 }
 
 // An endpoint answers one kind of request for data.
@@ -141,7 +141,7 @@ func (h *Handler) serve(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		_, _ = w.Write(document) // fails only if the client has gone
 	default:
-		writeError(w, wrongMethod(http.MethodGet))
+		writeError(w, wrongMethod("GET, HEAD"))
 	}
 }
 
@@ -218,9 +218,10 @@ type refusal struct {
 
 func (r refusal) Error() string { return r.text }
 
-func wrongMethod(right string) error {
-	return refusal{http.StatusMethodNotAllowed, "this request needs the method " + right}
-}
+// A wrongMethod is an error with the methods that the request may have.
+type wrongMethod string
+
+func (m wrongMethod) Error() string { return "this request needs one of the methods: " + string(m) }
 
 func invalid(format string, arguments ...any) error {
 	return fmt.Errorf("%w: %s", broker.ErrInvalidArgument, fmt.Sprintf(format, arguments...))
@@ -228,8 +229,14 @@ func invalid(format string, arguments ...any) error {
 
 func writeError(w http.ResponseWriter, err error) {
 	answer := refusal{http.StatusServiceUnavailable, err.Error()}
-	if !errors.As(err, &answer) && errors.Is(err, broker.ErrInvalidArgument) {
+	if allowed, ok := errors.AsType[wrongMethod](err); ok {
+		answer.status = http.StatusMethodNotAllowed
+		w.Header().Set("Allow", string(allowed))
+	} else if !errors.As(err, &answer) && errors.Is(err, broker.ErrInvalidArgument) {
 		answer.status = http.StatusBadRequest
+	}
+	if answer.status == http.StatusUnauthorized {
+		w.Header().Set("WWW-Authenticate", tokenHeader)
 	}
 	writeJSON(w, answer.status, map[string]string{"error": answer.text})
 }

@@ -179,9 +179,14 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 		for _, wrong := range []string{"", token[1:], token + "0", strings.ToUpper(token)} {
 			w := s.do(method, "/?delivery=1&token="+token+"&api="+api+billing, "Eventbroker-Token", wrong)
 			assert.Equal(t, http.StatusUnauthorized, w.Code, api)
+			assert.Equal(t, "Eventbroker-Token", w.Header().Get("WWW-Authenticate"))
 			assert.NotRegexp(t, "secret|orders|"+token, w.Body.String())
 		}
+		w := s.do("PUT", "/?api="+api)
+		assert.Equal(t, http.StatusMethodNotAllowed, w.Code, api)
+		assert.Equal(t, method, w.Header().Get("Allow"))
 	}
+	assert.Equal(t, "GET, HEAD", s.do("POST", "/").Header().Get("Allow"))
 	assert.Len(t, s.deadLetters(), 1)
 }
 
