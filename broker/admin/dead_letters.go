@@ -12,6 +12,13 @@ import (
 // chunk is the number of dead letters that one call reads or changes. It is small, so that workers wait only briefly.
 const chunk = event.MaxPage
 
+// HasReason reports whether the reason of the dead letter contains the text. A text with a backslash may also be a part
+// of the reason as [Printable] shows it.
+func HasReason(f event.Failure, text string) bool {
+	return strings.Contains(f.Reason, text) ||
+		strings.Contains(text, `\`) && strings.Contains(Printable(f.Reason), text)
+}
+
 // Letters returns the group's dead letters whose reason contains the text, and whose delivery number is above after, in
 // the order of these numbers. It reads them in pages, and ends after an error of the broker or of ctx.
 func Letters(
@@ -27,7 +34,7 @@ func Letters(
 				return
 			}
 			for _, deadLetter := range page {
-				if strings.Contains(deadLetter.Reason, reason) && !yield(deadLetter, nil) {
+				if HasReason(deadLetter, reason) && !yield(deadLetter, nil) {
 					return
 				}
 			}

@@ -5,8 +5,16 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 )
+
+// IsPrintable reports whether a terminal may get the character. Spaces of all widths, joiners and soft hyphens are
+// printable, because ordinary writing has them.
+func IsPrintable(r rune) bool {
+	const joiners = "\u00ad\u200c\u200d\u2060"
+	return unicode.IsGraphic(r) || strings.ContainsRune(joiners, r)
+}
 
 // Printable returns the text as one line that a terminal shows and does not obey. Control characters, marks that change
 // the direction of writing, other invisible characters and bytes that are not UTF-8 become escapes such as \n and \x1b.
@@ -14,7 +22,7 @@ func Printable(text string) string {
 	var printed strings.Builder
 	for text != "" {
 		r, size := utf8.DecodeRuneInString(text)
-		if strconv.IsPrint(r) && (r != utf8.RuneError || size > 1) {
+		if IsPrintable(r) && (r != utf8.RuneError || size > 1) {
 			printed.WriteRune(r)
 		} else {
 			quoted := strconv.Quote(text[:size])

@@ -42,6 +42,8 @@ func TestNewRecord(t *testing.T) {
 func TestPrintable(t *testing.T) {
 	assert.Equal(t, `é "日本" \x1b[2J\r\n\u202e\u009b\xff`+"\ufffd",
 		Printable("é \"日本\" \x1b[2J\r\n\u202e\u009b\xff\ufffd"))
+	const writing = "12\u202f000\u00a0€ 日\u3000本 می\u200cروم 👩\u200d🔧"
+	assert.Equal(t, writing, Printable(writing))
 }
 
 func TestAge(t *testing.T) {

@@ -56,6 +56,20 @@ func (e encoding) unit(data []byte) rune {
 	return rune(e.order.Uint32(data))
 }
 
+// DecodeMarked returns the text in UTF-8 if it begins with a byte order mark of UTF-16, and keeps the mark. Otherwise
+// it returns the source, which may be binary.
+func DecodeMarked(source *bufio.Reader) (*bufio.Reader, error) {
+	first, err := source.Peek(1)
+	switch {
+	case err != nil && !errors.Is(err, io.EOF):
+		return nil, err
+	case err != nil || first[0] < 0xFE:
+		return source, nil
+	}
+	text, _, err := decode(source)
+	return text, err
+}
+
 // decode returns the text in UTF-8, and the bytes of a code unit in the source. As in YAML, a wide
 // encoding must begin with a byte order mark or an ASCII character.
 func decode(source *bufio.Reader) (text *bufio.Reader, width int, err error) {

@@ -2,8 +2,6 @@ package main
 
 import (
 	"io"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +25,7 @@ func (a *app) complete(
 		quiet.err = io.Discard
 		quiet.inspects = true
 		quiet.timeout = min(a.timeout, 2*time.Second)
-		_ = quiet.withBroker(cmd.Context(), expandTilde(args[0]), func(b *event.Broker, _ home) error {
+		_ = quiet.withBroker(cmd.Context(), args[0], func(b *event.Broker, _ home) error {
 			topics, err := b.InspectAll()
 			names = topicNames(topics)
 			if len(args) == 2 {
@@ -38,12 +36,4 @@ func (a *app) complete(
 	}
 	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) })
 	return names, cobra.ShellCompDirectiveNoFileComp
-}
-
-// expandTilde does what some shells leave undone while they complete.
-func expandTilde(path string) string {
-	if folder, err := os.UserHomeDir(); err == nil && strings.HasPrefix(filepath.ToSlash(path), "~/") {
-		return folder + path[1:]
-	}
-	return path
 }

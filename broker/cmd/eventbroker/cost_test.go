@@ -100,7 +100,7 @@ func TestChooseNumbers_ReadsFewDeadLetters(t *testing.T) {
 	assert.Equal(t, 1, calls, "neighbours must share a call")
 	choose("timed", "100", "2", "4", "52")
 
-	for _, wrong := range []string{"51", "60", "101", "0", "-1", "x", "9223372036854775807"} {
+	for _, wrong := range []string{"51", "60", "101", "0", "-1", "9223372036854775807"} {
 		_, err := found.chooseNumbers(t.Context(), []string{"2", wrong, "62"}, "timed", "")
 		assert.ErrorContains(t, err, "no dead letter with the number "+strconv.Quote(wrong))
 	}

@@ -85,7 +85,8 @@ settings as the new broker has.`,
 }
 
 func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, groups []string) error {
-	if f.order != string(event.ByPartition) && f.order != string(event.ByKey) {
+	order := event.Order(strings.ToLower(strings.TrimSpace(f.order)))
+	if order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
 	}
 	b, err := a.openForCreate(ctx, h, f, topic, groups)
@@ -102,7 +103,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	case err != nil:
 		return err
 	case f.given("partitions") && f.partitions != t.status.Partitions:
-		return usagef("%s exists with %s, and that cannot change", topic,
+		return usagef("%s exists with %s; to change that, see eventbroker copy --partitions", topic,
 			figure.Count(t.status.Partitions, "partition"))
 	}
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
@@ -126,12 +127,15 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	}
 	add("topic", topic, created)
 	for _, group := range groups {
-		if created, err = b.CreateGroup(topic, group, event.Order(f.order)); err != nil {
+		if created, err = b.CreateGroup(topic, group, order); err != nil {
 			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
 		}
 		add("group", group, created)
 	}
 	a.report(map[string]any{"topic": done[0], "groups": done[1:]}, "%s", strings.Join(text, "\n"))
+	if f.given("order") && len(groups) == 0 {
+		a.warn("--order has had no effect, because an order belongs to a group, and no GROUP is given")
+	}
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
 // A home is where a broker is: in a file, or in a cluster.
@@ -26,16 +28,17 @@ type home struct {
 	shown   string // the argument without its passwords
 }
 
-var schemePattern = regexp.MustCompile(`^([A-Za-z]+)://`)
+var schemePattern = regexp.MustCompile(`^([A-Za-z][A-Za-z0-9+]*)://`)
 
 // parseHome reads the argument BROKER.
 func parseHome(argument string) (home, error) {
-	scheme := schemePattern.FindStringSubmatch(argument)
+	scheme := schemePattern.FindStringSubmatch(strings.TrimSpace(argument))
 	switch {
 	case argument == "":
 		return home{}, usagef("BROKER is empty; give a path, or nats://HOST:PORT/NAME")
 	case scheme == nil, hasDrive(argument):
-		return home{path: argument, shown: argument}, nil
+		path := cmdline.Path(argument)
+		return home{path: path, shown: path}, checkPath(path)
 	case !slices.Contains([]string{"nats", "tls", "ws", "wss"}, strings.ToLower(scheme[1])):
 		return home{}, usagef("BROKER starts with %s; give a path, or an address with nats:// or tls://", scheme[0])
 	}
@@ -43,9 +46,10 @@ func parseHome(argument string) (home, error) {
 		return home{},
 			usagef("BROKER has *** for the login; put the login back, or set NATS_URL and write nats:///NAME")
 	}
+	argument = strings.TrimSuffix(strings.TrimSpace(argument), "/")
 	slash := strings.LastIndex(argument, "/")
 	h := home{servers: argument[:slash], name: argument[slash+1:]}
-	if h.name == "" || strings.HasSuffix(h.servers, ":/") || strings.Contains(h.name, "@") {
+	if h.name == "" || len(h.servers) < len(scheme[0]) || strings.Contains(h.name, "@") {
 		return home{}, usagef(
 			"BROKER lacks the name of the cluster, as in nats://HOST:PORT/NAME; NAME is the --name of its replicas")
 	}
@@ -57,6 +61,37 @@ func parseHome(argument string) (home, error) {
 		}
 	}
 	return h, nil
+}
+
+// misreadings has the names that a user hardly means as a local file, each with what it looks like.
+var misreadings = []struct {
+	pattern *regexp.Regexp
+	meaning string
+}{
+	{regexp.MustCompile(`(?i)^(nats|tls|ws|wss):|^[^/]+:\d+/|^([^/]+[@,])?(\[[^/]+]|[^/:]*):\d{4,5}(,|$)`),
+		"an address. For a cluster, write nats://HOST:PORT/NAME"},
+	{regexp.MustCompile(`^[\w.-]+@([A-Za-z][\w.-]*|\d+(\.\d+){3}):`), "a file on another machine"},
+	{regexp.MustCompile(`^\s|^[^/]*\s$`), "a name with stray white space"},
+	{windowsPath, "a path of Windows"},
+}
+
+var windowsPath = regexp.MustCompile(`^[A-Za-z]:/|^[^/]*\\`)
+
+// checkPath refuses a path that is probably meant as something else, unless its first part exists.
+func checkPath(path string) error {
+	if path == "-" {
+		return usagef("this argument cannot be standard input or output; for a file named -, write ./-")
+	}
+	first, _, _ := strings.Cut(path, "/")
+	if _, err := os.Lstat(first); err == nil {
+		return nil
+	}
+	for _, m := range misreadings {
+		if m.pattern.MatchString(path) && (m.pattern != windowsPath || runtime.GOOS != "windows") {
+			return usagef("%q looks like %s.\nFor a file of that name, put ./ before it.", path, m.meaning)
+		}
+	}
+	return nil
 }
 
 // hasDrive reports whether the argument is a path of Windows with its drive, such as C:\data or c://data.
@@ -132,7 +167,11 @@ func (h home) explain(err error) error {
 		return nil
 	}
 	if !h.isCluster() {
-		return h.explainPath(err)
+		invalid, ok := errors.AsType[*broker.ArgumentError](err)
+		if ok && invalid.Argument == "path" && strings.HasSuffix(invalid.Reason, errDenied.Error()) {
+			return fmt.Errorf("%w\nRun the command as the user of the workers, or as another user with that right", err)
+		}
+		return err
 	}
 	advice := ""
 	if unreachable := new(broker.UnreachableError); errors.As(err, &unreachable) {
@@ -142,21 +181,6 @@ func (h home) explain(err error) error {
 		}[unreachable.Cause]
 	}
 	return fmt.Errorf("%s: %w%s", h, err, advice)
-}
-
-// addressPattern matches the beginning of an address without its scheme, or with a broken one.
-var addressPattern = regexp.MustCompile(`^[^/]+:[0-9]+(/|,|$)|^(nats|tls):`)
-
-func (h home) explainPath(err error) error {
-	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "path" {
-		if strings.HasSuffix(invalid.Reason, errDenied.Error()) {
-			return fmt.Errorf("%w\nRun the command as the user of the workers, or as another user with that right", err)
-		}
-		if _, noFile := os.Stat(h.path); noFile != nil && addressPattern.MatchString(h.path) {
-			return fmt.Errorf("%w\nFor a cluster, write nats://HOST:PORT/NAME", err)
-		}
-	}
-	return err
 }
 
 // isMissing reports whether the home is a file that does not exist.

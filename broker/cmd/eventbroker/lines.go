@@ -7,29 +7,51 @@ import (
 	"io"
 	"iter"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/conformance/textfile"
 )
 
-var errUTF16 = errors.New(
-	"the input is UTF-16 or binary; convert it, for example with " + toUTF8 + ", or add --whole")
+var (
+	errBinary = errors.New("the input is not text: it is compressed, binary, or UTF-16 without a byte order mark; " +
+		"convert it to UTF-8, or add --whole for a broker with binary payloads")
+	errLegacy   = errors.New("it is not UTF-8; convert the input, for example from Windows-1252 with " + toUTF8)
+	errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
+		"to send it as one record, add --whole")
+)
 
-// lines returns the lines of a text, which may end with LF, CRLF or CR. It drops a byte order mark.
-// A line of more than limit bytes gives a longLineError. After any other error the sequence ends.
+// checkLine refuses a line that would become a broken record.
+func checkLine(line string, isFirst, allowsBinary bool) error {
+	switch {
+	case isFirst && strings.Trim(line, "[{ \t") == "":
+		return errIndented
+	case !allowsBinary && !utf8.ValidString(line):
+		return errLegacy
+	}
+	return nil
+}
+
+// lines returns the lines of a text, which may end with LF, CRLF or CR. It drops a byte order mark before any line,
+// because files get concatenated. A line of more than limit bytes gives a longLineError. After any other error the
+// sequence ends.
 func lines(in io.Reader, limit int) iter.Seq2[string, error] {
 	const mark = "\ufeff"
 	return func(yield func(string, error) bool) {
-		reader := lineReader{Reader: bufio.NewReaderSize(in, 64<<10)}
+		text, err := textfile.DecodeMarked(bufio.NewReaderSize(in, 64<<10))
+		if err != nil {
+			yield("", err)
+			return
+		}
+		reader := lineReader{Reader: text}
 		for first := true; ; first = false {
 			line, err := reader.read(limit + len(mark) + 1)
 			if errors.Is(err, io.EOF) {
 				return
 			}
-			if first && (strings.HasPrefix(line, "\xff\xfe") || strings.HasPrefix(line, "\xfe\xff") ||
-				strings.Contains(line, "\x00")) {
-				err = errUTF16
-			} else if first {
-				line = strings.TrimPrefix(line, mark)
+			line = strings.TrimPrefix(line, mark)
+			if first && strings.Contains(line, "\x00") {
+				err = errBinary
 			}
 			switch {
 			case err != nil:

@@ -42,7 +42,9 @@ func main() {
 		time.Sleep(d)
 		return ctx.Err() == nil
 	}
+	input, err := os.Stdin.Stat()
 	a := &app{in: standardInput(ctx), out: os.Stdout, err: os.Stderr,
+		redirected:  err == nil && input.Mode()&os.ModeCharDevice == 0,
 		interactive: term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stderr.Fd()))}
 	os.Exit(a.execute(ctx, os.Args[1:]))
 }
@@ -53,6 +55,7 @@ type app struct {
 	out         io.Writer // results; execute reports a failed write, so commands need not
 	err         io.Writer // questions, progress and warnings
 	interactive bool      // whether a person can answer a question
+	redirected  bool      // whether in is a file or a pipe
 	inspects    bool      // whether the command changes nothing by itself
 
 	json, yes bool
@@ -80,7 +83,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		started = true
 		a.inspects = cmd.GroupID == groupInspect
-		return a.checkFlags()
+		return a.checkFlags(cmd, args)
 	}
 	root.SetArgs(args)
 	root.SetOut(a.out)

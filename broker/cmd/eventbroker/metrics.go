@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin/metrics"
-	"github.com/eventbroker/eventbroker/broker/event"
 )
 
 func (a *app) metricsCommand() *cobra.Command {
@@ -22,10 +21,7 @@ They show the names of topics and groups, but no payloads, keys or reasons.`,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if _, _, err := net.SplitHostPort(address); err != nil {
-				return usagef("--listen must look like HOST:PORT or :PORT")
-			}
-			return a.withBroker(cmd.Context(), args[0], func(b *event.Broker, _ home) error {
+			return a.withConnection(cmd.Context(), args[0], func(c *connection) error {
 				listener, err := net.Listen("tcp", address)
 				if err != nil {
 					return err
@@ -33,7 +29,7 @@ They show the names of topics and groups, but no payloads, keys or reasons.`,
 				url := "http://" + listener.Addr().String()
 				a.report(map[string]string{"metrics": url + "/metrics", "health": url + "/healthz"},
 					"Serving %s/metrics and %[1]s/healthz", url)
-				return a.serve(cmd.Context(), listener, metrics.Handler(b.InspectAll, nil))
+				return a.serve(cmd.Context(), listener, metrics.Handler(c.InspectAll, nil))
 			})
 		},
 	}

@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf16"
 
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -31,6 +32,11 @@ func (a *app) report(value any, format string, args ...any) {
 	} else {
 		fmt.Fprintln(a.out, printableLines(fmt.Sprintf(format, args...)))
 	}
+}
+
+// warn prints a warning about a command that has succeeded.
+func (a *app) warn(format string, args ...any) {
+	fmt.Fprintln(a.err, "eventbroker: warning:", printableLines(fmt.Sprintf(format, args...)))
 }
 
 // printJSON prints the value on one line. It escapes all characters that a terminal would obey.
@@ -57,7 +63,7 @@ func (a *app) printJSON(value any) error {
 // printableLines escapes all characters that a terminal would obey, except line feeds.
 func printableLines(text string) string {
 	return strings.Map(func(r rune) rune {
-		if r == '\n' || unicode.IsGraphic(r) {
+		if r == '\n' || admin.IsPrintable(r) {
 			return r
 		}
 		return unicode.ReplacementChar

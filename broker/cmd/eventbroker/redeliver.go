@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -94,13 +95,11 @@ func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which
 	if len(args) == 0 {
 		return admin.Numbers(ctx, t.Broker, t.topic, t.group, reason)
 	}
-	missing := func(number string) error {
-		return usagef("the group has no dead letter with the number %q%s; nothing was changed", number, which)
-	}
 	for _, arg := range args {
-		n, err := strconv.ParseInt(arg, 10, 64)
-		if err != nil || n < 1 {
-			return nil, missing(arg)
+		n, err := cmdline.Number(arg)
+		if err != nil || strings.Contains(arg, ",") { // "101,102" is probably a list
+			return nil, usagef("%q is not the number of a dead letter; separate numbers with spaces, and give a "+
+				"reason with --reason", arg)
 		}
 		chosen = append(chosen, n)
 	}
@@ -112,13 +111,13 @@ func (t *target) chooseNumbers(ctx context.Context, args []string, reason, which
 			page = page[1:]
 		}
 		if len(page) == 0 {
-			page, err = t.FailuresAfter(t.topic, t.group, n-1, min(len(chosen)-i, event.MaxPage))
+			page, err = t.FailuresAfter(t.topic, t.group, max(n, 1)-1, min(len(chosen)-i, event.MaxPage))
 			if err = cmp.Or(err, ctx.Err()); err != nil {
 				return nil, err
 			}
 		}
-		if len(page) == 0 || page[0].Record.Delivery != n || !strings.Contains(page[0].Reason, reason) {
-			return nil, missing(strconv.FormatInt(n, 10))
+		if len(page) == 0 || page[0].Record.Delivery != n || !admin.HasReason(page[0], reason) {
+			return nil, usagef(`the group has no dead letter with the number "%d"%s; nothing was changed`, n, which)
 		}
 	}
 	return chosen, nil

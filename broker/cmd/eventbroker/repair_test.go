@@ -160,7 +160,10 @@ func TestSend_StopsAtTheFirstFailure(t *testing.T) {
 		require.NotZero(t, r.code)
 		assert.Contains(t, r.err, message)
 	}
-	check(f.pipe(strings.NewReader("\xff\xfea\x00\n\x00")), "UTF-16")
+	check(f.pipe(strings.NewReader("a\x00\n\x00")), "UTF-16 without a byte order mark")
+	check(f.pipe(strings.NewReader("caf\xe9\n")), "line 1: it is not UTF-8; convert the input")
+	check(f.pipe(strings.NewReader("\n{\n  \"id\": 7\n}\n")), "add --whole")
+	check(f.pipe(strings.NewReader("\xff\xfe\x00\xd8a\x00\n\x00")), "begins as UTF-16, but is damaged")
 	check(f.pipe(io.MultiReader(strings.NewReader("a\nhalf"), iotest.ErrReader(io.ErrUnexpectedEOF))),
 		"Sent 1 record, and nothing from line 2 on.")
 	input := "b\n" + strings.Repeat("x", 5000) + "\nc\nd\ne\n"

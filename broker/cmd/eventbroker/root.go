@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
 
@@ -70,12 +71,23 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 
 	root.AddCommand(a.webCommand())
 
+	cmdline.UseReaders(flags)
+	for _, cmd := range root.Commands() {
+		cmdline.UseReaders(cmd.Flags())
+	}
 	root.SetFlagErrorFunc(explainFlag)
 	return root
 }
 
-// checkFlags validates the global flags.
-func (a *app) checkFlags() error {
+// checkFlags validates the words of the command line, and the global flags.
+func (a *app) checkFlags(cmd *cobra.Command, words []string) error {
+	values := []string{"true", "false"}
+	if cmd.Name() == "create" { // elsewhere these are ordinary payloads, but a new group would keep all records
+		values = append(values, "yes", "no", "on", "off", "0", "1")
+	}
+	if err := cmdline.CheckWords(cmd.Flags(), words, values); err != nil {
+		return usageError{err}
+	}
 	switch {
 	case a.timeout <= 0:
 		return usagef("--timeout must be more than 0")
@@ -87,19 +99,10 @@ func (a *app) checkFlags() error {
 
 // explainFlag says what to type instead of a flag that cannot be parsed.
 func explainFlag(_ *cobra.Command, err error) error {
-	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		flag := invalid.GetFlag()
-		switch flag.Value.Type() {
-		case "duration":
-			return fmt.Errorf("--%s %q must be a time such as 500ms, 90s, 5m or 48h", flag.Name, invalid.GetValue())
-		case "int", "int64":
-			return fmt.Errorf("--%s %q must be a whole number of at most 18 digits", flag.Name, invalid.GetValue())
-		}
-	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() != "" {
 		return fmt.Errorf("%w\nIf this is a name or a payload, put -- before it", err)
 	}
-	return err
+	return cmdline.Explain(err)
 }
 
 // addStrictHelp adds cobra's commands help and completion, and makes them refuse unknown words. Otherwise
@@ -146,3 +149,5 @@ func arguments(cmd *cobra.Command, args []string) error {
 	}
 	return nil
 }
+
+var parseNumber = cmdline.Number

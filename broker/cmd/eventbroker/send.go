@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"iter"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -40,9 +42,10 @@ func (a *app) sendCommand() *cobra.Command {
 		Use:   "send BROKER TOPIC [PAYLOAD...]",
 		Short: "send records from arguments or standard input",
 		Long: `send makes a record of each PAYLOAD. Without one, it makes a record of each
-line of standard input, and skips blank lines. Lines may end with LF, CRLF or CR.
-At the first record that fails, it stops and says how many it has sent and where to
-continue. Put -- before a PAYLOAD that begins with - or is the name of a file.`,
+line of standard input, and skips blank lines. The input is UTF-8, or UTF-16 with
+a byte order mark. At the first record that fails, send stops and says how many it
+has sent and where to continue. Put -- before a PAYLOAD that begins with -, or that
+is the name of a file or a group.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import < orders.jsonl
   eventbroker send orders.db reminders 'call back' --delay 2h
@@ -54,12 +57,12 @@ continue. Put -- before a PAYLOAD that begins with - or is the name of a file.`,
 			if err := f.check(cmd, len(args) > 2); err != nil {
 				return err
 			}
-			if cmd.ArgsLenAtDash() < 0 {
-				if err := refuseFileNames(args[2:]); err != nil {
-					return err
-				}
-			}
 			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
+				if cmd.ArgsLenAtDash() < 0 {
+					if err := a.checkPayloads(t, args[2:]); err != nil {
+						return err
+					}
+				}
 				return a.send(cmd.Context(), t, &f, args[2:])
 			})
 		},
@@ -75,18 +78,24 @@ continue. Put -- before a PAYLOAD that begins with - or is the name of a file.`,
 	return cmd
 }
 
-// refuseFileNames refuses payloads that probably stand for their content, because a sent record cannot be taken back.
-func refuseFileNames(payloads []string) error {
+// checkPayloads refuses payloads that are probably meant as something else, because a record cannot be taken back.
+func (a *app) checkPayloads(t *target, payloads []string) error {
+	if len(payloads) > 0 && slices.Contains(groupNames(t.status), payloads[0]) && (a.redirected || len(payloads) > 1) {
+		return usagef("%s is a group, but send takes no GROUP, because all groups get each record; "+
+			"to send that word, put -- before it", payloads[0])
+	}
 	for _, payload := range payloads {
-		if payload == "-" {
-			return usagef("to send standard input, leave out the -; to send a dash, put -- before it")
+		path, isMarked := strings.CutPrefix(payload, "@") // as for curl
+		if path == "-" {
+			return usagef("to send standard input, leave out the %s; to send that text, put -- before it", payload)
 		}
-		if !strings.ContainsAny(payload, "./"+string(os.PathSeparator)) {
+		if !isMarked && !strings.ContainsAny(path, "./"+string(os.PathSeparator)) {
 			continue
 		}
-		if info, err := os.Stat(payload); err == nil && !info.IsDir() {
+		path = cmdline.Path(path)
+		if info, err := os.Stat(path); err == nil && !info.IsDir() {
 			return usagef("%s is a file; to send its lines, "+fromFile+"; to send its name, put -- before it",
-				shellWord(payload))
+				shellWord(path))
 		}
 	}
 	return nil
@@ -150,6 +159,9 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 			result.EmptyLines++
 			continue
 		}
+		if err == nil && unit == "line" {
+			err = checkLine(payload, result.Sent == 0 && f.fromLine == 1, t.Options().Binary)
+		}
 		var at event.Position
 		if err == nil {
 			at, err = t.Send(ctx, t.topic, payload, f.options)
@@ -194,7 +206,7 @@ func (a *app) sendFailed(result sendResult, unit string, n, next int, cause erro
 			figure.Count(result.Sent, "record"), unit, n)
 	}
 	if unit == "line" && next > 1 {
-		progress += fmt.Sprintf("\nTo continue with the same input, add --from-line %d", next)
+		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
 		if result.Uncertain {
 			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
 		}

@@ -9,10 +9,11 @@ import (
 	"regexp"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf16"
 
 	"golang.org/x/sys/windows"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
 )
 
 // The parts of messages that depend on the system.
@@ -63,7 +64,7 @@ func shellWord(word string) string {
 	var quoted strings.Builder
 	for i, r := range word {
 		escapesQuote := r == '\\' && i == len(word)-1
-		if unicode.IsGraphic(r) && !strings.ContainsRune("\"“”„$`%!", r) && !escapesQuote {
+		if admin.IsPrintable(r) && !strings.ContainsRune("\"“”„$`%!", r) && !escapesQuote {
 			quoted.WriteRune(r)
 			continue
 		}

@@ -3,10 +3,13 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"fmt"
 	"net"
 	"net/http"
 	"os"
+	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -30,7 +33,7 @@ SIGTERM or Ctrl-C. The page has buttons to redeliver and discard dead letters.
 
 Open the address that web prints. Its token gives access to the records, so keep
 it secret. The token is random, unless $` + tokenVariable + ` sets it to
-16 to 256 letters, digits and characters of -._~.
+16 to 256 letters, digits and characters of -._~+/=.
 /metrics and /healthz need no token.
 
 The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS.`,
@@ -42,15 +45,10 @@ The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			for _, flag := range []string{"listen", "metrics-listen"} {
-				if _, _, err := net.SplitHostPort(cmd.Flag(flag).Value.String()); err != nil && cmd.Flag(flag).Changed {
-					return usagef("--%s must look like HOST:PORT or :PORT", flag)
-				}
-			}
-			return a.withBroker(cmd.Context(), args[0], func(b *event.Broker, h home) error {
-				options.Title = h.String()
-				options.Token = os.Getenv(tokenVariable)
-				return a.serveWeb(cmd.Context(), b, options, address, metricsAddress)
+			options.Token = cmp.Or(strings.TrimSpace(os.Getenv(tokenVariable)), rand.Text())
+			return a.withConnection(cmd.Context(), args[0], func(c *connection) error {
+				options.Title = c.home.String()
+				return a.serveWeb(cmd.Context(), c, options, address, metricsAddress)
 			})
 		},
 	}
@@ -63,9 +61,7 @@ The page has no TLS. From another machine, use an SSH tunnel or a proxy with TLS
 }
 
 // serveWeb serves the page and the metrics until ctx ends or a listener fails.
-func (a *app) serveWeb(
-	ctx context.Context, b *event.Broker, options web.Options, address, metricsAddress string,
-) error {
+func (a *app) serveWeb(ctx context.Context, c *connection, options web.Options, address, metricsAddress string) error {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
 		return err
@@ -73,16 +69,16 @@ func (a *app) serveWeb(
 	defer listener.Close() //nolint:errcheck // serve may have closed it
 	host := browserHost(address, listener)
 	options.Hosts = append(options.Hosts, host)
-	page, err := web.NewHandler(b, options)
+	page, err := web.NewHandler(c.current.Load(), options)
 	if err != nil {
-		return err
+		return reworded{err, strings.Replace(err.Error(), "the token", "$"+tokenVariable, 1)}
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	mux := http.NewServeMux()
-	monitor := metrics.Handler(b.InspectAll, nil)
+	monitor := metrics.Handler(c.InspectAll, nil)
 	metricsHost := host
-	mux.Handle("/{$}", page)
+	mux.Handle("/{$}", currentPage(c, options))
 	metricsEnd := make(chan error, 1)
 	if metricsAddress == "" {
 		mux.Handle("/metrics", page.Guard(monitor))
@@ -110,6 +106,23 @@ func (a *app) serveWeb(
 	err = a.serve(ctx, listener, mux)
 	cancel()
 	return cmp.Or(err, <-metricsEnd)
+}
+
+// currentPage serves the page of the connection's current broker. The options must be valid.
+func currentPage(c *connection, options web.Options) http.HandlerFunc {
+	var mu sync.Mutex // guards b and page
+	var b *event.Broker
+	var page *web.Handler
+	return func(w http.ResponseWriter, r *http.Request) {
+		mu.Lock()
+		if current := c.current.Load(); current != b {
+			b = current
+			page, _ = web.NewHandler(b, options)
+		}
+		handler := page
+		mu.Unlock()
+		handler.ServeHTTP(w, r)
+	}
 }
 
 // browserHost returns HOST:PORT under which a browser on this machine reaches the listener.

@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
+	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -23,24 +25,40 @@ func webFile(t *testing.T) string {
 	return path
 }
 
-// startWeb runs the command until the test ends, and returns the addresses that it prints.
-func startWeb(t *testing.T, flags ...string) (printed struct{ Page, Metrics, Health string }) {
-	args := append([]string{"web", webFile(t), "--json"}, flags...)
+// addresses are what the commands web and metrics print.
+type addresses struct{ Page, Metrics, Health string }
+
+// startWeb runs the command web until the test ends.
+func startWeb(t *testing.T, flags ...string) addresses {
+	printed, log := startServer(t, append([]string{"web", webFile(t)}, flags...)...)
+	t.Cleanup(func() { assert.Empty(t, log) })
+	return printed
+}
+
+// A chanWriter passes on each write.
+type chanWriter chan string
+
+func (w chanWriter) Write(p []byte) (int, error) {
+	w <- string(p)
+	return len(p), nil
+}
+
+// startServer runs a command until the test ends.
+func startServer(t *testing.T, args ...string) (printed addresses, log chanWriter) {
 	reader, writer := io.Pipe()
-	ctx, cancel := context.WithCancel(t.Context())
-	var log strings.Builder
+	ctx, cancel := context.WithCancel(context.WithoutCancel(t.Context()))
+	log = make(chanWriter, 100)
 	code := make(chan int, 1)
 	go func() {
-		code <- (&app{out: writer, err: &log}).execute(ctx, args)
+		code <- (&app{out: writer, err: log}).execute(ctx, append(args, "--json"))
 		_ = writer.Close()
 	}()
 	t.Cleanup(func() {
 		cancel()
 		assert.Zero(t, <-code)
-		assert.Empty(t, log.String())
 	})
 	require.NoError(t, json.NewDecoder(reader).Decode(&printed))
-	return printed
+	return printed, log
 }
 
 // webStatus returns the status of a request. An empty host is that of the address.
@@ -70,10 +88,12 @@ func TestWeb_Defaults(t *testing.T) {
 }
 
 func TestWeb_Flags(t *testing.T) {
-	const token = "0123456789abcdef"
-	t.Setenv(tokenVariable, token)
+	const token = "0123456789+/abc="
+	t.Setenv(tokenVariable, token+"\n")
 	printed := startWeb(t, "--read-only", "--host", "ops.test", "--metrics-listen", "127.0.0.1:0")
-	page, _, _ := strings.Cut(printed.Page, "#")
+	page, escaped, _ := strings.Cut(printed.Page, "#token=")
+	assert.Equal(t, "0123456789%2B%2Fabc%3D", escaped)
+	assert.Equal(t, http.StatusOK, webStatus(t, "GET", page+"?api=overview", escaped, ""))
 	assert.Equal(t, http.StatusOK, webStatus(t, "GET", page+"?api=overview", token, "ops.test"))
 	assert.Equal(t, http.StatusForbidden, webStatus(t, "POST", page+"?api=discard", token, ""))
 	assert.Equal(t, http.StatusNotFound, webStatus(t, "GET", page+"metrics", "", ""))
@@ -83,13 +103,37 @@ func TestWeb_Flags(t *testing.T) {
 
 func TestWeb_BadFlags(t *testing.T) {
 	for flag, want := range map[string]string{
-		"--listen=":               "--listen must look like HOST:PORT",
-		"--metrics-listen=9464":   "--metrics-listen must look like HOST:PORT",
+		"--listen=":               "must look like HOST:PORT",
+		"--metrics-listen=9464":   "must look like HOST:PORT",
 		"--host=https://ops.test": "must be a name or an address",
 	} {
-		var log strings.Builder
-		assert.Equal(t, exitUsage,
-			(&app{out: io.Discard, err: &log}).execute(t.Context(), []string{"web", webFile(t), flag}))
-		assert.Contains(t, log.String(), want)
+		r := run(t, "web", webFile(t), flag)
+		assert.Equal(t, exitUsage, r.code)
+		assert.Contains(t, r.err, want)
+	}
+	t.Setenv(tokenVariable, "short")
+	assert.Contains(t, run(t, "web", webFile(t)).err, "$EVENTBROKER_WEB_TOKEN must have")
+}
+
+func TestServersFollowARestore(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("an open file cannot be moved")
+	}
+	for _, command := range []string{"web", "metrics"} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			f := newFixture(t, 1) // has the file open, so that the command connects
+			printed, log := startServer(t, command, f.home, "--listen", "127.0.0.1:0")
+			ok(t, "backup", f.home, f.home+".backup")
+			require.NoError(t, os.Rename(f.home, f.home+".old"))
+			assert.Contains(t, <-log, "warning: cannot read the broker")
+			assert.Equal(t, http.StatusServiceUnavailable, webStatus(t, "GET", printed.Health, "", ""))
+			ok(t, "restore", f.home+".backup", f.home)
+			assert.Contains(t, <-log, "can be read again")
+			assert.Equal(t, http.StatusOK, webStatus(t, "GET", printed.Health, "", ""))
+			if page, token, isWeb := strings.Cut(printed.Page, "#token="); isWeb {
+				assert.Equal(t, http.StatusOK, webStatus(t, "GET", page+"?api=overview", token, ""))
+			}
+		})
 	}
 }

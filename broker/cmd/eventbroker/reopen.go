@@ -1,0 +1,72 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// probeInterval is how often a command that serves checks its connection.
+const probeInterval = 500 * time.Millisecond
+
+// A connection has the current broker of a command that serves. If that broker fails, for example because a backup has
+// replaced its file, the connection opens it again.
+type connection struct {
+	home    home
+	current atomic.Pointer[event.Broker]
+}
+
+// InspectAll is that call of the current broker.
+func (c *connection) InspectAll() (map[string]event.TopicStatus, error) {
+	return c.current.Load().InspectAll()
+}
+
+// withConnection is [app.withBroker] for a command that runs until it is stopped.
+func (a *app) withConnection(ctx context.Context, argument string, use func(*connection) error) error {
+	return a.withBroker(ctx, argument, func(first *event.Broker, h home) error {
+		c := &connection{home: h}
+		c.current.Store(first)
+		ctx, stop := context.WithCancel(ctx)
+		var watcher sync.WaitGroup
+		watcher.Go(func() { a.keepOpen(ctx, c) })
+		err := use(c)
+		stop()
+		_ = c.current.Load().Close() // ends a probe that waits for a cluster
+		watcher.Wait()
+		_ = c.current.Load().Close() // the watcher may have replaced it just now
+		return err
+	})
+}
+
+// keepOpen replaces a broker that fails, until ctx ends. It reports the beginning and the end of each outage.
+func (a *app) keepOpen(ctx context.Context, c *connection) {
+	isDown := false
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(probeInterval):
+		}
+		_, err := c.current.Load().Inspect("-") // a topic that does not exist gives the cheapest answer
+		if err != nil && !errors.Is(err, broker.ErrInvalidArgument) {
+			if !isDown && ctx.Err() == nil {
+				a.warn("cannot read the broker, and keeps trying: %v", c.home.explain(err))
+			}
+			isDown = true
+			next, err := a.open(ctx, c.home)
+			if err != nil {
+				continue
+			}
+			_ = c.current.Swap(next).Close() // always nil
+		} else if isDown {
+			isDown = false
+			fmt.Fprintln(a.err, "eventbroker: the broker can be read again")
+		}
+	}
+}
