@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -28,6 +29,22 @@ type Topic struct {
 	Delayed    int        `json:"delayed"`
 	NextDue    *time.Time `json:"next_due"`
 	Groups     []Group    `json:"groups"`
+	Blocked    Blocked    `json:"blocked"`
+}
+
+// Blocked is an [event.Blocked].
+type Blocked struct {
+	ByBytes   int `json:"by_bytes"`
+	ByBatch   int `json:"by_batch"`
+	ForDelays int `json:"for_delays"`
+}
+
+// Overdue returns for how long a delayed record has been due without entering its partition, and whether one has.
+func (t *Topic) Overdue(now time.Time) (time.Duration, bool) {
+	if t.NextDue == nil || t.NextDue.After(now) {
+		return 0, false
+	}
+	return now.Sub(*t.NextDue), true
 }
 
 // A Group is an [event.GroupStatus].
@@ -46,6 +63,10 @@ type Group struct {
 	Reason       string      `json:"reason"`
 	FailedAt     *time.Time  `json:"failed_at"`
 	Damaged      int         `json:"damaged"`
+	Redeliveries int         `json:"redeliveries"`
+	// WaitingSince is when the longest wait began. Unlike Oldest, it counts a delayed record from when it was due, also
+	// if the record has not entered its partition.
+	WaitingSince *time.Time `json:"waiting_since"`
 }
 
 // Look returns the overview of the broker. It changes nothing, and its time does not depend on the number of records.
@@ -60,18 +81,35 @@ func Look(b *event.Broker) (Overview, error) {
 
 // LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
 func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (o Overview, err error) {
-	o = Overview{Time: time.Now().UTC().Truncate(time.Millisecond), Topics: []Topic{}}
+	o.Topics = []Topic{}
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		o.Topics = append(o.Topics, NewTopic(name, topics[name]))
 	}
+	o.Time = time.Now().UTC().Truncate(time.Millisecond)
 	o.Problems, err = findProblems(b, o.Topics, o.Time)
 	return o, err
 }
 
-// NewTopic converts the status of a topic.
+// NewTopic converts the current status of a topic.
 func NewTopic(name string, s event.TopicStatus) Topic {
-	t := Topic{name, s.Partitions, s.Capacity, s.Full, s.Retained, s.Sent, s.Delayed, optional(s.NextDue), []Group{}}
+	t := Topic{
+		Name:       name,
+		Partitions: s.Partitions,
+		Capacity:   s.Capacity,
+		Full:       s.Full,
+		Retained:   s.Retained,
+		Sent:       s.Sent,
+		Delayed:    s.Delayed,
+		NextDue:    optional(s.NextDue),
+		Groups:     []Group{},
+		Blocked:    Blocked(s.Blocked),
+	}
+	_, isOverdue := t.Overdue(time.Now())
 	for _, g := range s.Groups {
+		since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
+		if isOverdue && (since.IsZero() || s.NextDue.Before(since)) {
+			since = s.NextDue
+		}
 		t.Groups = append(t.Groups, Group{
 			Name:         g.Name,
 			Order:        g.Order,
@@ -87,6 +125,8 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 			Reason:       g.Reason,
 			FailedAt:     optional(g.FailedAt),
 			Damaged:      g.Damaged,
+			Redeliveries: g.Redeliveries,
+			WaitingSince: optional(since),
 		})
 	}
 	return t

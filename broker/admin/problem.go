@@ -35,10 +35,10 @@ const (
 	Damaged     Kind = "damaged"      // a damaged block of a file holds up a group
 	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
 	Failing     Kind = "failing"      // a record has failed twice, or its back-off lasts 5 more seconds
-	NoMembers   Kind = "no_members"   // records wait for a group without members
-	Full        Kind = "full"         // a partition has no room
+	NoMembers   Kind = "no_members"   // records wait or are overdue, and the group has no members
+	Full        Kind = "full"         // a partition refuses records
 	DeadLetters Kind = "dead_letters" // a group has dead letters
-	Behind      Kind = "behind"       // a record is 5 minutes old and waits, for none of the causes above
+	Behind      Kind = "behind"       // a record has waited for 5 minutes, for none of the causes above
 	NoGroups    Kind = "no_groups"    // a topic has records but no group
 )
 
@@ -85,29 +85,6 @@ func findProblems(b *event.Broker, topics []Topic, now time.Time) ([]Problem, er
 	return f.problems, f.err
 }
 
-func (f *finder) checkTopic(t *Topic) {
-	p := Problem{Topic: t.Name}
-	switch {
-	case t.Full > 0:
-		p.Kind = Full
-		p.Text = fmt.Sprintf("%s of %d reached the capacity of %s, so senders wait or fail.",
-			figure.Count(t.Full, "partition"), t.Partitions, figure.Count(t.Capacity, "record"))
-		p.Advice = "No group reads the topic. Start a worker."
-		if len(t.Groups) > 0 {
-			slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
-			p.Advice = fmt.Sprintf("A record stays until every group has settled it, and %s has the highest lag. "+
-				"Speed that group up, or delete it if nobody needs it.", slowest.Name)
-		}
-	case len(t.Groups) == 0 && t.Retained > 0:
-		p.Kind = NoGroups
-		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(t.Retained, "record"))
-		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
-	default:
-		return
-	}
-	f.problems = append(f.problems, p)
-}
-
 func (f *finder) checkGroup(t *Topic, g *Group) {
 	add := func(p Problem) {
 		p.Topic = t.Name
@@ -135,19 +112,31 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 	if p, found := f.failing(t, g, pending); found {
 		add(p)
 	}
+	late, isOverdue := t.Overdue(f.now)
 	switch {
-	case len(g.Members) == 0 && g.Lag > 0:
+	case len(g.Members) == 0 && (g.Lag > 0 || isOverdue):
+		text := fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record"))
+		if g.Lag == 0 {
+			text = "Nobody runs this group."
+		}
 		add(Problem{
 			Kind:   NoMembers,
-			Text:   fmt.Sprintf("Nobody runs this group, and it has %s waiting.", figure.Count(g.Lag, "record")),
+			Text:   text + f.overdueSentence(t),
 			Advice: "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records.",
 		})
-	case len(f.problems) == before && g.Lag > g.InFlight && g.Oldest != nil && f.now.Sub(*g.Oldest) >= behindAfter:
+	case len(f.problems) > before || g.WaitingSince == nil || f.now.Sub(*g.WaitingSince) < behindAfter:
+	case g.Lag > g.InFlight:
 		add(Problem{
 			Kind: Behind,
-			Text: fmt.Sprintf("The lag is %s, and the oldest was sent %s ago.", figure.Count(g.Lag, "record"),
-				Age(f.now.Sub(*g.Oldest))),
+			Text: fmt.Sprintf("The lag is %s, and the longest wait is %s.", figure.Count(g.Lag, "record"),
+				Age(f.now.Sub(*g.WaitingSince))) + f.overdueSentence(t),
 			Advice: "If the lag does not fall, check that the members take records, or add workers.",
+		})
+	case late >= behindAfter && t.Full == 0: // a full partition is another group's fault
+		add(Problem{
+			Kind:   Behind,
+			Text:   "The members take no records." + f.overdueSentence(t),
+			Advice: "A delayed record enters its partition when a member asks for records. Check the workers.",
 		})
 	}
 	if g.DeadLetters > 0 {

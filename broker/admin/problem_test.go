@@ -130,7 +130,7 @@ func TestLook_FindsRecordsWithoutAReader(t *testing.T) {
 		assert.Equal(t, []string{
 			"no_members unrun: Nobody runs this group, and it has 2 records waiting.",
 			"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or fail.",
-			"behind idle: The lag is 2 records, and the oldest was sent 5 min ago.",
+			"behind idle: The lag is 2 records, and the longest wait is 5 min.",
 		}, s.problems())
 	})
 }
@@ -165,9 +165,11 @@ func TestLook_AsJSON(t *testing.T) {
 		assert.JSONEq(t,
 			`{"time": "2000-01-01T00:00:00Z", "problems": [], "topics": [{"name": "t", "partitions": 1, "capacity": 10,
 			"full": 0, "retained": 1, "sent": 1, "delayed": 0, "next_due": null,
+			"blocked": {"by_bytes": 0, "by_batch": 0, "for_delays": 0},
 			"groups": [{"name": "g", "order": "partition",
 			"members": ["m"], "lag": 1, "in_flight": 0, "retrying": 0, "dead_letters": 0, "oldest": null, "since": null,
-			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null, "damaged": 0}]}]}`,
+			"acknowledged": 0, "failed": 0, "reason": "", "failed_at": null, "damaged": 0,
+			"redeliveries": 0, "waiting_since": null}]}]}`,
 			string(must(json.Marshal(o))))
 	})
 }

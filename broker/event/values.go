@@ -214,7 +214,15 @@ type GroupDetails = base.GroupDetails
 //	Delayed    int           // number of delayed records
 //	NextDue    time.Time     // when the earliest is due
 //	Groups     []GroupStatus // sorted by name
+//	Blocked    Blocked       // the partitions that refuse records for other causes
 type TopicStatus = base.TopicStatus
+
+// Blocked counts the partitions of a topic that refuse records, although they are below their capacity. Its fields are:
+//
+//	ByBytes   int // the broker has reached MaxBytes
+//	ByBatch   int // a batch that waits has reserved their room
+//	ForDelays int // they have as many delayed records as the capacity, and refuse only those
+type Blocked = base.Blocked
 
 // A GroupStatus sums up a group. Its fields are:
 //
@@ -232,6 +240,8 @@ type TopicStatus = base.TopicStatus
 //	Reason       string    // of the last failed attempt that had one
 //	FailedAt     time.Time // of that attempt
 //	Damaged      int       // partitions in which a damaged block of a file holds up the group
+//	Redeliveries int       // the part of Lag that is dead letters
+//	WaitingSince time.Time // Oldest, but a record that was delayed counts from when it was due
 type GroupStatus = base.GroupStatus
 
 // A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. Its fields are:

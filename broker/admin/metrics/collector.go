@@ -7,6 +7,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
@@ -40,55 +41,66 @@ func ofTopic(name, help string) *prometheus.Desc {
 	return prometheus.NewDesc("eventbroker_topic_"+name, help, []string{"topic"}, nil)
 }
 
+func blockedBy(cause string) *prometheus.Desc {
+	return prometheus.NewDesc("eventbroker_topic_blocked_partitions",
+		"Partitions that refuse records, although they are below their capacity.", []string{"topic"},
+		prometheus.Labels{"cause": cause})
+}
+
 func ofGroup(name, help string) *prometheus.Desc {
 	return prometheus.NewDesc("eventbroker_group_"+name, help, []string{"topic", "group"}, nil)
 }
 
-var topicMetrics = []metric[event.TopicStatus]{
+var topicMetrics = []metric[admin.Topic]{
 	{ofTopic("sent_records_total", "Records that have entered a partition."), counter,
-		func(t event.TopicStatus) float64 { return float64(t.Sent) }},
+		func(t admin.Topic) float64 { return float64(t.Sent) }},
 	{ofTopic("retained_records", "Records in all partitions."), gauge,
-		func(t event.TopicStatus) float64 { return float64(t.Retained) }},
+		func(t admin.Topic) float64 { return float64(t.Retained) }},
 	{ofTopic("delayed_records", "Delayed records that have not entered their partition."), gauge,
-		func(t event.TopicStatus) float64 { return float64(t.Delayed) }},
+		func(t admin.Topic) float64 { return float64(t.Delayed) }},
+	{ofTopic("overdue_seconds", "How long the earliest of the delayed records has been due."), gauge,
+		func(t admin.Topic) float64 { return age(t.NextDue, 0) }},
 	{ofTopic("capacity_records", "Records that all partitions can hold together."), gauge,
-		func(t event.TopicStatus) float64 { return float64(t.Capacity) * float64(t.Partitions) }},
+		func(t admin.Topic) float64 { return float64(t.Capacity) * float64(t.Partitions) }},
 	{ofTopic("partitions", "Partitions of the topic."), gauge,
-		func(t event.TopicStatus) float64 { return float64(t.Partitions) }},
+		func(t admin.Topic) float64 { return float64(t.Partitions) }},
 	{ofTopic("full_partitions", "Partitions that hold as many records as their capacity."), gauge,
-		func(t event.TopicStatus) float64 { return float64(t.Full) }},
+		func(t admin.Topic) float64 { return float64(t.Full) }},
+	{blockedBy("max_bytes"), gauge, func(t admin.Topic) float64 { return float64(t.Blocked.ByBytes) }},
+	{blockedBy("batch"), gauge, func(t admin.Topic) float64 { return float64(t.Blocked.ByBatch) }},
+	{blockedBy("delayed"), gauge, func(t admin.Topic) float64 { return float64(t.Blocked.ForDelays) }},
 }
 
-var groupMetrics = []metric[event.GroupStatus]{
+var groupMetrics = []metric[admin.Group]{
 	{ofGroup("lag_records", "Records that the group has not settled."), gauge,
-		func(g event.GroupStatus) float64 { return float64(g.Lag) }},
+		func(g admin.Group) float64 { return float64(g.Lag) }},
 	{ofGroup("oldest_record_age_seconds",
-		"Age of the oldest record that the group has not settled; missing if it has no time."), gauge,
-		func(g event.GroupStatus) float64 { return age(g.Oldest, g.Lag) }},
+		"Longest wait of a record for the group, since it was sent or due; missing if it has no time."), gauge,
+		func(g admin.Group) float64 { return age(g.WaitingSince, g.Lag) }},
 	{ofGroup("in_flight_records", "Records that members hold."), gauge,
-		func(g event.GroupStatus) float64 { return float64(g.InFlight) }},
+		func(g admin.Group) float64 { return float64(g.InFlight) }},
 	{ofGroup("oldest_delivery_age_seconds",
 		"Longest time for which a member has held a record in flight; missing if no delivery has a time."), gauge,
-		func(g event.GroupStatus) float64 { return age(g.Since, g.InFlight) }},
+		func(g admin.Group) float64 { return age(g.Since, g.InFlight) }},
 	{ofGroup("retrying_records", "Records that have a failed attempt and are not settled."), gauge,
-		func(g event.GroupStatus) float64 { return float64(g.Retrying) }},
+		func(g admin.Group) float64 { return float64(g.Retrying) }},
 	{ofGroup("dead_letters", "Dead letters of the group."), gauge,
-		func(g event.GroupStatus) float64 { return float64(g.DeadLetters) }},
+		func(g admin.Group) float64 { return float64(g.DeadLetters) }},
 	{ofGroup("damaged_partitions", "Partitions in which a damaged block of a file holds up the group."), gauge,
-		func(g event.GroupStatus) float64 { return float64(g.Damaged) }},
+		func(g admin.Group) float64 { return float64(g.Damaged) }},
 	{ofGroup("members", "Members of the group."), gauge,
-		func(g event.GroupStatus) float64 { return float64(len(g.Members)) }},
+		func(g admin.Group) float64 { return float64(len(g.Members)) }},
 	{ofGroup("acknowledged_records_total", "Deliveries that were acknowledged."), counter,
-		func(g event.GroupStatus) float64 { return float64(g.Acknowledged) }},
+		func(g admin.Group) float64 { return float64(g.Acknowledged) }},
 	{ofGroup("failed_attempts_total", "Attempts that have failed."), counter,
-		func(g event.GroupStatus) float64 { return float64(g.Failed) }},
+		func(g admin.Group) float64 { return float64(g.Failed) }},
 }
 
 // age returns the seconds since the time of the oldest of some records.
-func age(oldest time.Time, records int) float64 {
+func age(oldest *time.Time, records int) float64 {
 	switch {
-	case !oldest.IsZero():
-		return max(time.Since(oldest).Seconds(), 0) // the sender's clock may be ahead
+	case oldest != nil:
+		return max(time.Since(*oldest).Seconds(), 0) // the sender's clock may be ahead
 	case records > 0:
 		return unknown
 	}
@@ -112,7 +124,8 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 		return
 	}
 	to <- prometheus.MustNewConstMetric(up, gauge, 1)
-	for name, t := range topics {
+	for name, status := range topics {
+		t := admin.NewTopic(name, status)
 		collect(to, topicMetrics, t, name)
 		for _, g := range t.Groups {
 			collect(to, groupMetrics, g, name, g.Name)

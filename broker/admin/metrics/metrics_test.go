@@ -32,7 +32,7 @@ func withoutComments(text string) string {
 	return regexp.MustCompile("(?m)^#.*\n").ReplaceAllString(text, "")
 }
 
-func withGroup(g event.GroupStatus) func() (map[string]event.TopicStatus, error) {
+func withGroup(g event.GroupStatus, due time.Time) func() (map[string]event.TopicStatus, error) {
 	g.Name = "g"
 	return func() (map[string]event.TopicStatus, error) {
 		return map[string]event.TopicStatus{"t": {
@@ -42,6 +42,8 @@ func withGroup(g event.GroupStatus) func() (map[string]event.TopicStatus, error)
 			Retained:   17,
 			Sent:       90,
 			Delayed:    6,
+			NextDue:    due,
+			Blocked:    event.Blocked{ByBytes: 2, ByBatch: 3, ForDelays: 4},
 			Groups:     []event.GroupStatus{g},
 		}}, nil
 	}
@@ -58,11 +60,12 @@ func TestMetrics(t *testing.T) {
 			Damaged:      4,
 			Acknowledged: 71,
 			Failed:       26,
-			Oldest:       time.Now().Add(-time.Minute),
+			Oldest:       time.Now().Add(-time.Hour),
+			WaitingSince: time.Now().Add(-time.Minute),
 			Since:        time.Now().Add(-1500 * time.Millisecond),
 			Reason:       "secret",
 			FailedAt:     time.Now(),
-		}), nil), "/metrics").Body.String()
+		}, time.Now().Add(-20*time.Second)), nil), "/metrics").Body.String()
 		assert.Equal(t, `eventbroker_group_acknowledged_records_total{group="g",topic="t"} 71
 eventbroker_group_damaged_partitions{group="g",topic="t"} 4
 eventbroker_group_dead_letters{group="g",topic="t"} 7
@@ -73,9 +76,13 @@ eventbroker_group_members{group="g",topic="t"} 2
 eventbroker_group_oldest_delivery_age_seconds{group="g",topic="t"} 1.5
 eventbroker_group_oldest_record_age_seconds{group="g",topic="t"} 60
 eventbroker_group_retrying_records{group="g",topic="t"} 5
+eventbroker_topic_blocked_partitions{cause="batch",topic="t"} 3
+eventbroker_topic_blocked_partitions{cause="delayed",topic="t"} 4
+eventbroker_topic_blocked_partitions{cause="max_bytes",topic="t"} 2
 eventbroker_topic_capacity_records{topic="t"} 40
 eventbroker_topic_delayed_records{topic="t"} 6
 eventbroker_topic_full_partitions{topic="t"} 1
+eventbroker_topic_overdue_seconds{topic="t"} 20
 eventbroker_topic_partitions{topic="t"} 4
 eventbroker_topic_retained_records{topic="t"} 17
 eventbroker_topic_sent_records_total{topic="t"} 90
@@ -106,10 +113,17 @@ func TestAges(t *testing.T) {
 		"the record has no time":   {event.GroupStatus{Lag: 1}, 1},
 		"nor has its delivery one": {event.GroupStatus{Lag: 1, InFlight: 1}, 0},
 	} {
-		text := get(Handler(withGroup(c.group), nil), "/metrics").Body.String()
+		text := get(Handler(withGroup(c.group, future), nil), "/metrics").Body.String()
 		assert.Equal(t, c.zeros, strings.Count(text, "age_seconds{"), name)
 		assert.Equal(t, c.zeros, strings.Count(text, `age_seconds{group="g",topic="t"} 0`+"\n"), name)
 	}
+}
+
+func TestAnOverdueRecordWaitsForEachGroup(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		text := get(Handler(withGroup(event.GroupStatus{}, time.Now().Add(-time.Hour)), nil), "/metrics").Body.String()
+		assert.Contains(t, text, `eventbroker_group_oldest_record_age_seconds{group="g",topic="t"} 3600`+"\n")
+	})
 }
 
 func TestCollector_OfABroker(t *testing.T) {
@@ -130,7 +144,7 @@ func TestHealth_HidesTheError(t *testing.T) {
 		"200 ok\n":                     nil,
 	} {
 		failing := Handler(func() (map[string]event.TopicStatus, error) { return nil, err }, nil)
-		unhealthy := Handler(withGroup(event.GroupStatus{}), func() error { return err })
+		unhealthy := Handler(withGroup(event.GroupStatus{}, time.Time{}), func() error { return err })
 		for _, h := range []http.Handler{failing, unhealthy} {
 			w := get(h, "/healthz")
 			assert.Equal(t, want, fmt.Sprint(w.Code, " ", w.Body))
@@ -187,7 +201,7 @@ func (d *deadlineRecorder) SetWriteDeadline(t time.Time) error {
 func TestHandler_LimitsTheTimeOfASlowReader(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
-		Handler(withGroup(event.GroupStatus{}), nil).ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/metrics", nil))
+		Handler(withGroup(event.GroupStatus{}, time.Time{}), nil).ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/metrics", nil))
 		assert.Equal(t, 10*time.Second, time.Until(w.deadline))
 	})
 }

@@ -212,3 +212,27 @@ func TestMetrics(t *testing.T) {
 	stop()
 	assert.Equal(t, result{}, <-ended)
 }
+
+func TestRecordsOutsideThePartitionsAreShown(t *testing.T) {
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		f := newFixture(t, 1)
+		ok(t, "create", f.home, "orders", "billing", "--order", string(order))
+		ok(t, "send", f.home, "orders", "later", "--delay", "150m")
+		ok(t, "status", f.home, "--check")
+		assert.Equal(t, "No records.\nNot listed: 1 delayed record (next in 2 h).\n",
+			run(t, "peek", f.home, "orders").err)
+
+		_, err := f.Send(t.Context(), "orders", "late", event.SendOptions{NotBefore: f.then.Add(-time.Minute)})
+		require.NoError(t, err)
+		r := run(t, "status", f.home, "--check")
+		assert.Equal(t, exitProblem, r.code)
+		assert.Contains(t, r.out, "Nobody runs this group. A delayed record has been due for 3 h.")
+		assert.Regexp(t, `(?s)2 \(overdue by 3 h\).*billing +0 +0 +3 h`, r.out)
+
+		f.settle("billing", event.Reject, "")
+		f.send("", "waits")
+		ok(t, "redeliver", f.home, "orders", "billing")
+		assert.Equal(t, "Not listed: 1 dead letter that the group gets again.\n"+
+			"Not listed: 1 delayed record (next in 2 h).\n", run(t, "peek", f.home, "orders", "billing").err)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -56,13 +57,27 @@ With --json it prints one line for each record.`,
 			for p := first; p <= last && err == nil; p++ {
 				err = a.peekPartition(cmd.Context(), t, list, p, *offset)
 			}
-			if err == nil && list.printed == 0 {
-				fmt.Fprintln(a.err, "No records.")
+			if err == nil {
+				a.printUnlisted(t, list)
 			}
 			return err
 		})
 	}
 	return cmd
+}
+
+// printUnlisted tells of the records that wait outside the partitions, which peek cannot list.
+func (a *app) printUnlisted(t *target, list *listing) {
+	if list.printed == 0 {
+		fmt.Fprintln(a.err, "No records.")
+	}
+	if n := t.groupStatus.Redeliveries; n > 0 {
+		fmt.Fprintf(a.err, "Not listed: %s that the group gets again.\n", figure.Count(n, "dead letter"))
+	}
+	if topic := admin.NewTopic(t.topic, t.status); topic.NextDue != nil {
+		fmt.Fprintf(a.err, "Not listed: %s (%s).\n", figure.Count(topic.Delayed, "delayed record"),
+			describeDue(&topic, time.Now()))
+	}
 }
 
 func (a *app) peekPartition(ctx context.Context, t *target, list *listing, partition int, offset int64) error {

@@ -43,9 +43,10 @@ func (a *app) statusCommand() *cobra.Command {
 or fix it. The topics and groups follow; with a TOPIC, so do the members' names.
 
   KEPT       records in the topic; each stays until every group has settled it
+  DELAYED    records that have not entered their partition, and when the first is due
   MEMBERS    workers that run the group; by default they are named HOST-PID-RANDOM
   LAG        records that the group has not settled (acknowledged or given up)
-  OLDEST     age of the oldest of them; unknown for a record from publish
+  OLDEST     longest wait of a record, since it was sent or due; unknown after publish
   IN FLIGHT  records that members have now, and the longest time that one has
   RETRYING   records that have failed, and get another attempt
   DEAD       dead letters: records that the group has given up
@@ -236,7 +237,7 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 	for _, t := range shown {
 		delayed := figure.Number(t.Delayed)
 		if t.NextDue != nil {
-			delayed += " (next in " + admin.Age(t.NextDue.Sub(now)) + ")"
+			delayed += " (" + describeDue(&t, now) + ")"
 		}
 		topics = append(topics, strings.Join([]string{
 			t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent),
@@ -244,8 +245,8 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 		for _, g := range t.Groups {
 			oldest := "-"
 			inFlight := figure.Number(g.InFlight)
-			if g.Oldest != nil {
-				oldest = admin.Age(now.Sub(*g.Oldest))
+			if g.WaitingSince != nil {
+				oldest = admin.Age(now.Sub(*g.WaitingSince))
 			} else if g.Lag > 0 {
 				oldest = "unknown"
 			}
@@ -266,6 +267,14 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 			_ = table.Flush() // execute reports it
 		}
 	}
+}
+
+// describeDue says when the first delayed record is due. The topic must have a NextDue.
+func describeDue(t *admin.Topic, now time.Time) string {
+	if late, isOverdue := t.Overdue(now); isOverdue {
+		return "overdue by " + admin.Age(late)
+	}
+	return "next in " + admin.Age(t.NextDue.Sub(now))
 }
 
 func (a *app) printMembers(t admin.Topic) {

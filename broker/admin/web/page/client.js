@@ -31,7 +31,8 @@
  * @property {number} dead_letters
  * @property {number} acknowledged
  * @property {number} failed
- * @property {string?} oldest
+ * @property {number} redeliveries
+ * @property {string?} waiting_since
  * @property {string?} since
  * @property {string} reason
  * @property {string?} failed_at
@@ -43,6 +44,7 @@
  * @property {number} partitions
  * @property {number} capacity
  * @property {number} full
+ * @property {{by_bytes: number, by_batch: number, for_delays: number}} blocked
  * @property {number} retained
  * @property {number} sent
  * @property {number} delayed

@@ -39,13 +39,16 @@ function waitingList(topic, route) {
       String(partition),
     );
   const partitions = Array.from({ length: topic.partitions }, (_, partition) => link(partition));
-  const empty = Number(route.partition)
-    ? emptyState(`No records from partition ${route.partition} on`)
+  const again = topic.groups.find(({ name }) => name === route.group)?.redeliveries ?? 0;
+  const unlisted = [delayedOf(topic), again > 0 && `${plural(again, "dead letter")} to be delivered again`].filter(Boolean).join(" · ");
+  const empty = Number(route.partition) || unlisted
+    ? emptyState(Number(route.partition) ? `No records from partition ${route.partition} on` : "No records to list")
     : route.group
       ? emptyState("No record is waiting", "The group has settled every record of the topic.")
       : emptyState("The topic retains no records", "A topic deletes a record when all its groups have acknowledged it.");
   return [
     topic.partitions > 1 && html("nav", { class: "partitions", "aria-label": "Partitions" }, html("span", { class: "faint" }, "From partition"), partitions),
+    unlisted && html("p", { class: "totals unlisted" }, `Not listed: ${unlisted}`),
     recordList(route, waitingRow, empty),
   ];
 }
@@ -78,7 +81,7 @@ const figure = (name, value, { picture, caption }) =>
 /** @type {(topic: Topic, group: Group) => HTMLElement} */
 function figures(topic, group) {
   const list = samplesOf(topic, group);
-  const lag = [html("b", {}, number(group.lag)), group.lag > 0 && (group.oldest ? `the oldest is ${oldestOf(group)} old` : "age unknown")];
+  const lag = [html("b", {}, number(group.lag)), group.lag > 0 && (group.waiting_since ? `the longest wait is ${oldestOf(group)}` : "age unknown")];
   /** @type {(counter: "acknowledged" | "failed", tone: string) => Leaf[]} */
   const rateOf = (counter, tone) => [html("b", { "data-tone": rates(list, counter).at(-1)?.value ? tone : "plain" }, currentRate(list, counter)), counter];
   const rate = [rateOf("acknowledged", "good"), rateOf("failed", "bad")];
@@ -120,11 +123,10 @@ function detailPage(overview, route) {
     group && [" / ", html("a", { href: address({ topic: topic.name }) }, topic.name)],
   );
   if (!group) {
-    const due = topic.next_due && [" · the next delayed record is due ", moment(topic.next_due)];
     return [
       crumbs,
       html("h1", {}, topic.name),
-      html("p", { class: "totals" }, topicSummary(topic), ` · room for ${number(topic.capacity)} in each partition`, due),
+      html("p", { class: "totals" }, topicSummary(topic), ` · room for ${number(topic.capacity)} in each partition`),
       problemCards(problems, true),
       html("p", { class: "groups" }, html("a", { href: address({ search: topic.name }) }, `Show ${plural(topic.groups.length, "group")}`)),
       html("h2", {}, "Retained records"),

@@ -33,7 +33,7 @@ function problemFacts({ kind, topic, group, reason, record }) {
   }
   return facts({
     Reason: reasonOf(reason),
-    Oldest: status?.oldest && moment(status.oldest),
+    Oldest: status?.waiting_since && moment(status.waiting_since),
     "So far": status && `${number(status.acknowledged)} acknowledged, ${plural(status.failed, "failed attempt")}`,
   });
 }
@@ -76,23 +76,34 @@ function problemCards(problems, linked) {
   );
 }
 
-/** @param {Topic} topic */
-const topicSummary = ({ partitions, retained, sent, delayed, full }) =>
+/**
+ * delayedOf counts the delayed records, and says when the first is due. It is empty if the topic has none.
+ * @param {Topic} topic
+ */
+function delayedOf({ delayed, next_due: due }) {
+  if (!due) return "";
+  return `${number(delayed)} delayed (${age(due) >= 0 ? `overdue by ${duration(age(due))}` : `next in ${duration(-age(due))}`})`;
+}
+
+/** @type {(topic: Topic) => string} */
+const topicSummary = (topic) =>
   [
-    plural(partitions, "partition"),
-    full > 0 && `${number(full)} full`,
-    `${number(retained)} retained`,
-    delayed > 0 && `${number(delayed)} delayed`,
-    `${number(sent)} sent`,
+    plural(topic.partitions, "partition"),
+    topic.full > 0 && `${number(topic.full)} full`,
+    topic.blocked.by_bytes > 0 && `${number(topic.blocked.by_bytes)} blocked by max_bytes`,
+    topic.blocked.by_batch > 0 && `${number(topic.blocked.by_batch)} reserved for a batch`,
+    `${number(topic.retained)} retained`,
+    delayedOf(topic),
+    `${number(topic.sent)} sent`,
   ]
     .filter(Boolean)
     .join(" · ");
 
 /**
- * oldestOf returns the age of the group's oldest waiting record. A record from publish has no time.
+ * oldestOf returns the longest wait of a record for the group. A record from publish has no time.
  * @param {Group} group
  */
-const oldestOf = ({ oldest, lag }) => (oldest ? duration(age(oldest)) : lag > 0 ? "unknown" : "–");
+const oldestOf = ({ waiting_since: since, lag }) => (since ? duration(age(since)) : lag > 0 ? "unknown" : "–");
 
 const COLUMNS = ["Lag", "Rate", "Oldest", "Members", "In flight", "Dead letters"];
 
@@ -168,11 +179,13 @@ function overviewPage({ topics, problems }, route) {
   }
   const groups = topics.flatMap((topic) => topic.groups);
   const sum = (/** @type {"lag" | "in_flight" | "dead_letters"} */ field) => groups.reduce((total, group) => total + group[field], 0);
+  const delayed = topics.reduce((total, topic) => total + topic.delayed, 0);
   const tone = problems.length === 0 ? "good" : problems.some((problem) => kindOf(problem).tone === "bad") ? "bad" : "warning";
   const totals = [
     plural(topics.length, "topic"),
     plural(groups.length, "group"),
     `${number(sum("lag"))} waiting`,
+    ...(delayed > 0 ? [`${number(delayed)} delayed`] : []),
     `${number(sum("in_flight"))} in flight`,
     plural(sum("dead_letters"), "dead letter"),
   ];

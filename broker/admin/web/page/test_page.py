@@ -119,6 +119,15 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
     expect(page.locator(".place").first).to_have_text("0:0")
 
 
+def test_an_overdue_record_is_a_problem(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("overdue").link)
+    expect(page.locator("article")).to_contain_text(re.compile("No worker.*due for 30 min"))
+    expect(page.locator(".totals")).to_contain_text("1 delayed")
+    expect(page.locator("[data-label=Oldest]")).to_have_text("30 min")
+    click(page, "reminders / sender", "link")
+    expect(page.locator(".unlisted")).to_have_text("Not listed: 1 delayed (overdue by 30 min)")
+
+
 def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     page.get_by_label("Filter by reason").press_sequentially("declined")

@@ -27,6 +27,15 @@ func (v GroupView) Counters() stored.Counters {
 // Quarantined returns the set of partitions in which a call has found that damage holds up the group.
 func (v GroupView) Quarantined() uint64 { return v.topic.quarantined(v.group) }
 
+// Records returns the number of the partition's records that the group has not settled, without redeliveries.
+func (v GroupView) Records(partition int) int {
+	records := int(v.topic.partitions[partition].log.Next() - v.group.committed[partition])
+	if k := v.group.keys; k != nil {
+		records += k.windows[partition].records
+	}
+	return records
+}
+
 // DeadLettersAfter returns the dead letters whose delivery numbers are above this number, in two lists. Each list is
 // sorted by these numbers.
 func (v GroupView) DeadLettersAfter(delivery int64) (inMemory, onDisk iter.Seq[base.Failure]) {

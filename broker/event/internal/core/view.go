@@ -43,6 +43,26 @@ func (v View) Close() { v.topic.mu.Unlock() }
 // Capacity returns the number of records that a partition can hold.
 func (v View) Capacity() int { return v.topic.capacity }
 
+// Blocked counts the partitions that refuse records for another cause than their capacity.
+func (v View) Blocked() (b base.Blocked) {
+	t := v.topic
+	free := t.freeRoom()
+	unreserved := t.roomFor(nil)
+	for i := range t.partitions {
+		switch {
+		case t.retained(i) >= t.capacity:
+		case !free.fitsOne(i):
+			b.ByBytes++
+		case !unreserved.fitsOne(i):
+			b.ByBatch++
+		}
+		if t.delays != nil && t.delays.partitions[i].count >= t.capacity {
+			b.ForDelays++
+		}
+	}
+	return b
+}
+
 // CheckPosition returns an error if the topic has no such partition, or if the offset is negative.
 func (v View) CheckPosition(partition int, offset int64) error {
 	return v.topic.checkPosition(partition, offset)

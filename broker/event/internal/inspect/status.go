@@ -52,6 +52,7 @@ func topicStatus(v core.View) base.TopicStatus {
 		Capacity:   v.Capacity(),
 		Delayed:    details.Delayed,
 		NextDue:    details.NextDue,
+		Blocked:    v.Blocked(),
 	}
 	for _, p := range description.Partitions {
 		s.Retained += p.Retained
@@ -84,6 +85,7 @@ func groupStatus(g core.GroupView, description *base.GroupDescription, details *
 	}
 	for i, p := range description.Partitions {
 		s.Lag += p.Lag
+		s.Redeliveries += p.Lag - g.Records(i)
 		s.DeadLetters += p.DeadLetters
 		first, isReadable := firstTime(g, i, p.Committed)
 		if !isReadable || g.Quarantined()&base.Bit(i) != 0 {

@@ -36,6 +36,10 @@ var commands = map[string]func(){
 		reject("inbox", "reader", 1, "binary", event.SendOptions{}, "\xff\xfe")
 		reject("inbox", "reader", 1, "long", event.SendOptions{}, fmt.Sprintf("%0100000d", 0))
 	},
+	"overdue": func() {
+		group("reminders", "sender", 1)
+		send("reminders", "call back", event.SendOptions{Time: ago(90), NotBefore: ago(30)})
+	},
 	"many": func() {
 		for i := range 600 {
 			topic := fmt.Sprintf("topic-%02d", i/20)

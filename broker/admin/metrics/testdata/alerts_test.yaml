@@ -1,0 +1,80 @@
+# Tests the alerts of docs/monitoring.md with promtool: ci/prove 'Command: alerts'. Each series has a value a minute.
+rule_files: [alerts.yaml]
+evaluation_interval: 1m
+tests:
+  - name: a new series with a slow handler and a record without a time
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_group_lag_records{job="eventbroker",topic="t",group="g"}', values: 1x20 }
+      - { series: 'eventbroker_group_acknowledged_records_total{job="eventbroker",topic="t",group="g"}', values: 0x20 }
+    alert_rule_test:
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 4m }
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 11m }
+      - alertname: EventBrokerGroupIsStuck
+        eval_time: 13m
+        exp_alerts: &stuck
+          - exp_labels: { job: eventbroker, topic: t, group: g }
+            exp_annotations: { summary: Records of t wait for the group g }
+
+  - name: a dead worker, whose delayed record is due after an hour, seen by two replicas
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_group_lag_records{job="eventbroker",instance="a",topic="t",group="g"}', values: 0x90 }
+      - series: eventbroker_group_oldest_record_age_seconds{job="eventbroker",instance="a",topic="t",group="g"}
+        values: 0x59 0+60x30
+      - series: eventbroker_group_oldest_record_age_seconds{job="eventbroker",instance="b",topic="t",group="g"}
+        values: 0x59 0+60x30
+    alert_rule_test:
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 71m }
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 73m, exp_alerts: *stuck }
+
+  - name: a busy group that always has a lag
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_group_lag_records{job="eventbroker",topic="t",group="g"}', values: 50x30 }
+      - { series: 'eventbroker_group_oldest_record_age_seconds{job="eventbroker",topic="t",group="g"}', values: 5x30 }
+      - series: eventbroker_group_acknowledged_records_total{job="eventbroker",topic="t",group="g"}
+        values: 0+600x30
+    alert_rule_test:
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 30m }
+
+  - name: dead letters
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_group_dead_letters{job="eventbroker",topic="t",group="g"}', values: 0 0 3 }
+    alert_rule_test:
+      - { alertname: EventBrokerHasDeadLetters, eval_time: 1m }
+      - alertname: EventBrokerHasDeadLetters
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { job: eventbroker, topic: t, group: g }
+            exp_annotations: { summary: The group g of t has 3 dead letters }
+
+  - name: one topic is full, and max_bytes blocks another
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_topic_full_partitions{job="eventbroker",topic="a"}', values: 1x20 }
+      - { series: 'eventbroker_topic_full_partitions{job="eventbroker",topic="b"}', values: 0x20 }
+      - { series: 'eventbroker_topic_blocked_partitions{job="eventbroker",topic="b",cause="batch"}', values: 0x20 }
+      - { series: 'eventbroker_topic_blocked_partitions{job="eventbroker",topic="b",cause="max_bytes"}', values: 2x20 }
+    alert_rule_test:
+      - { alertname: EventBrokerRefusesRecords, eval_time: 9m }
+      - alertname: EventBrokerRefusesRecords
+        eval_time: 10m
+        exp_alerts:
+          - { exp_labels: { job: eventbroker, topic: a }, exp_annotations: { summary: Senders to a wait or fail } }
+          - { exp_labels: { job: eventbroker, topic: b }, exp_annotations: { summary: Senders to b wait or fail } }
+
+  - name: one program cannot read its broker, and another does not run
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_up{job="eventbroker",instance="a"}', values: 1 0x5 }
+      - { series: 'up{job="eventbroker",instance="b"}', values: 1 0x5 }
+      - { series: 'up{job="other",instance="c"}', values: 0x5 }
+    alert_rule_test:
+      - { alertname: EventBrokerIsDown, eval_time: 2m }
+      - alertname: EventBrokerIsDown
+        eval_time: 3m
+        exp_alerts:
+          - { exp_labels: { job: eventbroker, instance: a }, exp_annotations: { summary: a cannot read the broker } }
+          - { exp_labels: { job: eventbroker, instance: b }, exp_annotations: { summary: b cannot read the broker } }

@@ -1,0 +1,73 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
+)
+
+func (f *finder) checkTopic(t *Topic) {
+	p := Problem{Topic: t.Name}
+	causes, advice := describeFull(t)
+	_, isOverdue := t.Overdue(f.now)
+	switch {
+	case len(causes) > 0:
+		p.Kind = Full
+		p.Text = strings.Join(causes, " ") + f.overdueSentence(t)
+		p.Advice = strings.Join(advice, " ")
+	case len(t.Groups) == 0 && (t.Retained > 0 || isOverdue):
+		p.Kind = NoGroups
+		p.Text = fmt.Sprintf("The topic has %s, but no group.", figure.Count(t.Retained+t.Delayed, "record")) +
+			f.overdueSentence(t)
+		p.Advice = "Start a worker, and check that it uses the same topic as the sender."
+	default:
+		return
+	}
+	f.problems = append(f.problems, p)
+}
+
+// describeFull returns a sentence for each cause for which partitions refuse records, and what to do.
+func describeFull(t *Topic) (causes, advice []string) {
+	add := func(partitions int, format string, args ...any) {
+		if partitions > 0 {
+			some := fmt.Sprintf("%s of %d", figure.Count(partitions, "partition"), t.Partitions)
+			causes = append(causes, fmt.Sprintf(format, append([]any{some}, args...)...))
+		}
+	}
+	add(t.Full, "%s reached the capacity of %s, so senders wait or fail.", figure.Count(t.Capacity, "record"))
+	add(t.Blocked.ByBytes, "The broker has reached max_bytes, so senders to %s wait or fail.")
+	add(t.Blocked.ByBatch, "A batch waits for more room, and has reserved what is free in %s, so senders wait or fail.")
+	switch {
+	case len(causes) == 0:
+	case len(t.Groups) == 0:
+		advice = append(advice, "No group reads the topic. Start a worker.")
+	default:
+		slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
+		if slowest.Lag > 0 || t.Blocked.ByBytes == 0 {
+			advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
+				"highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name))
+		}
+	}
+	if t.Blocked.ByBytes > 0 {
+		advice = append(advice, "The records, delayed records and dead letters of all topics count for max_bytes.")
+	}
+	add(t.Blocked.ForDelays, "%s reached the capacity of %s, so a send with a delay fails.",
+		figure.Count(t.Capacity, "delayed record"))
+	if t.Blocked.ForDelays > 0 {
+		advice = append(advice, "A delayed record makes room when it is due and a worker runs. "+
+			"The command copy can raise the capacity.")
+	}
+	return causes, advice
+}
+
+// overdueSentence returns a space and a sentence if a delayed record of the topic is overdue.
+func (f *finder) overdueSentence(t *Topic) string {
+	late, isOverdue := t.Overdue(f.now)
+	if !isOverdue {
+		return ""
+	}
+	return fmt.Sprintf(" A delayed record has been due for %s.", Age(late))
+}

@@ -1,0 +1,95 @@
+package admin
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+func (s shop) delay(payload string, delay time.Duration) {
+	must(s.Send(s.t.Context(), "t", payload, event.SendOptions{Key: payload, Delay: delay - time.Millisecond}))
+}
+
+func TestLook_FindsAnOverdueRecord(t *testing.T) {
+	inEachOrder(t, func(t *testing.T, order event.Order) {
+		s := newShop(t, 10)
+		s.delay("a", time.Hour)
+		s.delay("b", 2*time.Hour)
+		time.Sleep(time.Hour - time.Second)
+		assert.Empty(t, s.problems(), "nothing is due")
+		time.Sleep(12 * time.Second)
+		assert.Equal(t, []string{
+			"no_groups : The topic has 2 records, but no group. A delayed record has been due for 11 s.",
+		}, s.problems())
+		must(s.CreateGroup("t", "g", order))
+		assert.Equal(t, []string{"no_members g: Nobody runs this group. A delayed record has been due for 11 s."},
+			s.problems())
+		must(s.JoinWith("t", "g", "m", event.Rules{Order: order}))
+		assert.Empty(t, s.problems(), "the member may be about to ask")
+		time.Sleep(behindAfter)
+		assert.Equal(t, []string{"behind g: The members take no records. A delayed record has been due for 5 min."},
+			s.problems())
+	})
+}
+
+func TestLook_BlamesNoFastGroupForAnOverdueRecord(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := newShop(t, 2)
+		must(s.JoinWith("t", "fast", "m", event.Rules{}))
+		must(s.CreateGroup("t", "slow"))
+		s.send("a", "b")
+		s.settle("fast", event.Ack, "")
+		s.settle("fast", event.Ack, "")
+		s.delay("c", time.Minute)
+		time.Sleep(time.Hour)
+		const late = " A delayed record has been due for 59 min."
+		assert.Equal(t, []string{
+			"no_members slow: Nobody runs this group, and it has 2 records waiting." + late,
+			"full : 1 partition of 1 reached the capacity of 2 records, so senders wait or fail." + late,
+		}, s.problems())
+	})
+}
+
+func TestLook_FindsATopicThatMaxBytesBlocks(t *testing.T) {
+	s := shop{must(event.New(10, event.Options{MaxBytes: 1024})), t}
+	must(s.Create("t", 2))
+	must(s.JoinWith("t", "g", "m", event.Rules{}))
+	must(s.Publish("t", 0, strings.Repeat("x", 900)))
+	assert.Empty(t, s.problems())
+	must(s.Publish("t", 0, strings.Repeat("x", 900)))
+	assert.Equal(t, []string{
+		"full : The broker has reached max_bytes, so senders to 1 partition of 2 wait or fail.",
+	}, s.problems(), "an empty partition still has room")
+	assert.Contains(t, must(Look(s.Broker)).Problems[0].Advice, "g has the highest lag")
+}
+
+func TestLook_FindsATopicThatABatchBlocks(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := newShop(t, 3)
+		must(s.JoinWith("t", "g", "m", event.Rules{}))
+		s.send("a")
+		batch := make([]event.ProducerRecord, 3)
+		go func() { _, _ = s.SendMany(t.Context(), "t", batch, event.SendManyOptions{Timeout: time.Minute}) }()
+		synctest.Wait()
+		assert.Equal(t, []string{"full : A batch waits for more room, and has reserved what is free in " +
+			"1 partition of 1, so senders wait or fail."}, s.problems())
+		time.Sleep(2 * time.Minute)
+		assert.Empty(t, s.problems())
+	})
+}
+
+func TestLook_FindsTooManyDelayedRecords(t *testing.T) {
+	s := newShop(t, 2)
+	s.delay("a", time.Hour)
+	assert.Empty(t, s.problems())
+	s.delay("b", time.Hour)
+	assert.Equal(t, []string{
+		"full : 1 partition of 1 reached the capacity of 2 delayed records, so a send with a delay fails.",
+	}, s.problems())
+}
