@@ -42,6 +42,9 @@ func (j *job) run() (Summary, error) {
 		return Summary{}, ofTarget(osfile.InvalidPath(j.to.Path, "is the lock file of the source; choose a new path"))
 	}
 	var err error
+	if most := j.changes.MaxPayload; most != nil && *most == 0 { // the broker would take it for the default of a cluster
+		return Summary{}, ofTarget(broker.CheckRange("max_payload", 0, 1, broker.MaxMaxPayload))
+	}
 	if j.isArchive = j.from.URL != ""; !j.isArchive {
 		if j.isArchive, err = isArchive(j.from.Path); err != nil {
 			return Summary{}, err
@@ -57,6 +60,7 @@ func (j *job) run() (Summary, error) {
 	}
 	switch {
 	case err == nil:
+		j.summary.Time = j.summary.Time.UTC()
 		return j.summary, nil
 	case j.ctx.Err() != nil && !errors.Is(err, broker.ErrUnknownOutcome):
 		return Summary{}, fmt.Errorf("%w; the target is unchanged", j.ctx.Err())
@@ -111,6 +115,8 @@ func (j *job) plan(source map[string]*remote.ExistingBroker) (map[string]remote.
 		if _, err := archive.NewMachine(archive.Event, wanted[archive.Event]); err != nil {
 			return nil, ofTarget(err)
 		}
+	} else if j.changes.Partitions != nil {
+		return nil, &broker.ArgumentError{Argument: "source", Reason: "has no event broker, and so no partitions"}
 	}
 	found := source[archive.Message]
 	switch {
@@ -150,6 +156,20 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 	})
 }
 
+// fit gives a broker its new partitions, checks that it fits the wanted settings, and adds it to the summary.
+func (j *job) fit(name string, m remote.Copyable, had, wanted remote.Settings) (err error) {
+	if r, ok := m.(remote.Repartitioner); ok && j.changes.Partitions != nil {
+		if j.summary.Repartitioned, err = r.Repartition(*j.changes.Partitions, wanted); err != nil {
+			return ofTarget(err)
+		}
+	}
+	counts, err := m.Fit(wanted)
+	if err != nil {
+		return ofTarget(err)
+	}
+	return j.count(name, counts, had, wanted)
+}
+
 // count adds a broker to the summary. It fails if a new limit of bytes is too low. It accepts the old limit, because
 // the source may exceed that limit, too.
 func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) error {
@@ -179,11 +199,7 @@ func (j *job) copyFile() error {
 		}
 		j.begin(Checking, source.Size)
 		wanted := all[archive.Event]
-		counts, err := source.Machine.Fit(wanted)
-		if err != nil {
-			return ofTarget(err)
-		}
-		if err := j.count(archive.Event, counts, source.Settings, wanted); err != nil {
+		if err := j.fit(archive.Event, source.Machine, source.Settings, wanted); err != nil {
 			return err
 		}
 		if j.to.URL == "" {
@@ -243,13 +259,12 @@ func (j *job) copyArchive() error {
 	}
 	j.summary.Time = a.Time
 	for _, name := range a.Names() {
-		counts, err := stateMachines[name].Fit(a.Settings[name])
-		if err != nil {
-			return ofTarget(err)
-		}
-		if err := j.count(name, counts, source[name].Settings, a.Settings[name]); err != nil {
+		if err := j.fit(name, stateMachines[name], source[name].Settings, a.Settings[name]); err != nil {
 			return err
 		}
+	}
+	if j.summary.Repartitioned.Topics > 0 {
+		a.Snapshots[archive.Event] = stateMachines[archive.Event].Export()
 	}
 	return ofTarget(j.write(a))
 }

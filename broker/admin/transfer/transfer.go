@@ -51,7 +51,20 @@ type Changes struct {
 	// WithoutMessages leaves out the message broker of a cluster. Otherwise a copy to a file fails if that broker has
 	// topics.
 	WithoutMessages bool
+
+	// Partitions gives topics another number of partitions. The default is nil, which changes no topic.
+	Partitions *Partitions
 }
+
+// Partitions maps the names of topics to their new numbers of partitions. The empty name stands for the only topic.
+//
+// A record moves to the new partition of its key. A record without a key, or in another partition than its key's, moves
+// to its old partition modulo the new number. Each key keeps its order, and each group gets exactly the records that it
+// has not settled. Records and dead letters get new offsets, above those that their partition has had.
+type Partitions map[string]int
+
+// Repartitioned says what [Partitions] has changed.
+type Repartitioned = remote.Repartitioned
 
 // A Step is a part of the work.
 type Step string
@@ -77,6 +90,8 @@ type Summary struct {
 	Clients int       `json:"clients"`
 	Event   *Contents `json:"event"`   // nil if there is no event broker
 	Message *Contents `json:"message"` // nil if there is no message broker
+	// Repartitioned is zero unless a topic has got another number of partitions.
+	Repartitioned Repartitioned `json:"repartitioned,omitzero"`
 }
 
 // Contents are the numbers of one broker.
@@ -112,7 +127,8 @@ func Backup(ctx context.Context, from Home, path string, o Options) (Summary, er
 //
 // Beside the errors of the connections and of ctx, it fails with
 //   - [broker.ErrInvalidArgument] if the target has topics, if it has an empty broker with other settings, if the data
-//     does not fit the settings, or if a file would have to hold messages;
+//     does not fit the settings, if a file would have to hold messages, or if new partitions cannot keep the
+//     progress of every group, which a multiple of the old number always can;
 //   - [broker.ErrInUse] if the target is a file that is open;
 //   - [broker.ErrDiskFull] if the disk of the target is too small;
 //   - [broker.ErrDamaged] if the source is damaged.
@@ -126,7 +142,7 @@ func Copy(ctx context.Context, from, to Home, changes Changes, o Options) (Summa
 func (c *Changes) apply(s remote.Settings) remote.Settings {
 	l := &s.Limits
 	return remote.Settings{Limit: *cmp.Or(c.Capacity, &s.Limit), Limits: broker.Limits{
-		MaxPayload:  cmp.Or(*cmp.Or(c.MaxPayload, &l.MaxPayload), broker.DefaultMaxPayload),
+		MaxPayload:  *cmp.Or(c.MaxPayload, &l.MaxPayload),
 		Binary:      *cmp.Or(c.Binary, &l.Binary),
 		KafkaLimits: *cmp.Or(c.KafkaLimits, &l.KafkaLimits),
 		MaxBytes:    *cmp.Or(c.MaxBytes, &l.MaxBytes),

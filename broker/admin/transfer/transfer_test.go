@@ -186,7 +186,8 @@ func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
 		"is 56, but the source stores 57": {func(b *event.Broker) {
 			send(b, 1, "x", event.SendOptions{})
 		}, Changes{MaxBytes: new(int64(56))}},
-		"0 is outside 1": {func(*event.Broker) {}, Changes{Capacity: new(0)}},
+		"max_payload: 0 is outside 1": {func(*event.Broker) {}, Changes{MaxPayload: new(0)}},
+		"0 is outside 1":              {func(*event.Broker) {}, Changes{Capacity: new(0)}},
 	} {
 		source, b := create(t, file.Options{Capacity: 10, Binary: new(true)})
 		must(b.Create("t", 1))

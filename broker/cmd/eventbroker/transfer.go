@@ -16,6 +16,8 @@ import (
 const targetHelp = `TARGET is a path, or a cluster whose replicas run. It gets everything or nothing,
 also after Ctrl-C, and is refused if it has topics. It gets the settings of the
 source, unless flags change them; programs must then pass the new values.
+With --partitions, each key keeps its order and each group its progress, but the
+records get new offsets. A multiple of the old number always works.
 The flags for credentials and TLS apply to both the source and TARGET.`
 
 func (a *app) backupCommand() *cobra.Command {
@@ -83,7 +85,7 @@ get again what they have handled since the backup, and later records are missing
 func (a *app) copyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "copy BROKER TARGET",
-		Short: "copy a broker to another file or cluster, or to a new capacity",
+		Short: "copy a broker to another home, capacity or number of partitions",
 		Long: `copy gives TARGET the state that BROKER has at one instant, and leaves BROKER as it is.
 
 To move a broker, STOP ITS SENDERS AND WORKERS FIRST, and start them on TARGET.
@@ -93,7 +95,8 @@ are handled after it are handled again.
 ` + targetHelp,
 		Example: `  eventbroker copy orders.db nats://127.0.0.1:4222/orders
   eventbroker copy nats://old:4222/orders nats://a:4222,b:4222,c:4222/orders
-  eventbroker copy orders.db larger.db --capacity 5000000`,
+  eventbroker copy orders.db larger.db --capacity 5000000
+  eventbroker copy orders.db wider.db --partitions orders=12`,
 		GroupID: groupMove,
 		Args:    arguments,
 	}
@@ -120,49 +123,6 @@ are handled after it are handled again.
 	return cmd
 }
 
-// changeFlags adds the flags, and returns a function for their values.
-func changeFlags(cmd *cobra.Command) func() transfer.Changes {
-	flags := cmd.Flags()
-	flags.SortFlags = false
-	all := transfer.Changes{
-		Capacity:    flags.Int("capacity", 0, "each partition holds `N` records"),
-		MaxBytes:    flags.Int64("max-bytes", 0, "the broker stores `N` bytes; 0 is no limit"),
-		MaxPayload:  flags.Int("max-payload", 0, "a payload has at most `N` bytes"),
-		Binary:      flags.Bool("binary", false, "allow payloads that are not UTF-8"),
-		KafkaLimits: flags.Bool("kafka-limits", false, "allow long names, and a capacity above 1,000"),
-	}
-	withoutMessages := flags.Bool("without-messages", false, "leave out the message broker of a cluster")
-	return func() transfer.Changes {
-		return transfer.Changes{
-			Capacity:        ifGiven(cmd, "capacity", all.Capacity),
-			MaxBytes:        ifGiven(cmd, "max-bytes", all.MaxBytes),
-			MaxPayload:      ifGiven(cmd, "max-payload", all.MaxPayload),
-			Binary:          ifGiven(cmd, "binary", all.Binary),
-			KafkaLimits:     ifGiven(cmd, "kafka-limits", all.KafkaLimits),
-			WithoutMessages: *withoutMessages,
-		}
-	}
-}
-
-func ifGiven[T any](cmd *cobra.Command, flag string, value *T) *T {
-	if cmd.Flags().Changed(flag) {
-		return value
-	}
-	return nil
-}
-
-// flagNames replaces the names of options in the errors of a target.
-var flagNames = strings.NewReplacer(
-	"capacity_per_partition", "--capacity",
-	"the option max_payload", "--max-payload",
-	"max_payload", "--max-payload",
-	"the option kafka_limits", "--kafka-limits",
-	"kafka_limits", "--kafka-limits",
-	"the option binary", "--binary",
-	"max_bytes", "--max-bytes",
-	"without_messages", "--without-messages",
-)
-
 // A reworded error has another text.
 type reworded struct {
 	error
@@ -185,9 +145,18 @@ func (h home) forTransfer() transfer.Home {
 }
 
 func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes) (transfer.Summary, error) {
-	return runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
+	s, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
 		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)
 	})
+	if n := s.Repartitioned.Pinned; n > 0 {
+		fmt.Fprintf(a.err, "eventbroker: warning: %s did not follow the key, because the sender chose the partition. "+
+			"Check that your senders choose well among the new partitions.\n", figure.Count(n, "record"))
+	}
+	if n := s.Repartitioned.Restarted; n > 0 {
+		fmt.Fprintf(a.err, "eventbroker: warning: the attempts of %s count from 1 again, "+
+			"because a group counts them only for the first record of a partition or key.\n", figure.Count(n, "record"))
+	}
+	return s, err
 }
 
 // runTransfer shows the progress of the work, and tells which broker an error is about.
@@ -220,6 +189,9 @@ func listContents(s transfer.Summary) (lines string) {
 		lines += fmt.Sprintf("\n  event broker:   %s, %s, %s, %s delayed, %s",
 			figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
 			figure.Count(c.Records, "record"), figure.Number(c.Delayed), figure.Count(c.DeadLetters, "dead letter"))
+	}
+	if n := s.Repartitioned.Topics; n > 0 {
+		lines += fmt.Sprintf("\n  new partitions and offsets in %s", figure.Count(n, "topic"))
 	}
 	if c := s.Message; c != nil {
 		lines += fmt.Sprintf("\n  message broker: %s, %s, %s, %s",

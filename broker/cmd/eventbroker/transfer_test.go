@@ -67,6 +67,47 @@ func TestBackupRestoreAndCopy(t *testing.T) {
 	assert.NoFileExists(t, missing)
 }
 
+func TestCopy_ChangesThePartitions(t *testing.T) {
+	f := newFixture(t, 2, "billing")
+	ok(t, "send", f.home, "orders", "first", "--key", "ann", "--partition", "0")
+	ok(t, "send", f.home, "orders", "second", "--key", "ann", "--partition", "1")
+	for _, value := range []string{"12", "orders=012"} {
+		wider := filepath.Join(t.TempDir(), "wider.db")
+		r := run(t, "copy", f.home, wider, "--partitions", value)
+		assert.Contains(t, r.out, "new partitions and offsets in 1 topic\n")
+		assert.Contains(t, r.err, "warning: 1 record did not follow the key")
+		b, err := file.Open(wider, file.Options{NoCreate: true})
+		require.NoError(t, err)
+		status, _ := b.Inspect("orders")
+		assert.Equal(t, 12, status.Partitions)
+		require.NoError(t, b.Close())
+	}
+	missing := filepath.Join(t.TempDir(), "missing.db")
+	for flags, message := range map[string]string{
+		"--partitions orders":                         "write TOPIC=N",
+		"--partitions =3":                             "write TOPIC=N",
+		"--partitions a=2,b=3":                        "repeat the flag for each topic",
+		"--partitions orders=3 --partitions orders=4": "has a number already",
+		"--partitions order=3":                        `--partitions: names the topic "order", but the source has ["orders"]`,
+		"--partitions 65":                             "--partitions: 65 is outside 1 through 64",
+		"--partitions 1 --capacity 1":                 "number of partitions: invalid argument: --capacity: is 1",
+		"--max-payload 0":                             "--max-payload: 0 is outside 1 through",
+	} {
+		r := run(t, append([]string{"copy", f.home, missing}, strings.Fields(flags)...)...)
+		assert.Equal(t, exitUsage, r.code, flags)
+		assert.Contains(t, r.err, message)
+		assert.NoFileExists(t, missing)
+	}
+}
+
+func TestBackup_PrintsUTCInJSON(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	summary, err := transfer.Backup(t.Context(), transfer.Home{Path: f.home}, filepath.Join(t.TempDir(), "b"),
+		transfer.Options{})
+	require.NoError(t, err)
+	assert.Same(t, time.UTC, summary.Time.Location())
+}
+
 func TestProgressLine(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		show := func(isTerminal bool, each time.Duration) string {

@@ -38,6 +38,24 @@ type Copyable interface {
 	Fit(Settings) (Counts, error)
 }
 
+// A Repartitioner is the [Copyable] of an event broker.
+type Repartitioner interface {
+	// Repartition gives topics these numbers of partitions. The empty name stands for the only topic. It fails with
+	// [broker.ErrInvalidArgument] if the records would not fit the capacity, or if a group would skip or repeat a record.
+	// The state machine must have no members. Call Fit next, with the same settings.
+	Repartition(partitions map[string]int, wanted Settings) (Repartitioned, error)
+}
+
+// Repartitioned says what a [Repartitioner] has changed.
+type Repartitioned struct {
+	// Topics is the number of topics that have another number of partitions now.
+	Topics int `json:"topics"`
+	// Pinned records have a key, but their sender has chosen another partition. They have not followed their key.
+	Pinned int64 `json:"pinned"`
+	// Restarted records had failed attempts, and are now behind another record. Their attempts count from 1 again.
+	Restarted int64 `json:"restarted"`
+}
+
 // An ExistingBroker is a broker that the target of a copy has already.
 type ExistingBroker struct {
 	Settings  Settings

@@ -16,17 +16,7 @@ import (
 func ReadBlocks(file *stored.File, from remote.BlockReader) *stored.State {
 	for name, t := range file.Image.Topics {
 		r := topicReader{name, t, file.Shelved[name], from}
-		for i := range t.Partitions {
-			log := slices.AppendSeq(make([]stored.Record, 0, r.retained(i)), r.log(i))
-			t.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: log}
-			if t.Delays != nil {
-				records := slices.SortedFunc(r.delayed(i), stored.CompareDelayed)
-				t.Delays.Partitions[i] = stored.DelayQueue{Records: records}
-			}
-		}
-		for group := range t.Groups {
-			t.Groups[group] = r.wholeGroup(group)
-		}
+		r.readAll()
 	}
 	return file.Image
 }
@@ -38,6 +28,22 @@ type topicReader struct {
 	topic  stored.Topic
 	blocks stored.TopicBlocks
 	from   remote.BlockReader // nil for a cluster, which has no blocks
+}
+
+// readAll puts all records and dead letters into the topic. After that, the reader must get no further call.
+func (r *topicReader) readAll() {
+	t := r.topic
+	for i := range t.Partitions {
+		log := slices.AppendSeq(make([]stored.Record, 0, r.retained(i)), r.log(i))
+		t.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: log}
+		if t.Delays != nil {
+			records := slices.SortedFunc(r.delayed(i), stored.CompareDelayed)
+			t.Delays.Partitions[i] = stored.DelayQueue{Records: records}
+		}
+	}
+	for group := range t.Groups {
+		t.Groups[group] = r.wholeGroup(group)
+	}
 }
 
 // wholeGroup returns the group with all its records and dead letters.

@@ -1,6 +1,6 @@
 // Package snapshot works on a whole copy of a broker's state, in the forms of package stored. It moves the
-// copy's records into the blocks of a file and back, validates a copy that comes from outside, and checks whether
-// a copy fits other settings. It never touches a running broker.
+// copy's records into the blocks of a file and back, validates a copy that comes from outside, checks whether
+// a copy fits other settings, and changes the number of its partitions. It never touches a running broker.
 //
 // A function that reads or writes blocks fails like [block.Must].
 package snapshot

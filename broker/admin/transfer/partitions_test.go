@@ -1,0 +1,354 @@
+package transfer
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+var (
+	sceneTime = time.UnixMilli(1e9)
+	sceneKeys = strings.Fields("a b c d e f g h i j k l")
+)
+
+// partitionOfKey asks a broker in memory.
+func partitionOfKey(t *testing.T, key string, partitions int) int {
+	b := must(event.New(1, event.Options{}))
+	defer b.Close() //nolint:errcheck // always nil
+	must(b.Create("t", partitions))
+	return must(b.Send(t.Context(), "t", "", event.SendOptions{Key: key})).Partition
+}
+
+// A scene is a random topic "t", and what the test knows about it. Each record has a payload of its own.
+type scene struct {
+	*rand.Rand
+	t          *testing.T
+	b          *event.Broker
+	partitions int
+	orders     map[string]event.Order
+	sentTo     map[string]int  // payload => partition
+	rejected   map[string]bool // by group and payload
+}
+
+func newScene(t *testing.T, b *event.Broker, seed int) *scene {
+	s := &scene{Rand: rand.New(rand.NewPCG(uint64(seed), 0)), t: t, b: b, orders: map[string]event.Order{},
+		sentTo: map[string]int{}, rejected: map[string]bool{}}
+	s.partitions = 1 + s.IntN(5)
+	must(b.Create("t", s.partitions))
+	for i := range s.IntN(5) {
+		s.orders[fmt.Sprint("g", i)] = []event.Order{event.ByPartition, event.ByKey}[s.IntN(2)]
+	}
+	s.join(b)
+	groups := slices.Sorted(maps.Keys(s.orders))
+	for range 50 + s.IntN(250) {
+		if len(groups) == 0 || s.IntN(2) == 0 {
+			s.send()
+		} else {
+			s.handle(groups[min(s.IntN(len(groups)), s.IntN(len(groups)))]) // the first groups are faster
+		}
+	}
+	return s
+}
+
+func (s *scene) join(b *event.Broker) {
+	for group, order := range s.orders {
+		must(b.JoinWith("t", group, "m", event.Rules{Order: order}))
+	}
+}
+
+func (s *scene) send() {
+	payload := fmt.Sprint(len(s.sentTo), strings.Repeat(".", s.IntN(100)))
+	o := event.SendOptions{Key: sceneKeys[s.IntN(len(sceneKeys))], Time: sceneTime.Add(time.Duration(s.IntN(1e9)))}
+	switch s.IntN(10) {
+	case 0:
+		o.Key = ""
+	case 1:
+		o.Partition = new(s.IntN(s.partitions))
+	case 2:
+		o.NotBefore = sceneTime.Add(time.Duration(s.IntN(100)-20) * time.Minute)
+	case 3:
+		s.sentTo[payload] = s.IntN(s.partitions)
+		must(s.b.Publish("t", s.sentTo[payload], payload))
+		return
+	}
+	s.sentTo[payload] = must(s.b.Send(s.t.Context(), "t", payload, o)).Partition
+}
+
+func (s *scene) handle(group string) {
+	if s.IntN(10) == 0 {
+		must(s.b.Redeliver("t", group, event.Deliveries(must(s.b.DeadLetters("t", group)))))
+		return
+	}
+	for _, r := range must(s.b.NextAt("t", group, "m", nil, 1+s.IntN(3), sceneTime)).Records {
+		settlement := r.Settle(event.Ack)
+		switch n := s.IntN(40); {
+		case n < 1:
+			settlement = r.Settle(event.Retry)
+			settlement.Rest = time.Hour
+		case n < 9:
+			settlement = r.Settle(event.Retry)
+		case n < 16:
+			settlement = r.Settle(event.Reject)
+			s.rejected[group+r.Payload] = true
+		}
+		must(s.b.SettleWith("t", group, "m", settlement, "reason "+r.Payload, sceneTime))
+	}
+}
+
+// hasConflict reports whether no order of a new partition suits all groups ordered by partition: each of two groups
+// needs a record that the other has settled.
+func (s *scene) hasConflict(partitions int) bool {
+	needs := map[[2]any]map[string]bool{} // by new partition and group
+	for group, order := range s.orders {
+		for i := range partitions {
+			needs[[2]any{i, group}] = map[string]bool{}
+		}
+		for i := 0; order == event.ByPartition && i < s.partitions; i++ {
+			for _, r := range must(s.b.Peek("t", group, i, 0, event.MaxPage)) {
+				needs[[2]any{s.destination(r, partitions), group}][r.Payload] = true
+			}
+		}
+	}
+	exceeds := func(a, b map[string]bool) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Keys(a)), func(payload string) bool { return !b[payload] })
+	}
+	for first, a := range needs {
+		for second, b := range needs {
+			if first[0] == second[0] && exceeds(a, b) && exceeds(b, a) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (s *scene) destination(r event.ConsumerRecord, partitions int) int {
+	from, isOld := s.sentTo[r.Payload]
+	if key := r.Attributes.Key(); key != "" && (!isOld || partitionOfKey(s.t, key, s.partitions) == from) {
+		return partitionOfKey(s.t, key, partitions)
+	}
+	return from % partitions
+}
+
+// An outcome is all that the groups get from a copy of a scene, in a form that does not depend on the partitions.
+type outcome struct {
+	Lists    map[string][]string // what has an order
+	attempts map[string]int      // by group and payload
+}
+
+// finish sends a new record of each key, and lets the groups handle everything, with their dead letters at the end.
+func (s *scene) finish(h Home, partitions int) outcome {
+	b := open(s.t, h)
+	defer b.Close() //nolint:errcheck // always nil
+	o := outcome{map[string][]string{}, map[string]int{}}
+	note := func(list string, values ...any) { o.Lists[list] = append(o.Lists[list], fmt.Sprint(values...)) }
+	status := must(b.Inspect("t"))
+	require.Equal(s.t, partitions, status.Partitions)
+	note("delayed", status.Delayed, status.NextDue)
+	for _, g := range status.Groups {
+		note("counters", g.Name, g.Order, g.Lag, g.DeadLetters, g.Acknowledged, g.Failed, g.Reason, g.FailedAt)
+	}
+	for _, key := range sceneKeys {
+		must(b.Send(s.t.Context(), "t", "new "+key, event.SendOptions{Key: key, Time: sceneTime}))
+	}
+	orders := s.orders
+	if len(orders) == 0 {
+		orders = map[string]event.Order{"late": event.ByPartition}
+	}
+	drain := func(group string, now time.Time) (all []event.ConsumerRecord) {
+		for {
+			taken := must(b.NextAt("t", group, "m", nil, 1, now)).Records
+			if len(taken) == 0 {
+				return all
+			}
+			must(b.SettleWith("t", group, "m", taken[0].Settle(event.Ack), "", now))
+			require.Equal(s.t, s.destination(taken[0], partitions), taken[0].Partition, taken[0].Payload)
+			all = append(all, taken[0])
+		}
+	}
+	for group, order := range orders {
+		must(b.JoinWith("t", group, "m", event.Rules{Order: order}))
+	}
+	later := sceneTime.Add(24 * time.Hour)
+	for _, now := range []time.Time{sceneTime, later} {
+		for group, order := range orders {
+			for _, r := range drain(group, now) {
+				key := r.Attributes.Key()
+				from, isOld := s.sentTo[r.Payload]
+				if !isOld {
+					from = partitionOfKey(s.t, key, s.partitions)
+				}
+				if key == "" && order == event.ByKey {
+					key = r.Payload // it has no order
+				}
+				note(fmt.Sprint(group, from, key, s.rejected[group+r.Payload]), r.Payload, r.Attributes)
+				o.attempts[group+r.Payload] = r.Attempt
+			}
+		}
+	}
+	for group := range orders {
+		for _, f := range must(b.Failures("t", group)) {
+			r := f.Record
+			note("dead "+group, r.Payload, r.Attributes, r.Attempt, r.Delivery, f.Reason, f.Member, f.Time)
+			must(b.Redeliver("t", group, []int64{r.Delivery}))
+			note("redelivered "+group, drain(group, later)[0].Payload)
+		}
+	}
+	require.Zero(s.t, must(b.Inspect("t")).Retained)
+	return o
+}
+
+// MV-03
+func TestCopy_ToOtherPartitionsKeepsKeysAndProgress(t *testing.T) {
+	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
+	var copied, refused int
+	for seed := range 25 + 100*rounds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			source, b := create(t, file.Options{})
+			s := newScene(t, b, seed)
+			sources := []Home{source, asArchive(t, source)}
+			wanted := s.finish(copyTo(t, source, newFile(t), Changes{}), s.partitions)
+			for i, n := range []int{1 + s.IntN(7), 1 + s.IntN(3), s.partitions * (2 + s.IntN(3))} {
+				to := newFile(t)
+				summary, err := Copy(t.Context(), sources[(seed+i)%2], to, Changes{Partitions: &Partitions{"t": n}}, Options{})
+				if s.hasConflict(n) {
+					require.NotZero(t, n%s.partitions)
+					require.ErrorContains(t, err, "let one of them catch up")
+					require.Empty(t, filesOf(to))
+					refused++
+					continue
+				}
+				require.NoError(t, err)
+				copied++
+				got := s.finish(to, n)
+				require.Equal(t, wanted.Lists, got.Lists, "%d to %d partitions", s.partitions, n)
+				var restarted int64
+				for record, attempt := range wanted.attempts {
+					if got.attempts[record] != attempt {
+						require.Equal(t, 1, got.attempts[record])
+						restarted++
+					}
+				}
+				require.Equal(t, restarted, summary.Repartitioned.Restarted)
+				require.True(t, restarted == 0 || n%s.partitions != 0, "a multiple keeps all attempts")
+			}
+		})
+	}
+	assert.Positive(t, min(copied, refused))
+}
+
+// withTopic returns a file with the topic "t", whose groups have the member "m".
+func withTopic(t *testing.T, o file.Options, partitions int, groups map[string]event.Order) (Home, *event.Broker) {
+	h, b := create(t, o)
+	must(b.Create("t", partitions))
+	(&scene{orders: groups}).join(b)
+	return h, b
+}
+
+// settleNext settles the next record of the group, and returns it.
+func settleNext(b *event.Broker, group string, outcome event.Outcome, rest time.Duration) event.ConsumerRecord {
+	r := must(b.NextAt("t", group, "m", nil, 1, sceneTime)).Records[0]
+	settlement := r.Settle(outcome)
+	settlement.Rest = rest
+	must(b.SettleWith("t", group, "m", settlement, "", sceneTime))
+	return r
+}
+
+func TestCopy_ToOtherPartitionsMovesABackOffWithItsRecord(t *testing.T) {
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		groups := map[string]event.Order{"g": order}
+		source, b := withTopic(t, file.Options{}, 1, groups)
+		require.NotZero(t, partitionOfKey(t, "b", 3))
+		require.NotEqual(t, partitionOfKey(t, "a", 3), partitionOfKey(t, "b", 3))
+		for _, key := range []string{"b", "b", "a"} {
+			must(b.Send(t.Context(), "t", key, event.SendOptions{Key: key}))
+		}
+		settleNext(b, "g", event.Retry, time.Hour)
+
+		b = open(t, copyTo(t, source, newFile(t), Changes{Partitions: &Partitions{"": 3}}))
+		(&scene{orders: groups}).join(b)
+		assert.Equal(t, "a", settleNext(b, "g", event.Ack, 0).Payload)
+		assert.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime.Add(time.Hour-time.Millisecond))).Records)
+		assert.Equal(t, 2, must(b.NextAt("t", "g", "m", nil, 1, sceneTime.Add(time.Hour))).Records[0].Attempt)
+	}
+}
+
+func TestCopy_ToOtherPartitionsUsesNoPositionAgain(t *testing.T) {
+	source, b := withTopic(t, file.Options{}, 2, nil)
+	must(b.Create("other", 2))
+	must(b.Publish("other", 1, "stays"))
+	for i, payload := range []string{"first", "second", "third"} { // the times order the records of two partitions
+		o := event.SendOptions{Key: "k", Partition: new(1 - i%2), Time: sceneTime.Add(time.Duration(i) * time.Second)}
+		must(b.Send(t.Context(), "t", payload, o))
+	}
+	to := newFile(t)
+	summary := must(Copy(t.Context(), source, to, Changes{Partitions: &Partitions{"t": 1, "other": 2}}, Options{}))
+	assert.Equal(t, Repartitioned{Topics: 1, Pinned: int64(2 - partitionOfKey(t, "k", 2))}, summary.Repartitioned)
+	b = open(t, to)
+	var got []string
+	for _, r := range append(must(b.Peek("t", "", 0, 0, 9)), must(b.Peek("other", "", 1, 0, 9))...) {
+		got = append(got, fmt.Sprint(r.Offset, " ", r.Payload))
+	}
+	assert.Equal(t, []string{"3 first", "4 second", "5 third", "0 stays"}, got)
+}
+
+// MV-03
+func TestCopy_RefusesPartitionsThatCannotWork(t *testing.T) {
+	publish := func(b *event.Broker, n int) {
+		for i := range 2 * n {
+			must(b.Publish("t", i%2, "x"))
+		}
+	}
+	one := Partitions{"t": 1}
+	for text, c := range map[string]struct {
+		fill       func(*event.Broker)
+		partitions Partitions
+	}{
+		"0 is outside 1 through 64":           {partitions: Partitions{"t": 0}},
+		"65 is outside 1 through 64":          {partitions: Partitions{"": 65}},
+		`topic "u", but the source has ["t"]`: {partitions: Partitions{"u": 1}},
+		`two numbers for topic "t"`:           {partitions: Partitions{"t": 1, "": 1}},
+		`needs the name of a topic; the source has ["t" "u"]`: {func(b *event.Broker) {
+			must(b.Create("u", 1))
+		}, Partitions{"": 1}},
+		`is 1100, but partition 0 of topic "t" has 1102 records`: {func(b *event.Broker) { publish(b, 551) }, one},
+		`group "b" is ahead of "a" in partition 1, but behind it in partition 0`: {func(b *event.Broker) {
+			must(b.CreateGroup("t", "a"))
+			must(b.CreateGroup("t", "b"))
+			publish(b, 1)
+			must(b.Seek("t", "a", 0, 1))
+			must(b.Seek("t", "b", 1, 1))
+		}, one},
+		`group "g" would need 1026 keys, but holds 1024; let that group catch up, or choose a multiple of 2`: {
+			func(b *event.Broker) {
+				must(b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey}))
+				publish(b, 513)
+				for range 1026 {
+					must(b.NextAt("t", "g", "m", nil, 1, sceneTime))
+				}
+			}, one},
+	} {
+		source, b := withTopic(t, file.Options{Capacity: 1100}, 2, nil)
+		if c.fill != nil {
+			c.fill(b)
+		}
+		for _, from := range []Home{source, asArchive(t, source)} {
+			to := newFile(t)
+			_, err := Copy(t.Context(), from, to, Changes{Partitions: &c.partitions}, Options{})
+			require.ErrorIs(t, err, broker.ErrInvalidArgument, text)
+			require.ErrorContains(t, err, text)
+			require.Empty(t, filesOf(to), text)
+		}
+	}
+}
