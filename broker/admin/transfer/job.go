@@ -42,7 +42,7 @@ func (j *job) run() (Summary, error) {
 		return Summary{}, ofTarget(osfile.InvalidPath(j.to.Path, "is the lock file of the source; choose a new path"))
 	}
 	var err error
-	if most := j.changes.MaxPayload; most != nil && *most == 0 { // the broker would take it for the default of a cluster
+	if most := j.changes.MaxPayload; most != nil && *most == 0 { // a broker would take it for 1,024
 		return Summary{}, ofTarget(broker.CheckRange("max_payload", 0, 1, broker.MaxMaxPayload))
 	}
 	if j.isArchive = j.from.URL != ""; !j.isArchive {

@@ -135,7 +135,7 @@ func (s *scene) hasConflict(partitions int) bool {
 
 func (s *scene) destination(r event.ConsumerRecord, partitions int) int {
 	from, isOld := s.sentTo[r.Payload]
-	if key := r.Attributes.Key(); key != "" && (!isOld || partitionOfKey(s.t, key, s.partitions) == from) {
+	if key := r.Key(); key != "" && (!isOld || partitionOfKey(s.t, key, s.partitions) == from) {
 		return partitionOfKey(s.t, key, partitions)
 	}
 	return from % partitions
@@ -184,7 +184,7 @@ func (s *scene) finish(h Home, partitions int) outcome {
 	for _, now := range []time.Time{sceneTime, later} {
 		for group, order := range orders {
 			for _, r := range drain(group, now) {
-				key := r.Attributes.Key()
+				key := r.Key()
 				from, isOld := s.sentTo[r.Payload]
 				if !isOld {
 					from = partitionOfKey(s.t, key, s.partitions)
@@ -221,7 +221,8 @@ func TestCopy_ToOtherPartitionsKeepsKeysAndProgress(t *testing.T) {
 			wanted := s.finish(copyTo(t, source, newFile(t), Changes{}), s.partitions)
 			for i, n := range []int{1 + s.IntN(7), 1 + s.IntN(3), s.partitions * (2 + s.IntN(3))} {
 				to := newFile(t)
-				summary, err := Copy(t.Context(), sources[(seed+i)%2], to, Changes{Partitions: &Partitions{"t": n}}, Options{})
+				changes := Changes{Partitions: &Partitions{"t": n}}
+				summary, err := Copy(t.Context(), sources[(seed+i)%2], to, changes, Options{})
 				if s.hasConflict(n) {
 					require.NotZero(t, n%s.partitions)
 					require.ErrorContains(t, err, "let one of them catch up")

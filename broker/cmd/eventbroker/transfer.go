@@ -29,21 +29,26 @@ offsets, attempts, delayed records and dead letters, and the message broker of a
 cluster. Records in flight count as not yet taken. The file of a broker grows
 meanwhile, because it reuses no space during a backup.
 
-It replaces an earlier backup at FILE when the new one is complete, and no other file.`,
+It replaces an earlier backup at FILE when the new one is complete, and no other file.
+If FILE is -, the backup goes to standard output, and the report to standard error.
+It passes through a temporary file in $TMPDIR.`,
 		Example: `  eventbroker backup orders.db /backups/orders.backup
-  eventbroker backup nats://127.0.0.1:4222/orders /backups/orders.backup`,
+  eventbroker backup nats://127.0.0.1:4222/orders /backups/orders.backup
+  eventbroker backup orders.db - | gzip > orders.backup.gz`,
 		GroupID: groupMove,
 		Args:    arguments,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			from, to, err := parseHomes(args)
+			from, err := parseBroker(args[0])
 			if err != nil {
 				return err
-			} else if to.isCluster() {
-				return usagef("FILE is an address; to fill a cluster, use: eventbroker copy")
 			}
-			s, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
-				return transfer.Backup(cmd.Context(), from.forTransfer(), to.path, o)
-			})
+			var s transfer.Summary
+			to := home{shown: "standard output"}
+			if isStandardOutput(args[1]) {
+				s, err = a.backupToOutput(cmd.Context(), from)
+			} else if to, err = parseBroker(args[1]); err == nil {
+				s, err = a.backup(cmd.Context(), from, to)
+			}
 			if err == nil {
 				a.report(s, "Saved %s%s to %s.%s", from, asOf(s), to, listContents(s))
 			}
@@ -52,28 +57,46 @@ It replaces an earlier backup at FILE when the new one is complete, and no other
 	}
 }
 
+func (a *app) backup(ctx context.Context, from, to home) (transfer.Summary, error) {
+	if to.isCluster() {
+		return transfer.Summary{}, usagef("FILE is an address; to fill a cluster, use: eventbroker copy")
+	}
+	return runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
+		return transfer.Backup(ctx, from.forTransfer(), to.path, o)
+	})
+}
+
 func (a *app) restoreCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "restore FILE TARGET",
 		Short: "make a new broker from a backup",
 		Long: `restore makes a new broker from the backup of a file or of a cluster. Workers
 get again what they have handled since the backup, and later records are missing.
+If FILE is -, the backup comes from standard input, through a temporary file in $TMPDIR.
 
 ` + targetHelp,
 		Example: `  eventbroker restore /backups/orders.backup orders.db
-  eventbroker restore /backups/orders.backup nats://127.0.0.1:4222/orders`,
+  eventbroker restore /backups/orders.backup nats://127.0.0.1:4222/orders
+  gzip -dc orders.backup.gz | eventbroker restore - orders.db`,
 		GroupID: groupMove,
 		Args:    arguments,
 	}
 	changes := changeFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		from, to, err := parseHomes(args)
+		to, err := parseBroker(args[1])
 		if err != nil {
 			return err
-		} else if from.isCluster() {
-			return usagef("FILE is an address; to read a cluster, use: eventbroker copy")
 		}
-		s, err := a.copy(cmd.Context(), from, to, changes())
+		var s transfer.Summary
+		from := home{shown: "standard input"}
+		if isStandardInput(args[0]) {
+			s, err = a.restoreFromInput(cmd.Context(), to, changes())
+		} else if from, err = parseBroker(args[0]); err == nil {
+			if from.isCluster() {
+				return usagef("FILE is an address; to read a cluster, use: eventbroker copy")
+			}
+			s, err = a.copy(cmd.Context(), from, to, changes())
+		}
 		if err == nil {
 			a.report(s, "Restored %s%s to %s.%s", from, asOf(s), to, listContents(s))
 		}
@@ -134,10 +157,19 @@ func (e reworded) Error() string { return e.text }
 func (e reworded) Unwrap() error { return e.error }
 
 func parseHomes(args []string) (from, to home, err error) {
-	if from, err = parseHome(args[0]); err == nil {
-		to, err = parseHome(args[1])
+	if from, err = parseBroker(args[0]); err == nil {
+		to, err = parseBroker(args[1])
 	}
 	return from, to, err
+}
+
+// parseBroker is parseHome for an argument that cannot be a pipe.
+func parseBroker(argument string) (home, error) {
+	if isStandardInput(argument) || isStandardOutput(argument) {
+		return home{}, usagef("%s cannot stand here; only these take a pipe: "+
+			"eventbroker backup BROKER -, and eventbroker restore - TARGET", argument)
+	}
+	return parseHome(argument)
 }
 
 func (h home) forTransfer() transfer.Home {
@@ -145,6 +177,9 @@ func (h home) forTransfer() transfer.Home {
 }
 
 func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes) (transfer.Summary, error) {
+	if c := findCompression(from.path); c != nil {
+		return transfer.Summary{}, usagef("%q is compressed with %s; run: %s", from.path, c.name, c.pipe(from.path, to))
+	}
 	s, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
 		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)
 	})

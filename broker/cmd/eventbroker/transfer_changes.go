@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -52,7 +51,7 @@ func (f partitionsFlag) Set(text string) error {
 	if !hasTopic {
 		topic, number = "", text
 	}
-	n, err := strconv.ParseInt(number, 10, 64)
+	n, err := parseNumber(number)
 	if err != nil || n != int64(int(n)) || hasTopic && topic == "" {
 		return errors.New("write TOPIC=N, such as orders=12, and repeat the flag for each topic")
 	}

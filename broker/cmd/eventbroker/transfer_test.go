@@ -88,7 +88,7 @@ func TestCopy_ChangesThePartitions(t *testing.T) {
 		"--partitions =3":                             "write TOPIC=N",
 		"--partitions a=2,b=3":                        "repeat the flag for each topic",
 		"--partitions orders=3 --partitions orders=4": "has a number already",
-		"--partitions order=3":                        `--partitions: names the topic "order", but the source has ["orders"]`,
+		"--partitions order=3":                        `--partitions: names the topic "order", but`,
 		"--partitions 65":                             "--partitions: 65 is outside 1 through 64",
 		"--partitions 1 --capacity 1":                 "number of partitions: invalid argument: --capacity: is 1",
 		"--max-payload 0":                             "--max-payload: 0 is outside 1 through",

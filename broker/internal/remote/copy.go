@@ -41,8 +41,8 @@ type Copyable interface {
 // A Repartitioner is the [Copyable] of an event broker.
 type Repartitioner interface {
 	// Repartition gives topics these numbers of partitions. The empty name stands for the only topic. It fails with
-	// [broker.ErrInvalidArgument] if the records would not fit the capacity, or if a group would skip or repeat a record.
-	// The state machine must have no members. Call Fit next, with the same settings.
+	// [broker.ErrInvalidArgument] if the records would not fit the capacity, or if a group would skip or repeat a
+	// record. The state machine must have no members. Call Fit next, with the same settings.
 	Repartition(partitions map[string]int, wanted Settings) (Repartitioned, error)
 }
 

@@ -25,7 +25,8 @@ func windowRecords(g *stored.Group) (records []windowRecord) {
 			records = append(records, windowRecord{entry, position{i, e.State.Offset}, !hasHead[e.State.Key]})
 			hasHead[e.State.Key] = e.State.Key != 0
 			for _, held := range e.Backlog {
-				records = append(records, windowRecord{stored.Entry{Record: held.Record}, position{i, held.Number}, false})
+				entry = stored.Entry{Record: held.Record}
+				records = append(records, windowRecord{entry, position{i, held.Number}, false})
 			}
 		}
 	}
@@ -36,11 +37,11 @@ func windowRecords(g *stored.Group) (records []windowRecord) {
 func copiesOf(g *stored.Group) map[position]string {
 	keys := map[position]string{}
 	for _, r := range g.Dead {
-		keys[position{r.Partition, r.Offset}] = r.Attributes.Key()
+		keys[position{r.Partition, r.Offset}] = r.Key()
 	}
 	for _, p := range g.Places {
 		for _, r := range p.Offered {
-			keys[position{r.Partition, r.Offset}] = r.Attributes.Key()
+			keys[position{r.Partition, r.Offset}] = r.Key()
 		}
 	}
 	for _, r := range windowRecords(g) {
@@ -211,8 +212,8 @@ func (g *groupMove) moveWindows() error {
 	}
 	for _, w := range windows {
 		if len(w.Slots) > base.MaxEntries {
-			return g.refuse(fmt.Sprintf("a window of group %q would need %d keys, but holds %d; let that group catch up",
-				g.name, len(w.Slots), base.MaxEntries))
+			return g.refuse(fmt.Sprintf("a window of group %q would need %d keys, but holds %d; "+
+				"let that group catch up", g.name, len(w.Slots), base.MaxEntries))
 		}
 		g.new.Windows = append(g.new.Windows, w.Window)
 	}

@@ -1,0 +1,171 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/term"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+)
+
+// A backup in a pipe passes through a temporary file, because the backup of a file is neither written nor read in
+// order. Besides, a slow pipe then holds up no broker.
+
+func isStandardInput(argument string) bool {
+	return slices.Contains([]string{"-", "/dev/stdin", "/dev/fd/0", "/proc/self/fd/0"}, argument)
+}
+
+func isStandardOutput(argument string) bool {
+	return slices.Contains([]string{"-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"}, argument)
+}
+
+// fileOf returns the file of a standard stream, or nil.
+func fileOf(stream any) *os.File {
+	if checked, ok := stream.(*checkedWriter); ok {
+		stream = checked.Writer
+	}
+	f, _ := stream.(*os.File)
+	return f
+}
+
+func isTerminal(stream any) bool {
+	f := fileOf(stream)
+	return f != nil && term.IsTerminal(int(f.Fd()))
+}
+
+// backupToOutput writes a backup to standard output. After that, results go to standard error.
+func (a *app) backupToOutput(ctx context.Context, from home) (s transfer.Summary, err error) {
+	if isTerminal(a.out) {
+		return s, usagef("standard output is a terminal; send the backup to a pipe or a file, for example with " +
+			"| gzip > orders.backup.gz")
+	}
+	out := a.out
+	a.out = a.err
+	err = withTemporaryFile(func(temporary home) error {
+		if s, err = a.backup(ctx, from, temporary); err != nil {
+			return err
+		}
+		f, err := osfile.OpenFile(temporary.path, os.O_RDONLY, 0)
+		if err != nil {
+			return err
+		}
+		defer f.Close() //nolint:errcheck // it was only read
+		if err := copyUntil(ctx, out, f); err != nil {
+			return fmt.Errorf("the backup on standard output is incomplete: %w", err)
+		}
+		if info, err := fileOf(out).Stat(); err == nil && info.Mode().IsRegular() {
+			return fileOf(out).Sync()
+		}
+		return nil
+	})
+	return s, err
+}
+
+// restoreFromInput restores the backup that comes from standard input.
+func (a *app) restoreFromInput(ctx context.Context, to home, changes transfer.Changes) (s transfer.Summary, err error) {
+	if a.interactive || isTerminal(a.in) {
+		return s, usagef("standard input is a terminal; give the backup as a path, or with < or a pipe")
+	}
+	err = withTemporaryFile(func(temporary home) error {
+		f, err := osfile.OpenFile(temporary.path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		if err := cmp.Or(copyUntil(ctx, f, a.in), f.Close()); err != nil {
+			return fmt.Errorf("%w; the target is unchanged", err)
+		}
+		if c := findCompression(temporary.path); c != nil {
+			return usagef("standard input is compressed with %s; save it, and run: %s", c.name, c.pipe("FILE", to))
+		}
+		s, err = a.copy(ctx, temporary, to, changes)
+		if err != nil {
+			return reworded{err, strings.ReplaceAll(err.Error(), strconv.Quote(temporary.path), "standard input")}
+		}
+		return nil
+	})
+	return s, err
+}
+
+// withTemporaryFile calls use with a free path in a folder that only this user can read, and then removes that folder.
+func withTemporaryFile(use func(home) error) error {
+	const advice = "%w\nA backup in a pipe needs a temporary file; set TMPDIR (on Windows, TMP) to a folder with room"
+	folder, err := os.MkdirTemp("", "eventbroker-")
+	if err != nil {
+		return fmt.Errorf(advice, err)
+	}
+	defer osfile.Retry(func() error { return os.RemoveAll(folder) }) //nolint:errcheck // the work does not depend on it
+	path := filepath.Join(folder, "backup")
+	err = use(home{path: path, shown: path})
+	isFull := osfile.NoRoom(err) != nil || errors.Is(err, broker.ErrDiskFull)
+	if isFull && strings.Contains(err.Error(), filepath.Base(folder)) { // otherwise another disk is full
+		return fmt.Errorf(advice, err)
+	}
+	return err
+}
+
+// copyUntil is [io.Copy], but returns when ctx ends, even if a pipe blocks. It also fails if ctx has ended together
+// with the input, because Ctrl-C may have ended the writer.
+func copyUntil(ctx context.Context, to io.Writer, from io.Reader) error {
+	done := make(chan error, 1)
+	go func() {
+		// Without ReadFrom and WriteTo, a file is not locked while the pipe blocks, so the caller can close it.
+		_, err := io.Copy(struct{ io.Writer }{to}, struct{ io.Reader }{from})
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return cmp.Or(ctx.Err(), err)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// A compression is a format of compressed files.
+type compression struct {
+	name   string
+	magic  string // the first bytes of a file
+	unpack string // the command that writes the content of a file to standard output
+}
+
+var compressions = []compression{
+	{"gzip", "\x1f\x8b", "gzip -dc"},
+	{"zstd", "\x28\xb5\x2f\xfd", "zstd -dc"},
+	{"xz", "\xfd7zXZ\x00", "xz -dc"},
+	{"bzip2", "BZh", "bzip2 -dc"},
+	{"zip", "PK\x03\x04", "unzip -p"},
+}
+
+// findCompression returns nil unless the path has a compressed file.
+func findCompression(path string) *compression {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return nil
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer f.Close() //nolint:errcheck // it was only read
+	first, _ := io.ReadAll(io.LimitReader(f, 16))
+	for _, c := range compressions {
+		if strings.HasPrefix(string(first), c.magic) {
+			return &c
+		}
+	}
+	return nil
+}
+
+// pipe returns the command that restores a compressed backup.
+func (c *compression) pipe(path string, to home) string {
+	return fmt.Sprintf("%s %s | eventbroker restore - %s", c.unpack, shellWord(path), shellWord(to.String()))
+}
