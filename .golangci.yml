@@ -102,6 +102,7 @@ linters:
             - *codec
             - *remote
             - *base
+            - &notice github.com/eventbroker/eventbroker/broker/notice$
             - &protocol github.com/eventbroker/eventbroker/broker/event/internal/protocol$
         machine:
           files: ["**/broker/event/internal/machine/*.go", "!$test"]
@@ -125,7 +126,7 @@ linters:
             - $gostd
             - *broker
             - &service github.com/eventbroker/eventbroker/broker/event/service$
-            - &notice github.com/eventbroker/eventbroker/broker/notice$
+            - *notice
             - *codec
             - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
             - &membername github.com/eventbroker/eventbroker/broker/internal/membername$

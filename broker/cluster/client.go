@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"runtime"
 	"slices"
 	"sync"
@@ -20,6 +21,7 @@ type client struct {
 	system    string
 	limits    broker.Limits
 	timeout   time.Duration
+	logger    *slog.Logger
 	queued    signal
 	sendAlone int // how many of the next requests get only one call; only run uses this field
 
@@ -55,13 +57,14 @@ func (s signal) raise() {
 	}
 }
 
-func startClient(opened *requestSender, timeout time.Duration) *client {
+func startClient(opened *requestSender, timeout time.Duration, logger *slog.Logger) *client {
 	ctx, abort := context.WithCancel(context.Background())
 	c := &client{
 		sender:  opened,
 		system:  opened.hello.System,
 		limits:  opened.hello.Settings.Limits,
 		timeout: timeout,
+		logger:  logger,
 		queued:  newSignal(),
 		abort:   abort,
 		ended:   make(chan struct{}),
@@ -70,6 +73,9 @@ func startClient(opened *requestSender, timeout time.Duration) *client {
 	go c.run(ctx)
 	return c
 }
+
+// Logger is for the warnings of package event.
+func (c *client) Logger() *slog.Logger { return c.logger }
 
 func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte, error) {
 	made := &call{data: data, keepTrying: keepTrying, done: make(chan struct{})}

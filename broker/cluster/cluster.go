@@ -34,6 +34,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -94,6 +95,8 @@ type Options struct {
 	// Lease is how long the members of a silent client stay in their groups, from 2 seconds
 	// through 1 hour. The default is 10 seconds.
 	Lease time.Duration
+	// Logger gets the warnings of [event.Broker.Create]. The default is [slog.Default].
+	Logger *slog.Logger
 }
 
 // Connect returns the event broker of a cluster. The first client chooses the capacity and the
@@ -163,7 +166,7 @@ func connect(ctx context.Context, t Transport, system string, limit *int, o Opti
 		t.Close()
 		return nil, err
 	}
-	return startClient(sender, timeout), nil
+	return startClient(sender, timeout, cmp.Or(o.Logger, slog.Default())), nil
 }
 
 func checkDuration(argument string, d, low, high time.Duration) error {

@@ -50,8 +50,8 @@ type Options struct {
 	Sync bool
 	// Timeout is how long a call waits for the lock of the file, at most 24 hours. The default is 30 seconds.
 	Timeout time.Duration
-	// Logger gets the warnings of Open and Close, for example about calls that a loss of power has undone, and an
-	// error for a damaged block. The default is [slog.Default].
+	// Logger gets the warnings of Open, Create and Close, for example about calls that a loss of power has undone, and
+	// an error for a damaged block. The default is [slog.Default].
 	Logger *slog.Logger
 }
 
@@ -86,5 +86,8 @@ func Open(path string, o Options) (*event.Broker, error) {
 	}
 	return c.broker(), nil
 }
+
+// Logger is for the warnings of package event.
+func (c *client) Logger() *slog.Logger { return c.options.Logger }
 
 func (c *client) broker() *event.Broker { return event.NewRemote(c, c.settings.Limits) }

@@ -19,10 +19,13 @@ type Entry struct {
 }
 
 // Log writes the entry, with further attributes, to [slog.Default]. It does nothing if e is nil.
-func (e *Entry) Log(more ...slog.Attr) {
+func (e *Entry) Log(more ...slog.Attr) { e.LogTo(slog.Default(), more...) }
+
+// LogTo is [Entry.Log] with another logger.
+func (e *Entry) LogTo(logger *slog.Logger, more ...slog.Attr) {
 	if e != nil {
 		defer func() { _ = recover() }() // a worker must go on, and there is no other place to report the panic
-		slog.LogAttrs(context.Background(), e.Level, e.Message, slices.Concat(e.Attributes, more)...)
+		logger.LogAttrs(context.Background(), e.Level, e.Message, slices.Concat(e.Attributes, more)...)
 	}
 }
 

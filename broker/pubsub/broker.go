@@ -151,7 +151,7 @@ func (b *Broker) State() ([]engine.KeptTopic, error) { return b.engine.State() }
 
 // CreateTopic adds an empty topic and returns true. If the topic exists, it
 // returns false and changes nothing. The option [Retain] limits how many
-// messages it keeps.
+// messages it keeps. If the topic in Options.Journal has another limit, CreateTopic logs a warning, once.
 //
 // It fails with [broker.ErrInvalidArgument] if the name is malformed or the
 // option is out of range, and with [broker.ErrClosed] after [Broker.Close].

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // Absent is what [Engine.Publish] and [Engine.Offset] return if the topic or the
@@ -39,6 +40,8 @@ type Engine struct {
 	closing sync.Once
 	warned  atomic.Bool // whether ReportUnhandled has returned messages
 	err     error       // the error of the journal's Close; set before Done
+
+	conflicts sync.Map // set of each conflict for which compare has returned a warning
 
 	mu     sync.RWMutex // guards everything below; locked before the mutex of a topic
 	topics map[string]*topic
@@ -125,28 +128,34 @@ func (e *Engine) CloseError() error {
 }
 
 // CreateTopic adds an empty topic and returns true. If the topic exists, it
-// returns false and changes nothing.
+// returns false and changes nothing. If a topic in a journal has other options, it logs a warning, once.
 func (e *Engine) CreateTopic(topic string, options TopicOptions) (bool, error) {
+	isNew, warning, err := e.createTopic(topic, options)
+	warning.Log()
+	return isNew, err
+}
+
+func (e *Engine) createTopic(topic string, options TopicOptions) (bool, *notice.Entry, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.closed {
-		return false, broker.ErrClosed
+		return false, nil, broker.ErrClosed
 	}
 	if err := e.limits.CheckName("topic", topic); err != nil {
-		return false, err
+		return false, nil, err
 	}
 	if err := broker.CheckRange("retain", options.Retain, 0, MaxRetain); err != nil {
-		return false, err
+		return false, nil, err
 	}
-	if e.topics[topic] != nil {
-		return false, nil
+	if t := e.topics[topic]; t != nil {
+		return false, e.compare(t, options), nil
 	}
 	t := newTopic(e, topic, options)
 	if err := e.journal.CreateTopic(t.name, options); err != nil {
-		return false, err
+		return false, nil, err
 	}
 	e.add(t)
-	return true, nil
+	return true, nil, nil
 }
 
 func (e *Engine) add(t *topic) {

@@ -1,10 +1,12 @@
 package engine
 
 import (
+	"log/slog"
 	"slices"
 	"strconv"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // load restores the state from the journal (PS-15). The cursors have no members
@@ -61,6 +63,37 @@ func optionError(option, topic, reason string) error {
 		Argument: option,
 		Reason:   "must be set, because the topic " + strconv.Quote(topic) + " has " + reason,
 	}
+}
+
+// A conflict is a topic that has other options than a call of CreateTopic has asked for.
+type conflict struct {
+	topic  *topic
+	wanted TopicOptions
+}
+
+// compare returns a warning if the journal has the topic with other options, but only once for the same options.
+func (e *Engine) compare(t *topic, wanted TopicOptions) *notice.Entry {
+	if e.options.Journal == nil || wanted.Retain == t.retain {
+		return nil
+	}
+	if _, isKnown := e.conflicts.LoadOrStore(conflict{t, wanted}, nil); isKnown {
+		return nil
+	}
+	warning := &notice.Entry{Level: slog.LevelWarn, Message: "the topic exists with another retain"}
+	warning.Attributes = []slog.Attr{
+		slog.String("topic", t.name),
+		slog.String("retain", describeRetain(t.retain)),
+		slog.String("wanted", describeRetain(wanted.Retain)),
+		slog.String("advice", "a topic keeps its retain, so use a new topic to change it"),
+	}
+	return warning
+}
+
+func describeRetain(retain int) string {
+	if retain == 0 {
+		return "all"
+	}
+	return strconv.Itoa(retain)
 }
 
 func (t *topic) restore(k KeptCursor) {

@@ -22,10 +22,11 @@ import (
 type Connection struct {
 	Limits broker.Limits // of the broker; never changes
 
-	client  remote.Client
-	owner   any // the public broker; a program's finalizer must not close it while a handle is in use
-	closed  atomic.Bool
-	senders sync.Map // set of the *Sender that wait, or have waited, and are not stopped yet
+	client    remote.Client
+	owner     any // the public broker; a program's finalizer must not close it while a handle is in use
+	closed    atomic.Bool
+	senders   sync.Map // set of the *Sender that wait, or have waited, and are not stopped yet
+	conflicts sync.Map // set of each conflict for which Create has returned a warning
 }
 
 // New returns a connection that hands its calls to the client.

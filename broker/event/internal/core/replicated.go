@@ -130,6 +130,15 @@ func (r *Replicated) orCallTime(given time.Time) time.Time {
 	return given
 }
 
+// Partitions returns the number of the topic's partitions, or 0 if the topic does not exist.
+func (r *Replicated) Partitions(topic string) int {
+	t, err := r.Broker.topics.find(topic)
+	if err != nil {
+		return 0
+	}
+	return len(t.partitions)
+}
+
 // findGroup returns the topic and the group. Either is nil if it does not exist.
 func (r *Replicated) findGroup(topic, name string) (*topicState, *group) {
 	t, err := r.Broker.topics.find(topic)

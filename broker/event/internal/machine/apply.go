@@ -17,7 +17,8 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 	b := &r.Broker
 	switch op {
 	case protocol.Create:
-		return b.Create(c.Topic, c.Count)
+		isNew, err := b.Create(c.Topic, c.Count)
+		return protocol.Created{IsNew: isNew, Partitions: r.Partitions(c.Topic)}, err
 	case protocol.DeleteTopic:
 		return b.DeleteTopic(c.Topic)
 	case protocol.CreateGroup:

@@ -24,6 +24,7 @@ func TestReleasedLayout(t *testing.T) {
 		"call":       protocol.Call{},
 		"image":      stored.State{},
 
+		"create":       protocol.Created{},
 		"dead_letters": base.ConsumerRecord{},
 		"describe":     base.TopicDescription{},
 		"details":      base.TopicDetails{},

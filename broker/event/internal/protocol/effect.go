@@ -32,6 +32,10 @@ func effectIf(happened bool, effect remote.Effect) remote.Effect {
 	return remote.Nothing
 }
 
+func createEffect(_ *Call, result any) remote.Effect {
+	return effectIf(result.(Created).IsNew, remote.Added)
+}
+
 func isPublished(offset int64) bool { return offset != base.Full }
 
 func publishEffect(_ *Call, result any) remote.Effect {

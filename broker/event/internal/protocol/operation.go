@@ -8,7 +8,7 @@ import (
 // The table of operations. Each line has the level that added the operation, its stored name, its kind, and
 // its effect on a file. A new operation needs a level that has no samples yet; see [codec.Level].
 var (
-	Create      = define(1, "create", Changes, ifTrue(remote.Added))
+	Create      = define(1, "create", Changes, createEffect)
 	DeleteTopic = define(1, "delete_topic", Changes, ifTrue(remote.Changed))
 	CreateGroup = define(3, "create_group", Changes, ifTrue(remote.Joined))
 	DeleteGroup = define(1, "delete_group", Changes, ifTrue(remote.Changed))
