@@ -45,7 +45,7 @@ func TestReleasedLog(t *testing.T) {
 
 // Otherwise a change of an operation could go unnoticed, although it changes what a replica makes of a log.
 func TestReleasedLog_HasEveryOperation(t *testing.T) {
-	withoutEntry := []string{"failures_after", "inspect", "inspect_all", "peek", "pending"}
+	withoutEntry := []string{"failures_after", "inspect", "inspect_all", "peek", "pending", "plan_delete", "plan_seek"}
 	for _, path := range codectest.Samples(t, sampleName) {
 		var used []string
 		for _, recorded := range readSample(t, path) {

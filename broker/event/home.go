@@ -34,6 +34,10 @@ func NewRemote(to remote.Client, limits broker.Limits) *Broker {
 	return b
 }
 
+func init() {
+	remote.RepairerOf = func(b any) remote.Repairer { return b.(*Broker).remote }
+}
+
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
 func NewMachine(capacityPerPartition int, options Options) (remote.Machine, error) {
 	return machine.New(capacityPerPartition, options)

@@ -3,26 +3,16 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"slices"
-	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// A seekStep moves a group in one partition.
-type seekStep struct {
-	Partition int   `json:"partition"`
-	From      int64 `json:"from"`
-	To        int64 `json:"to"`
-	Skipped   int64 `json:"skipped"`  // records that the group has not settled, and never gets
-	Repeated  int64 `json:"repeated"` // records that it has settled, and gets again
-}
 
 func (a *app) seekCommand() *cobra.Command {
 	var to string
@@ -32,6 +22,7 @@ func (a *app) seekCommand() *cobra.Command {
 		Short: "skip records, or deliver them again",
 		Long: `seek makes a group continue at another offset. It says how many records the group
 will skip or get again, and asks. A skipped record does not become a dead letter.
+Delayed records and redelivered dead letters are never skipped.
 You can go back only to records that the topic still keeps for another group.
 A seek to the offset of a failing record ends its back-off, unless the group is
 ordered by key.`,
@@ -47,11 +38,11 @@ ordered by key.`,
 				only = &partition
 			}
 			return a.withTarget(cmd.Context(), args, func(t *target) error {
-				steps, err := planSeek(cmd.Context(), t, only, to)
+				s, err := readSeek(t, only, to)
 				if err != nil {
 					return err
 				}
-				return a.seek(cmd.Context(), t, steps)
+				return a.seek(cmd.Context(), t, s)
 			})
 		},
 	}
@@ -62,112 +53,103 @@ ordered by key.`,
 	return cmd
 }
 
-// planSeek returns a step for each partition in which the seek changes something.
-func planSeek(ctx context.Context, t *target, only *int, to string) ([]seekStep, error) {
-	offset, err := strconv.ParseInt(to, 10, 64)
-	isNumber := err == nil
-	switch {
-	case !isNumber && to != "end" && to != "earliest":
-		return nil, usagef("--to must be an offset, end or earliest")
-	case isNumber && only == nil && t.status.Partitions > 1:
-		return nil, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
-	case only != nil:
-		if err := t.checkPartition(*only); err != nil {
-			return nil, err
+// readSeek validates the flags. only is nil without --partition.
+func readSeek(t *target, only *int, to string) (s remote.Seek, err error) {
+	s.Partition = only
+	switch strings.ToLower(strings.TrimSpace(to)) {
+	case "end", "latest", "newest":
+		s.To = remote.ToEnd
+	case "earliest", "beginning", "start", "oldest":
+		s.To = remote.ToEarliest
+	case "":
+		return s, usagef("--to must be an offset, end or earliest")
+	default:
+		if s.Offset, err = parseNumber(to); err != nil {
+			return s, usagef("--to must be an offset, end or earliest; as an offset, %q %w", to, err)
+		}
+		if only == nil && t.status.Partitions > 1 {
+			return s, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
 		}
 	}
-	logs, positions, err := t.describe()
+	if only != nil {
+		return s, t.checkPartition(*only)
+	}
+	return s, nil
+}
+
+func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
+	repairer := remote.RepairerOf(t.Broker)
+	if !a.yes {
+		plan, err := repairer.PlanSeek(t.topic, t.group, s)
+		if err != nil {
+			return err
+		}
+		if len(plan.Steps) == 0 {
+			a.reportSeek(t, s, plan)
+			return nil
+		}
+		consequence := fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, seekEffect(plan.Steps))
+		if err := a.confirm(ctx, consequence+notSkipped(s, plan.Left)); err != nil {
+			return err
+		}
+		s.Agreed = plan.Steps
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	done, err := repairer.Seek(t.topic, t.group, s)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	steps := []seekStep{}
-	for p, log := range logs {
-		if only != nil && p != *only {
-			continue
-		}
-		s := seekStep{Partition: p, From: positions[p].Committed, To: offset}
-		switch to {
-		case "end":
-			s.To = log.Next
-		case "earliest":
-			s.To = log.Earliest
-		}
-		if s.To < log.Earliest || s.To > log.Next {
-			return nil, usagef("--to %d: partition %d allows %d (earliest) through %d (end)", s.To, p, log.Earliest,
-				log.Next)
-		}
-		s.Skipped = max(s.To-s.From, 0)
-		s.Repeated = max(s.From-s.To, 0)
-		if t.groupStatus.Order == event.ByKey {
-			if err := s.countByKey(ctx, t, log.Next); err != nil {
-				return nil, err
-			}
-		}
-		isResting := t.groupStatus.Order == event.ByPartition && positions[p].Attempts > 0 && !positions[p].InFlight
-		if s.Skipped+s.Repeated > 0 || isNumber && isResting {
-			steps = append(steps, s)
-		}
+	if done.Refusal != "" {
+		return fmt.Errorf("nothing was changed, because the count no longer holds: %s\n%s", done.Refusal,
+			"Try again, or add --yes to count and move in one step.")
 	}
-	return steps, nil
-}
-
-// countByKey counts record by record, because a group that is ordered by key settles them in any order.
-func (s *seekStep) countByKey(ctx context.Context, t *target, end int64) error {
-	s.Skipped = 0
-	s.Repeated = end - s.To
-	for record, err := range t.records(ctx, s.Partition, s.From, event.MaxPage) {
-		switch {
-		case err != nil, record.Offset >= end:
-			return err
-		case record.Offset < s.To:
-			s.Skipped++
-		default:
-			s.Repeated--
-		}
-	}
+	a.reportSeek(t, s, done)
 	return nil
 }
 
-func (a *app) seek(ctx context.Context, t *target, steps []seekStep) error {
-	if len(steps) > 0 {
-		consequence := fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, seekEffect(steps))
-		if err := a.confirm(ctx, consequence); err != nil {
-			return err
-		}
-		_, positions, err := t.describe()
-		if err != nil {
-			return err
-		}
-		for _, s := range steps {
-			if s.Partition >= len(positions) || positions[s.Partition].Committed < s.From {
-				return errors.New("the group has moved back since the count; nothing was changed, so try again")
-			}
-		}
-		// If the workers have passed the offset meanwhile, a skip would deliver records again.
-		steps = slices.DeleteFunc(steps, func(s seekStep) bool {
-			return s.From < s.To && positions[s.Partition].Committed >= s.To
-		})
-	}
-	for i, s := range steps {
-		found, err := t.Seek(t.topic, t.group, s.Partition, s.To)
-		if err == nil && !found {
-			err = errors.New("the group was deleted")
-		}
-		if err != nil {
-			return fmt.Errorf("partition %d: %w\nThe group was moved in %s before that", s.Partition, err,
-				figure.Count(i, "partition"))
-		}
-	}
+func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
 	text := "Nothing to do: the group is already there."
-	if len(steps) > 0 {
-		text = fmt.Sprintf("Moved the group %s of %s in %s.", t.group, t.topic, figure.Count(len(steps), "partition"))
-		text += fmt.Sprintf(" It will %s.", seekEffect(steps))
+	switch {
+	case len(done.Steps) > 0:
+		text = fmt.Sprintf("Moved the group %s of %s in %s. It will %s.", t.group, t.topic,
+			figure.Count(len(done.Steps), "partition"), seekEffect(done.Steps))
+	case len(s.Agreed) > 0:
+		text = "Nothing to do: the workers have got there meanwhile."
 	}
-	a.report(map[string]any{"moved": steps}, "%s", text)
-	return nil
+	result := map[string]any{"moved": append([]remote.SeekStep{}, done.Steps...)} // never null
+	if s.To == remote.ToEnd {
+		result["left"] = done.Left
+		if n := done.Left.Records; n > 0 {
+			text += fmt.Sprintf("\nNot skipped: %s that came after the count.", figure.Count(n, "record"))
+		}
+	}
+	a.report(result, "%s", text+notSkipped(s, done.Left))
 }
 
-func seekEffect(steps []seekStep) string {
+// notSkipped returns a line for each kind of record that a seek to the end leaves to the group. Each line begins
+// with a line feed.
+func notSkipped(s remote.Seek, left remote.Backlog) (text string) {
+	if s.To != remote.ToEnd {
+		return ""
+	}
+	if left.Redeliveries > 0 {
+		text += fmt.Sprintf("\nNot skipped: %s. A worker must settle a redelivery, and until then it counts as lag.",
+			figure.Count(left.Redeliveries, "redelivered dead letter"))
+	}
+	if left.Delayed > 0 {
+		first := "is due in " + admin.Age(time.Until(left.NextDue))
+		if late := time.Since(left.NextDue); late >= 0 {
+			first = "is overdue by " + admin.Age(late)
+		}
+		text += fmt.Sprintf("\nNot skipped: %s; the first %s. The group will still get all delayed records.",
+			figure.Count(left.Delayed, "delayed record"), first)
+	}
+	return text
+}
+
+func seekEffect(steps []remote.SeekStep) string {
 	var skipped, repeated int64
 	for _, s := range steps {
 		skipped += s.Skipped

@@ -68,6 +68,13 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 	case protocol.Quarantine:
 		return r.Quarantine(core.BlockUse{Topic: c.Topic, Group: c.Group, Partition: c.Partition, Entry: c.Offset}), nil
 
+	case protocol.PlanSeek, protocol.RepairSeek:
+		return r.RepairSeek(c.Topic, c.Group, cmp.Or(c.Seek, &remote.Seek{}), op == protocol.PlanSeek)
+	case protocol.PlanDelete:
+		return r.PlanDelete(c.Topic, c.Group)
+	case protocol.RepairDelete:
+		return r.RepairDelete(c.Topic, c.Group, c.Loss)
+
 	case protocol.Topic:
 		_, err := b.Topic(c.Topic)
 		return true, err

@@ -39,6 +39,9 @@ func TestReleasedLayout(t *testing.T) {
 		"progress":     base.Progress{},
 		"send":         base.Sent{},
 		"stop_send":    base.Position{},
+
+		"repair_delete": remote.DeleteResult{},
+		"repair_seek":   remote.SeekResult{},
 	})
 }
 

@@ -36,6 +36,14 @@ func createEffect(_ *Call, result any) remote.Effect {
 	return effectIf(result.(Created).IsNew, remote.Added)
 }
 
+func repairSeekEffect(_ *Call, result any) remote.Effect {
+	return effectIf(len(result.(remote.SeekResult).Steps) > 0, remote.Changed)
+}
+
+func repairDeleteEffect(_ *Call, result any) remote.Effect {
+	return effectIf(result.(remote.DeleteResult).Deleted, remote.Changed)
+}
+
 func isPublished(offset int64) bool { return offset != base.Full }
 
 func publishEffect(_ *Call, result any) remote.Effect {

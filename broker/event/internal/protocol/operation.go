@@ -38,6 +38,12 @@ var (
 
 	Quarantine = define(5, "quarantine", Changes, ifTrue(remote.Changed)) // only a file makes this call
 
+	// Only the command makes these calls; see [remote.Repairer].
+	PlanSeek     = define(5, "plan_seek", Queries, nil)
+	RepairSeek   = define(5, "repair_seek", Changes, repairSeekEffect)
+	PlanDelete   = define(5, "plan_delete", Queries, nil)
+	RepairDelete = define(5, "repair_delete", Changes, repairDeleteEffect)
+
 	Topic       = define(1, "topic", Reads, nil)
 	Topics      = define(1, "topics", Reads, nil)
 	Groups      = define(1, "groups", Reads, nil)

@@ -1,0 +1,26 @@
+package client
+
+import (
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// PlanSeek implements [remote.Repairer].
+func (n *Connection) PlanSeek(topic, group string, s remote.Seek) (remote.SeekResult, error) {
+	return Ask[remote.SeekResult](n, protocol.PlanSeek, protocol.Call{Topic: topic, Group: group, Seek: &s})
+}
+
+// Seek implements [remote.Repairer].
+func (n *Connection) Seek(topic, group string, s remote.Seek) (remote.SeekResult, error) {
+	return Ask[remote.SeekResult](n, protocol.RepairSeek, protocol.Call{Topic: topic, Group: group, Seek: &s})
+}
+
+// PlanDelete implements [remote.Repairer].
+func (n *Connection) PlanDelete(topic, group string) (remote.Deletion, error) {
+	return Ask[remote.Deletion](n, protocol.PlanDelete, protocol.Call{Topic: topic, Group: group})
+}
+
+// Delete implements [remote.Repairer].
+func (n *Connection) Delete(topic, group string, agreed *remote.Deletion) (remote.DeleteResult, error) {
+	return Ask[remote.DeleteResult](n, protocol.RepairDelete, protocol.Call{Topic: topic, Group: group, Loss: agreed})
+}

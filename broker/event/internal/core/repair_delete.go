@@ -1,0 +1,55 @@
+package core
+
+import "github.com/eventbroker/eventbroker/broker/internal/remote"
+
+// PlanDelete counts what the deletion of the group would destroy, or of the topic if name is empty.
+func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
+	t, err := r.Broker.topics.find(topic)
+	if err != nil {
+		return remote.Deletion{}, err
+	}
+	if name != "" && t.groups[name] == nil {
+		return remote.Deletion{}, unknownGroup(name)
+	}
+	l := remote.Deletion{Delayed: t.delays.len(), Accepted: int64(t.delays.len())}
+	for i := range t.partitions {
+		l.Accepted += t.partitions[i].log.Next()
+		if name == "" {
+			l.Records += t.retained(i)
+		}
+	}
+	for _, g := range t.groups {
+		if name != "" && g.name != name {
+			continue
+		}
+		l.Groups++
+		l.Members += len(g.byName)
+		for _, p := range t.describeGroup(g).Partitions {
+			l.Lag += p.Lag
+			l.DeadLetters += p.DeadLetters
+		}
+	}
+	return l, nil
+}
+
+// RepairDelete is Delete of [remote.Repairer].
+func (r *Replicated) RepairDelete(topic, group string, agreed *remote.Deletion) (remote.DeleteResult, error) {
+	loss, err := r.PlanDelete(topic, group)
+	result := remote.DeleteResult{Loss: loss}
+	switch {
+	case err != nil, agreed != nil && exceeds(&loss, agreed):
+	case group == "":
+		result.Deleted, err = r.Broker.DeleteTopic(topic)
+	default:
+		result.Deleted, err = r.Broker.DeleteGroup(topic, group)
+	}
+	return result, err
+}
+
+// exceeds reports whether l may have something that was not agreed. A delayed record that has entered its partition
+// meanwhile is nothing new.
+func exceeds(l, agreed *remote.Deletion) bool {
+	unsettled := func(of *remote.Deletion) int { return of.Lag + of.Delayed*l.Groups }
+	return l.Accepted != agreed.Accepted || unsettled(l) > unsettled(agreed) || l.Groups > agreed.Groups ||
+		l.DeadLetters > agreed.DeadLetters || l.Members > agreed.Members
+}

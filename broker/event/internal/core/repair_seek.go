@@ -1,0 +1,174 @@
+package core
+
+import (
+	"cmp"
+	"fmt"
+	"sort"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// RepairSeek is Seek of [remote.Repairer]. With onlyPlans, it is PlanSeek.
+func (r *Replicated) RepairSeek(topic, group string, s *remote.Seek, onlyPlans bool) (remote.SeekResult, error) {
+	t, g, err := r.Broker.lockGroup(topic, group)
+	if err != nil {
+		return remote.SeekResult{}, err
+	}
+	defer t.mu.Unlock()
+	if g == nil {
+		return remote.SeekResult{}, unknownGroup(group)
+	}
+	chosen, err := t.chosenPartitions(s)
+	if err != nil {
+		return remote.SeekResult{}, err
+	}
+	var result remote.SeekResult
+	if len(s.Agreed) > 0 {
+		result.Steps, result.Refusal = t.recountSeek(g, s.Agreed)
+	} else if result.Steps, err = t.planSeek(g, s, chosen); err != nil {
+		return remote.SeekResult{}, err
+	}
+	if !onlyPlans {
+		for _, step := range result.Steps {
+			t.seek(g, step.Partition, step.To)
+		}
+	}
+	result.Left = t.countBacklog(g, chosen)
+	return result, nil
+}
+
+// chosenPartitions validates the partitions of the seek and of its agreed steps, and returns the former.
+func (t *topicState) chosenPartitions(s *remote.Seek) ([]int, error) {
+	for i, step := range s.Agreed {
+		if err := t.checkPartition(step.Partition); err != nil {
+			return nil, err
+		}
+		if i > 0 && step.Partition <= s.Agreed[i-1].Partition { // a second step would find the log trimmed
+			return nil, remote.ErrMalformed
+		}
+	}
+	if s.Partition != nil {
+		return []int{*s.Partition}, t.checkPartition(*s.Partition)
+	}
+	return base.Partitions(base.AllPartitions)[:len(t.partitions)], nil
+}
+
+// planSeek returns a step for each of the partitions in which the seek changes something.
+func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps []remote.SeekStep, err error) {
+	positions := t.describeGroup(g).Partitions
+	for _, i := range partitions {
+		to := s.Offset
+		switch s.To {
+		case remote.ToEarliest:
+			to = t.earliest(i)
+		case remote.ToEnd:
+			to = t.partitions[i].log.Next()
+		case remote.ToOffset:
+		}
+		if fault := t.offsetFault(i, to); fault != "" {
+			return nil, base.Invalid("offset", "%s", fault)
+		}
+		step := t.countStep(g, i, positions[i].Committed, to)
+		if movesGroup(step) || s.To == remote.ToOffset && g.isFailing(positions[i]) {
+			steps = append(steps, step)
+		}
+	}
+	return steps, nil
+}
+
+// recountSeek returns the agreed steps that are still needed, with their current counts, or why they are refused.
+func (t *topicState) recountSeek(g *group, agreed []remote.SeekStep) (steps []remote.SeekStep, refusal string) {
+	positions := t.describeGroup(g).Partitions
+	for _, plan := range agreed {
+		i := plan.Partition
+		step := t.countStep(g, i, positions[i].Committed, plan.To)
+		hasPassed := plan.Repeated == 0 && step.Repeated > 0
+		isNeeded := movesGroup(step) || !movesGroup(plan) && g.isFailing(positions[i])
+		switch {
+		case !isNeeded, hasPassed && step.Skipped == 0:
+			continue
+		case step.Skipped > plan.Skipped:
+			refusal = fmt.Sprintf("the group has moved back in partition %d", i)
+		case hasPassed: // only a group ordered by key can both skip and repeat
+			refusal = fmt.Sprintf("the workers have settled later records of partition %d, which would come again", i)
+		}
+		if refusal = cmp.Or(refusal, t.offsetFault(i, plan.To)); refusal != "" {
+			return nil, refusal
+		}
+		steps = append(steps, step)
+	}
+	return steps, ""
+}
+
+func movesGroup(step remote.SeekStep) bool { return step.Skipped > 0 || step.Repeated > 0 }
+
+// isFailing reports whether a seek to the committed offset ends a back-off, and nothing else.
+func (g *group) isFailing(p base.GroupPartition) bool {
+	return g.keys == nil && p.Attempts > 0 && !p.InFlight
+}
+
+// offsetFault says why a group cannot continue at the offset (EX-09), or returns "" if it can.
+func (t *topicState) offsetFault(partition int, offset int64) string {
+	earliest := t.earliest(partition)
+	end := t.partitions[partition].log.Next()
+	if earliest <= offset && offset <= end {
+		return ""
+	}
+	return fmt.Sprintf("partition %d allows %d (earliest) through %d (end), but not %d",
+		partition, earliest, end, offset)
+}
+
+// countStep counts the records that a seek to this offset would skip and repeat. It reads blocks of a file only if
+// the offset is in a window, so damaged records can be skipped.
+func (t *topicState) countStep(g *group, partition int, from, to int64) remote.SeekStep {
+	read := g.committed[partition]
+	step := remote.SeekStep{
+		Partition: partition, From: from, To: to, Skipped: max(to-read, 0), Repeated: max(read-to, 0),
+	}
+	if g.keys == nil {
+		return step
+	}
+	w := &g.keys.windows[partition]
+	before := w.records
+	if to < read {
+		before = t.countBefore(w, to)
+	}
+	step.Skipped += int64(before)
+	step.Repeated -= int64(w.records - before)
+	return step
+}
+
+// countBefore returns the number of the window's records before the offset, without redeliveries.
+func (t *topicState) countBefore(w *window, offset int64) (n int) {
+	for _, e := range w.entries {
+		if !e.Letter {
+			if e.Offset >= offset {
+				continue
+			}
+			n++
+		}
+		n += sort.Search(e.backlog.len(), func(i int) bool { return t.heldBackAt(e, i).Number >= offset })
+	}
+	return n
+}
+
+// countBacklog counts what the group will still get from these partitions.
+func (t *topicState) countBacklog(g *group, partitions []int) (b remote.Backlog) {
+	positions := t.describeGroup(g).Partitions
+	nextDue := int64(base.Never)
+	for _, i := range partitions {
+		records := GroupView{t, g}.Records(i)
+		b.Records += records
+		b.Redeliveries += positions[i].Lag - records
+		if t.delays != nil {
+			b.Delayed += t.delays.partitions[i].count
+			nextDue = min(nextDue, t.delays.partitions[i].due())
+		}
+	}
+	if b.Delayed > 0 {
+		b.NextDue = time.UnixMilli(nextDue)
+	}
+	return b
+}
