@@ -42,7 +42,7 @@ type FileMachine interface {
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
-	// LeftOut reports whether the last Try has refused a part of its records, or lets them wait for room.
+	// LeftOut reports whether the last Try has refused some or all of its records, or lets them wait for room.
 	LeftOut() bool
 	// BeginAdditions prepares for ReplayAdditions. It lifts the limits, because the room that was free is unknown. It
 	// drops the records that wait for room, and returns their number.

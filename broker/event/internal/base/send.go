@@ -55,4 +55,6 @@ type Sent struct {
 	Waiting  int64    // the number of the call if it waits for room, otherwise 0
 
 	Positions []Position `level:"4"` // of a batch
+
+	BehindBatch bool `level:"5"` // the call waits, and so does an earlier batch of the topic
 }

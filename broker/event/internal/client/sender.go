@@ -26,23 +26,24 @@ func (s *Sender) Done() <-chan struct{} { return s.done }
 // Stop ends the wait. It returns the positions of the records, or an error if they were not published.
 func (s *Sender) Stop() ([]base.Position, error) { return s.stop() }
 
-// StartSend returns the position of the record, or a sender if the record waits for room. Without mayWait, it fails
-// if the partition is full.
+// StartSend returns the position of the record, or a sender if the record waits for room. If the timeout is 0, it
+// fails unless there is room. It replaces the timeout of the options.
 func (n *Connection) StartSend(
-	ctx context.Context, topic, payload string, o base.SendOptions, mayWait bool,
+	ctx context.Context, topic, payload string, o base.SendOptions, timeout time.Duration,
 ) (base.Position, *Sender, error) {
 	op := protocol.Send
-	if mayWait {
+	if timeout != 0 {
 		op = protocol.StartSend
 	}
-	sent, err := AskUntil[base.Sent](ctx, n, op, protocol.Call{Topic: topic, Payload: payload, Send: &o})
+	c := protocol.Call{Topic: topic, Payload: payload, Send: &o, Timeout: timeout}
+	sent, err := AskUntil[base.Sent](ctx, n, op, c)
 	if err != nil {
 		return base.Position{}, nil, err
 	}
 	if sent.Waiting == 0 {
 		return sent.Position, nil, nil
 	}
-	return base.Position{}, n.newSender(ctx, sent.Waiting, false), nil
+	return base.Position{}, n.newSender(ctx, sent, false), nil
 }
 
 // StartSendMany returns a sender for the batch. If the timeout is 0, it fails unless there is room.
@@ -56,20 +57,21 @@ func (n *Connection) StartSendMany(
 	if timeout != 0 {
 		op = protocol.StartSendMany
 	}
-	sent, err := AskUntil[base.Sent](ctx, n, op, protocol.Call{Topic: topic, Records: onHeap(records)})
+	c := protocol.Call{Topic: topic, Records: onHeap(records), Timeout: timeout}
+	sent, err := AskUntil[base.Sent](ctx, n, op, c)
 	if err != nil {
 		return nil, err
 	}
 	if sent.Waiting == 0 {
 		return &Sender{stop: func() ([]base.Position, error) { return sent.Positions, nil }}, nil
 	}
-	return n.newSender(ctx, sent.Waiting, true), nil
+	return n.newSender(ctx, sent, true), nil
 }
 
-// newSender returns the sender that has begun to wait in the call with this number.
-func (n *Connection) newSender(ctx context.Context, number int64, isBatch bool) *Sender {
+// newSender returns the sender that has begun to wait in the call with this result.
+func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool) *Sender {
 	s := &Sender{done: make(chan struct{})}
-	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: number}
+	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
 	watching, cancel := context.WithCancel(context.Background())
 	s.stop = sync.OnceValues(func() ([]base.Position, error) {
 		defer n.senders.Delete(s)
@@ -81,9 +83,24 @@ func (n *Connection) newSender(ctx context.Context, number int64, isBatch bool) 
 	n.senders.Store(s, nil)
 	go func() {
 		defer close(s.done)
+		defer cancel()
 		_ = n.watch(watching, protocol.StopSend, stop)
 	}()
+	if sent.BehindBatch {
+		go n.expireSends(watching)
+	}
 	return s
+}
+
+// expireSends makes a call whenever the deadline of a sender has passed, until ctx ends. Otherwise the batch of a dead
+// client would keep its room as long as no other call comes.
+func (n *Connection) expireSends(ctx context.Context) {
+	for n.watch(ctx, protocol.ExpireSends, protocol.Call{}) == nil && ctx.Err() == nil {
+		_, err := AskUntil[bool](ctx, n, protocol.ExpireSends, protocol.Call{})
+		if err != nil && !remote.IsOutage(err) {
+			return
+		}
+	}
 }
 
 // stopSend does not call [AskUntil], because it must also work while the connection closes.

@@ -2,11 +2,15 @@ package core
 
 import "time"
 
-// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs and the option Delay keep the time
-// that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
+// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders and the option Delay
+// keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
 func (r *Replicated) MoveWaits(by time.Duration) {
 	step := by.Milliseconds()
 	r.call.Time = r.call.Time.Add(by)
+	for _, s := range r.senders {
+		moveTime(&s.deadline, step)
+	}
+	r.firstDeadline = 0 // the next call finds it
 	for _, t := range r.Broker.topics.all() {
 		moveTime(&t.diskFullUntil, step)
 		t.delays.moveWaits(step)

@@ -16,10 +16,11 @@ import (
 const reasonLost = "the process was lost"
 
 // SetPresence is a whole call, which says that the presence of the session has changed. The senders of an absent
-// client stay in their queues, because it may come back.
+// client stay in their queues, because it may come back, but its batches reserve no room.
 func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	c.Level = handOverLevel // only members of that level can be lost
 	r.Begin(c)
+	r.ExpireSenders()                  // because a dead letter may make room
 	topics := r.Broker.topics.sorted() // a dead letter may make room, so the order of topics and groups shows
 	isLost := presence == remote.Absent
 	makesSuspects := isLost && r.makesSuspects(c.Session)
@@ -34,7 +35,7 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 		}
 	}
 	r.End()
-	if presence == remote.Gone && r.dropSenders() {
+	if presence == remote.Gone && r.dropSenders() || r.pauseBatches(isLost) {
 		for _, t := range topics {
 			t.sendWaiting()
 		}

@@ -20,9 +20,10 @@ type Replicated struct {
 	Broker   Broker
 	Estimate stored.Estimate // only a file reads it
 
-	blocks      remote.BlockReader    // nil for a cluster
-	senders     map[int64]ownedSender // by the number of their call: senders that had to wait, and are not stopped yet
-	revocations revocations           // of the current call
+	blocks        remote.BlockReader     // nil for a cluster
+	senders       map[int64]*ownedSender // by the number of their call: senders that had to wait, until their stop
+	firstDeadline int64                  // no waiting sender has an earlier deadline; it may differ between copies
+	revocations   revocations            // of the current call
 
 	call           Call        // the current or last call
 	number         int64       // of that call; it identifies the member, the deliveries or the sender that it adds
@@ -51,7 +52,8 @@ type revocations map[*group]uint64
 
 // NewReplicated returns a broker without topics. blocks is nil for a cluster. It fails like [Broker.Init].
 func NewReplicated(capacity int, options broker.Options, blocks remote.BlockReader) (*Replicated, error) {
-	r := &Replicated{blocks: blocks, senders: map[int64]ownedSender{}, revocations: revocations{}}
+	r := &Replicated{blocks: blocks, senders: map[int64]*ownedSender{}, revocations: revocations{}}
+	r.firstDeadline = base.Never
 	r.Broker.replicated = r
 	if err := r.Broker.Init(capacity, options); err != nil {
 		return nil, err

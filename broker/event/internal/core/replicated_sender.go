@@ -1,6 +1,7 @@
 package core
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"time"
@@ -13,7 +14,10 @@ import (
 // An ownedSender is a sender with the session that may stop it.
 type ownedSender struct {
 	*Sender
-	session remote.Session
+	session   remote.Session
+	call      int64 // the number of the call that had to wait
+	deadline  int64 // when the wait ends, or 0
+	isExpired bool  // the wait has ended at the deadline
 }
 
 // Send is [Topic.StartSend]. If the record has no room, it fails, or with mayWait it keeps the sender for the session.
@@ -58,8 +62,15 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 }
 
 func (r *Replicated) claimSender(s *Sender) base.Sent {
-	r.senders[r.number] = ownedSender{s, r.call.Session}
-	return base.Sent{Waiting: r.number}
+	r.senders[r.number] = &ownedSender{Sender: s, session: r.call.Session, call: r.number}
+	if !r.hasLevel(expiryLevel) {
+		return base.Sent{Waiting: r.number}
+	}
+	if s.batch != nil {
+		s.batch.needsLease = !r.isFile()
+	}
+	t := s.state
+	return base.Sent{Waiting: r.number, BehindBatch: t.hasBatches && t.senders[manyPartitions].Front() != s.element}
 }
 
 // StopSend is [Sender.Stop] for the session's sender of the call with this number. It also reports whether the
@@ -72,6 +83,11 @@ func (r *Replicated) StopSend(number int64) (positions []base.Position, isBatch 
 	}
 	delete(r.senders, number)
 	positions, err = s.Stop()
+	if s.isExpired && errors.Is(err, broker.ErrFull) {
+		if room := s.state.roomFor(nil); room.fits(s.Sender) { // so err gives a wrong reason
+			err = fmt.Errorf("%w: topic %q had no room before the timeout was over", broker.ErrFull, s.state.name)
+		}
+	}
 	return positions, s.batch != nil, err
 }
 

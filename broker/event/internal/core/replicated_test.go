@@ -321,23 +321,27 @@ func TestReplicated_ASenderOfADeletedTopicFails(t *testing.T) {
 	})
 }
 
-func TestReplicated_AGoneSessionReservesNothing(t *testing.T) {
-	r := newReplica(t, 2, 1)
-	r.send(0, "a")
-	var batch, single int64
-	r.call(1, func() { batch = block.Must(r.SendMany("t", make([]base.ProducerRecord, 2), true)).Waiting })
-	r.call(2, func() { single = block.Must(r.Send("t", "b", base.SendOptions{}, true)).Waiting })
-	r.setPresence(1, remote.Absent)
-	assert.Equal(t, never, r.SenderDue(batch), "an absent client may come back")
-	assert.Equal(t, never, r.SenderDue(single))
+func TestReplicated_AnAbsentOrGoneSessionReservesNothing(t *testing.T) {
+	for _, presence := range []remote.Presence{remote.Absent, remote.Gone} {
+		r := newReplica(t, 2, 1)
+		r.send(0, "a")
+		var batch, single int64
+		r.call(1, func() { batch = block.Must(r.SendMany("t", make([]base.ProducerRecord, 2), true)).Waiting })
+		r.call(2, func() { single = block.Must(r.Send("t", "b", base.SendOptions{}, true)).Waiting })
+		r.setPresence(3, presence)
+		assert.Equal(t, never, r.SenderDue(single))
 
-	r.setPresence(1, remote.Gone)
-	r.call(2, func() {
-		positions, _, err := r.StopSend(single)
-		require.NoError(t, err)
-		assert.Equal(t, []base.Position{{Offset: 1}}, positions)
-	})
-	assert.False(t, r.HasSenders())
+		r.setPresence(1, presence)
+		r.restart()
+		r.call(2, func() {
+			positions, _, err := r.StopSend(single)
+			require.NoError(t, err)
+			assert.Equal(t, []base.Position{{Offset: 1}}, positions)
+		})
+		mayComeBack := presence == remote.Absent
+		assert.Equal(t, mayComeBack, r.HasSenders())
+		assert.Equal(t, mayComeBack, r.SenderDue(batch) == never)
+	}
 }
 
 func TestReplicated_AGoneSessionLosesAllItsSenders(t *testing.T) {

@@ -21,7 +21,10 @@ func (r *Replicated) Restore(state *stored.State) {
 	}
 	for _, number := range slices.Sorted(maps.Keys(state.Senders)) { // the order of the queues
 		saved := state.Senders[number]
-		r.senders[number] = ownedSender{b.restoreSender(saved), saved.Session}
+		r.senders[number] = &ownedSender{b.restoreSender(saved), saved.Session, number, saved.Deadline, saved.Expired}
+		if saved.Waiting && saved.Deadline != 0 {
+			r.firstDeadline = min(r.firstDeadline, saved.Deadline)
+		}
 	}
 }
 
@@ -59,14 +62,18 @@ func (b *Broker) restoreSender(saved stored.Sender) *Sender {
 		published: saved.Published,
 	}
 	if batch := saved.Batch; batch != nil {
-		s.batch = &sendBatch{records: batch.Records, partitions: batch.Partitions, positions: batch.Positions}
+		s.batch = &sendBatch{
+			records: batch.Records, partitions: batch.Partitions, positions: batch.Positions,
+			needsLease: batch.NeedsLease, isPaused: batch.Paused,
+		}
 		s.batch.countShares()
 	}
-	if saved.Waiting {
+	s.state = staleTopic(saved.Topic)
+	if saved.Waiting || saved.Expired {
 		s.state, _ = b.topics.find(saved.Topic)
+	}
+	if saved.Waiting {
 		s.state.enqueue(s)
-	} else {
-		s.state = staleTopic(saved.Topic)
 	}
 	s.topic = Topic{b, s.state}
 	return s

@@ -45,6 +45,9 @@ type sendBatch struct {
 
 	shares   []share // of the partitions that records must be in
 	anywhere int     // number of records for anyPartition
+
+	needsLease bool // on a cluster: it reserves room only while its client has a lease
+	isPaused   bool // that lease has ended
 }
 
 // A share is the number of records of a batch that must be in a partition.

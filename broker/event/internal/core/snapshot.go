@@ -25,7 +25,7 @@ func (r *Replicated) Snapshot() *stored.State {
 	return state
 }
 
-func (s ownedSender) snapshot() stored.Sender {
+func (s *ownedSender) snapshot() stored.Sender {
 	copied := stored.Sender{
 		Session:   s.session,
 		Topic:     s.state.name,
@@ -34,9 +34,14 @@ func (s ownedSender) snapshot() stored.Sender {
 		Position:  s.position[0],
 		Waiting:   s.isWaiting(),
 		Published: s.published,
+		Deadline:  s.deadline,
+		Expired:   s.isExpired && !s.state.stale.Load(),
 	}
 	if b := s.batch; b != nil { // the copy shares the lists, because their elements never change
-		copied.Batch = &stored.Batch{Records: b.records, Partitions: b.partitions, Positions: b.positions}
+		copied.Batch = &stored.Batch{
+			Records: b.records, Partitions: b.partitions, Positions: b.positions,
+			NeedsLease: b.needsLease, Paused: b.isPaused,
+		}
 	}
 	return copied
 }

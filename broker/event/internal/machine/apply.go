@@ -50,9 +50,13 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 	case protocol.Send, protocol.StartSend:
 		return m.send(c, op == protocol.StartSend)
 	case protocol.SendMany, protocol.StartSendMany:
-		return m.undoWait(r.SendMany(c.Topic, c.Records, op == protocol.StartSendMany))
+		sent, err := r.SendMany(c.Topic, c.Records, op == protocol.StartSendMany)
+		m.limitWait(c, sent)
+		return sent, err
 	case protocol.StopSend:
 		return m.stopSend(c)
+	case protocol.ExpireSends:
+		return true, nil
 
 	case protocol.Poll:
 		return m.poll(c)
@@ -144,15 +148,17 @@ func (m *stateMachine) send(c *protocol.Call, mayWait bool) (base.Sent, error) {
 	if c.Send == nil {
 		return base.Sent{}, remote.ErrMalformed
 	}
-	return m.undoWait(m.core.Send(c.Topic, c.Payload, *c.Send, mayWait))
+	sent, err := m.core.Send(c.Topic, c.Payload, *c.Send, mayWait)
+	m.limitWait(c, sent)
+	return sent, err
 }
 
-// undoWait returns its arguments. If the call waits for room, it sets the undo that stops the sender.
-func (m *stateMachine) undoWait(sent base.Sent, err error) (base.Sent, error) {
+// limitWait sets the deadline and the undo of a call that waits for room.
+func (m *stateMachine) limitWait(c *protocol.Call, sent base.Sent) {
 	if sent.Waiting != 0 {
+		m.core.LimitWait(c.Timeout)
 		m.undo = &protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
 	}
-	return sent, err
 }
 
 // stopSend returns a position, or a list of positions for a batch.

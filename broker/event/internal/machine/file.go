@@ -48,7 +48,6 @@ func NewFile(
 func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
 	m.wakeUps = m.wakeUps[:0]
 	value, effect, err := m.applyEntry(&e, false)
-	m.leftOut = effect == remote.Added && leavesOut(value)
 	result := remote.NewResult(e.Level, value, err)
 	if m.undo != nil && e.Undoable {
 		result.Undo = e.Level.Append(nil, m.undo)
@@ -83,8 +82,11 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Ef
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
 	m.core.Begin(call)
+	hasExpired := m.core.ExpireSenders()
 	value, err := m.apply(op, c)
-	effect := m.withSideEffects(op.Effect(c, value, err))
+	effect := op.Effect(c, value, err)
+	m.leftOut = effect == remote.Nothing || leavesOut(value) // side effects may put a refused call into the journal
+	effect = m.withSideEffects(effect, hasExpired)
 	switch {
 	case effect == remote.Nothing:
 		m.core.DropNumber()
@@ -94,16 +96,16 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Ef
 		effect = remote.DeadLettered
 	}
 	if !isReplay && effect != remote.Nothing {
-		m.addWakeUps(op, c, hadSenders)
+		m.addWakeUps(op, c, hadSenders, hasExpired)
 	}
 	m.core.End()
 	return value, effect, err
 }
 
 // withSideEffects raises the effect of the current call for the changes that its result does not show.
-func (m *fileMachine) withSideEffects(effect remote.Effect) remote.Effect {
+func (m *fileMachine) withSideEffects(effect remote.Effect, hasExpired bool) remote.Effect {
 	switch {
-	case m.core.HasRevoked(): // for example, a hand-over has ended
+	case hasExpired, m.core.HasRevoked(): // for example, a hand-over has ended
 		return max(effect, remote.Changed)
 	case m.core.HasProgressed():
 		return max(effect, remote.Took)

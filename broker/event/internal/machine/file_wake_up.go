@@ -30,10 +30,10 @@ func wakeUpOf(topic, group string) remote.WakeUp {
 func (m *fileMachine) WakeUps() []remote.WakeUp { return m.wakeUps }
 
 // addWakeUps follows a call that has had an effect. hadSenders says whether records waited for room before the call.
-// With a budget, the call may have published the waiting records of other topics.
-func (m *fileMachine) addWakeUps(op *protocol.Operation, c *protocol.Call, hadSenders bool) {
+// With a budget, or if a sender has expired, the call may have published the waiting records of other topics.
+func (m *fileMachine) addWakeUps(op *protocol.Operation, c *protocol.Call, hadSenders, hasExpired bool) {
 	hasBudget := m.core.Broker.Limits().MaxBytes != 0
-	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && hasBudget {
+	if op.Kind != protocol.Flows || m.core.HasRevoked() || hadSenders && hasBudget || hasExpired {
 		m.wakeUps = append(m.wakeUps, remote.RareChange)
 		return
 	}

@@ -37,6 +37,7 @@ func (m *stateMachine) Apply(from remote.Session, now time.Time, level codec.Lev
 	}
 	m.undo = nil
 	m.core.Begin(core.Call{Session: from, Time: now, Level: level})
+	m.core.ExpireSenders()
 	value, err := m.apply(protocol.Find(c.Op, level), &c) // an unknown operation also takes a number
 	m.core.End()
 	result := remote.NewResult(level, value, err)
@@ -64,6 +65,8 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 	switch c.Op {
 	case protocol.StopSend.Name:
 		return func() int64 { return m.core.SenderDue(c.Stamp) }
+	case protocol.ExpireSends.Name:
+		return m.core.ExpiryDue
 	case protocol.Backlog.Name:
 		return func() int64 { return m.core.BacklogDue(member, c.UntilDelayed) }
 	case protocol.Ownership.Name:

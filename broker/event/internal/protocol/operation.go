@@ -28,6 +28,7 @@ var (
 	SendMany      = define(4, "send_many", Flows, sendManyEffect)
 	StartSendMany = define(4, "start_send_many", Flows, sendManyEffect)
 	StopSend      = define(1, "stop_send", Releases, always(remote.Changed))
+	ExpireSends   = define(5, "expire_sends", Changes, always(remote.Nothing)) // does only what every change does first
 
 	Poll     = define(1, "poll", Flows, pollEffect)
 	Ack      = define(1, "ack", Flows, ifTrue(remote.Changed))

@@ -87,9 +87,12 @@ type Sender struct {
 	Record    Record
 	Position  base.Position // of the record, once it is published
 
-	Waiting, Published bool // both are false if the topic was deleted
+	Waiting, Published bool // if both are false, and so is Expired, the topic was deleted
 
 	Batch *Batch `level:"4"` // replaces Record and Position, or is nil
+
+	Deadline int64 `level:"5"` // when the wait ends, in milliseconds since 1970, or 0
+	Expired  bool  `level:"5"` // the wait has ended at the deadline, and the topic still exists
 }
 
 // A Batch has the records of a [Sender] of SendMany.
@@ -97,6 +100,9 @@ type Batch struct {
 	Records    []Record        // empty once they are published
 	Partitions []int           // by record: the partition in which it must be, or negative for any
 	Positions  []base.Position // by record, once they are published
+
+	NeedsLease bool `level:"5"` // it reserves room only while its client has a lease
+	Paused     bool `level:"5"` // that lease has ended
 }
 
 // A File is the state of a broker in a file: what is in memory, and which blocks have the rest.

@@ -1,0 +1,91 @@
+package machine_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// withRoomForOne are the calls that make a topic with one record, in a broker with the capacity 2.
+var withRoomForOne = []protocol.Call{{Op: "create", Count: 1}, {Op: "publish"}}
+
+func pairWithin(timeout time.Duration) protocol.Call {
+	return protocol.Call{Op: "start_send_many", Records: make([]base.ProducerRecord, 2), Timeout: timeout}
+}
+
+func singleWithin(timeout time.Duration) protocol.Call {
+	return protocol.Call{Op: "start_send", Send: &base.SendOptions{}, Timeout: timeout}
+}
+
+// replicaAfter returns a state machine that has applied withRoomForOne and these calls at the time 0.
+func replicaAfter(level codec.Level, calls ...protocol.Call) remote.Machine {
+	m := block.Must(machine.New(2, broker.Options{}))
+	for _, c := range append(withRoomForOne[:2:2], calls...) {
+		c.Topic = "t"
+		m.Apply(1, time.Unix(0, 0), level, level.Append(nil, c))
+	}
+	return m
+}
+
+// recordsAt returns the number of records after a call at this time.
+func recordsAt(t *testing.T, m remote.Machine, milliseconds int64) int {
+	m.Apply(2, time.UnixMilli(milliseconds), codec.Latest, encodeFor(protocol.Call{Op: "expire_sends"}))
+	require.NoError(t, machine.CoreOf(m).Broker.CheckInvariants())
+	return len(stateOf(m).Topics["t"].Partitions[0].Records)
+}
+
+func TestExpiry_LeavesOlderLevelsAlone(t *testing.T) {
+	for level, records := range map[codec.Level]int{4: 1, 5: 2} {
+		m := replicaAfter(level, pairWithin(time.Second), singleWithin(time.Minute))
+		assert.Equal(t, 1, recordsAt(t, m, 1000))
+		assert.Equal(t, records, recordsAt(t, m, 1001))
+
+		m = replicaAfter(level, pairWithin(base.Forever), singleWithin(base.Forever))
+		assert.Equal(t, 1, recordsAt(t, m, 1<<40))
+		m.SetPresence(1, remote.Absent, time.UnixMilli(1<<40))
+		assert.Equal(t, records, recordsAt(t, m, 1<<40))
+	}
+}
+
+func TestExpiry_FollowsTheOrderOfTheDeadlines(t *testing.T) {
+	for timeout, records := range map[time.Duration]int{time.Second: 1, 2 * time.Second: 2, 3 * time.Second: 2} {
+		m := replicaAfter(codec.Latest, pairWithin(2*time.Second), singleWithin(timeout))
+		assert.Equal(t, records, recordsAt(t, m, 5000), timeout)
+	}
+}
+
+// FI-11
+func TestExpiry_MovesWithTheClock(t *testing.T) {
+	m := replicaAfter(codec.Latest, pairWithin(time.Hour), singleWithin(base.Forever))
+	m.MoveWaits(-time.Hour + time.Second)
+	assert.Equal(t, 1, recordsAt(t, m, 1000))
+	assert.Equal(t, 2, recordsAt(t, m, 1001))
+}
+
+// A salvage must not publish the refused record.
+func TestExpiry_PutsARefusedCallIntoTheJournal(t *testing.T) {
+	m := block.Must(machine.NewFile(2, broker.Options{}, &mapBlocks{}, codec.Latest, nil))
+	try := func(c protocol.Call, second int64) remote.Effect {
+		_, effect := m.Try(remote.Entry{Time: time.Unix(second, 0), Level: codec.Latest, Call: encodeFor(c)})
+		return effect
+	}
+	for _, c := range append(withRoomForOne[:2:2], pairWithin(time.Second)) {
+		try(c, 0)
+	}
+	refused := protocol.Call{Op: "send_many", Records: make([]base.ProducerRecord, 2)}
+	assert.Equal(t, remote.Nothing, try(refused, 1))
+	try(protocol.Call{Op: "describe"}, 2) // must change nothing, because it gets no entry
+	assert.Equal(t, remote.Changed, try(refused, 2))
+	assert.True(t, m.LeftOut())
+	assert.Equal(t, []remote.WakeUp{remote.RareChange}, m.WakeUps())
+}
