@@ -23,6 +23,7 @@ type eventService struct {
 	*service.Service
 	maxRecord  int  // bytes of the longest record, which a worker's buffer must hold
 	supervised bool // whether a thread of the caller supervises the service; otherwise a goroutine does
+	drainFails bool // whether a drain returns the reason of a failed service
 }
 
 // Wait makes the service a waiter for pollers.
@@ -36,12 +37,17 @@ func shim_go_event_service(
 	handle C.uint64_t, topic, group string, given C.eb_event_service_options, out *C.uint64_t,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		if err := broker.CheckRange("flags", int(given.flags), 0, 2*C.EB_EVENT_SUPERVISED-1); err != nil {
+		if err := broker.CheckRange("flags", int(given.flags), 0, 2*C.EB_EVENT_DRAIN_FAILS-1); err != nil {
 			return 0, err
 		}
 		s, maxRecord, err := b.NewService(topic, group, readServiceOptions(&given))
 		if err == nil {
-			*out = C.uint64_t(handles.addWaiter(e, &eventService{s, maxRecord, given.flags&C.EB_EVENT_SUPERVISED != 0}))
+			*out = C.uint64_t(handles.addWaiter(e, &eventService{
+				Service:    s,
+				maxRecord:  maxRecord,
+				supervised: given.flags&C.EB_EVENT_SUPERVISED != 0,
+				drainFails: given.flags&C.EB_EVENT_DRAIN_FAILS != 0,
+			}))
 		}
 		return int64(maxRecord), err
 	})

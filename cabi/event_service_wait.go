@@ -17,7 +17,7 @@ import (
 
 // A serviceWait is a call that stops a service or waits for it.
 type serviceWait struct {
-	service *service.Service
+	service *eventService
 	until   C.int64_t
 	caller  service.Caller
 	limit   time.Time // when the wait ends; zero without a timeout
@@ -33,7 +33,7 @@ func newServiceWait(
 	s *eventService, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t,
 ) (*serviceWait, error) {
 	w := &serviceWait{
-		service: s.Service,
+		service: s,
 		until:   until,
 		caller:  service.Caller{Thread: service.Thread(thread)},
 		done:    make(chan struct{}),
@@ -65,6 +65,9 @@ func (w *serviceWait) run(ctx context.Context) {
 		w.stopped = w.service.StopAndWait(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_DRAINED:
 		w.stopped = w.service.Drain(ctx, limited, w.caller)
+		if w.service.drainFails {
+			w.err = w.stopped.Err
+		}
 	case C.EB_EVENT_UNTIL_IDLE:
 		w.failure, w.err = w.service.WaitIdle(ctx, w.caller)
 	case C.EB_EVENT_UNTIL_ENDED:

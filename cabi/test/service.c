@@ -82,7 +82,7 @@ static void test_a_batch_outlasts_slices_and_small_buffers(void) {
 static void test_wrong_calls_change_nothing(void) {
     const uint64_t broker = broker_with_topic(4, 1);
     const uint64_t service = busy_service(broker);
-    const eb_event_service_options options = {.size = sizeof options, .flags = 128};
+    const eb_event_service_options options = {.size = sizeof options, .flags = 256};
     uint64_t out = 0;
     CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "flags");
     CHECK_REFUSES(eb_event_create_group(broker, S("t"), S("h"), 2), "order");
@@ -145,6 +145,18 @@ static void test_a_worker_that_cannot_go_on(void) {
     CHECK(strcmp(entry.text, "records were not handled: records=2 groups=t/g") == 0);
     CHECK_EQ(eb_report_unhandled(broker, &entry), EB_OK);
     CHECK_EQ(entry.level, EB_LOG_NONE);
+}
+
+/* Programs without the flag get only EB_EVENT_NOT_IDLE. */
+static void test_a_drain_of_a_failed_service(int64_t flags, int64_t result) {
+    const eb_event_service_options options = {.size = sizeof options, .flags = flags};
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service_with(broker, &options);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_WORKER, 1, S("no memory"), &entry), EB_EVENT_COUNTED);
+    CHECK_EQ(eb_event_service_wait(service, 0, EB_EVENT_UNTIL_DRAINED, -1, 0, 0, &entry), result);
+    CHECK(strcmp(entry.text, "service stops before its group is idle: topic=t group=g records=1") == 0);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
 static void test_jitter(void) {
@@ -239,6 +251,8 @@ int main(int count, char **arguments) {
     test_an_abandoned_stop_waits_for_the_handler();
     test_closing_the_service_ends_its_waits();
     test_a_batch_outlasts_slices_and_small_buffers();
+    test_a_drain_of_a_failed_service(0, EB_EVENT_NOT_IDLE);
+    test_a_drain_of_a_failed_service(EB_EVENT_DRAIN_FAILS, EB_EVENT_CRASHED);
     test_jitter();
     test_a_supervisor_gets_the_overdue_delivery();
     test_a_time_limit_without_a_supervisor();

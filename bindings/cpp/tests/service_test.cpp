@@ -37,6 +37,16 @@ EventBroker with_records(int partitions) {
     return broker;
 }
 
+TEST(Service, DrainThrowsWhyTheServiceHasFailed) {
+    EventBroker broker = with_records(1);
+    ServeOptions options = quiet();
+    options.member = "m";
+    const auto leave = [&](const HeldRecord &) { EXPECT_TRUE(broker.leave("t", "g", "m")); };
+    Service service = broker.serve("t", "g", leave, options);
+    EXPECT_THROW(service.drain(), std::invalid_argument);
+    EXPECT_TRUE(service.stop().empty());
+}
+
 TEST(Service, SettlesTheRecordAsTheHandlerEnds) {
     EventBroker broker = with_records(4);
     std::mutex mutex;

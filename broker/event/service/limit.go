@@ -85,6 +85,11 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	return next
 }
 
+// notify gives the supervisor an entry to log.
+func (s *Service) notify(entry *notice.Entry) {
+	s.locked(func() { s.limits.notices = append(s.limits.notices, Notice{Entry: entry}) })
+}
+
 // noticesAreOver reports whether no handler can cause another notice. The caller holds the lock.
 func (s *Service) noticesAreOver() bool { return s.limits.expiring == 0 && (s.closed || s.hasEnded()) }
 

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
@@ -21,6 +19,7 @@ type Stopped struct {
 	GaveUp  bool        // a handler or a callback was running at the limit
 	Late    []*Delivery // the deliveries of these handlers, sorted by partition
 	NotIdle bool        // a drain has left records, or does not know
+	Err     error       // why the service has failed, if a drain must report that; NotIdle is then true
 	Entry   *notice.Entry
 }
 
@@ -196,81 +195,4 @@ func (s *Service) outage() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.leaveError
-}
-
-// Drain waits until the group has settled every record or waiting is of no use, and then does the same
-// as [Service.StopAndWait].
-func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stopped {
-	w := s.newStop(s.beforeGroupWait(ctx, caller))
-	w.forGroup = true
-	w.refused = make(chan struct{}, 1)
-	if !waits.begin(w) {
-		s.StopWithin(limited)
-		return s.countLeft(Stopped{}, Partition.waiting)
-	}
-	defer context.AfterFunc(ctx, func() { // at once, although a cluster may delay the end of the wait
-		if !isAbandoned(ctx) {
-			s.Stop()
-		}
-	})()
-	idle := s.awaitDrained(ctx, w)
-	waits.end(w)
-	if isAbandoned(ctx) {
-		return Stopped{}
-	}
-	result := s.StopAndWait(ctx, limited, caller)
-	if idle {
-		return result
-	}
-	return s.countLeft(result, Partition.unsettled)
-}
-
-// awaitDrained reports whether the group has become idle.
-func (s *Service) awaitDrained(ctx context.Context, w *wait) bool {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(s.taking, cancel)()
-	go func() {
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-w.refused: // comes again and again while a partition is blocked
-				if backlog, err := s.member.Backlog(ctx); err == nil && waits.isBlocked(w, backlog) {
-					cancel()
-				}
-			}
-		}
-	}()
-	var backlog Backlog
-	for backlog.Delayed == 0 && ctx.Err() == nil { // the delayed record may be published between the two calls
-		delayed, err := s.member.WaitIdleOrDelayed(ctx)
-		if !delayed {
-			return err == nil
-		}
-		backlog, _ = s.member.Backlog(ctx)
-	}
-	if ctx.Err() == nil {
-		entry := s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
-			slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339)))
-		s.locked(func() { s.limits.notices = append(s.limits.notices, Notice{Entry: entry}) })
-	}
-	return s.member.WaitIdle(ctx) == nil
-}
-
-// countLeft adds to the result of a drain what the group has not settled.
-func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped {
-	const message = "service stops before its group is idle"
-	var backlog Backlog
-	err := s.outage()
-	if err == nil {
-		backlog, err = s.member.Backlog(expired())
-	}
-	result.NotIdle = err != nil || backlog.count(Partition.unsettled)+backlog.Delayed > 0
-	if err != nil {
-		result.Entry = s.warning(message, slog.Any("error", err))
-	} else if records := backlog.count(counted) + backlog.Delayed; records > 0 {
-		result.Entry = s.warning(message, slog.Int("records", records))
-	}
-	return result
 }

@@ -67,7 +67,8 @@ class Service {
     /// file or a cluster, use stop(): the records remain, and other processes may go on publishing.
     ///
     /// It stops earlier if the time is over, if the service has ended, or if full dead letters block all remaining
-    /// records. It then prints to std::cerr how many records are left.
+    /// records. It then prints to std::cerr how many records are left. If that is because the service has failed, it
+    /// throws the reason, like wait(), unless the topic or group was deleted before the call.
     std::vector<HeldRecord> drain(std::optional<std::chrono::milliseconds> timeout = std::nullopt) {
         return wait_until(EB_EVENT_UNTIL_DRAINED, timeout);
     }

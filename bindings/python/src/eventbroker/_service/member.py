@@ -19,6 +19,7 @@ from eventbroker._native.constants import (
     CONNECTED,
     EVENT_AGAIN,
     EVENT_CALLBACKS,
+    EVENT_DRAIN_FAILS,
     EVENT_LOOP,
     EVENT_NO_DEFAULTS,
     EVENT_ON_ERROR,
@@ -214,9 +215,8 @@ class Member(Owner):
 
 def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
     """Return the flags of a service with these callbacks."""
-    flags = EVENT_SUPERVISED | (
-        0 if on_assigned is None and on_revoked is None else EVENT_CALLBACKS
-    )
+    flags = EVENT_SUPERVISED | EVENT_DRAIN_FAILS
+    flags |= 0 if on_assigned is None and on_revoked is None else EVENT_CALLBACKS
     return flags | (0 if on_error is None else EVENT_ON_ERROR)
 
 

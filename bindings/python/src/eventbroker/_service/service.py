@@ -124,7 +124,9 @@ class Service(BaseService[Payload], Owner):
         stops. In a file or on a cluster, use stop: the records remain, and other processes may go
         on publishing.
 
-        The argument, the result and the errors are those of stop.
+        The argument, the result and the errors are those of stop. If records may be left because
+        the service has failed, it also raises the reason, like wait, unless the topic or group was
+        deleted before the call. It raises DamagedError if damage holds up all remaining records.
         """
         if coroutines.inside.get() or find_worker() is not None:
             self._wait(EVENT_UNTIL_DRAINED, timeout, at_once=True)  # logs the records that are left

@@ -70,6 +70,7 @@ abstract class Abi {
     static final int EVENT_WAIT_FOR_OTHERS = 16;
     static final int EVENT_FORGET_LATE = 32;
     static final int EVENT_SUPERVISED = 64;
+    static final int EVENT_DRAIN_FAILS = 128;
     static final int EVENT_END = 0;
     static final int EVENT_RECORD = 1;
     static final int EVENT_AGAIN = 2;

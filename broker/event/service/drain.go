@@ -1,0 +1,130 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+const stopsEarly = "service stops before its group is idle"
+
+// errDeletedBefore says that the topic or group was deleted before a drain began. Such a drain only warns (SV-06).
+var errDeletedBefore = errors.New("the group was deleted before the drain")
+
+// Drain waits until the group has settled every record or waiting is of no use, and then does the same
+// as [Service.StopAndWait].
+func (s *Service) Drain(ctx context.Context, limited bool, caller Caller) Stopped {
+	w := s.newStop(s.beforeGroupWait(ctx, caller))
+	w.forGroup = true
+	w.refused = make(chan struct{}, 1)
+	if !waits.begin(w) {
+		s.StopWithin(limited)
+		return s.countLeft(Stopped{}, Partition.waiting)
+	}
+	defer context.AfterFunc(ctx, func() { // at once, although a cluster may delay the end of the wait
+		if !isAbandoned(ctx) {
+			s.Stop()
+		}
+	})()
+	err := s.awaitDrained(ctx, w)
+	waits.end(w)
+	if isAbandoned(ctx) {
+		return Stopped{}
+	}
+	result := s.StopAndWait(ctx, limited, caller)
+	if err != nil {
+		result = s.countLeft(result, Partition.unsettled)
+	}
+	if errors.Is(err, errDeletedBefore) {
+		return result
+	}
+	return s.addReason(result)
+}
+
+// awaitDrained returns nil if the group has become idle. If the group is gone or damaged, the service fails. The
+// workers may not have noticed that yet, and after the stop it would be no failure.
+func (s *Service) awaitDrained(ctx context.Context, w *wait) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(s.taking, cancel)()
+	go s.cancelIfBlocked(ctx, cancel, w)
+	backlog, err := s.member.Backlog(ctx)
+	if errors.Is(err, broker.ErrInvalidArgument) {
+		s.noteGone(err)
+		return errDeletedBefore
+	}
+	if err == nil || ctx.Err() == nil {
+		err = s.awaitIdle(ctx, backlog)
+	}
+	if err == nil {
+		s.checkMember(ctx)
+	} else if ctx.Err() == nil && !remote.IsOutage(err) {
+		s.noteGone(err)
+	}
+	return err
+}
+
+// cancelIfBlocked cancels a drain as soon as full dead letters block all records.
+func (s *Service) cancelIfBlocked(ctx context.Context, cancel context.CancelFunc, w *wait) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-w.refused: // comes again and again while a partition is blocked
+			if backlog, err := s.member.Backlog(ctx); err == nil && waits.isBlocked(w, backlog) {
+				cancel()
+			}
+		}
+	}
+}
+
+// awaitIdle waits until the group is idle, and logs once that it waits for delayed records.
+func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
+	for backlog.Delayed == 0 && ctx.Err() == nil { // the delayed record may be published between the two calls
+		delayed, err := s.member.WaitIdleOrDelayed(ctx)
+		if !delayed {
+			return err
+		}
+		backlog, _ = s.member.Backlog(ctx)
+	}
+	if ctx.Err() == nil {
+		s.notify(s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
+			slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339))))
+	}
+	return s.member.WaitIdle(ctx)
+}
+
+// countLeft adds to the result of a drain what the group has not settled.
+func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped {
+	var backlog Backlog
+	err := s.outage()
+	if err == nil {
+		backlog, err = s.member.Backlog(expired())
+	}
+	result.NotIdle = err != nil || backlog.count(Partition.unsettled)+backlog.Delayed > 0
+	if err != nil {
+		result.Entry = s.warning(stopsEarly, slog.Any("error", err))
+	} else if records := backlog.count(counted) + backlog.Delayed; records > 0 {
+		result.Entry = s.warning(stopsEarly, slog.Int("records", records))
+	}
+	return result
+}
+
+// addReason adds to the result of a drain why the service has failed, unless all records were settled nevertheless.
+// If the member is gone, an idle group proves nothing, because it may be a new group with the same name.
+func (s *Service) addReason(result Stopped) Stopped {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !result.NotIdle && errors.Is(s.reason, broker.ErrInvalidArgument) {
+		result.NotIdle = true
+		result.Entry = s.warning(stopsEarly, slog.Any("error", s.reason))
+	}
+	if result.NotIdle {
+		result.Err = s.reason
+	}
+	return result
+}

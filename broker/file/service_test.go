@@ -1,0 +1,60 @@
+package file
+
+import (
+	"context"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// serveLogged starts a service of the group g, and returns it with the log of all services.
+func serveLogged(t *testing.T, b *event.Broker, handler event.Handler) (*event.Service, *syncLog) {
+	log := &syncLog{}
+	before := slog.Default()
+	slog.SetDefault(slog.New(slog.NewTextHandler(log, nil)))
+	s := must(b.Serve("t", "g", handler, event.ServeOptions{}))
+	t.Cleanup(func() {
+		s.Stop(t.Context())
+		slog.SetDefault(before)
+	})
+	return s, log
+}
+
+func succeed(context.Context, *event.HeldRecord) error { return nil }
+
+// SV-06, FI-10.
+func TestDrain_FailsIfOnlyDamageIsLeft(t *testing.T) {
+	b := openQuietly(t, damagedFile(t, 2, event.ByPartition, func(b *event.Broker) {
+		fillPartitions(b, 2, event.SendOptions{})
+	}))
+	s, _ := serveLogged(t, b, succeed)
+	_, err := s.DrainOrFail(t.Context())
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	assert.ErrorContains(t, err, remote.DamageAdvice)
+	assert.Equal(t, err, s.Wait(t.Context()))
+	assert.Zero(t, must(b.Describe("t")).Groups[0].Partitions[1].Lag, "the sound partition is drained")
+}
+
+// SV-06.
+func TestDrain_FailsIfAnotherConnectionDeletesTheTopic(t *testing.T) {
+	path := tempPath(t)
+	b := openQuietly(t, path)
+	must(b.Create("t", 1))
+	s, log := serveLogged(t, b, succeed)
+	must(b.Send(t.Context(), "t", "later", event.SendOptions{Delay: time.Hour}))
+	drained := make(chan error)
+	go func() {
+		_, err := s.DrainOrFail(t.Context())
+		drained <- err
+	}()
+	eventually(t, "the drain waits", func() bool { return log.count("drain waits") > 0 })
+	must(openQuietly(t, path).DeleteTopic("t"))
+	require.ErrorIs(t, <-drained, broker.ErrInvalidArgument)
+}
