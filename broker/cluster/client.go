@@ -14,8 +14,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A client is a [remote.Client] and a [remote.Querier]. Calls that come while a request is under way share the next
-// one.
+// A client is a [remote.Client], with all its optional interfaces. Calls that come while a request is under way share
+// the next one.
 type client struct {
 	sender    *requestSender
 	system    string
@@ -138,6 +138,24 @@ func (c *client) Watch(ctx context.Context, condition []byte) error {
 		return ctx.Err()
 	}
 	return broker.ErrClosed
+}
+
+// HomeID implements [remote.Identifier].
+func (c *client) HomeID() uint64 {
+	c.sender.mu.Lock()
+	defer c.sender.mu.Unlock()
+	return c.sender.log
+}
+
+// Contact implements [remote.Monitor].
+func (c *client) Contact() (answered time.Time, err error) {
+	s := c.sender
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.lastError == nil {
+		return s.answered, nil
+	}
+	return s.answered, s.explainTimeout(s.lastError)
 }
 
 func (c *client) Close(ctx context.Context) {

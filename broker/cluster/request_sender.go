@@ -48,6 +48,7 @@ type requestSender struct {
 	number    uint64         // the number of the last request that was answered
 	log       uint64         // ID of the log, from the first answer
 	position  uint64         // the position in the last answer
+	answered  time.Time      // when the last answer came
 	lastError error          // the error of the last attempt, or nil
 	broken    error          // why the connection has ended permanently, or nil
 }
@@ -227,6 +228,7 @@ func (s *requestSender) recordAttempt(ctx context.Context, a answer, err error) 
 	defer s.mu.Unlock()
 	if err == nil {
 		s.position = a.Position
+		s.answered = time.Now()
 	}
 	if ctx.Err() == nil {
 		s.lastError = err

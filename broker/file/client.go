@@ -86,6 +86,9 @@ func newClient(path string, o Options, t tuning) *client {
 	return c
 }
 
+// HomeID implements [remote.Identifier]. The ID of the file would not do, because a copy has it, too. It needs no lock.
+func (c *client) HomeID() uint64 { return uint64(c.token) }
+
 // Call implements [remote.Client]. It takes its locks itself.
 func (c *client) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, error) {
 	var result remote.Result

@@ -3,6 +3,7 @@ package file
 import (
 	"context"
 	"log/slog"
+	"os"
 	"testing"
 	"time"
 
@@ -19,7 +20,7 @@ func serveLogged(t *testing.T, b *event.Broker, handler event.Handler) (*event.S
 	log := &syncLog{}
 	before := slog.Default()
 	slog.SetDefault(slog.New(slog.NewTextHandler(log, nil)))
-	s := must(b.Serve("t", "g", handler, event.ServeOptions{}))
+	s := must(b.Serve("t", "g", handler, event.ServeOptions{Member: "a"}))
 	t.Cleanup(func() {
 		s.Stop(t.Context())
 		slog.SetDefault(before)
@@ -57,4 +58,34 @@ func TestDrain_FailsIfAnotherConnectionDeletesTheTopic(t *testing.T) {
 	eventually(t, "the drain waits", func() bool { return log.count("drain waits") > 0 })
 	must(openQuietly(t, path).DeleteTopic("t"))
 	require.ErrorIs(t, <-drained, broker.ErrInvalidArgument)
+}
+
+// SV-05. A copy of the file has the same ID and the same names, but other groups.
+func TestWaitIdle_KnowsItsOwnGroupInAnotherConnection(t *testing.T) {
+	path := tempPath(t)
+	first := openQuietly(t, path)
+	must(first.Create("t", 1))
+	require.NoError(t, first.Close())
+	copied := tempPath(t)
+	require.NoError(t, os.WriteFile(copied, must(os.ReadFile(path)), 0o600))
+
+	b := openQuietly(t, path)
+	own := must(openQuietly(t, path).Serve("t", "g", succeed, event.ServeOptions{Member: "z"}))
+	defer own.Stop(t.Context())
+	inCopy := openQuietly(t, copied)
+	must(inCopy.Send(t.Context(), "t", "soon", event.SendOptions{Delay: 200 * time.Millisecond}))
+	other, _ := serveLogged(t, inCopy, succeed)
+	waited := make(chan error, 2)
+	serveLogged(t, b, func(ctx context.Context, _ *event.HeldRecord) error {
+		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+		waited <- other.WaitIdle(ctx)
+		waited <- own.WaitIdle(ctx)
+		return nil
+	})
+	must(b.Publish("t", 0, "a"))
+	require.NoError(t, <-waited)
+	err := <-waited
+	require.ErrorIs(t, err, broker.ErrTimedOut)
+	assert.ErrorContains(t, err, "would wait for itself")
 }

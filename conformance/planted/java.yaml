@@ -371,7 +371,7 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: service_wait limit is too short, at: 'ENDED, «Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#stopping}
   - {what: close_service does not wait, at: 'long timeout = «Deadline.NO_LIMIT»', to: 0L}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:
-  - {what: consume does not watch handler_timeout, at: 'if («limited»)', to: 'false'}
+  - {what: consume does not watch handler_timeout, at: 'if («supervised»)', to: 'false'}
   - {what: consume drops timeout, at: 'timeout = «options.timeout»', to: 'Math.min(«», 0)', test: TimeoutTest#taking}
   - {what: batches size is one more, at: '«Check.range("size", size, 1, Abi.EVENT_MAX_RECORDS)»', to: 'Math.min(«» + 1, Abi.EVENT_MAX_RECORDS)'}
   - {what: batches drop wait, at: '«Check.millis("wait", wait)»', to: «» * 0}

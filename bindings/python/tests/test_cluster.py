@@ -286,10 +286,32 @@ def test_a_service_outlasts_an_outage(
         with cluster.silent():
             assert not first.revoked
             finish.set()
-            eventually(lambda: caplog.text.count("waiting for the cluster") >= 2)
+            eventually(lambda: "waiting for the cluster" in caplog.text)
+            with pytest.raises(UnknownOutcomeError):  # meanwhile, the worker's next call fails, too
+                hasty.leave("t", "g", "nobody")
         broker.publish("t", 0, "b")
         assert held.get(timeout=HANG).payload == "b"
     eventually(lambda: not members(broker))
+
+
+def test_idle_services_and_loops_log_an_outage(
+    cluster: Cluster, broker: EventBroker, caplog: pytest.LogCaptureFixture
+) -> None:
+    def have_logged(message: str) -> bool:
+        groups = ["serve", "aserve", "consume"]
+        return all(caplog.text.count(f"{message}: topic=t group={g} ") == 1 for g in groups)
+
+    def interrupt() -> None:
+        with cluster.silent():
+            eventually(lambda: have_logged("waiting for the cluster"))
+        eventually(lambda: have_logged("the cluster is back"))
+
+    async def main() -> None:
+        async with broker.aserve("t", "aserve", lambda _: None):
+            await asyncio.to_thread(interrupt)
+
+    with broker.serve("t", "serve", lambda _: None), broker.consume("t", "consume"):
+        asyncio.run(main())
 
 
 def test_an_async_loop_outlasts_an_outage(

@@ -16,17 +16,22 @@ const CallbackThread = -1
 
 func (c Caller) is(s *Service, delivery int64) bool { return c.Service == s && c.Delivery == delivery }
 
-// blocksGroup reports whether a wait for the caller's group to be idle may wait for the caller. That
-// holds even if it has settled its record, because the next record may need its thread.
-func (c Caller) blocksGroup() bool {
+// holding reports whether the caller holds a record, and whether that record is in flight.
+func (c Caller) holding() (holds, inFlight bool) {
 	if c.Service == nil {
-		return false
+		return false, false
 	}
-	s := c.Service
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	d := s.find(c.Delivery)
-	return d != nil && !d.late.Load()
+	c.Service.mu.Lock()
+	d := c.Service.find(c.Delivery)
+	c.Service.mu.Unlock()
+	if d == nil || d.late.Load() {
+		return false, false
+	}
+	if !d.mu.TryLock() { // a settlement is under way, and may wait for a cluster
+		return true, false
+	}
+	defer d.mu.Unlock()
+	return true, !d.settled && !d.revoked
 }
 
 // A wait is a call that waits for a service.
@@ -35,7 +40,8 @@ type wait struct {
 	target   *Service
 	forEnd   bool // waits for all handlers and callbacks of the target
 	forGroup bool // waits for all records of the target's group
-	blocks   bool // a wait for the caller's group to be idle may wait for the caller
+
+	holds, inFlight bool // the results of caller.holding
 
 	skipsCallback bool // the caller is the target's callback, and waits only for the handlers
 
@@ -50,7 +56,14 @@ func (w *wait) waitsFor(other *wait) bool {
 	if caller == nil || w.skipsCallback && other.caller.is(w.caller.Service, CallbackThread) {
 		return false
 	}
-	return w.forEnd && caller == w.target || w.forGroup && other.blocks && caller.group == w.target.group
+	return w.forEnd && caller == w.target || w.forGroup && other.blocks(w.target.group)
+}
+
+// blocks reports whether the group cannot become idle during the wait. In the caller's own connection, that is assumed
+// even if it has settled its record, because the next record may need its thread (SV-05, CL-01).
+func (w *wait) blocks(group Group) bool {
+	own := w.caller.Service.group
+	return w.holds && own == group || w.inFlight && own.family() == group.family()
 }
 
 // waits has the waits of all services of the process, because handlers may wait for services of any broker.
@@ -63,7 +76,7 @@ type waitSet struct {
 
 // begin adds the wait, or returns false if its caller would wait for itself, also through other waits.
 func (set *waitSet) begin(w *wait) bool {
-	w.blocks = w.caller.blocksGroup()
+	w.holds, w.inFlight = w.caller.holding()
 	set.mu.Lock()
 	defer set.mu.Unlock()
 	if w.caller.Service != nil && set.leadsTo(w, w, map[*wait]bool{}) {

@@ -53,7 +53,8 @@ type Notice struct {
 }
 
 // Supervise notes that the last notice is dealt with, and waits at most for the slice until a handler
-// has run for too long. One thread repeats it for each service, and for each loop with a time limit.
+// has run for too long, or there is an entry to log. One thread repeats it for each service, and for each loop that has
+// a time limit or is on a cluster.
 func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	ctx, cancel := within(context.Background(), slice)
 	defer cancel()
@@ -85,9 +86,14 @@ func (s *Service) Supervise(slice time.Duration) (next Notice) {
 	return next
 }
 
-// notify gives the supervisor an entry to log.
+// notify gives the supervisor an entry to log, unless the entry is nil or the supervisor may have ended.
 func (s *Service) notify(entry *notice.Entry) {
-	s.locked(func() { s.limits.notices = append(s.limits.notices, Notice{Entry: entry}) })
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if entry != nil && !s.noticesAreOver() {
+		s.limits.notices = append(s.limits.notices, Notice{Entry: entry})
+		s.update()
+	}
 }
 
 // noticesAreOver reports whether no handler can cause another notice. The caller holds the lock.

@@ -120,7 +120,7 @@ func (s *Service) stepAfterError(err error, timeout time.Duration) Step {
 		entry.Level = slog.LevelError
 		return Step{Entry: entry}
 	case outage && timeout == Forever:
-		return Step{Entry: s.warning("waiting for the "+s.group.Home, slog.Any("error", err))}
+		return Step{Entry: s.describeOutage(err)}
 	case outage || s.options.Loop && !errors.Is(err, broker.ErrClosed):
 		return Step{End: true, Err: err}
 	}

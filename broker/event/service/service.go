@@ -26,7 +26,16 @@ import (
 type Group struct {
 	Broker      any // a pointer
 	Topic, Name string
-	Home        string // "file" or "cluster" if the broker is a connection; others may then lead to the same group
+	Home        string // "file" or "cluster" if the broker is a connection
+	HomeID      uint64 // the same for all connections to this file or cluster; 0 in memory
+}
+
+// family returns the same value for the group in all connections.
+func (g Group) family() Group {
+	if g.HomeID != 0 {
+		g.Broker = nil
+	}
+	return g
 }
 
 // A Service is the state of a service or a loop. It runs, then it stops (it takes no more records), then
@@ -59,6 +68,7 @@ type Service struct {
 	callback   callbacks
 	limits     limits
 	batches    batches
+	logged     loggedOutage
 	changed    chan struct{} // closed to wake await; nil if no call waits
 }
 
@@ -123,6 +133,9 @@ func (s *Service) Join(ctx context.Context) (*notice.Entry, error) {
 	if closed {
 		s.leave()
 		return nil, broker.ErrClosed
+	}
+	if s.group.Home == "cluster" {
+		go s.watchCluster()
 	}
 	if s.options.Loop {
 		return nil, nil

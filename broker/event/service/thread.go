@@ -14,21 +14,13 @@ type Thread uint64
 // bit hashes the thread to a single bit. If Service.threads lacks this bit, the thread has held no record there.
 func (t Thread) bit() uint64 { return 1 << (uint64(t) * 0x9e3779b97f4a7c15 >> 58) }
 
-// siblings are the services and loops of this process that may be in the same group.
+// siblings are the services and loops of this process that are in the same group.
 type siblings struct{ list atomic.Pointer[[]*Service] }
 
 var families = struct {
 	sync.Mutex
 	byGroup map[Group]*siblings // the key is the result of Group.family
 }{byGroup: map[Group]*siblings{}}
-
-// family returns the same value for all groups that may be the same group.
-func (p Group) family() Group {
-	if p.Home != "" {
-		p.Broker = nil
-	}
-	return p
-}
 
 // addSibling registers the service after its join. It must precede the phase joined, because later calls read
 // s.siblings without a lock.
@@ -81,7 +73,7 @@ func (s *Service) holdings(thread Thread) (found []holding) {
 }
 
 // isHandingOver reports whether the record's partition has moved away from its holder, in the group of s.
-// With toMe, s must be the new owner. The time of the delivery tells two clusters apart.
+// With toMe, s must be the new owner. The time of the delivery tells a cluster from its clone.
 func (s *Service) isHandingOver(ctx context.Context, h holding, toMe bool) bool {
 	i := h.delivery.Partition
 	theirs, err := h.service.member.Backlog(ctx)
@@ -130,7 +122,7 @@ func (s *Service) beforeGroupWait(ctx context.Context, caller Caller) Caller {
 		}
 		if s.isHandingOver(ctx, h, false) {
 			h.service.revoke(h.delivery, Release, "", nil)
-		} else if h.service.group == s.group && h.service.check(ctx, h.delivery) > late {
+		} else if h.service.check(ctx, h.delivery) > late {
 			caller.Service = h.service
 			caller.Delivery = h.delivery.Delivery
 		}

@@ -50,7 +50,9 @@ func cause(ctx context.Context) error {
 // WaitIdle waits until the group has settled every record. It returns the first failure of the user's
 // code, or otherwise the reason why the service has failed, as soon as there is one.
 func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error) {
-	if w := (&wait{caller: s.beforeGroupWait(ctx, caller), target: s, forGroup: true}); waits.begin(w) {
+	w := &wait{caller: s.beforeGroupWait(ctx, caller), target: s, forGroup: true}
+	mayWait := waits.begin(w)
+	if mayWait {
 		defer waits.end(w)
 	} else {
 		ctx = expired()
@@ -64,6 +66,8 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 		return found.Failure, nil
 	} else if err != nil && errors.Is(early, errNoMember) {
 		err = early
+	} else if !mayWait && errors.Is(err, broker.ErrTimedOut) {
+		err = fmt.Errorf("%w; %w", err, errOwnGroup)
 	}
 	if err == nil {
 		err = s.checkIdle(ctx)
@@ -77,6 +81,8 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 }
 
 var errNoMember = fmt.Errorf("%w: the service has left, and its group has records but no member", broker.ErrTimedOut)
+
+var errOwnGroup = errors.New("the caller would wait for itself, because the group waits for its handler or loop")
 
 // failureFound is the cause with which a failure ends a wait.
 type failureFound struct{ *Failure }

@@ -38,6 +38,18 @@ type Querier interface {
 	Query(ctx context.Context, call []byte) ([]byte, error)
 }
 
+// An Identifier is a [Client] that knows which file or cluster it leads to.
+type Identifier interface {
+	// HomeID returns a number that is the same for all open connections to this file or cluster. It makes no call.
+	HomeID() uint64
+}
+
+// A Monitor is a [Client] that notices an outage without a call, because it renews its lease.
+type Monitor interface {
+	// Contact returns the time of the last answer, and an error if the last request has failed. It makes no call.
+	Contact() (answered time.Time, err error)
+}
+
 // Room for a call and for a result without a payload.
 const (
 	usualCall   = 96

@@ -81,26 +81,11 @@ const oneVisitIn = 5
 
 // answer answers a request whose constructor is open(path, options).
 func (p *processes) answer(request object) (object, error) {
-	open := func(path string, options openOptions) (system, error) {
-		return p.openSystem(path, options, waitsInRule(request["threads"], false))
-	}
 	unmodelled := []string{surface.Services, surface.Cancellation, surface.Batches, surface.WholeRecords, surface.File}
-	return offer{"file", unmodelled, object{"event": open}}.answer(request)
+	return offer{"file", unmodelled, object{"event": p.openSystem}}.answer(request)
 }
 
-// waitsInRule reports whether a handler or the body of a loop waits for the group of a service. The services
-// and loops of such a case must share a connection, because SV-05 knows their groups only there.
-func waitsInRule(value any, inRule bool) bool {
-	switch value := value.(type) {
-	case []any:
-		return slices.ContainsFunc(value, func(item any) bool { return waitsInRule(item, inRule) })
-	case object:
-		return waitsInRule(value["do"], true)
-	}
-	return inRule && (value == "service_idle" || value == "drain")
-}
-
-func (p *processes) openSystem(path string, options openOptions, servicesTogether bool) (system, error) {
+func (p *processes) openSystem(path string, options openOptions) (system, error) {
 	first, err := openFile(path, 0, options.native())
 	if err != nil {
 		return system{}, err
@@ -111,11 +96,7 @@ func (p *processes) openSystem(path string, options openOptions, servicesTogethe
 		operations[name] = reflect.MakeFunc(reflect.TypeOf(method), func(in []reflect.Value) []reflect.Value { return c.call(name, in) }).Interface()
 	}
 	operations["close"] = c.close
-	forServices := c.pick
-	if servicesTogether {
-		forServices = func() *event.Broker { return first }
-	}
-	s := withServices(forServices, operations)
+	s := withServices(c.pick, operations)
 	return system{
 		operations: s.operations,
 		close:      func() error { return errors.Join(s.end(), c.close()) },

@@ -26,6 +26,7 @@ from eventbroker._native.constants import (
     EVENT_OVERDUE,
     EVENT_RECORD,
     EVENT_SUPERVISED,
+    FILE,
     OUTCOME_NAMES,
 )
 from eventbroker._native.error import ClosedError, ForkedError
@@ -76,7 +77,8 @@ class Member(Owner):
             member_len=len(m or b""),
         )
         self._is_timed_loop = flags == EVENT_LOOP and options.handler_timeout_ms != 0
-        options.flags |= EVENT_SUPERVISED if self._is_timed_loop else 0
+        self._is_cluster_loop = flags == EVENT_LOOP and handle >= CONNECTED and not handle & FILE
+        options.flags |= EVENT_SUPERVISED if self._is_timed_loop or self._is_cluster_loop else 0
         log.find_logger()
         self._broker = broker  # keeps it open
         self._binary = broker._binary
@@ -100,8 +102,10 @@ class Member(Owner):
             else:
                 join()
             if self._is_timed_loop:
-                supervisor = ThreadWorker(handle, lambda _: abi.event_service_close(handle), set())
-                supervisor.start(lambda _: supervise(handle))
+                _start_supervisor(handle)
+            elif self._is_cluster_loop:
+                with suppress(RuntimeError):  # no thread can start; it would only log outages
+                    _start_supervisor(handle)
         except BaseException:
             self.close()
             raise
@@ -218,6 +222,12 @@ def to_flags(on_assigned: object, on_revoked: object, on_error: object) -> int:
     flags = EVENT_SUPERVISED | EVENT_DRAIN_FAILS
     flags |= 0 if on_assigned is None and on_revoked is None else EVENT_CALLBACKS
     return flags | (0 if on_error is None else EVENT_ON_ERROR)
+
+
+def _start_supervisor(handle: int) -> None:
+    """Start the thread that logs for a loop."""
+    supervisor = ThreadWorker(handle, lambda _: abi.event_service_close(handle), set())
+    supervisor.start(lambda _: supervise(handle))
 
 
 def supervise(handle: int) -> int:

@@ -28,6 +28,7 @@ final class Call extends Abi {
     private static final MemorySegment NEEDED = Library.function("eb_needed");
 
     private static final long CONNECTED = 1L << 62; // EB_CONNECTED: the broker is in a cluster or a file
+    private static final long FILE = 1L << 61; // EB_FILE
     private static final int OUTPUT_SIZE = 72 * 1024; // enough for errors, batches, and polls with the default limits
     private static final int BLOCK_SIZE = OUTPUT_SIZE + 16 * 1024;
 
@@ -54,6 +55,10 @@ final class Call extends Abi {
 
     static boolean isConnected(long handle) {
         return (handle & CONNECTED) != 0;
+    }
+
+    static boolean isCluster(long handle) {
+        return isConnected(handle) && (handle & FILE) == 0;
     }
 
     /** Runs the body. The handle is 0 for functions that take none. */

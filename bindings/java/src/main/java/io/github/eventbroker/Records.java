@@ -37,14 +37,14 @@ public final class Records implements Iterable<HeldRecord>, AutoCloseable {
     private final AtomicBoolean used = new AtomicBoolean();
 
     Records(Handle broker, String topic, String group, ConsumeOptions options) {
-        boolean limited = options.service.handlerTimeout > 0;
+        boolean supervised = options.service.handlerTimeout > 0 || Call.isCluster(broker.number); // logs outages
         member = new Member(
-                broker, topic, group, options.service, Abi.EVENT_LOOP | (limited ? Abi.EVENT_SUPERVISED : 0));
+                broker, topic, group, options.service, Abi.EVENT_LOOP | (supervised ? Abi.EVENT_SUPERVISED : 0));
         timeout = options.timeout;
         long number = member.handle.number;
         interruption = new Interruption(() -> stopHere(number));
         try {
-            if (limited) {
+            if (supervised) {
                 Wait.daemon("eventbroker-" + topic + "-" + group + "-supervisor")
                         .start(() -> Member.supervise(number));
             }

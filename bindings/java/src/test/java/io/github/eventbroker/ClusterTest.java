@@ -207,6 +207,21 @@ class ClusterTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
+    void anIdleServiceAndLoopLogAnOutage() throws Throwable {
+        try (var warnings = new Warnings();
+                var _ = broker.serve("t", "service", _ -> {});
+                var _ = broker.consume("t", "loop")) {
+            whileSilent(() -> {
+                warnings.await("waiting for the cluster: topic=t group=service");
+                warnings.await("waiting for the cluster: topic=t group=loop");
+            });
+            warnings.await("the cluster is back: topic=t group=service");
+            warnings.await("the cluster is back: topic=t group=loop");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
     void anOutageHoldsUpNeitherCarriersNorStopping() throws Throwable {
         Service service = broker.serve("t", "g", _ -> {});
         service.waitIdle(HANG_LIMIT);

@@ -1,0 +1,75 @@
+package service
+
+import (
+	"log/slog"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+const (
+	// quietOutage is how long a cluster may be silent before a service without calls logs that. It outlasts the pause
+	// between two renewals of the lease, and the change to another replica.
+	quietOutage = 5 * time.Second
+	// outageReminder is the shortest time between two entries about the same outage.
+	outageReminder = time.Minute
+	// contactInterval is how often a service looks at the state of its connection.
+	contactInterval = time.Second
+)
+
+// loggedOutage is what a service has logged about an outage of its cluster. It is zero if no outage is known.
+type loggedOutage struct {
+	began    time.Time // the last answer before the outage
+	reported time.Time // the last entry
+}
+
+// watchCluster logs outages and their ends, until the member has left. The workers cannot do that, because a call that
+// waits for a record goes on waiting in an outage.
+func (s *Service) watchCluster() {
+	ticker := time.NewTicker(contactInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+		case <-s.membership.Done():
+			return
+		}
+		if s.member.Closed() { // a loop that nobody runs does not leave
+			return
+		}
+		answered, err := s.member.Contact()
+		s.notify(s.describeReturn(answered))
+		if err != nil && time.Since(answered) >= quietOutage {
+			s.notify(s.describeOutage(err))
+		}
+	}
+}
+
+// describeOutage returns the entry for an outage, or nil if this outage of a cluster was logged recently.
+func (s *Service) describeOutage(err error) *notice.Entry {
+	if s.group.Home == "cluster" {
+		answered, _ := s.member.Contact()
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.logged.reported.IsZero() {
+			s.logged.began = answered
+		} else if time.Since(s.logged.reported) < outageReminder {
+			return nil
+		}
+		s.logged.reported = time.Now()
+	}
+	return s.warning("waiting for the "+s.group.Home, slog.Any("error", err))
+}
+
+// describeReturn returns an entry if the cluster has answered since an outage was logged, and otherwise nil. It is a
+// warning, so that every log that shows the outage also shows its end.
+func (s *Service) describeReturn(answered time.Time) *notice.Entry {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.logged.reported.IsZero() || !answered.After(s.logged.began) {
+		return nil
+	}
+	outage := answered.Sub(s.logged.began).Round(time.Second)
+	s.logged = loggedOutage{}
+	return s.warning("the cluster is back", slog.Duration("after", outage))
+}
