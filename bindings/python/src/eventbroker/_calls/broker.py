@@ -24,6 +24,7 @@ from eventbroker._values.argument import (
 from eventbroker._values.payload import Generic, Payload
 
 from .background_call import arun, run
+from .shield import shield_after
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -175,7 +176,8 @@ class Broker(Owner, Generic[Payload]):
         if kind is GeneratorExit:  # which may forbid awaiting
             self.close()
         else:
-            await self.aclose()
+            with shield_after(kind):
+                await self.aclose()
 
     def _encode(self, *names: str) -> tuple[Any, ...]:
         """Return the handle, and then topic, group and member, each in UTF-8 with its length."""

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import call_and_wait, find_deadline
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, EVENT_MAX_PAYLOAD, EVENT_NOW, FULL
@@ -145,7 +146,8 @@ class Sending(Generic[_T]):
             await poller.wait(self._sender.value, end - monotonic())
             return await arun(self._end, limit=poller.calls)
         except asyncio.CancelledError:
-            await arun(self._cancel)
+            with shield_after(asyncio.CancelledError):
+                await arun(self._cancel)
             raise
         except BaseException:  # such as Ctrl-C in this task
             if not self._is_stopping:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import sys
 import warnings
-from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.shield import shield_after
 from eventbroker._native.constants import (
     EVENT_UNTIL_DRAINED,
     EVENT_UNTIL_ENDED,
@@ -114,7 +113,7 @@ class AsyncService(TaskService[Payload]):
         cancelled = None
         while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
             try:
-                with nullcontext() if cancelled is None else _shield():
+                with shield_after(None if cancelled is None else type(cancelled)):
                     await asyncio.wait([stop])
             except asyncio.CancelledError as error:  # noqa: PERF203
                 cancelled = error
@@ -151,9 +150,3 @@ class AsyncService(TaskService[Payload]):
         if until != EVENT_UNTIL_IDLE and caller == (0, 0) and not late:
             await self._join_tasks(timeout)
         return late
-
-
-def _shield() -> AbstractContextManager[object]:
-    """Keep a cancelled scope of anyio from cancelling the task again in each loop iteration."""
-    scope = getattr(sys.modules.get("anyio"), "CancelScope", None)
-    return nullcontext() if scope is None else scope(shield=True)

@@ -10,6 +10,7 @@ from weakref import WeakKeyDictionary, WeakSet
 
 from eventbroker._calls.background_call import BackgroundCall, arun
 from eventbroker._calls.result import describe_error
+from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import this_thread
 from eventbroker._calls.worker import find_worker
 from eventbroker._native import abi
@@ -130,7 +131,8 @@ class Records(Generic[Payload]):
         elif kind is GeneratorExit:  # which may forbid awaiting
             BackgroundCall(leave).start()
         else:
-            await arun(leave)
+            with shield_after(kind):
+                await arun(leave)
 
     def __iter__(self) -> Iterator[HeldRecord[Payload]]:
         self._check_blocking()

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.result import finish_in_thread
+from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import repeat, slices
 from eventbroker._calls.worker import ThreadWorker, copy_for_thread, exiting, find_worker
 from eventbroker._native import abi, log
@@ -189,8 +190,9 @@ class Service(BaseService[Payload], Owner):
     async def __aenter__(self) -> Self:
         return self
 
-    async def __aexit__(self, *_: object) -> None:
-        await self.astop()
+    async def __aexit__(self, *raised: Any) -> None:
+        with shield_after(raised[0] if raised else None):
+            await self.astop()
 
     def _list_workers(self) -> Iterable[Worker]:
         return self._workers.copy()
