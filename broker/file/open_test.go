@@ -54,6 +54,8 @@ func TestOpen_Refuses(t *testing.T) {
 	}{
 		"no path": {func(*testing.T, string) string { return "" }, Options{},
 			broker.ErrInvalidArgument, "path: is empty"},
+		"home folder": {func(*testing.T, string) string { return "~/q" }, Options{},
+			broker.ErrInvalidArgument, "is in a folder that does not exist; only a shell expands ~"},
 		"folder":         {at("."), Options{}, broker.ErrInvalidArgument, "is a folder"},
 		"missing folder": {at("missing/q"), Options{}, broker.ErrInvalidArgument, "is in a folder that does not exist"},
 		"NUL":            {at("a\x00b"), Options{}, broker.ErrInvalidArgument, "cannot be opened"},

@@ -31,13 +31,22 @@ func CheckPath(path string) (exists bool, err error) {
 		return false, InvalidPath(path, "is a folder")
 	case errors.Is(err, fs.ErrNotExist):
 		if _, err := os.Stat(filepath.Dir(path)); err != nil {
-			return false, InvalidPath(path, "is in a folder that does not exist")
+			return false, missingFolder(path)
 		}
 		return false, nil
 	case err == nil && !info.Mode().IsRegular():
 		return false, InvalidPath(path, "is not a regular file")
 	}
 	return true, nil
+}
+
+// missingFolder returns the error for a path whose folder does not exist.
+func missingFolder(path string) error {
+	reason := "is in a folder that does not exist"
+	if path[0] == '~' {
+		reason += "; only a shell expands ~, so write the full path of the home folder"
+	}
+	return InvalidPath(path, reason)
 }
 
 // WriteError converts the error of a read or write to [broker.ErrDiskFull] or [broker.ErrStorage]. The error shows the
