@@ -37,7 +37,7 @@ func TestServe_LogsASlowHandlerOnce(t *testing.T) {
 		assert.Empty(t, s.Drain(t.Context()))
 	})
 	const entry = `msg="handler has run for a minute" topic=t group=g partition=1 offset=0 attempt=1`
-	assert.Regexp(t, `^[^\n]* `+entry+`\n$`, text)
+	assert.Regexp(t, `^[^\n]* `+entry+` hint="a handler waits for itself if [^\n]*\n$`, text)
 }
 
 // The handler acknowledges as soon as it is cancelled, which must be too late.

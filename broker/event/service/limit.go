@@ -21,6 +21,10 @@ const (
 	retryInterval = 100 * time.Millisecond
 )
 
+// slowHint names the waits that deadlock.go cannot find, because these calls do not know their caller.
+const slowHint = "a handler waits for itself if it sends to a full partition of its topic, " +
+	"or asks a broker to wait until its group is idle"
+
 // limits is the state of the time limits of handlers.
 type limits struct {
 	limit time.Duration // the time after which a delivery is due, or 0; never changes
@@ -141,7 +145,8 @@ func (s *Service) checkTimes() {
 			s.setDue(d, d.due)
 		case s.options.HandlerTimeout == 0:
 			d.due = 0
-			l.notices = append(l.notices, Notice{Entry: s.warning("handler has run for a minute", d.position()...)})
+			entry := s.warning("handler has run for a minute", append(d.position(), slog.String("hint", slowHint))...)
+			l.notices = append(l.notices, Notice{Entry: entry})
 			s.update()
 		default:
 			d.due = 0
