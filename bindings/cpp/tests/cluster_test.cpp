@@ -5,6 +5,7 @@
 #include <eventbroker/event.hpp>
 #include <eventbroker/message.hpp>
 
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -198,6 +199,31 @@ TEST_F(Cluster, AServiceOutlastsAnOutage) {
     broker.send("t", "b");
     broker.wait_idle("t", "g", hang_limit);
     EXPECT_EQ(calls, 2);
+}
+
+TEST_F(Cluster, AnIdleServiceAndLoopLogAnOutage) {
+    const Service service = broker.serve("t", "service", [](const HeldRecord &) {});
+    const Records loop = broker.consume("t", "loop");
+    const std::string path = folder + "/errors";
+    const int original = dup(STDERR_FILENO); // the library writes the entries of the loop itself
+    const int file = creat(path.c_str(), 0600);
+    dup2(file, STDERR_FILENO);
+    const auto logs = [&](const std::string &entry) {
+        return eventually([&] {
+            std::stringstream text;
+            text << std::ifstream(path).rdbuf();
+            return text.str().find("eventbroker: " + entry) != std::string::npos;
+        });
+    };
+    while_silent([&] {
+        EXPECT_TRUE(logs("waiting for the cluster: topic=t group=service"));
+        EXPECT_TRUE(logs("waiting for the cluster: topic=t group=loop"));
+    });
+    EXPECT_TRUE(logs("the cluster is back: topic=t group=service"));
+    EXPECT_TRUE(logs("the cluster is back: topic=t group=loop"));
+    dup2(original, STDERR_FILENO);
+    close(original);
+    close(file);
 }
 
 TEST_F(Cluster, AServiceStopsDuringAnOutage) {

@@ -12,10 +12,10 @@ from contextlib import AbstractContextManager, nullcontext
 from eventbroker._native.lazy import asyncio
 
 
-def shield_after(kind: type[BaseException] | None) -> AbstractContextManager[object]:
-    """Return a block that anyio does not cancel again, if kind is that of a cancellation."""
+def shield_after(kind: object) -> AbstractContextManager[object]:
+    """Return a block that anyio does not cancel again, if kind is a type of cancellation."""
     scope = getattr(sys.modules.get("anyio"), "CancelScope", None)
-    if scope is None or kind is None or not issubclass(kind, asyncio.CancelledError):
+    if scope is None or not (isinstance(kind, type) and issubclass(kind, asyncio.CancelledError)):
         return nullcontext()
     shielded: AbstractContextManager[object] = scope(shield=True)
     return shielded

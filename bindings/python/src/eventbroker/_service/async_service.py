@@ -113,7 +113,7 @@ class AsyncService(TaskService[Payload]):
         cancelled = None
         while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
             try:
-                with shield_after(None if cancelled is None else type(cancelled)):
+                with shield_after(type(cancelled)):
                     await asyncio.wait([stop])
             except asyncio.CancelledError as error:  # noqa: PERF203
                 cancelled = error

@@ -190,7 +190,7 @@ class Service(BaseService[Payload], Owner):
     async def __aenter__(self) -> Self:
         return self
 
-    async def __aexit__(self, *raised: Any) -> None:
+    async def __aexit__(self, *raised: object) -> None:
         with shield_after(raised[0] if raised else None):
             await self.astop()
 
