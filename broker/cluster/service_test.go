@@ -81,23 +81,27 @@ func TestOutage_IsLoggedWithItsEnd(t *testing.T) {
 	}
 }
 
-// SV-05.
+// SV-05, CL-01. After its settlement, the handler waits for the record that the other service gets later.
 func TestWaitIdle_KnowsItsOwnGroupInAnotherConnection(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		second, _ := w.connect(Options{})
 		other := must(second.Serve("t", "g", succeed, event.ServeOptions{Member: "z"}))
 		defer other.Stop(t.Context())
-		waited := make(chan error, 1)
-		w.serve(b, "t", func(ctx context.Context, _ *event.HeldRecord) error {
+		waited := make(chan error, 2)
+		w.serve(b, "t", func(ctx context.Context, record *event.HeldRecord) error {
+			waited <- other.WaitIdle(ctx)
+			record.Ack()
 			waited <- other.WaitIdle(ctx)
 			return nil
 		}, event.ServeOptions{Member: "a"})
+		must(b.Send(t.Context(), "t", "b", event.SendOptions{Partition: new(1), Delay: time.Minute}))
 		must(b.Publish("t", 0, "a"))
 		time.Sleep(time.Second)
 		require.Len(t, waited, 1)
 		err := <-waited
 		require.ErrorIs(t, err, broker.ErrTimedOut)
 		assert.ErrorContains(t, err, "would wait for itself")
+		require.NoError(t, <-waited)
 	})
 }
