@@ -134,6 +134,7 @@ broker/event/internal/core:
     Replicated.HasSenders: {survivors: 1, why: "gap: exactly one sender"}
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
     Replicated.ActiveKeyGroups: {survivors: 3, flaky: 1, why: "no caller stops early; gap: a group that has only a suspect, or that follows a group by partition"}
+    topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
     Broker.restoreSender: {survivors: 1, why: "gap: the room that a restored batch needs in each partition"}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}

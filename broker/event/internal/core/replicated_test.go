@@ -402,3 +402,9 @@ func TestReplicated_ADueRecordWithoutRoomMakesNoClientRepeatItsCall(t *testing.T
 	r.take(m, 0)
 	assert.Equal(t, never, r.RecordDue(m))
 }
+
+func TestReplicated_Partitions(t *testing.T) {
+	r := newReplica(t, 1, 3)
+	assert.Equal(t, 3, r.Partitions("t"))
+	assert.Zero(t, r.Partitions("other"))
+}

@@ -1,8 +1,9 @@
-package disk_test
+package pubsub_test
 
 import (
 	"bytes"
 	"log/slog"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -17,19 +18,26 @@ func TestCreateTopic_WarnsOnceOfAnotherRetain(t *testing.T) {
 	var logged bytes.Buffer
 	defer slog.SetDefault(slog.Default())
 	slog.SetDefault(slog.New(slog.NewTextHandler(&logged, nil)))
-	path := newPath(t)
+	path := filepath.Join(t.TempDir(), "pubsub.db")
+	inFile := func() pubsub.Options {
+		journal, err := disk.Open(path, disk.Options{})
+		require.NoError(t, err)
+		return pubsub.Options{Journal: journal}
+	}
 	create := func(o pubsub.Options, retains ...int) {
-		b := must(pubsub.New(o))
+		b, err := pubsub.New(o)
+		require.NoError(t, err)
 		for _, retain := range retains {
-			must(b.CreateTopic("t", pubsub.Retain(retain)))
+			_, err := b.CreateTopic("t", pubsub.Retain(retain))
+			require.NoError(t, err)
 		}
 		require.NoError(t, b.Close())
 	}
 	create(pubsub.Options{}, 5, 9)
-	create(pubsub.Options{Journal: open(t, path, disk.Options{})}, 5, 5)
+	create(inFile(), 5, 5)
 	assert.Empty(t, logged.String())
 
-	create(pubsub.Options{Journal: open(t, path, disk.Options{})}, 9, 5, 0, 9, 0)
+	create(inFile(), 9, 5, 0, 9, 0)
 	lines := strings.Split(strings.TrimSpace(logged.String()), "\n")
 	require.Len(t, lines, 2)
 	assert.Regexp(t, "WARN .*topic=t retain=5 wanted=9 ", lines[0])
