@@ -4,9 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -67,45 +65,6 @@ func (s *state) existingBrokers() map[string]*remote.ExistingBroker {
 		found[name] = &remote.ExistingBroker{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
 	}
 	return found
-}
-
-// Export returns the brokers at one instant, and the number of clients that they had. It starts again if
-// the replica is lost.
-func (m *Move) Export(ctx context.Context, read remote.Meter) (a *archive.Archive, clients int, err error) {
-	s, err := m.fetchState(ctx, read)
-	for errors.Is(err, errAnswerLost) {
-		s, err = m.fetchState(ctx, read)
-	}
-	if err != nil {
-		return nil, 0, err
-	}
-	a = &archive.Archive{
-		Head:      archive.Head{Time: s.Time, Settings: map[string]remote.Settings{}},
-		Snapshots: map[string]any{},
-	}
-	for name, machine := range s.machines {
-		a.Settings[name] = remote.Settings(s.Settings[name])
-		a.Snapshots[name] = machine.Export()
-	}
-	for _, c := range s.Sessions {
-		if c.System != "" && !c.Absent {
-			clients++
-		}
-	}
-	return a, clients, nil
-}
-
-func (m *Move) fetchState(ctx context.Context, read remote.Meter) (*state, error) {
-	from, to := io.Pipe()
-	ended := make(chan struct{})
-	go func() {
-		defer close(ended)
-		to.CloseWithError(m.sender.query(ctx, query{}, m.timeout, read.Writer(to)))
-	}()
-	s, err := readState(codec.Latest, from)
-	_ = from.Close()
-	<-ended
-	return s, err
 }
 
 // Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if

@@ -25,6 +25,8 @@ type snapshot struct {
 // residue is the CRC-32 of any data that ends with its own CRC-32.
 const residue = 0x2144df1c
 
+var errBrokenSnapshot = fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
+
 func (s *state) snapshot() snapshot {
 	meta := s.metadata
 	meta.Settings = maps.Clone(meta.Settings)
@@ -73,7 +75,7 @@ func readState(latest codec.Level, from io.Reader) (*state, error) {
 		return nil, watched.Err
 	}
 	if err != nil || rest != crc32.Size || sum.Sum32() != residue {
-		return nil, fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
+		return nil, errBrokenSnapshot
 	}
 	for name, saved := range snapshots { // only now, because state machines trust their snapshots
 		s.machines[name].Restore(saved)

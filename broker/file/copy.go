@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -83,17 +85,43 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 	})
 }
 
-// NewInstant is for package transfer. It returns the state of a snapshot, and fails like [remote.Copyable.Import]. size
-// becomes its Size.
+// NewInstant is for package transfer. It returns the state of a snapshot, which must be a [remote.Streamed]. It fails
+// like [remote.Copyable.Import]. size becomes its Size.
 func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
-	empty := checkpoint{Settings: settings{s.Limit, s.Limits}}
-	local, err := newLocalState(&cache{store: &store{}}, segment{Start: 1}, empty, codec.Latest)
+	blocks := snapshot.(remote.Streamed)
+	m, err := event.NewFileMachine(s.Limit, broker.Options(s.Limits), blocks, codec.Latest, nil)
 	if err != nil {
 		return nil, err
 	}
-	i := local.instant(nil)
-	i.Size = size
-	return i, local.machine.Import(snapshot)
+	local := &localState{newJournal(&store{}, segment{Start: 1}), checkpoint{}, codec.Latest, foreignMachine{m, blocks}}
+	return &Instant{Machine: m, Settings: s, Size: size, local: local}, m.Import(snapshot)
+}
+
+// A foreignMachine is a state machine whose blocks are not in the file of a broker.
+type foreignMachine struct {
+	remote.FileMachine
+	blocks remote.BlockReader
+}
+
+func (m foreignMachine) Save(level codec.Level, to remote.BlockWriter) ([]byte, error) {
+	if _, isDry := to.(dryRun); !isDry {
+		to = blockCopier{to, m.blocks}
+	}
+	return m.FileMachine.Save(level, to)
+}
+
+// A blockCopier keeps a block by writing it anew.
+type blockCopier struct {
+	remote.BlockWriter
+	from remote.BlockReader
+}
+
+func (c blockCopier) Keep(b remote.Block) (remote.Block, error) {
+	content, err := c.from.Get(b)
+	if err != nil {
+		return b, err
+	}
+	return c.Put([]byte(content))
 }
 
 // CheckTarget is for package transfer. It returns the error that [Instant.Write] would return because of the file

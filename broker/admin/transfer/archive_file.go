@@ -31,23 +31,6 @@ func isArchive(path string) (bool, error) {
 	return string(first) == archive.Magic, nil
 }
 
-func (j *job) readArchiveFile() (*archive.Archive, error) {
-	f, err := osfile.OpenFile(j.from.Path, os.O_RDONLY, 0)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close() //nolint:errcheck // it was only read
-	info, err := f.Stat()
-	if err != nil {
-		return nil, err
-	}
-	a, err := archive.Read(io.TeeReader(f, j.begin(Reading, info.Size()).Writer(io.Discard)), codec.Latest)
-	if err != nil {
-		return nil, fmt.Errorf("%q: %w", j.from.Path, err)
-	}
-	return a, nil
-}
-
 // checkArchivePath returns an error unless the path is free, or has an empty file or an earlier backup of a cluster.
 func checkArchivePath(path string) error {
 	if exists, err := osfile.CheckPath(path); err != nil || !exists {
@@ -62,35 +45,60 @@ func checkArchivePath(path string) error {
 	return osfile.InvalidPath(path, "exists, and a backup of a cluster replaces only an earlier one")
 }
 
-// writeArchiveFile writes the archive, and gives the file its name only when it is complete.
-func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) (err error) {
-	given := path
-	defer func() { err = explainFile(given, err) }()
-	if resolved, err := osfile.RealPath(path); err == nil {
-		path = resolved
-	}
-	f, err := osfile.CreateTemp(path)
+// An archiveFile is a new file for an archive. It gets its name only when it is complete.
+type archiveFile struct {
+	*os.File
+	path, resolved string // where it goes, with and without links
+}
+
+// createArchiveFile creates a file beside the path. The caller must call discard.
+func createArchiveFile(path string) (*archiveFile, error) {
+	resolved, err := osfile.RealPath(path)
 	if err != nil {
-		return err
+		resolved = path
 	}
-	err = a.Write(written.Writer(f), codec.Latest)
-	if err == nil {
-		err = f.Sync()
+	f, err := osfile.CreateTemp(resolved)
+	if err != nil {
+		return nil, explainFile(path, err)
 	}
-	err = errors.Join(err, f.Close())
-	if err == nil && os.Link(f.Name(), path) != nil { // a link replaces no file
+	return &archiveFile{f, path, resolved}, nil
+}
+
+// finish puts the file at its path.
+func (f *archiveFile) finish() error {
+	err := errors.Join(f.Sync(), f.Close())
+	if err == nil && os.Link(f.Name(), f.resolved) != nil { // a link replaces no file
 		err = osfile.Retry(func() error {
-			if err := checkArchivePath(path); err != nil {
+			if err := checkArchivePath(f.resolved); err != nil {
 				return err
 			}
-			return osfile.Rename(f.Name(), path)
+			return osfile.Rename(f.Name(), f.resolved)
 		})
 	}
+	f.discard()
+	if err == nil {
+		err = osfile.SyncFolder(f.resolved)
+	}
+	return explainFile(f.path, err)
+}
+
+// discard removes the temporary name. It may be repeated.
+func (f *archiveFile) discard() {
+	_ = f.Close()
 	_ = osfile.Remove(f.Name())
+}
+
+// writeArchiveFile writes an archive to the path.
+func writeArchiveFile(path string, a *archive.Archive, written remote.Meter) error {
+	f, err := createArchiveFile(path)
 	if err != nil {
 		return err
 	}
-	return osfile.SyncFolder(path)
+	defer f.discard()
+	if err := a.Write(written.Writer(f), codec.Latest); err != nil {
+		return explainFile(path, err)
+	}
+	return f.finish()
 }
 
 // explainFile gives a full disk and an open file the errors that they have for a broker's file.

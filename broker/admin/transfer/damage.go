@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/file"
@@ -53,7 +55,7 @@ func Check(ctx context.Context, path string, o Options) (Report, error) {
 	switch {
 	case err != nil:
 	case isArchive:
-		err = j.checkArchive()
+		err = j.readArchiveFile(j.checkAll)
 	default:
 		j.begin(Reading, sizeOf(path))
 		damage, err = file.Check(path, o.forFile(), j.meterReads, func(source *file.Instant) error {
@@ -72,17 +74,10 @@ func Check(ctx context.Context, path string, o Options) (Report, error) {
 	return Report{damage, j.summary.Event, j.summary.Message}, nil
 }
 
-func (j *job) checkArchive() error {
-	a, err := j.readArchiveFile()
-	if err != nil {
-		return err
-	}
-	stateMachines, err := importAll(a)
-	if err != nil {
-		return err
-	}
-	for _, name := range a.Names() {
-		if err := j.countAll(name, stateMachines[name], a.Settings[name]); err != nil {
+func (j *job) checkAll(s *source) error {
+	j.begin(Checking, s.size)
+	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
+		if err := j.countAll(name, s.machines[name], s.settings[name]); err != nil {
 			return err
 		}
 	}

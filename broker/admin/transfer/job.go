@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -52,11 +54,13 @@ func (j *job) run() (Summary, error) {
 	}
 	switch {
 	case !j.isArchive:
-		err = j.copyFile()
+		err = j.readFile(j.copy)
 	case j.damage != nil:
 		err = &broker.ArgumentError{Argument: "source", Reason: "is a cluster's backup; only a file can be salvaged"}
+	case j.from.URL == "":
+		err = j.readArchiveFile(j.copy)
 	default:
-		err = j.copyArchive()
+		err = j.readCluster(j.copy)
 	}
 	switch {
 	case err == nil:
@@ -93,9 +97,7 @@ func (j *job) meter(bytes int64) error {
 }
 
 func (j *job) withCluster(h Home, use func(context.Context, *cluster.Move) error) error {
-	o := &j.options
-	return natscluster.WithMove(j.ctx, h.URL, h.Name,
-		natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}, use)
+	return natscluster.WithMove(j.ctx, h.URL, h.Name, j.options.forCluster(), use)
 }
 
 // ofTarget wraps the error in a [TargetError]. It returns nil and [broker.ErrDamaged] unchanged, because damage always
@@ -187,136 +189,65 @@ func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) e
 	return nil
 }
 
-// copyFile copies a broker's file, or the backup of one.
-func (j *job) copyFile() error {
-	var exported *archive.Archive
-	err := j.readFile(func(source *file.Instant) error {
-		j.summary.Time = source.Time
-		j.summary.Clients = source.Clients
-		all, err := j.plan(map[string]*remote.ExistingBroker{archive.Event: {Settings: source.Settings}})
-		if err != nil {
-			return err
-		}
-		j.begin(Checking, source.Size)
-		wanted := all[archive.Event]
-		if err := j.fit(archive.Event, source.Machine, source.Settings, wanted); err != nil {
-			return err
-		}
-		if j.to.URL == "" {
-			return ofTarget(source.Write(j.to.Path, wanted, j.isBackup, j.begin(Writing, source.Size)))
-		}
-		j.begin(Reading, source.Size)
-		exported = &archive.Archive{
-			Head:      archive.Head{Time: source.Time, Settings: all},
-			Snapshots: map[string]any{archive.Event: source.Machine.Export()},
-		}
-		return source.CheckSource()
-	})
-	if err != nil || exported == nil {
-		return err
-	}
-	return ofTarget(j.write(exported))
-}
-
-// readFile calls use with the state of the source.
-func (j *job) readFile(use func(*file.Instant) error) (err error) {
-	if j.damage == nil {
-		return file.ReadInstant(j.from.Path, j.options.forFile(), j.meterReads, use)
-	}
-	j.begin(Reading, sizeOf(j.from.Path))
-	*j.damage, err = file.Salvage(j.from.Path, j.meterReads, use)
-	return err
-}
-
-// meterReads is the meter for the reads of a file. They count in all steps but Writing.
-func (j *job) meterReads(bytes int64) error {
-	if j.progress.Step == Writing || j.progress.Step == "" {
-		return j.ctx.Err()
-	}
-	return j.meter(bytes)
-}
-
-// copyArchive copies a cluster, or the backup of one.
-func (j *job) copyArchive() error {
-	a, err := j.readArchive()
+// copy checks the brokers of the source, and writes them to the target.
+func (j *job) copy(s *source) error {
+	j.summary.Time = s.time
+	wanted, err := j.plan(s.brokers())
 	if err != nil {
 		return err
 	}
-	meter := j.begin(Checking, 0) // this step includes the wait for the target
-	if err := meter(0); err != nil {
+	head := archive.Head{Time: s.time, Settings: wanted}
+	if err := j.begin(Checking, s.size)(0); err != nil {
 		return err
 	}
-	stateMachines, err := importAll(a)
-	if err != nil {
-		return err
-	}
-	source := map[string]*remote.ExistingBroker{}
-	for name, m := range stateMachines {
-		source[name] = &remote.ExistingBroker{Settings: a.Settings[name], HasTopics: m.HasTopics()}
-	}
-	if a.Settings, err = j.plan(source); err != nil {
-		return err
-	}
-	j.summary.Time = a.Time
-	for _, name := range a.Names() {
-		if err := j.fit(name, stateMachines[name], source[name].Settings, a.Settings[name]); err != nil {
+	for _, name := range head.Names() {
+		if err := j.fit(name, s.machines[name], s.settings[name], wanted[name]); err != nil {
 			return err
 		}
 	}
-	if j.summary.Repartitioned.Topics > 0 {
-		a.Snapshots[archive.Event] = stateMachines[archive.Event].Export()
-	}
-	return ofTarget(j.write(a))
-}
-
-// importAll validates the brokers of an archive, and returns their state machines by name.
-func importAll(a *archive.Archive) (map[string]remote.Machine, error) {
-	stateMachines := map[string]remote.Machine{}
-	for _, name := range a.Names() {
-		m, _ := archive.NewMachine(name, a.Settings[name]) // the source has done the same
-		if err := m.Import(a.Snapshots[name]); err != nil {
-			return nil, err
-		}
-		stateMachines[name] = m
-	}
-	return stateMachines, nil
-}
-
-func (j *job) readArchive() (a *archive.Archive, err error) {
-	if j.from.URL == "" {
-		return j.readArchiveFile()
-	}
-	err = j.withCluster(j.from, func(ctx context.Context, m *cluster.Move) error {
-		source, err := m.Occupants(ctx)
-		if err == nil {
-			_, err = j.plan(source)
-		}
-		if err == nil {
-			a, j.summary.Clients, err = m.Export(ctx, j.begin(Reading, 0))
-		}
-		return err
-	})
-	return a, err
-}
-
-// write writes an archive that fits its settings.
-func (j *job) write(a *archive.Archive) error {
-	size := j.summary.Event.size() + j.summary.Message.size()
-	written := j.begin(Writing, size)
 	switch {
-	case j.isBackup:
-		return writeArchiveFile(j.to.Path, a, written)
-	case j.to.URL != "":
-		return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error {
-			return m.Import(ctx, a, written)
-		})
-	default:
-		state, err := file.NewInstant(a.Settings[archive.Event], a.Snapshots[archive.Event], size)
-		if err != nil {
-			return err
-		}
-		return state.Write(j.to.Path, state.Settings, false, written)
+	case j.isBackup && j.from.URL != "": // the download is the backup
+		return nil
+	case j.to.URL != "", j.isBackup && j.isArchive:
+		return ofTarget(j.writeArchive(s, head))
+	case j.isArchive:
+		s.event.Size = j.summary.Event.size()
 	}
+	return ofTarget(s.event.Write(j.to.Path, wanted[archive.Event], j.isBackup, j.begin(Writing, s.event.Size)))
+}
+
+// writeArchive writes the brokers that the head names to a cluster, or to its backup.
+func (j *job) writeArchive(s *source, head archive.Head) error {
+	a := &archive.Archive{Head: head, Snapshots: map[string]any{}}
+	for _, name := range head.Names() {
+		a.Snapshots[name] = s.machines[name].Export()
+	}
+	if streamed, found := a.Snapshots[archive.Event].(remote.Streamed); found {
+		a.Snapshots[archive.Event] = checkedStream{streamed, s.event}
+	}
+	size := j.summary.Event.size() + j.summary.Message.size()
+	if j.isBackup {
+		return writeArchiveFile(j.to.Path, a, j.begin(Writing, size))
+	}
+	if err := natscluster.CheckRoom(j.ctx, j.to.URL, j.to.Name, size, j.options.forCluster()); err != nil {
+		return err
+	}
+	return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error {
+		return m.Import(ctx, a, j.begin(Writing, size))
+	})
+}
+
+// A checkedStream fails after its last byte if the source cannot be trusted any more.
+type checkedStream struct {
+	remote.Streamed
+	source *file.Instant
+}
+
+func (s checkedStream) Encode(level codec.Level, w io.Writer) error {
+	if err := s.Streamed.Encode(level, w); err != nil {
+		return err
+	}
+	return s.source.CheckSource()
 }
 
 // size estimates the bytes that the broker takes when it is stored. c may be nil.

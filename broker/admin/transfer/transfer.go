@@ -41,6 +41,10 @@ type Options struct {
 
 func (o *Options) forFile() file.Options { return file.Options{Timeout: o.Timeout, Logger: o.Logger} }
 
+func (o *Options) forCluster() natscluster.Options {
+	return natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}
+}
+
 // Changes say how a copy differs from its source. The settings are those of the event broker; see [broker.Options].
 // If a setting is nil, the copy has the value of the source.
 type Changes struct {
@@ -123,14 +127,18 @@ func Backup(ctx context.Context, from Home, path string, o Options) (Summary, er
 }
 
 // Copy gives the target the state of the source. To restore a backup, pass its path as the source; Copy does not change
-// it. Between two files, Copy holds only a few blocks in memory; otherwise it holds all records.
+// it.
+//
+// Copy holds only a few blocks of the logs in memory, except for topics that get other partitions. With a cluster or
+// its backup, it also holds the delayed records, windows, dead letters and messages. It downloads a cluster into a
+// temporary file beside the target, or for another cluster in [os.TempDir].
 //
 // Beside the errors of the connections and of ctx, it fails with
 //   - [broker.ErrInvalidArgument] if the target has topics, if it has an empty broker with other settings, if the data
 //     does not fit the settings, if a file would have to hold messages, or if new partitions cannot keep the
 //     progress of every group, which a multiple of the old number always can;
 //   - [broker.ErrInUse] if the target is a file that is open;
-//   - [broker.ErrDiskFull] if the disk of the target is too small;
+//   - [broker.ErrDiskFull] if the disk of the target is too small, or see [natscluster.CheckRoom];
 //   - [broker.ErrDamaged] if the source is damaged.
 //
 // After an error the target is unchanged, except that after [broker.ErrUnknownOutcome] it may have everything.

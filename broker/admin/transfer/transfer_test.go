@@ -377,28 +377,3 @@ func TestCopy_OnlyReadsABackup(t *testing.T) {
 	assert.Equal(t, must(os.Stat(backup.Path)).Mode(), must(os.Stat(restored.Path)).Mode())
 	assert.Len(t, must(os.ReadDir(filepath.Dir(backup.Path))), 1, "it has no lock file")
 }
-
-func TestCopy_BetweenFilesHoldsFewRecordsInMemory(t *testing.T) {
-	source, b := create(t, file.Options{})
-	must(b.Create("t", 1))
-	const megabytes = 40
-	for range 10 * megabytes {
-		must(b.Publish("t", 0, strings.Repeat("x", 100_000)))
-	}
-	require.NoError(t, b.Close())
-	heap := func() int {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return int(m.HeapAlloc)
-	}
-	before := heap()
-	measured := map[Step]int{}
-	must(Copy(t.Context(), source, newFile(t), Changes{MaxBytes: new(int64(1e9))}, Options{Progress: func(p Progress) {
-		if measured[p.Step] == 0 && p.Done > p.Total*9/10 {
-			measured[p.Step] = heap()
-		}
-	}}))
-	require.Len(t, measured, 2)
-	assert.Less(t, max(measured[Checking], measured[Writing])-before, megabytes*1_000_000/2)
-}

@@ -17,6 +17,7 @@ import (
 	"hash/crc32"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -81,29 +82,61 @@ func (a *Archive) Check(name string) (remote.Counts, error) {
 	return m.Fit(a.Settings[name])
 }
 
+// Write writes the archive. A snapshot may be a [remote.Streamed].
 func (a *Archive) Write(w io.Writer, level codec.Level) error {
+	return a.WriteAround(w, level, func(w io.Writer) (err error) {
+		for _, name := range a.Names() {
+			if streamed, ok := a.Snapshots[name].(remote.Streamed); ok {
+				err = streamed.Encode(level, w)
+			} else {
+				err = level.Write(w, a.Snapshots[name])
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// WriteAround writes an archive whose snapshots the function writes.
+func (h *Head) WriteAround(w io.Writer, level codec.Level, writeSnapshots func(io.Writer) error) error {
 	sum := crc32.NewIEEE()
 	w = io.MultiWriter(w, sum)
 	if _, err := w.Write(append([]byte(Magic), byte(level))); err != nil {
 		return err
 	}
-	if err := level.Write(w, &a.Head); err != nil {
+	if err := level.Write(w, h); err != nil {
 		return err
 	}
-	for _, name := range a.Names() {
-		if err := level.Write(w, a.Snapshots[name]); err != nil {
-			return err
-		}
+	if err := writeSnapshots(w); err != nil {
+		return err
 	}
 	return binary.Write(w, binary.LittleEndian, sum.Sum32())
 }
 
 // Read reads an archive. It fails with the reader's error, with [broker.ErrDamaged], or with
 // [broker.ErrInvalidArgument] if the level is above latest. It does not validate the snapshots; see [Archive.Check].
-func Read(from io.Reader, latest codec.Level) (*Archive, error) {
+func Read(from io.Reader, latest codec.Level) (*Archive, error) { return read(from, nil, latest) }
+
+// Open is [Read], but the snapshot of the event broker is a [remote.Streamed], whose logs stay in the file.
+func Open(file io.ReaderAt, latest codec.Level) (*Archive, error) {
+	return read(io.NewSectionReader(file, 0, math.MaxInt64), file, latest)
+}
+
+// An input is a [remote.Input], unless ReaderAt is nil.
+type input struct {
+	*bufio.Reader
+	io.ReaderAt
+	source *Source
+}
+
+func (in input) Position() int64 { return in.source.count - int64(in.Buffered()) }
+
+func read(from io.Reader, file io.ReaderAt, latest codec.Level) (*Archive, error) {
 	sum := crc32.NewIEEE()
 	source := &Source{Reader: from}
-	r := bufio.NewReaderSize(io.TeeReader(source, sum), 64<<10)
+	r := input{bufio.NewReaderSize(io.TeeReader(source, sum), 64<<10), file, source}
 	first := make([]byte, len(Magic)+1)
 	_, err := io.ReadFull(r, first)
 	a := &Archive{Snapshots: map[string]any{}}
@@ -132,7 +165,7 @@ func Read(from io.Reader, latest codec.Level) (*Archive, error) {
 	return a, nil
 }
 
-func (a *Archive) read(r *bufio.Reader, level codec.Level) error {
+func (a *Archive) read(r input, level codec.Level) error {
 	if err := level.Read(r, &a.Head); err != nil {
 		return err
 	}
@@ -144,8 +177,13 @@ func (a *Archive) read(r *bufio.Reader, level codec.Level) error {
 		if a.Settings[name].Limits.MaxPayload == 0 { // a client would never ask for these settings
 			return errors.New("max_payload is missing")
 		}
-		a.Snapshots[name] = m.Snapshot()
-		if err := level.Read(r, a.Snapshots[name]); err != nil {
+		if scanner, ok := m.(remote.Scanner); ok && r.ReaderAt != nil {
+			a.Snapshots[name], err = scanner.Scan(level, r)
+		} else {
+			a.Snapshots[name] = m.Snapshot()
+			err = level.Read(r.Reader, a.Snapshots[name])
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -155,7 +193,8 @@ func (a *Archive) read(r *bufio.Reader, level codec.Level) error {
 // A Source keeps the first error of a reader, to tell a broken connection or disk from broken content.
 type Source struct {
 	io.Reader
-	Err error
+	Err   error
+	count int64 // of the bytes that were read
 }
 
 func (s *Source) Read(p []byte) (int, error) {
@@ -163,6 +202,7 @@ func (s *Source) Read(p []byte) (int, error) {
 		return 0, s.Err
 	}
 	n, err := s.Reader.Read(p)
+	s.count += int64(n)
 	if err != io.EOF {
 		s.Err = err
 	}

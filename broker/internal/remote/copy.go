@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // Settings are the arguments of the constructor of a broker.
@@ -26,7 +27,7 @@ type Counts struct {
 type Copyable interface {
 	// HasTopics reports whether the state machine has a topic.
 	HasTopics() bool
-	// Export is [Machine.Snapshot]. It also has everything that is in the blocks of a file.
+	// Export is [Machine.Snapshot]. A [FileMachine] exports and imports a [Streamed] instead.
 	Export() any
 	// Import adds the topics of a snapshot to a state machine without topics. It first removes from the snapshot what
 	// clients hold: members, deliveries in flight, and senders. If the snapshot is malformed, Import fails with
@@ -38,7 +39,40 @@ type Copyable interface {
 	Fit(Settings) (Counts, error)
 }
 
-// A Repartitioner is the [Copyable] of an event broker.
+// A Streamed is a snapshot of an event broker whose logs stay in a file. It is valid while that file is open.
+type Streamed interface {
+	// BlockReader reads the blocks of the logs.
+	BlockReader
+	// Encode writes what [codec.Level.Write] would write for the result of [Machine.Snapshot].
+	Encode(level codec.Level, w io.Writer) error
+}
+
+// A Scanner is the [Machine] of an event broker.
+type Scanner interface {
+	// Scan is [codec.Level.Read] for a snapshot, but it leaves the logs in the file.
+	Scan(level codec.Level, in Input) (Streamed, error)
+}
+
+// An Input reads a file in order, and also at any offset.
+type Input interface {
+	codec.Reader
+	io.ReaderAt
+	// Position returns the offset of the next byte.
+	Position() int64
+}
+
+// CatchBlockError must be deferred. It turns a panic with a [BlockError] into an error.
+func CatchBlockError(err *error) {
+	switch p := recover().(type) {
+	case nil:
+	case BlockError:
+		*err = p.Err
+	default:
+		panic(p)
+	}
+}
+
+// A Repartitioner is a [FileMachine] that is being copied.
 type Repartitioner interface {
 	// Repartition gives topics these numbers of partitions. The empty name stands for the only topic. It fails with
 	// [broker.ErrInvalidArgument] if the records would not fit the capacity, or if a group would skip or repeat a

@@ -209,8 +209,6 @@ func (m *fileMachine) Save(level codec.Level, to remote.BlockWriter) (_ []byte, 
 	return state.Bytes(), err
 }
 
-func (m *fileMachine) Export() any { return snapshot.ReadBlocks(m.core.SnapshotFile(), m.blocks) }
-
 func (m *fileMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
 	file := m.core.SnapshotFile()
 	counts, err := snapshot.Fit(file, m.blocks, wanted, wanted.Limit == m.capacity)

@@ -22,16 +22,27 @@ var anyName = broker.Limits{KafkaLimits: true}
 // counts anew. It fails with [broker.ErrDamaged] if the state is malformed.
 //
 // The error does not depend on the order of maps, because replicas store it.
-func Adopt(state *stored.State) error {
-	if err := adoptState(state); err != nil {
-		return fmt.Errorf("%w: the event broker is malformed: %s", broker.ErrDamaged, err.Error())
+func Adopt(state *stored.State) error { return damaged(adoptState(state, nil)) }
+
+// AdoptFile is [Adopt] for the file of a [Streamed], whose broker has this capacity.
+func AdoptFile(file *stored.File, capacity int) error {
+	if err := adoptState(file.Image, file.Shelved); err != nil {
+		return damaged(err)
 	}
-	return nil
+	return damaged(checkCapacity(readersOf(file, nil), capacity))
+}
+
+// damaged returns nil for nil.
+func damaged(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%w: the event broker is malformed: %s", broker.ErrDamaged, err.Error())
 }
 
 func malformed(part string) error { return fmt.Errorf("it has a wrong %s", part) }
 
-func adoptState(state *stored.State) error {
+func adoptState(state *stored.State, blocks map[string]stored.TopicBlocks) error {
 	state.Stamp = 0
 	state.Senders = nil
 	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
@@ -39,7 +50,7 @@ func adoptState(state *stored.State) error {
 			return err
 		}
 		t := state.Topics[name]
-		if err := adoptTopic(&t, scope{name, len(t.Partitions), state.Deliveries}); err != nil {
+		if err := adoptTopic(&t, blocks[name], scope{name, len(t.Partitions), state.Deliveries}); err != nil {
 			return fmt.Errorf("topic %q: %w", name, err)
 		}
 		state.Topics[name] = t
@@ -57,7 +68,7 @@ type scope struct {
 	lastDelivery int64
 }
 
-func adoptTopic(t *stored.Topic, s scope) error {
+func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 	if s.partitions < 1 || s.partitions > base.MaxPartitions || t.Turn < 0 || t.Turn > s.partitions {
 		return malformed("number of partitions")
 	}
@@ -73,7 +84,7 @@ func adoptTopic(t *stored.Topic, s scope) error {
 		t.Groups[name] = g
 	}
 	for i := range t.Partitions {
-		if err := checkPartition(t, i); err != nil {
+		if err := checkPartition(t, i, blocks.Log(i).Len()); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
@@ -87,7 +98,7 @@ func adoptTopic(t *stored.Topic, s scope) error {
 	return nil
 }
 
-func checkPartition(t *stored.Topic, partition int) error {
+func checkPartition(t *stored.Topic, partition, inBlocks int) error {
 	p := t.Partitions[partition]
 	if slices.ContainsFunc(p.Records, isMalformed) {
 		return malformed("record")
@@ -97,7 +108,8 @@ func checkPartition(t *stored.Topic, partition int) error {
 		committed = append(committed, g.Places[partition].Committed)
 	}
 	end := p.Base + int64(len(p.Records))
-	if !areCounts(p.Base) || len(committed) > 0 && (slices.Min(committed) != p.Base || slices.Max(committed) > end) {
+	first := p.Base - int64(inBlocks)
+	if !areCounts(first) || len(committed) > 0 && (slices.Min(committed) != first || slices.Max(committed) > end) {
 		return malformed("offset")
 	}
 	return nil

@@ -23,10 +23,7 @@ func Fit(
 	if err != nil {
 		return remote.Counts{}, err
 	}
-	var topics []*topicReader
-	for _, name := range slices.Sorted(maps.Keys(file.Image.Topics)) {
-		topics = append(topics, &topicReader{name, file.Image.Topics[name], file.Shelved[name], from})
-	}
+	topics := readersOf(file, from)
 	// First come the checks that read no record.
 	if err = checkNames(topics, &limits); err == nil && !keepsCapacity {
 		err = checkCapacity(topics, wanted.Limit)

@@ -3,6 +3,7 @@ package snapshot
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -10,16 +11,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// ReadBlocks returns the state with all records and dead letters in it, as the replica of a cluster has it. It
-// changes file, but not the queues and lists of blocks that file shares with a running broker.
-func ReadBlocks(file *stored.File, from remote.BlockReader) *stored.State {
-	for name, t := range file.Image.Topics {
-		r := topicReader{name, t, file.Shelved[name], from}
-		r.readAll()
-	}
-	return file.Image
-}
 
 // A topicReader reads the parts of a topic that are in blocks together with those in memory. Its iterators
 // hold one block at a time.
@@ -30,19 +21,33 @@ type topicReader struct {
 	from   remote.BlockReader // nil for a cluster, which has no blocks
 }
 
+// readersOf returns a reader for each topic, in the order of their names.
+func readersOf(file *stored.File, from remote.BlockReader) (topics []*topicReader) {
+	for _, name := range slices.Sorted(maps.Keys(file.Image.Topics)) {
+		topics = append(topics, &topicReader{name, file.Image.Topics[name], file.Shelved[name], from})
+	}
+	return topics
+}
+
 // readAll puts all records and dead letters into the topic. After that, the reader must get no further call.
 func (r *topicReader) readAll() {
-	t := r.topic
-	for i := range t.Partitions {
+	r.readAllButLogs()
+	for i := range r.topic.Partitions {
 		log := slices.AppendSeq(make([]stored.Record, 0, r.retained(i)), r.log(i))
-		t.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: log}
-		if t.Delays != nil {
-			records := slices.SortedFunc(r.delayed(i), stored.CompareDelayed)
-			t.Delays.Partitions[i] = stored.DelayQueue{Records: records}
+		r.topic.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: log}
+	}
+}
+
+// readAllButLogs puts the delayed records, the windows and the dead letters into the topic. After that, the reader can
+// only read the logs.
+func (r *topicReader) readAllButLogs() {
+	if delays := r.topic.Delays; delays != nil {
+		for i := range delays.Partitions {
+			delays.Partitions[i] = stored.DelayQueue{Records: slices.SortedFunc(r.delayed(i), stored.CompareDelayed)}
 		}
 	}
-	for group := range t.Groups {
-		t.Groups[group] = r.wholeGroup(group)
+	for group := range r.topic.Groups {
+		r.topic.Groups[group] = r.wholeGroup(group)
 	}
 }
 

@@ -22,7 +22,7 @@ type Repartitioning struct {
 }
 
 // Apply changes a state without members. It reads the changed topics into memory, and leaves their bytes for [Fit] to
-// count. from is nil for a cluster.
+// count.
 func (r *Repartitioning) Apply(file *stored.File, from remote.BlockReader) error {
 	wanted, err := r.byTopic(file.Image)
 	if err != nil {
@@ -38,8 +38,9 @@ func (r *Repartitioning) Apply(file *stored.File, from remote.BlockReader) error
 		if err != nil {
 			return err
 		}
-		if err := adoptTopic(&t, scope{name, wanted[name], file.Image.Deliveries}); err != nil { // derives the counts
-			return fmt.Errorf("%w: topic %q is malformed: %s", broker.ErrDamaged, name, err.Error())
+		s := scope{name, wanted[name], file.Image.Deliveries}
+		if err := adoptTopic(&t, stored.TopicBlocks{}, s); err != nil { // derives the counts
+			return damaged(fmt.Errorf("topic %q: %w", name, err))
 		}
 		if err := checkCapacity([]*topicReader{{name: name, topic: t}}, r.Capacity); err != nil {
 			return fmt.Errorf("with the new number of partitions: %w", err)

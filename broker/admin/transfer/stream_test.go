@@ -1,0 +1,207 @@
+package transfer
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"log/slog"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/conformance/natstest"
+)
+
+// fileOfSize returns a closed file with this many megabytes of records.
+func fileOfSize(t *testing.T, megabytes int) Home {
+	h, b := create(t, file.Options{})
+	must(b.Create("t", 2))
+	for i := range 10 * megabytes {
+		must(b.Publish("t", i%2, strings.Repeat("x", 100_000)))
+	}
+	require.NoError(t, b.Close())
+	return h
+}
+
+// heapGrowth returns by how much the live heap has grown at most, measured after each 5 MB of each step.
+func heapGrowth(t *testing.T, run func(Options) (Summary, error)) int {
+	heap := func() int {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int(m.HeapAlloc)
+	}
+	before := heap()
+	var last Progress
+	var heaps []int
+	must(run(Options{Timeout: testTimeout, Progress: func(p Progress) {
+		if p.Step != last.Step || p.Done/5e6 != last.Done/5e6 {
+			heaps = append(heaps, heap())
+		}
+		last = p
+	}}))
+	require.Greater(t, len(heaps), 10)
+	return slices.Max(heaps) - before
+}
+
+func TestCopy_HoldsFewRecordsInMemory(t *testing.T) {
+	const megabytes = 40
+	source := fileOfSize(t, megabytes)
+	for _, from := range []Home{source, asArchive(t, source)} {
+		assert.Less(t, heapGrowth(t, func(o Options) (Summary, error) {
+			return Copy(t.Context(), from, newFile(t), Changes{MaxBytes: new(int64(1e9))}, o)
+		}), megabytes*1_000_000/2)
+	}
+}
+
+// The replicas are programs, and the test is not parallel, because it measures the heap of this process.
+func TestCluster_CopiesHoldFewRecordsInMemory(t *testing.T) {
+	const megabytes = 40
+	c := natstest.New(t, 1, natstest.Options{})
+	first, second := Home{URL: c.URL(), Name: "first"}, Home{URL: c.URL(), Name: "second"}
+	for _, h := range []Home{first, second} {
+		replica := natstest.Process{Log: os.DevNull}
+		replica.Args = []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", h.URL, "--name", h.Name}
+		require.NoError(t, replica.Start())
+		t.Cleanup(replica.Kill)
+	}
+	source, backup := fileOfSize(t, megabytes), newFile(t)
+	for i, run := range []func(Options) (Summary, error){
+		func(o Options) (Summary, error) { return Copy(t.Context(), source, first, Changes{}, o) },
+		func(o Options) (Summary, error) { return Copy(t.Context(), first, second, Changes{}, o) },
+		func(o Options) (Summary, error) { return Backup(t.Context(), second, backup.Path, o) },
+	} {
+		assert.Less(t, heapGrowth(t, run), megabytes*1_000_000/2, i)
+	}
+	assert.EqualValues(t, 10*megabytes, must(Check(t.Context(), backup.Path, Options{})).Event.Records)
+}
+
+func TestCluster_ADownloadLeavesNoFile(t *testing.T) {
+	c := natstest.New(t, 1, natstest.Options{})
+	source, _ := startReplica(t, c, "orders")
+	copyTo(t, fileOfSize(t, 1), source, Changes{})
+	to := newFile(t)
+	folder := filepath.Dir(to.Path)
+	for i, temporary := range []string{folder, filepath.Join(folder, "missing")} {
+		t.Setenv("TMPDIR", temporary)
+		t.Setenv("TMP", temporary)
+		target, _ := startReplica(t, c, fmt.Sprint("copy", i))
+		copyTo(t, source, target, Changes{Partitions: &Partitions{"t": 1}})
+		assert.Len(t, must(open(t, target).Peek("t", "", 0, 0, event.MaxPage)), 10)
+	}
+	for _, step := range []Step{Reading, Checking} {
+		ctx, interrupt := context.WithCancel(t.Context())
+		_, err := Backup(ctx, source, to.Path, Options{Timeout: testTimeout, Progress: func(p Progress) {
+			if p.Step == step {
+				interrupt()
+			}
+		}})
+		interrupt()
+		require.ErrorIs(t, err, context.Canceled)
+	}
+	require.Empty(t, filesOf(to))
+	assert.Len(t, filesOf(copyTo(t, source, to, Changes{})), 1)
+}
+
+func TestDownload_StartsAgainFromNothing(t *testing.T) {
+	for _, d := range []*download{must(newDownload(newFile(t))), {}} {
+		must(io.WriteString(d, "of the lost replica"))
+		require.NoError(t, d.reset())
+		must(io.WriteString(d, "new"))
+		assert.Equal(t, "new", string(must(io.ReadAll(io.NewSectionReader(d, 0, 100)))))
+		d.discard()
+	}
+}
+
+// A replica reads an archive whole, and Copy in pieces. Both must accept the same archives (MV-04).
+func TestCopy_RefusesTheMalformedBackupsThatAReplicaRefuses(t *testing.T) {
+	from := asArchive(t, usedFile(t))
+	intact := must(os.ReadFile(from.Path))
+	intact = intact[:len(intact)-crc32.Size]
+	random := rand.New(rand.NewPCG(1, 2))
+	refused := 0
+	for range 300 + 3000*rounds {
+		data := bytes.Clone(intact)
+		at := random.IntN(len(data))
+		data[at] = byte(random.IntN(1 << random.IntN(9)))
+		data = binary.LittleEndian.AppendUint32(data, crc32.ChecksumIEEE(data))
+		a, wanted := archive.Read(bytes.NewReader(data), codec.Latest)
+		if wanted == nil {
+			_, wanted = a.Check(archive.Event)
+		}
+		require.NoError(t, os.WriteFile(from.Path, data, 0o600))
+		if wanted != nil {
+			refused++
+			require.Error(t, copyError(t, from, newFile(t)), "byte %d: %v", at, wanted)
+		} else {
+			require.Empty(t, must(Check(t.Context(), from.Path, Options{})).Faults, "byte %d", at)
+		}
+	}
+	assert.Greater(t, refused, 20)
+}
+
+func TestCopy_NoticesABackupThatChangesMeanwhile(t *testing.T) {
+	from, to := asArchive(t, fileOfSize(t, 1)), newFile(t)
+	changed := bytes.ReplaceAll(must(os.ReadFile(from.Path)), []byte("xxxx"), []byte("yyyy"))
+	_, err := Copy(t.Context(), from, to, Changes{}, Options{Progress: func(p Progress) {
+		if p.Step == Writing && changed != nil {
+			assert.NoError(t, os.WriteFile(from.Path, changed, 0o600))
+			changed = nil
+		}
+	}})
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	assert.Empty(t, filesOf(to))
+}
+
+// MV-02
+func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
+	t.Parallel()
+	const quota = `accounts {A {jetstream {max_file: %d}, users: [{user: a, password: a}]}}` + "\nno_auth_user: a"
+	for text, c := range map[string]struct {
+		servers int
+		natstest.Options
+	}{
+		`3 times on 1 server\), but the NATS account has only [\d,]+ of 5,000,000 free`: {
+			1, natstest.Options{Config: fmt.Sprintf(quota, 5_000_000)}},
+		`3 times on 3 servers\), but the NATS account has only [\d,]+ of 15,000,000 free`: {
+			3, natstest.Options{Config: fmt.Sprintf(quota, 15_000_000)}},
+		`3 times on 1 server\), but the NATS server has only [\d,]+ of 5,000,000 free`: {
+			1, natstest.Options{JetStream: "max_file_store: 5000000"}},
+	} {
+		target, _ := startReplica(t, natstest.New(t, c.servers, c.Options), "orders")
+		err := copyError(t, fileOfSize(t, 2), target)
+		require.ErrorIs(t, err, broker.ErrDiskFull)
+		require.ErrorAs(t, err, new(*TargetError))
+		assert.Regexp(t, `\(2,000,\d+ bytes, `+text, err.Error())
+		copyTo(t, fileOfSize(t, 1), target, Changes{}) // so the refused copy has taken no room
+	}
+}
+
+func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
+	t.Parallel()
+	c := natstest.New(t, 1, natstest.Options{Config: `no_auth_user: admin
+		authorization {users: [{user: admin, password: a}, {user: client, password: c, permissions: {
+			subscribe: "eventbroker.orders.answer.>", publish: "eventbroker.orders.call"}}]}`})
+	target, _ := startReplica(t, c, "orders")
+	target.URL = strings.Replace(target.URL, "://", "://client:c@", 1)
+	var log strings.Builder
+	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
+	assert.EqualValues(t, 10, must(Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o)).Event.Records)
+	assert.Contains(t, log.String(), "the copy goes on unchecked")
+	assert.Contains(t, log.String(), "$JS.API.INFO")
+}

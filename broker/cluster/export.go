@@ -1,0 +1,82 @@
+package cluster
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"hash/crc32"
+	"io"
+
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// Download writes an archive with the brokers at one instant, and returns the number of clients that they had. It holds
+// no records in memory. It calls begin for an empty destination, and again if the replica is lost.
+func (m *Move) Download(ctx context.Context, begin func() (io.Writer, error)) (clients int, err error) {
+	for {
+		destination, err := begin()
+		if err != nil {
+			return 0, err
+		}
+		from, to := io.Pipe()
+		ended := make(chan struct{})
+		go func() {
+			defer close(ended)
+			to.CloseWithError(m.sender.query(ctx, query{}, m.timeout, to))
+		}()
+		clients, err = snapshotToArchive(from, destination)
+		_ = from.Close()
+		<-ended
+		if !errors.Is(err, errAnswerLost) {
+			return clients, err
+		}
+	}
+}
+
+// snapshotToArchive converts a stored snapshot, and returns its number of clients. The bytes of the brokers are the
+// same in both. It fails like readState, or with the writer's error.
+func snapshotToArchive(from io.Reader, to io.Writer) (clients int, err error) {
+	sum := crc32.NewIEEE()
+	watched := &archive.Source{Reader: from}
+	r := bufio.NewReaderSize(io.TeeReader(watched, sum), 64<<10)
+	damaged := func() error { return cmp.Or(watched.Err, errBrokenSnapshot) }
+	first, err := r.ReadByte()
+	if err != nil {
+		return 0, damaged()
+	}
+	level := codec.Level(first) // at least the level of the session
+	if err := checkLevel(codec.Latest, level); err != nil {
+		return 0, err
+	}
+	var meta metadata
+	if level.Read(r, &meta) != nil {
+		return 0, damaged()
+	}
+	for _, c := range meta.Sessions {
+		if c != nil && c.System != "" && !c.Absent {
+			clients++
+		}
+	}
+	head := archive.Head{Time: meta.Time, Settings: map[string]remote.Settings{}}
+	for name, s := range meta.Settings {
+		head.Settings[name] = remote.Settings(s)
+	}
+	return clients, head.WriteAround(to, level, func(w io.Writer) error {
+		for isLast := false; !isLast; {
+			data, _ := r.Peek(r.Size()) // watched keeps the error
+			isLast = len(data) < r.Size()
+			brokers := data[:max(len(data)-crc32.Size, 0)] // the last bytes may be the checksum
+			if _, err := w.Write(brokers); err != nil {
+				return err
+			}
+			_, _ = r.Discard(len(brokers)) // they are in the buffer
+		}
+		if watched.Err != nil || sum.Sum32() != residue {
+			return damaged()
+		}
+		return nil
+	})
+}
