@@ -3,7 +3,9 @@ package cluster
 import (
 	"bytes"
 	"context"
+	"io"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -68,6 +70,29 @@ func TestImport_SurvivesSnapshotsAndRestarts(t *testing.T) {
 		w.restart(0)
 		w.restart(1)
 		assert.Equal(t, snapshotsOf(a), snapshotsOf(w.export()))
+	})
+}
+
+func TestDownload_StartsAgainIfItsReplicaIsLost(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		a := w.emptied()
+		require.NoError(t, w.importArchive(a, unmetered))
+		var attempts []*bytes.Buffer
+		restart := sync.OnceFunc(func() {
+			w.restart(0)
+			w.restart(1)
+		})
+		require.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
+			return errorOf(m.Download(t.Context(), func() (io.Writer, error) {
+				attempts = append(attempts, new(bytes.Buffer))
+				return remote.Meter(func(int64) error {
+					restart()
+					return nil
+				}).Writer(attempts[len(attempts)-1]), nil
+			}))
+		}))
+		require.Len(t, attempts, 2)
+		assert.Equal(t, snapshotsOf(a), snapshotsOf(must(archive.Read(attempts[1], codec.Latest))))
 	})
 }
 

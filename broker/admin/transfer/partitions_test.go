@@ -46,17 +46,21 @@ func newScene(t *testing.T, b *event.Broker, seed int) *scene {
 		sentTo: map[string]int{}, rejected: map[string]bool{}}
 	s.partitions = 1 + s.IntN(5)
 	must(b.Create("t", s.partitions))
-	for i := range s.IntN(5) {
+	for i := range s.IntN(5) + seed%2 {
 		s.orders[fmt.Sprint("g", i)] = []event.Order{event.ByPartition, event.ByKey}[s.IntN(2)]
 	}
 	s.join(b)
 	groups := slices.Sorted(maps.Keys(s.orders))
 	for range 50 + s.IntN(250) {
-		if len(groups) == 0 || s.IntN(2) == 0 {
+		if len(groups) == 0 || s.IntN(2+seed%2*3) > 0 { // with an odd seed, all groups lag
 			s.send()
 		} else {
 			s.handle(groups[min(s.IntN(len(groups)), s.IntN(len(groups)))]) // the first groups are faster
 		}
+	}
+	for _, group := range groups[:len(groups)*(seed%2)] { // so that the groups are ahead in different partitions
+		i := s.IntN(s.partitions)
+		must(b.Seek("t", group, i, must(b.Describe("t")).Partitions[i].Next))
 	}
 	return s
 }
@@ -277,12 +281,57 @@ func TestCopy_ToOtherPartitionsMovesABackOffWithItsRecord(t *testing.T) {
 		}
 		settleNext(b, "g", event.Retry, time.Hour)
 
-		b = open(t, copyTo(t, source, newFile(t), Changes{Partitions: &Partitions{"": 3}}))
-		(&scene{orders: groups}).join(b)
+		b = withPartitions(t, source, 3, groups)
 		assert.Equal(t, "a", settleNext(b, "g", event.Ack, 0).Payload)
 		assert.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime.Add(time.Hour-time.Millisecond))).Records)
 		assert.Equal(t, 2, must(b.NextAt("t", "g", "m", nil, 1, sceneTime.Add(time.Hour))).Records[0].Attempt)
 	}
+}
+
+// withPartitions returns a copy of the topic "t" with this many partitions, whose groups have the member "m".
+func withPartitions(t *testing.T, source Home, partitions int, groups map[string]event.Order) *event.Broker {
+	b := open(t, copyTo(t, source, newFile(t), Changes{Partitions: &Partitions{"t": partitions}}))
+	(&scene{orders: groups}).join(b)
+	return b
+}
+
+func TestCopy_ToOtherPartitionsKeepsARedeliveryAheadOfItsKey(t *testing.T) {
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		groups := map[string]event.Order{"g": order}
+		source, b := withTopic(t, file.Options{}, 1, groups)
+		must(b.Send(t.Context(), "t", "dead", event.SendOptions{Key: "b"}))
+		must(b.Redeliver("t", "g", []int64{settleNext(b, "g", event.Reject, 0).Delivery}))
+		settleNext(b, "g", event.Retry, time.Hour)
+		if order == event.ByKey {
+			must(b.Send(t.Context(), "t", "held back", event.SendOptions{Key: "b"}))
+		}
+		require.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime)).Records)
+
+		b = withPartitions(t, source, 3, groups)
+		assert.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime)).Records)
+		r := must(b.NextAt("t", "g", "m", nil, 1, sceneTime.Add(time.Hour))).Records[0]
+		assert.Equal(t, []any{"dead", 2}, []any{r.Payload, r.Attempt})
+	}
+}
+
+func TestCopy_ToFewerPartitionsPutsAFailingRecordFirst(t *testing.T) {
+	groups := map[string]event.Order{"g": event.ByPartition}
+	source, b := withTopic(t, file.Options{}, 2, groups)
+	must(b.Publish("t", 1, "fails"))
+	settleNext(b, "g", event.Retry, 0)
+	must(b.Publish("t", 0, "waits"))
+	assert.Equal(t, 2, settleNext(withPartitions(t, source, 1, groups), "g", event.Ack, 0).Attempt)
+}
+
+// With the unread records first, the window of "fast" would overflow.
+func TestCopy_ToFewerPartitionsKeepsWindowsSmall(t *testing.T) {
+	groups := map[string]event.Order{"fast": event.ByKey, "slow": event.ByKey}
+	source, b := withTopic(t, file.Options{}, 2, groups)
+	for range 1025 {
+		must(b.Publish("t", 0, "unread"))
+	}
+	must(b.Seek("t", "fast", 1, must(b.Publish("t", 1, "read"))+1))
+	assert.Equal(t, "unread", settleNext(withPartitions(t, source, 1, groups), "fast", event.Ack, 0).Payload)
 }
 
 func TestCopy_ToOtherPartitionsUsesNoPositionAgain(t *testing.T) {
