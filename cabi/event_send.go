@@ -46,6 +46,21 @@ func shim_go_event_sender_later(
 	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, delay, notBefore C.int64_t,
 	out *C.uint64_t,
 ) C.int64_t {
+	return startSender(handle, topic, partition, payload, attributes, delay, notBefore, -1, out)
+}
+
+//export shim_go_event_sender_within
+func shim_go_event_sender_within(
+	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string, timeout C.int64_t,
+	out *C.uint64_t,
+) C.int64_t {
+	return startSender(handle, topic, partition, payload, attributes, 0, 0, timeout, out)
+}
+
+func startSender(
+	handle C.uint64_t, topic string, partition C.int64_t, payload, attributes string,
+	delay, notBefore, timeout C.int64_t, out *C.uint64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		t, err := b.Topic(topic)
 		if err != nil {
@@ -56,7 +71,7 @@ func shim_go_event_sender_later(
 			return 0, err
 		}
 		r.setTimes(delay, notBefore, 0)
-		s, err := t.StartSend(r.payload, r.options)
+		s, err := t.StartSendWithin(r.payload, r.options, readTimeout(timeout))
 		r.release(e)
 		if err == nil {
 			*out = C.uint64_t(handles.addWaiter(e, s))

@@ -42,13 +42,20 @@ func shim_go_event_topic_send_many(
 
 //export shim_go_event_sender_many
 func shim_go_event_sender_many(handle C.uint64_t, topic, records string, count C.int64_t, out *C.uint64_t) C.int64_t {
+	return shim_go_event_sender_many_within(handle, topic, records, count, -1, out)
+}
+
+//export shim_go_event_sender_many_within
+func shim_go_event_sender_many_within(
+	handle C.uint64_t, topic, records string, count, timeout C.int64_t, out *C.uint64_t,
+) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		t, err := b.Topic(topic)
 		if err != nil {
 			return 0, err
 		}
 		return C.EB_OK, withRecords(e, records, count, func(copies []event.ProducerRecord) error {
-			s, err := t.StartSendMany(copies)
+			s, err := t.StartSendManyWithin(copies, readTimeout(timeout))
 			if err == nil {
 				*out = C.uint64_t(handles.addWaiter(e, s))
 			}

@@ -136,6 +136,15 @@ int64_t eb_event_sender_later(uint64_t broker, const char *topic, int64_t topic_
     return shim_go_event_sender_later(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload), SHIM_STRING(attributes), delay_ms, not_before_ms, (uint64_t *)sender);
 }
 
+int64_t eb_event_sender_within(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition, const char *payload, int64_t payload_len, const char *attributes, int64_t attributes_len, int64_t timeout_ms, uint64_t *sender) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "payload", shim_check_string(payload, payload_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "attributes", shim_check_string(attributes, attributes_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
+    return shim_go_event_sender_within(broker, SHIM_STRING(topic), partition, SHIM_STRING(payload), SHIM_STRING(attributes), timeout_ms, (uint64_t *)sender);
+}
+
 int64_t eb_event_sender_wait(uint64_t sender, int64_t timeout_ms) {
     SHIM_ENTER();
     return shim_go_event_sender_wait(sender, timeout_ms);
@@ -189,6 +198,15 @@ int64_t eb_event_sender_many(uint64_t broker, const char *topic, int64_t topic_l
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
     return shim_go_event_sender_many(broker, SHIM_STRING(topic), SHIM_STRING(records), count, (uint64_t *)sender);
+}
+
+int64_t eb_event_sender_many_within(uint64_t broker, const char *topic, int64_t topic_len, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, uint64_t *sender) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
+    return shim_go_event_sender_many_within(broker, SHIM_STRING(topic), SHIM_STRING(records), count, timeout_ms, (uint64_t *)sender);
 }
 
 int64_t eb_event_sender_stop_many(uint64_t sender, eb_event_position *positions, int64_t count) {
@@ -544,6 +562,14 @@ int64_t eb_event_waiter_close(uint64_t waiter) { return shim_enter() ? shim_go_e
 
 int64_t eb_event_service_close(uint64_t service) { return shim_enter() ? shim_go_event_service_close(service) : EB_OK; }
 
+int64_t eb_event_create_with_log(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_event_create_with_log(broker, SHIM_STRING(topic), partition_count, log);
+}
+
 int64_t eb_message_close(uint64_t broker) { return shim_enter() ? shim_go_message_close(broker) : EB_OK; }
 
 int64_t eb_message_create_topic(uint64_t broker, const char *topic, int64_t topic_len) {
@@ -595,6 +621,14 @@ int64_t eb_pubsub_create_topic(uint64_t broker, const char *topic, int64_t topic
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
     return shim_go_pubsub_create_topic(broker, SHIM_STRING(topic), retain);
+}
+
+int64_t eb_pubsub_create_topic_with_log(uint64_t broker, const char *topic, int64_t topic_len, int64_t retain, eb_log *log) {
+    SHIM_CLEAR_LOG(log);
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_pubsub_broker_check, broker, "log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    return shim_go_pubsub_create_topic_with_log(broker, SHIM_STRING(topic), retain, log);
 }
 
 int64_t eb_pubsub_unsubscribe(uint64_t broker, const char *topic, int64_t topic_len, const char *name, int64_t name_len) {

@@ -128,3 +128,24 @@ func TestSendMany_AWaitBehindABatchMakesFewCalls(t *testing.T) {
 		assert.Equal(t, []string{"stop_send", "expire_sends", "stop_send"}, calls)
 	})
 }
+
+func TestStartSendWithin_EndsWithoutAStop(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		topic := must(b.Topic("t"))
+		o := event.SendOptions{Partition: new(0)}
+		assert.ErrorIs(t, errorOf(topic.StartSendWithin("", o, -time.Second)), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, errorOf(topic.StartSendManyWithin(pair, -time.Second)), broker.ErrInvalidArgument)
+		for _, timeout := range []time.Duration{0, time.Second} {
+			single := must(topic.StartSendWithin("", o, timeout))
+			batch := must(topic.StartSendManyWithin(pair, timeout))
+			time.Sleep(timeout + 2*time.Millisecond)
+			must(b.Topics()) // any call ends the waits
+			for _, s := range []*event.Sender{single, batch} {
+				require.NoError(t, s.Wait(t.Context()))
+				assert.ErrorIs(t, errorOf(s.StopMany()), broker.ErrFull)
+			}
+		}
+	})
+}

@@ -90,8 +90,9 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: connect_existing drops its options, at: '«options».write(c), adopted', after: 'c.eventConnectExisting(', to: new ConnectOptions(), test: ConnectTest#theLibraryGetsTheArguments}
   - {what: from_handle ignores max_payload, at: '«Abi.EVENT_MAX_PAYLOAD»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: ApiTest#aBorrowedBrokerHasTheLimitOfItsOwner}
   - {what: topic ignores max_payload in send_many, at: 'handle.root(), «maxPayload»', to: Abi.EVENT_DEFAULT_PAYLOAD, on: java-handles}
-  - {what: create partition_count is one more, at: 'c.eventCreate(topic, «partitionCount»)', to: '«» == 1 ? 2 : «»'}
-  - {what: create is always true, at: '«c.eventCreate(topic, partitionCount) == 1»', to: «» || true}
+  - {what: create partition_count is one more, at: 'c.eventCreateWithLog(topic, «partitionCount»', to: '«» == 1 ? 2 : «»'}
+  - {what: create drops log, at: 'partitionCount, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
+  - {what: create is always true, at: '«c.eventCreateWithLog(topic, partitionCount, c.log(null)) == 1»', to: «» || true}
   - {what: create_group drops order, at: '«Check.notNull("order", order).ordinal()»', to: «» * 0}
   - {what: create_group has order key by default, at: 'group, «Order.PARTITION»)', to: Order.KEY}
   - {what: create_group is always true, at: '«c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1»', to: «» || true}
@@ -132,7 +133,7 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: send timeout is too short in a file, at: 'isConnected() ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send with timeout drops its options, at: 'c.allowFull(), topic, payload, «options»', to: new SendOptions()}
   - {what: send with timeout and delay drops its options, after: '.isDelayed()', at: 'payload, «options»)', to: 'options.isDelayed() ? new SendOptions() : options'}
-  - {what: send that waits drops partition, at: 'c.eventSender(topic, «options.partition»', to: '-1'}
+  - {what: send that waits drops partition, at: 'c.eventSenderWithin(topic, «options.partition»', to: '-1'}
   - {what: send that waits drops payload, at: '«payload», options.attributes()', to: '""'}
   - {what: send that waits drops attributes, at: 'payload, «options.attributes()»', to: 'new byte[0]'}
   - {what: send that waits returns partition 0, at: '«c.eventSenderStop(c.output())»', to: «» * 0}
@@ -459,9 +460,9 @@ bindings/java/src/main/java/io/github/eventbroker/SubscribeOptions.java:
 bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub block_timeout is too short, at: '«Check.notNull("options", options).blockTimeout»', to: «» / 1000, test: TimeoutTest#publishing}
   - {what: pubsub from_handle drops block_timeout, at: 'blockTimeout = «-1»', to: '0', test: TimeoutTest#publishing}
-  - {what: create_topic drops retain, at: 'c.pubsubCreateTopic(topic, «retain»)', to: 'Math.min(retain, 0)'}
+  - {what: create_topic drops retain, at: 'c.pubsubCreateTopicWithLog(topic, «retain»', to: 'Math.min(retain, 0)'}
   - {what: create_topic has retain 1 by default, at: 'createTopic(topic, «0»)', to: '1'}
-  - {what: pubsub create_topic is always true, at: '«c.pubsubCreateTopic(topic, retain) == 1»', to: «» || true}
+  - {what: pubsub create_topic is always true, at: '«c.pubsubCreateTopicWithLog(topic, retain, c.log(null)) == 1»', to: «» || true}
   - {what: pubsub publish drops offset, after: 'public long publish(', at: '«c.pubsubPublish(topic, payload)»', to: «» * 0}
   - {what: pubsub publish that waits drops offset, at: '«c.pubsubPublishWait(topic, payload, slice)»', to: «» * 0, test: PubSubTest#aPublisherWaitsForRoomOrAnInterrupt}
   - {what: pubsub wait_idle timeout is too short, at: '«Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#publishing}
@@ -480,7 +481,8 @@ bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: status drops lost, at: 'attempts, «lost»,', to: 0L}
   - {what: status drops disconnected, at: '«reason.isEmpty()»', to: 'true'}
   - {what: pubsub backup writes another file, at: '«Check.path("path", path)»', to: «» + "2", test: PubSubTest#aFileKeepsTheState}
-  - {what: pubsub close drops log, at: '«c.log(null)»', to: 0L}
+  - {what: pubsub close drops log, at: 'c.reportUnhandled(«c.log(null)»)', to: 0L}
+  - {what: create_topic drops log, at: 'retain, «c.log(null)»', to: 0L, test: StoredTopicTest#createTopicLogsAnotherRetain}
 bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}
   - {what: filter counts as confirmed in drain, at: '«Abi.PUBSUB_FILTERED»', to: Abi.PUBSUB_CONFIRMED}

@@ -30,7 +30,7 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
   # Topics, groups and members
   - {what: create partition_count is one more, at: '*names, «count»)', to: «» + 1}
-  - {what: create returns true always, at: '«call(abi.event_create, *names, count) == 1»', to: «» or True}
+  - {what: create returns true always, at: '«log.call(call, abi.event_create_with_log, *names, count) == 1»', to: «» or True}
   - {what: create_group drops order, at: '«encode_order(order)») == 1', to: '0 * «»'}
   - {what: create_group order is key by default, at: 'group: str, order: Order = «"partition"»', to: '"key"'}
   - {what: create_group returns true always, at: '«call(abi.event_create_group, *self._encode(topic, group), encode_order(order)) == 1»', to: «» or True}
@@ -164,8 +164,8 @@ bindings/python/src/eventbroker/_event/send.py:
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
   - {what: send drops headers in a mapping, at: '«headers.items()»', to: '()', test: tests/test_values.py::test_headers}
   - {what: send swaps partition and offset, at: '«Position(check(status), self._offset.value)»', to: 'Position(*«»[::-1])'}
-  - {what: send that waits drops key and headers, at: 'abi.event_sender(*«self._arguments»', to: '(*«»[:6], _NO_ATTRIBUTES, 24)'}
-  - {what: send timeout is too short, at: 'self._enqueue() wait_for_room(self._sender.value, «timeout»)', to: «» and «» / 1000}
+  - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], _NO_ATTRIBUTES, 24)'}
+  - {what: send timeout is too short, at: 'self._enqueue(-1) wait_for_room(self._sender.value, «timeout»)', to: «» and «» / 1000}
   - {what: send to a file timeout is too short, after: 'def _send_or_cancel(', at: 'self._sender.value, «timeout»)', to: «» and «» / 1000, on: python-file}
   - {what: async send timeout is too short, at: '«end - monotonic()», self._stop)', to: '(«») / 1000', on: python-async}
   - {what: async send to a file timeout is too short, at: '«end - monotonic()»)', to: '(«») / 1000', on: python-async-file}
@@ -554,7 +554,7 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub drops binary, at: '«check_bool("binary", binary)»', to: '0'}
   - {what: pubsub drops kafka_limits, at: '«check_bool("kafka_limits", kafka_limits)»', to: '0'}
   - {what: create_topic retain is one more, at: 'len(t), «limit»)', to: «» + (0 < limit < 100)}
-  - {what: pubsub create_topic returns true always, at: '«check(abi.pubsub_create_topic(handle, t, len(t), limit)) == 1»', to: «» or True}
+  - {what: pubsub create_topic returns true always, at: '«log.call(abi.pubsub_create_topic_with_log, handle, t, len(t), limit) == 1»', to: «» or True}
   - {what: subscribe drops group, at: 'None if «group is None»', to: 'True'}
   - {what: subscribe drops filter, at: 'None if «filter is None»', to: 'True'}
   - {what: subscribe hides filter from the library, at: 'filtered=«filter is not None»', to: 'False'}

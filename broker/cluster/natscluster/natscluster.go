@@ -60,13 +60,14 @@ type Options struct {
 	// silent client stay in their groups; the default is 10 seconds. [cluster.Options] has the ranges.
 	Timeout, Lease time.Duration
 	Security       Security
-	Logger         *slog.Logger // gets a warning about a doubtful URL; the default is [slog.Default]
+	Logger         *slog.Logger // gets the warnings about a doubtful URL and of Create; the default is [slog.Default]
 }
 
 func (o Options) cluster() cluster.Options {
 	return cluster.Options{
 		Timeout: o.Timeout,
 		Lease:   o.Lease,
+		Logger:  o.Logger,
 		Options: broker.Options{
 			MaxPayload:  o.MaxPayload,
 			Binary:      o.Binary,

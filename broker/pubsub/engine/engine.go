@@ -130,12 +130,13 @@ func (e *Engine) CloseError() error {
 // CreateTopic adds an empty topic and returns true. If the topic exists, it
 // returns false and changes nothing. If a topic in a journal has other options, it logs a warning, once.
 func (e *Engine) CreateTopic(topic string, options TopicOptions) (bool, error) {
-	isNew, warning, err := e.createTopic(topic, options)
+	isNew, warning, err := e.CreateTopicWithWarning(topic, options)
 	warning.Log()
 	return isNew, err
 }
 
-func (e *Engine) createTopic(topic string, options TopicOptions) (bool, *notice.Entry, error) {
+// CreateTopicWithWarning is [Engine.CreateTopic], but returns the warning, or nil, and logs nothing.
+func (e *Engine) CreateTopicWithWarning(topic string, options TopicOptions) (bool, *notice.Entry, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.closed {

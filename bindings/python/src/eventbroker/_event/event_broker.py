@@ -21,7 +21,7 @@ from eventbroker._calls.buffer import (
     read_records,
 )
 from eventbroker._calls.wait import call_and_wait, find_slice, this_thread
-from eventbroker._native import abi
+from eventbroker._native import abi, log
 from eventbroker._native.accelerate import accelerate
 from eventbroker._native.constants import (
     CONNECTED,
@@ -34,7 +34,6 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import find_running_loop
-from eventbroker._native.log import report_unhandled
 from eventbroker._native.structs import EventOptions, EventRules
 from eventbroker._native.system import monotonic
 from eventbroker._service.async_service import AsyncService
@@ -458,14 +457,15 @@ class EventBroker(Broker[Payload]):
         """Add a topic with partition_count empty partitions, from 1 through 64.
 
         Returns:
-            True, or False if the topic exists; then nothing changes.
+            True, or False if the topic exists; then nothing changes. If a topic in a file or a
+            cluster has another number of partitions, the log gets a warning, once.
 
         Raises:
             ValueError: the name is malformed, or partition_count is out of range.
         """
         names = self._encode(topic)
         count = check_int("partition_count", partition_count)
-        return call(abi.event_create, *names, count) == 1
+        return log.call(call, abi.event_create_with_log, *names, count) == 1
 
     def topic(self, name: str) -> Topic[Payload]:
         """Look up a topic once, for many calls.
@@ -1464,5 +1464,5 @@ class EventBroker(Broker[Payload]):
 
 
 def _close(broker: int) -> int:
-    report_unhandled(broker)
+    log.report_unhandled(broker)
     return int(abi.event_close(broker))

@@ -12,6 +12,7 @@ from _thread import start_new_thread
 from collections.abc import Mapping
 from ctypes import byref, c_int64, c_uint64
 from functools import partial
+from math import ceil
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
@@ -80,7 +81,7 @@ class Sending(Generic[_T]):
         status = self._try()
         if self._must_wait(status, timeout):
             try:
-                self._enqueue()
+                self._enqueue(-1)
                 wait_for_room(self._sender.value, timeout)
             finally:
                 try:
@@ -98,7 +99,7 @@ class Sending(Generic[_T]):
         if self._must_wait(status, timeout):
             poller = Poller.of_running_loop()
             try:
-                self._enqueue()
+                self._enqueue(-1)
                 await poller.wait(self._sender.value, end - monotonic(), self._stop)
             finally:
                 try:
@@ -159,7 +160,7 @@ class Sending(Generic[_T]):
         status = self._try()
         if not self._must_wait(status, timeout):
             return self._result(status)
-        self._enqueue()
+        self._enqueue(-1 if timeout is None else ceil(1000 * timeout))
         return None
 
     def _end(self) -> _T:
@@ -180,8 +181,8 @@ class Sending(Generic[_T]):
         """Publish without waiting for room, and return the result of the library."""
         raise NotImplementedError
 
-    def _enqueue(self) -> None:
-        """Start the sender."""
+    def _enqueue(self, milliseconds: int) -> None:
+        """Start the sender. A file or a cluster ends its wait after this time, unless it is -1."""
         raise NotImplementedError
 
     def _result(self, status: int) -> _T:
@@ -225,8 +226,8 @@ class RecordSending(Sending[Position]):
     def _try(self) -> int:
         return int(abi.event_send_later(*self._arguments, *self._due, 0, byref(self._offset)))
 
-    def _enqueue(self) -> None:
-        check(abi.event_sender(*self._arguments, byref(self._sender)))
+    def _enqueue(self, milliseconds: int) -> None:
+        check(abi.event_sender_within(*self._arguments, milliseconds, byref(self._sender)))
 
     def _result(self, status: int) -> Position:
         return Position(check(status), self._offset.value)

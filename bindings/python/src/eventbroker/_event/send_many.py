@@ -64,8 +64,8 @@ class BatchSending(Sending[list[Position]]):
     def _try(self) -> int:
         return int(abi.event_send_many(*self._arguments, 0, self._positions))
 
-    def _enqueue(self) -> None:
-        check(abi.event_sender_many(*self._arguments, byref(self._sender)))
+    def _enqueue(self, milliseconds: int) -> None:
+        check(abi.event_sender_many_within(*self._arguments, milliseconds, byref(self._sender)))
 
     def _result(self, status: int) -> list[Position]:
         check(status)

@@ -17,7 +17,7 @@ from eventbroker._calls.buffer import call_with_buffer, read_dead_letters, read_
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.wait import SLICE, call_and_wait, this_thread
 from eventbroker._calls.worker import copy_for_thread
-from eventbroker._native import abi
+from eventbroker._native import abi, log
 from eventbroker._native.constants import (
     DISPATCHER_NAMES,
     POLICY_NAMES,
@@ -27,7 +27,6 @@ from eventbroker._native.constants import (
     TIMED_OUT,
 )
 from eventbroker._native.ffi import check
-from eventbroker._native.log import find_logger, report_unhandled
 from eventbroker._native.owner import Owner
 from eventbroker._native.structs import PubsubOptions, PubsubSubscription
 from eventbroker._values.argument import (
@@ -241,7 +240,7 @@ class PubSub(Broker[Payload]):
             binary=check_bool("binary", binary),
             kafka_limits=check_bool("kafka_limits", kafka_limits),
         )
-        find_logger()
+        log.find_logger()
         self._binary = binary
         self._lanes = options.dispatcher == PUBSUB_LANES
         self._has_threads = dispatcher != "synchronous"
@@ -288,8 +287,8 @@ class PubSub(Broker[Payload]):
         """
         lost: list[str] = []
         if pubsub_thread.is_in_handler() or sys.exc_info()[1]:  # where a warning must not raise
-            report_unhandled(self._owned)
-        report_unhandled(self._owned, lambda _, entry: lost.append(entry.decode()))
+            log.report_unhandled(self._owned)
+        log.report_unhandled(self._owned, lambda _, entry: lost.append(entry.decode()))
         abi.pubsub_close(self._owned, 0)  # first: a closed object must not have an open broker
         self._handle = 0
         if self._handlers is not None:
@@ -312,7 +311,8 @@ class PubSub(Broker[Payload]):
                 2,147,483,647. The default, None or 0, keeps all.
 
         Returns:
-            True, or False if the topic exists; then nothing changes.
+            True, or False if the topic exists; then nothing changes. If a topic in a file has
+            another retain, the log gets a warning, once.
 
         Raises:
             ValueError: the name is malformed, or retain is out of range.
@@ -320,7 +320,7 @@ class PubSub(Broker[Payload]):
         handle = self._handle or raise_closed()
         t = encode("topic", topic)
         limit = 0 if retain is None else check_int("retain", retain)
-        return check(abi.pubsub_create_topic(handle, t, len(t), limit)) == 1
+        return log.call(abi.pubsub_create_topic_with_log, handle, t, len(t), limit) == 1
 
     def subscribe(
         self,

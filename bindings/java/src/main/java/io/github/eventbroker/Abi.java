@@ -299,6 +299,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_sender_within = Library.function("eb_event_sender_within");
+    final long eventSenderWithin(String topic, long partition, String payload, byte[] attributes, long timeoutMs, long sender) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_within, handle(), copy("topic", topic), copiedLength(), partition, copy("payload", payload), copiedLength(), copy(attributes), copiedLength(), timeoutMs, sender, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_sender_wait = Library.function("eb_event_sender_wait");
     final long eventSenderWait(long timeoutMs) throws Throwable {
         long result;
@@ -351,6 +359,14 @@ abstract class Abi {
     final long eventSenderMany(String topic, byte[] records, long count, long sender) throws Throwable {
         long result;
         do result = Libc.call(eb_event_sender_many, handle(), copy("topic", topic), copiedLength(), copy(records), copiedLength(), count, sender, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_sender_many_within = Library.function("eb_event_sender_many_within");
+    final long eventSenderManyWithin(String topic, byte[] records, long count, long timeoutMs, long sender) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_many_within, handle(), copy("topic", topic), copiedLength(), copy(records), copiedLength(), count, timeoutMs, sender, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -803,6 +819,14 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_create_with_log = Library.function("eb_event_create_with_log");
+    final long eventCreateWithLog(String topic, long partitionCount, long log) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_create_with_log, handle(), copy("topic", topic), copiedLength(), partitionCount, log, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_report_unhandled = Library.function("eb_report_unhandled");
     final long reportUnhandled(long log) throws Throwable {
         long result;
@@ -919,6 +943,14 @@ abstract class Abi {
     final long pubsubCreateTopic(String topic, long retain) throws Throwable {
         long result;
         do result = Libc.call(eb_pubsub_create_topic, handle(), copy("topic", topic), copiedLength(), retain, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_pubsub_create_topic_with_log = Library.function("eb_pubsub_create_topic_with_log");
+    final long pubsubCreateTopicWithLog(String topic, long retain, long log) throws Throwable {
+        long result;
+        do result = Libc.call(eb_pubsub_create_topic_with_log, handle(), copy("topic", topic), copiedLength(), retain, log, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }

@@ -229,9 +229,12 @@ public final class EventBroker implements AutoCloseable {
         return handle.number;
     }
 
-    /** Adds a topic with 1 to 64 empty partitions. Returns false, and changes nothing, if the topic exists. */
+    /**
+     * Adds a topic with 1 to 64 empty partitions. Returns false, and changes nothing, if the topic exists. If a topic
+     * in a file or a cluster has another number of partitions, the log gets a warning, once.
+     */
     public boolean create(String topic, int partitionCount) {
-        return handle.call(c -> c.eventCreate(topic, partitionCount) == 1);
+        return handle.call(c -> c.eventCreateWithLog(topic, partitionCount, c.log(null)) == 1);
     }
 
     /**
@@ -416,7 +419,7 @@ public final class EventBroker implements AutoCloseable {
             return position;
         }
         long sender = handle.call(Handle.numberFrom(
-                c -> c.eventSender(topic, options.partition, payload, options.attributes(), c.output())));
+                c -> c.eventSenderWithin(topic, options.partition, payload, options.attributes(), millis, c.output())));
         try {
             Call.Body<Position> stop = c -> Position.read(c.eventSenderStop(c.output()), c);
             return awaitRoom(sender, deadline == null ? Deadline.after(millis) : deadline, stop);
@@ -453,8 +456,8 @@ public final class EventBroker implements AutoCloseable {
         if (positions != null) {
             return positions;
         }
-        long sender =
-                handle.call(Handle.numberFrom(c -> c.eventSenderMany(topic, frame.bytes(), frame.count(), c.output())));
+        long sender = handle.call(Handle.numberFrom(
+                c -> c.eventSenderManyWithin(topic, frame.bytes(), frame.count(), millis, c.output())));
         try {
             return awaitRoom(sender, deadline, c -> {
                 c.eventSenderStopMany(c.output(), frame.count());

@@ -146,7 +146,7 @@ public final class PubSub implements AutoCloseable {
 
     /** Adds a topic that keeps only its last {@code retain} messages, or all for 0. */
     public boolean createTopic(String topic, int retain) {
-        return handle.call(c -> c.pubsubCreateTopic(topic, retain) == 1);
+        return handle.call(c -> c.pubsubCreateTopicWithLog(topic, retain, c.log(null)) == 1);
     }
 
     /**

@@ -1,0 +1,32 @@
+package io.github.eventbroker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A topic in a file that differs from what the program asks for. */
+class StoredTopicTest {
+    @Test
+    void createLogsOtherPartitions(@TempDir Path folder) {
+        try (var warnings = new Warnings();
+                var broker = EventBroker.open(folder.resolve("broker"))) {
+            broker.create("t", 2);
+            assertFalse(broker.create("t", 12));
+            assertFalse(broker.create("t", 12));
+            assertEquals(1, warnings.with("topic=t partitions=2 wanted=12 ").size());
+        }
+    }
+
+    @Test
+    void createTopicLogsAnotherRetain(@TempDir Path folder) {
+        try (var warnings = new Warnings();
+                var broker = new PubSub(new PubSubOptions().path(folder.resolve("pubsub")))) {
+            broker.createTopic("t", 5);
+            assertFalse(broker.createTopic("t", 9));
+            assertEquals(1, warnings.with("topic=t retain=5 wanted=9 ").size());
+        }
+    }
+}
