@@ -87,20 +87,6 @@ func (t *target) checkPartition(partition int) error {
 	return nil
 }
 
-// describe returns the partitions of the topic, and the group's position in each.
-func (t *target) describe() ([]event.PartitionDescription, []event.GroupPartition, error) {
-	d, err := t.Describe(t.topic)
-	if err != nil {
-		return nil, nil, err
-	}
-	for _, g := range d.Groups {
-		if g.Name == t.group {
-			return d.Partitions, g.Partitions, nil
-		}
-	}
-	return nil, nil, fmt.Errorf("the group %s was deleted just now", t.group)
-}
-
 // records returns all that [event.Broker.Peek] finds from the offset on. It reads pages of the given size.
 func (t *target) records(
 	ctx context.Context, partition int, offset int64, size int,
