@@ -236,3 +236,17 @@ func TestRecordsOutsideThePartitionsAreShown(t *testing.T) {
 			"Not listed: 1 delayed record (next in 2 h).\n", run(t, "peek", f.home, "orders", "billing").err)
 	}
 }
+
+func TestADelayIsNoWait(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	for range 2 {
+		o := event.SendOptions{Time: f.then, NotBefore: time.Now().Add(-2 * time.Minute)}
+		_, err := f.Send(t.Context(), "orders", "x", o)
+		require.NoError(t, err)
+	}
+	f.then = time.Now()
+	f.settle("billing", event.Ack, "") // publishes both
+	assert.Regexp(t, `(?s)^No problems.*billing +1 +1 +\d min`, ok(t, "status", f.home))
+	ok(t, "backup", f.home, f.home+".backup")
+	assert.Regexp(t, `billing +0 +1 +\d min`, ok(t, "status", f.home+".backup"))
+}

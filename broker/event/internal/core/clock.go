@@ -14,6 +14,11 @@ func (r *Replicated) MoveWaits(by time.Duration) {
 	for _, t := range r.Broker.topics.all() {
 		moveTime(&t.diskFullUntil, step)
 		t.delays.moveWaits(step)
+		for _, list := range t.arrivals {
+			for i := range list {
+				moveTime(&list[i].Due, step)
+			}
+		}
 		for _, g := range t.groups {
 			for i := range g.deliveries.progress {
 				p := &g.deliveries.progress[i]

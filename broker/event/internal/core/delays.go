@@ -230,6 +230,7 @@ func (t *topicState) publishFirst(partition int) int {
 		d.findFirst()
 	}
 	t.count(-record.Size()) // append counts it again
+	t.noteArrival(partition, first.Due)
 	t.append(partition, record)
 	return record.Size()
 }

@@ -90,6 +90,7 @@ func staleTopic(name string) *topicState {
 func (t *topicState) restore(saved stored.Topic) {
 	t.turn = saved.Turn
 	t.diskFullUntil = saved.CrampedUntil
+	t.arrivals = cloneArrivals(saved.Arrivals)
 	if saved.Delays != nil {
 		t.restoreDelays(saved.Delays)
 	}

@@ -52,6 +52,7 @@ func (t *topicState) snapshot() stored.Topic {
 		Turn:         t.turn,
 		Delays:       t.delays.snapshot(),
 		CrampedUntil: t.diskFullUntil,
+		Arrivals:     cloneArrivals(t.arrivals),
 	}
 	for i := range t.partitions {
 		log := &t.partitions[i].log

@@ -63,12 +63,14 @@ func topicStatus(v core.View) base.TopicStatus {
 	}
 	for i := range description.Groups {
 		g, _ := v.Group(description.Groups[i].Name)
-		s.Groups = append(s.Groups, groupStatus(g, &description.Groups[i], &details.Groups[i]))
+		s.Groups = append(s.Groups, groupStatus(v, g, &description.Groups[i], &details.Groups[i]))
 	}
 	return s
 }
 
-func groupStatus(g core.GroupView, description *base.GroupDescription, details *base.GroupDetails) base.GroupStatus {
+func groupStatus(
+	v core.View, g core.GroupView, description *base.GroupDescription, details *base.GroupDetails,
+) base.GroupStatus {
 	counters := g.Counters()
 	s := base.GroupStatus{
 		Name:         description.Name,
@@ -92,6 +94,10 @@ func groupStatus(g core.GroupView, description *base.GroupDescription, details *
 			s.Damaged++
 		}
 		s.Oldest = earlier(s.Oldest, first)
+		if due := v.NotBefore(i, p.Committed); !first.IsZero() && due > first.UnixMilli() {
+			first = time.UnixMilli(due)
+		}
+		s.WaitingSince = earlier(s.WaitingSince, first)
 		s.Since = earlier(s.Since, p.Since)
 	}
 	return s

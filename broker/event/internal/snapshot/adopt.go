@@ -72,6 +72,9 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 	if s.partitions < 1 || s.partitions > base.MaxPartitions || t.Turn < 0 || t.Turn > s.partitions {
 		return malformed("number of partitions")
 	}
+	if len(t.Arrivals) != 0 && len(t.Arrivals) != s.partitions {
+		return malformed("list of arrivals")
+	}
 	t.CrampedUntil = 0
 	for _, name := range slices.Sorted(maps.Keys(t.Groups)) {
 		if err := anyName.CheckName("group", name); err != nil {

@@ -16,6 +16,7 @@ const (
 	nameBytes       = 64                  // a topic, group, member or sender
 	partitionBytes  = 64                  // each partition of a topic or group
 	entryBytes      = 160                 // an entry of a window, its backlog, or a run of delayed records
+	arrivalBytes    = 24                  // an arrival
 	countersBytes   = base.MaxReason + 40 // the counters of a group, with their reason
 	deadLetterBytes = 128                 // a dead letter in a block
 )
@@ -67,6 +68,9 @@ func (e *Estimate) AddSender(topic string, bytes int) {
 
 // AddRun counts the new runs of a partition's delayed records, one of each kind, in a topic with this many partitions.
 func (e *Estimate) AddRun(partitions int) { e.Growth += int64(2*entryBytes + partitions) }
+
+// AddArrival counts an [Arrival] in a topic with this many partitions.
+func (e *Estimate) AddArrival(partitions int) { e.Growth += int64(arrivalBytes + partitions) }
 
 // AddMoved counts a record that must be written again, because it has moved to a backlog or to the log.
 func (e *Estimate) AddMoved(r Record, beginsBacklog bool) {

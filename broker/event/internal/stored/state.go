@@ -28,6 +28,14 @@ type Topic struct {
 
 	Delays       *Delays `level:"4"` // nil if no record is delayed
 	CrampedUntil int64   `level:"4"` // the time until which a full disk keeps records from moving, or 0
+
+	Arrivals [][]Arrival `level:"5"` // by partition, sorted; empty until a delayed record is published
+}
+
+// An Arrival says when a delayed record that has entered its partition was due.
+type Arrival struct {
+	Offset int64
+	Due    int64 // in milliseconds since 1970
 }
 
 // A Partition is the part of a partition's log that is not in blocks.

@@ -1,0 +1,94 @@
+package core
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// A record keeps the time at which it was sent, so its age includes its delay. To tell how long it has waited for a
+// group, each partition remembers when a few of its delayed records were due. No record has entered the partition
+// before an arrival at or below its offset. So the wait that follows from the arrivals is never too short.
+const (
+	arrivalsLevel codec.Level = 5
+	maxArrivals               = 16   // of a partition
+	arrivalGap                = 1000 // the least milliseconds between two arrivals
+)
+
+// noteArrival remembers when the next record of the partition was due. A full disk has no room for that.
+func (t *topicState) noteArrival(partition int, due int64) {
+	if !t.replicated.hasLevel(arrivalsLevel) || t.diskFullUntil > t.replicated.time() {
+		return
+	}
+	if t.arrivals == nil {
+		t.arrivals = make([][]stored.Arrival, len(t.partitions))
+	}
+	list := t.arrivals[partition]
+	if len(list) > 0 && due-list[len(list)-1].Due < arrivalGap {
+		return
+	}
+	list = append(list, stored.Arrival{Offset: t.partitions[partition].log.Next(), Due: due})
+	list = slices.Delete(list, 0, max(lastArrivalBy(list, t.firstNeeded(partition)), 0))
+	if len(list) > maxArrivals {
+		i := leastUseful(list)
+		list = slices.Delete(list, i, i+1)
+	}
+	t.arrivals[partition] = list
+	if t.replicated.isFile() {
+		t.replicated.Estimate.AddArrival(len(t.partitions))
+	}
+}
+
+// lastArrivalBy returns the index of the last arrival at or below the offset, or -1.
+func lastArrivalBy(list []stored.Arrival, offset int64) int {
+	i := len(list) - 1
+	for i >= 0 && list[i].Offset > offset {
+		i--
+	}
+	return i
+}
+
+// firstNeeded returns an offset below which all groups have settled the partition's records.
+func (t *topicState) firstNeeded(partition int) int64 {
+	first := t.earliest(partition)
+	for _, g := range t.groups {
+		if g.keys != nil {
+			for _, e := range g.keys.windows[partition].entries {
+				first = min(first, e.Offset)
+			}
+		}
+	}
+	return first
+}
+
+// leastUseful returns the arrival whose loss lengthens a wait by the smallest factor. It is neither the first nor the
+// last.
+func leastUseful(list []stored.Arrival) int {
+	age := func(i int) float64 { return float64(list[len(list)-1].Due - list[i].Due + arrivalGap) }
+	least := 1
+	for i := 2; i < len(list)-1; i++ {
+		if age(i-1)/age(i+1) < age(least-1)/age(least+1) {
+			least = i
+		}
+	}
+	return least
+}
+
+// NotBefore returns a time before which the record at the offset has not waited in its partition, or 0.
+func (v View) NotBefore(partition int, offset int64) int64 {
+	if v.topic.arrivals != nil {
+		list := v.topic.arrivals[partition]
+		if i := lastArrivalBy(list, offset); i >= 0 {
+			return list[i].Due
+		}
+	}
+	return 0
+}
+
+func cloneArrivals(arrivals [][]stored.Arrival) (copied [][]stored.Arrival) {
+	for _, list := range arrivals {
+		copied = append(copied, slices.Clone(list))
+	}
+	return copied
+}
