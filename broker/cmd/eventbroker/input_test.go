@@ -40,8 +40,8 @@ func TestParseHome(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, home{servers: "nats://me:pw@host:4222", name: "shop", shown: "nats://***@host:4222/shop"}, h)
 
-	refused := []string{"-", "127.0.0.1:4222", "a:4222,b:4222", "[::1]:4222", ":4222", "me:pw@host:4222", "host:80/shop",
-		"nats:shop", "user@host:o.backup", "user@10.0.0.7:o.backup", "o.db\r", " o.db"}
+	refused := []string{"-", "127.0.0.1:4222", "a:4222,b:4222", "[::1]:4222", ":4222", "me:pw@host:4222",
+		"host:80/shop", "nats:shop", "user@host:o.backup", "user@10.0.0.7:o.backup", "o.db\r", " o.db"}
 	if runtime.GOOS != "windows" {
 		refused = append(refused, `C:\backups\o.backup`, `.\o.db`, `\\server\share\o.db`, "C:/o.db")
 	}

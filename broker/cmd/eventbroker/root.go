@@ -149,5 +149,3 @@ func arguments(cmd *cobra.Command, args []string) error {
 	}
 	return nil
 }
-
-var parseNumber = cmdline.Number

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -64,7 +65,7 @@ func readSeek(t *target, only *int, to string) (s remote.Seek, err error) {
 	case "":
 		return s, usagef("--to must be an offset, end or earliest")
 	default:
-		if s.Offset, err = parseNumber(to); err != nil {
+		if s.Offset, err = cmdline.Number(to); err != nil {
 			return s, usagef("--to must be an offset, end or earliest; as an offset, %q %w", to, err)
 		}
 		if only == nil && t.status.Partitions > 1 {

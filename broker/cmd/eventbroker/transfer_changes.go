@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
 // changeFlags adds the flags, and returns a function for their values.
@@ -15,8 +16,8 @@ func changeFlags(cmd *cobra.Command) func() transfer.Changes {
 	flags.SortFlags = false
 	all := transfer.Changes{
 		Capacity:    flags.Int("capacity", 0, "each partition holds `N` records"),
-		MaxBytes:    flags.Int64("max-bytes", 0, "the broker stores `N` bytes; 0 is no limit"),
-		MaxPayload:  flags.Int("max-payload", 0, "a payload has at most `N` bytes"),
+		MaxBytes:    flags.Int64("max-bytes", 0, "`BYTES` of all records; 0 is no limit"),
+		MaxPayload:  flags.Int("max-payload", 0, "`BYTES` of a record"),
 		Binary:      flags.Bool("binary", false, "allow payloads that are not UTF-8"),
 		KafkaLimits: flags.Bool("kafka-limits", false, "allow long names, and a capacity above 1,000"),
 	}
@@ -51,12 +52,12 @@ func (f partitionsFlag) Set(text string) error {
 	if !hasTopic {
 		topic, number = "", text
 	}
-	n, err := parseNumber(number)
+	n, err := cmdline.Number(number)
 	if err != nil || n != int64(int(n)) || hasTopic && topic == "" {
-		return errors.New("write TOPIC=N, such as orders=12, and repeat the flag for each topic")
+		return errors.New("must look like orders=12; repeat the flag for each topic")
 	}
 	if _, isRepeated := f[topic]; isRepeated {
-		return errors.New("that topic has a number already")
+		return errors.New("names a topic that has a number already")
 	}
 	f[topic] = int(n)
 	return nil

@@ -84,8 +84,8 @@ func TestCopy_ChangesThePartitions(t *testing.T) {
 	}
 	missing := filepath.Join(t.TempDir(), "missing.db")
 	for flags, message := range map[string]string{
-		"--partitions orders":                         "write TOPIC=N",
-		"--partitions =3":                             "write TOPIC=N",
+		"--partitions orders":                         "must look like orders=12",
+		"--partitions =3":                             "must look like orders=12",
 		"--partitions a=2,b=3":                        "repeat the flag for each topic",
 		"--partitions orders=3 --partitions orders=4": "has a number already",
 		"--partitions order=3":                        `--partitions: names the topic "order", but`,

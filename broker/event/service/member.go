@@ -39,8 +39,6 @@ type Member interface {
 	BackoffAfter(attempt int, delivery int64) time.Duration
 	// Paused returns for how long a cluster has not worked during a delivery that is in flight.
 	Paused(ctx context.Context, partition int, delivery int64) (time.Duration, error)
-	// Contact returns when a cluster last answered, and an error if its last request has failed. It makes no call.
-	Contact() (answered time.Time, err error)
 	// Hurry makes all calls wait only briefly for a cluster from now on.
 	Hurry()
 	// Leave removes the member, which gives back its records.

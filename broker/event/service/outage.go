@@ -23,6 +23,15 @@ type loggedOutage struct {
 	reported time.Time // the last entry
 }
 
+// contact returns when the cluster last answered, and an error if its last request has failed. It makes no call. The
+// method is optional, because a released interface cannot grow.
+func (s *Service) contact() (answered time.Time, err error) {
+	if m, ok := s.member.(interface{ Contact() (time.Time, error) }); ok {
+		return m.Contact()
+	}
+	return time.Time{}, nil
+}
+
 // watchCluster logs outages and their ends, until the member has left. The workers cannot do that, because a call that
 // waits for a record goes on waiting in an outage.
 func (s *Service) watchCluster() {
@@ -37,7 +46,7 @@ func (s *Service) watchCluster() {
 		if s.member.Closed() { // a loop that nobody runs does not leave
 			return
 		}
-		answered, err := s.member.Contact()
+		answered, err := s.contact()
 		s.notify(s.describeReturn(answered))
 		if err != nil && time.Since(answered) >= quietOutage {
 			s.notify(s.describeOutage(err))
@@ -48,7 +57,7 @@ func (s *Service) watchCluster() {
 // describeOutage returns the entry for an outage, or nil if this outage of a cluster was logged recently.
 func (s *Service) describeOutage(err error) *notice.Entry {
 	if s.group.Home == "cluster" {
-		answered, _ := s.member.Contact()
+		answered, _ := s.contact()
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if s.logged.reported.IsZero() {

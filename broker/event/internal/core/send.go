@@ -79,7 +79,7 @@ func (t *topicState) choosePartition(given *int, key string) (int, error) {
 	case given != nil:
 		return *given, t.checkPartition(*given)
 	case key != "":
-		return partitionOf(key, len(t.partitions)), nil
+		return PartitionOf(key, len(t.partitions)), nil
 	}
 	return anyPartition, nil
 }
@@ -112,9 +112,9 @@ func (t *topicState) findRoom(wanted int) (partition int, found bool) {
 	return 0, false
 }
 
-// partitionOf returns the partition of the key. Kafka's Java producer chooses the same one by
+// PartitionOf returns the partition of the key. Kafka's Java producer chooses the same one by
 // default.
-func partitionOf(key string, partitions int) int {
+func PartitionOf(key string, partitions int) int {
 	return int(murmur2([]byte(key))&0x7fffffff) % partitions
 }
 
