@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -311,6 +312,31 @@ func TestCopy_ToOtherPartitionsKeepsARedeliveryAheadOfItsKey(t *testing.T) {
 		assert.Empty(t, must(b.NextAt("t", "g", "m", nil, 1, sceneTime)).Records)
 		r := must(b.NextAt("t", "g", "m", nil, 1, sceneTime.Add(time.Hour))).Records[0]
 		assert.Equal(t, []any{"dead", 2}, []any{r.Payload, r.Attempt})
+	}
+}
+
+func TestCopy_ToOtherPartitionsKeepsADelayOutOfTheWait(t *testing.T) {
+	due := func(i int) time.Time { return sceneTime.Add(time.Duration(i-10) * time.Minute) }
+	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
+		groups := map[string]event.Order{"fast": event.ByPartition, "slow": order}
+		source, b := withTopic(t, file.Options{}, 2, groups)
+		for i, key := range sceneKeys[:6] {
+			o := event.SendOptions{Key: key, Time: sceneTime.Add(-time.Hour), NotBefore: due(i)}
+			must(b.Send(t.Context(), "t", fmt.Sprint(i), o))
+		}
+		for range 6 {
+			settleNext(b, "fast", event.Ack, 0)
+		}
+		for _, partitions := range []int{1, 3, 6} {
+			b = withPartitions(t, source, partitions, groups)
+			waiting := strings.Fields("0 1 2 3 4 5")
+			for len(waiting) > 0 {
+				since := must(b.Inspect("t")).Groups[1].WaitingSince
+				require.Equal(t, due(must(strconv.Atoi(waiting[0]))), since, "%d partitions", partitions)
+				payload := settleNext(b, "slow", event.Ack, 0).Payload
+				waiting = slices.DeleteFunc(waiting, func(p string) bool { return p == payload })
+			}
+		}
 	}
 }
 

@@ -159,6 +159,9 @@ func (m *topicMove) run() (stored.Topic, error) {
 	}
 	for i := range m.lists {
 		t.Partitions = append(t.Partitions, m.newLog(i, t.Groups))
+		if len(m.topic.Arrivals) > 0 {
+			t.Arrivals = append(t.Arrivals, m.newArrivals(i))
+		}
 	}
 	return t, nil
 }
@@ -176,7 +179,7 @@ func (m *topicMove) isPinned(from int, key string) bool {
 	return key != "" && m.PartitionOf(key, len(m.topic.Partitions)) != from
 }
 
-// place is destination, and counts the record for the report. Call it once for each record.
+// place returns the record's destination, and counts the record for the report. Call it once for each record.
 func (m *topicMove) place(from int, key string) int {
 	if m.isPinned(from, key) {
 		m.Report.Pinned++
@@ -184,7 +187,7 @@ func (m *topicMove) place(from int, key string) int {
 	return m.destination(from, key)
 }
 
-// listRecords fills lists and copies.
+// listRecords puts each record into the list of its new partition, and finds the new positions of the copies.
 func (m *topicMove) listRecords() {
 	for i, p := range m.topic.Partitions {
 		var latest int64
@@ -259,6 +262,30 @@ func (m *topicMove) newLog(partition int, groups map[string]stored.Group) stored
 		log.Records[i] = m.record(r.from)
 	}
 	return log
+}
+
+// newArrivals returns the arrivals of a new partition. An arrival also holds for all later records, so it has the
+// earliest of their times.
+func (m *topicMove) newArrivals(partition int) (arrivals []stored.Arrival) {
+	for k, r := range slices.Backward(m.lists[partition]) {
+		due := m.notBefore(r.from)
+		if len(arrivals) == 0 || due < arrivals[len(arrivals)-1].Due {
+			arrivals = append(arrivals, stored.Arrival{Due: due})
+		}
+		arrivals[len(arrivals)-1].Offset = m.starts[partition] + int64(k)
+	}
+	slices.Reverse(arrivals)
+	return arrivals
+}
+
+// notBefore returns a time before which the record has not waited in its old partition, or 0.
+func (m *topicMove) notBefore(at position) int64 {
+	for _, a := range slices.Backward(m.topic.Arrivals[at.partition]) {
+		if a.Offset <= at.offset {
+			return a.Due
+		}
+	}
+	return 0
 }
 
 // moveDelayed returns nil if no record is delayed.

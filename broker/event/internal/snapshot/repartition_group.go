@@ -93,7 +93,8 @@ func (g *groupMove) moveDeadLetter(r base.ConsumerRecord) base.ConsumerRecord {
 	return r
 }
 
-// moveRedeliveries moves those of an old partition. Only the first redelivery of a partition can have failed attempts.
+// moveRedeliveries moves the redeliveries of an old partition. Only the first redelivery of a partition can have failed
+// attempts.
 func (g *groupMove) moveRedeliveries(from int) {
 	for i, r := range g.old.Places[from].Offered {
 		r = g.moveDeadLetter(r)
@@ -111,7 +112,8 @@ func (g *groupMove) moveRedeliveries(from int) {
 	}
 }
 
-// moveProgress is for a group ordered by partition. It fails if the group would skip a record.
+// moveProgress moves the attempts and back-offs of a group ordered by partition. It fails if the group would skip a
+// record.
 func (g *groupMove) moveProgress() error {
 	for i := range g.lists {
 		read := g.beforeCommitted(i)
@@ -169,7 +171,8 @@ func (g *groupMove) conflict(unsettled, settled position) error {
 		g.name, other, settled.partition, unsettled.partition))
 }
 
-// refuse adds the way that always works: with a multiple, each new partition has the records of only one old partition.
+// refuse returns an error that also suggests a multiple of the old number. A multiple always works, because each new
+// partition then has the records of only one old partition.
 func (g *groupMove) refuse(reason string) error {
 	if old := len(g.old.Places); 2*old <= base.MaxPartitions {
 		reason += fmt.Sprintf(", or choose a multiple of %d", old)
@@ -177,8 +180,8 @@ func (g *groupMove) refuse(reason string) error {
 	return base.Invalid("partitions", "topic %q cannot have %d: %s", g.topicName, len(g.lists), reason)
 }
 
-// moveWindows is for a group ordered by key. The new windows get all that the group has not settled before its new
-// committed offsets.
+// moveWindows fills the windows of a group ordered by key. They get all records before the new committed offsets that
+// the group has not settled.
 func (g *groupMove) moveWindows() error {
 	windows := make([]windowBuilder, len(g.lists))
 	unsettled := map[position]stored.Entry{}
