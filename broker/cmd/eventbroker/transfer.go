@@ -125,7 +125,11 @@ are handled after it are handled again.
 	}
 	changes := changeFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		from, to, err := parseHomes(args)
+		from, err := parseBroker(args[0])
+		if err != nil {
+			return err
+		}
+		to, err := parseBroker(args[1])
 		if err != nil {
 			return err
 		}
@@ -137,9 +141,8 @@ are handled after it are handled again.
 			"The copy has only that instant: what is sent or handled in the source later is not in it.", from, asOf(s),
 			to, listContents(s))
 		if s.Clients > 0 {
-			fmt.Fprintf(a.err, "eventbroker: warning: the source was in use by %s. "+
-				"To move it, stop its senders and workers, and copy again to a new target.\n",
-				figure.Count(s.Clients, "connection"))
+			a.warn("the source was in use by %s. To move it, stop its senders and workers, "+
+				"and copy again to a new target.", figure.Count(s.Clients, "connection"))
 		}
 		return nil
 	}
@@ -155,13 +158,6 @@ type reworded struct {
 func (e reworded) Error() string { return e.text }
 
 func (e reworded) Unwrap() error { return e.error }
-
-func parseHomes(args []string) (from, to home, err error) {
-	if from, err = parseBroker(args[0]); err == nil {
-		to, err = parseBroker(args[1])
-	}
-	return from, to, err
-}
 
 // parseBroker is parseHome for an argument that cannot be a pipe.
 func parseBroker(argument string) (home, error) {
@@ -184,12 +180,12 @@ func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes)
 		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)
 	})
 	if n := s.Repartitioned.Pinned; n > 0 {
-		fmt.Fprintf(a.err, "eventbroker: warning: %s did not follow the key, because the sender chose the partition. "+
-			"Check that your senders choose well among the new partitions.\n", figure.Count(n, "record"))
+		a.warn("%s did not follow the key, because the sender chose the partition. "+
+			"Check that your senders choose well among the new partitions.", figure.Count(n, "record"))
 	}
 	if n := s.Repartitioned.Restarted; n > 0 {
-		fmt.Fprintf(a.err, "eventbroker: warning: the attempts of %s count from 1 again, "+
-			"because a group counts them only for the first record of a partition or key.\n", figure.Count(n, "record"))
+		a.warn("the attempts of %s count from 1 again, "+
+			"because a group counts them only for the first record of a partition or key.", figure.Count(n, "record"))
 	}
 	return s, err
 }

@@ -51,6 +51,11 @@ func (a *app) backupToOutput(ctx context.Context, from home) (s transfer.Summary
 			"| gzip > orders.backup.gz")
 	}
 	out := a.out
+	info, err := fileOf(out).Stat()
+	isFile := err == nil && info.Mode().IsRegular()
+	if isFile && info.Size() > 0 { // restore would take the earlier content for the backup
+		return s, usagef("standard output is a file that is not empty; write a backup with >, not with >>")
+	}
 	a.out = a.err
 	err = withTemporaryFile(func(temporary home) error {
 		if s, err = a.backup(ctx, from, temporary); err != nil {
@@ -64,7 +69,7 @@ func (a *app) backupToOutput(ctx context.Context, from home) (s transfer.Summary
 		if err := copyUntil(ctx, out, f); err != nil {
 			return fmt.Errorf("the backup on standard output is incomplete: %w", err)
 		}
-		if info, err := fileOf(out).Stat(); err == nil && info.Mode().IsRegular() {
+		if isFile {
 			return fileOf(out).Sync()
 		}
 		return nil

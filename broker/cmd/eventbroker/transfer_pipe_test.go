@@ -44,6 +44,17 @@ func TestBackup_PassesThroughPipes(t *testing.T) {
 	assert.Contains(t, run(t, "backup", f.home, "-", "--json").err, `"records":2`)
 }
 
+func TestBackup_IsNotAppendedToAnother(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	out, err := os.Create(watchTemporaryFiles(t))
+	require.NoError(t, err)
+	assert.Zero(t, runWith(t.Context(), &app{out: out}, "backup", f.home, "-").code)
+	r := runWith(t.Context(), &app{out: out}, "backup", f.home, "-")
+	assert.Equal(t, exitUsage, r.code)
+	assert.Contains(t, r.err, "not with >>")
+	require.NoError(t, out.Close())
+}
+
 func TestRestore_OfACutInputChangesNothing(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.send("", "a pen", "a yacht")
