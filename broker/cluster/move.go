@@ -67,10 +67,20 @@ func (s *state) existingBrokers() map[string]*remote.ExistingBroker {
 	return found
 }
 
+// A roomChecker is a [Transport] that can ask whether the log has room for an import.
+type roomChecker interface {
+	CheckRoom(ctx context.Context, size int64) error
+}
+
 // Import sends an archive through the log. The cluster gets all its brokers with the last part, or none if
 // [remote.ExistingBroker.CheckReplace] refuses one. Only after [broker.ErrUnknownOutcome] may a failed import have
 // happened.
 func (m *Move) Import(ctx context.Context, a *archive.Archive, written remote.Meter) error {
+	if t, ok := m.sender.transport.(roomChecker); ok {
+		if err := t.CheckRoom(ctx, a.Size); err != nil {
+			return err
+		}
+	}
 	to := &partSender{Move: m, ctx: ctx}
 	parts := bufio.NewWriterSize(written.Writer(to), maxPart)
 	if err := a.Write(parts, m.sender.level); err != nil {

@@ -98,7 +98,7 @@ func (j *job) countAll(name string, m remote.Copyable, s remote.Settings) error 
 // only reads the file.
 //
 // It fails like Copy, but with [broker.ErrInUse] if a process has the file open, and with [broker.ErrDamaged] only if
-// nothing can be salvaged.
+// nothing can be salvaged. The report has the source's partitions and offsets, also with [Changes.Partitions].
 func Salvage(ctx context.Context, path string, to Home, changes Changes, o Options) (Report, error) {
 	j := &job{ctx: ctx, options: o, from: Home{Path: path}, to: to, changes: changes, damage: &Damage{}}
 	s, err := j.run()

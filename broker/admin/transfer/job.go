@@ -43,10 +43,10 @@ func (j *job) run() (Summary, error) {
 	if source, isLockFile := strings.CutSuffix(j.to.Path, "-lock"); isLockFile && isSameFile(j.from.Path, source) {
 		return Summary{}, ofTarget(osfile.InvalidPath(j.to.Path, "is the lock file of the source; choose a new path"))
 	}
-	var err error
 	if most := j.changes.MaxPayload; most != nil && *most == 0 { // a broker would take it for 1,024
 		return Summary{}, ofTarget(broker.CheckRange("max_payload", 0, 1, broker.MaxMaxPayload))
 	}
+	var err error
 	if j.isArchive = j.from.URL != ""; !j.isArchive {
 		if j.isArchive, err = isArchive(j.from.Path); err != nil {
 			return Summary{}, err
@@ -97,7 +97,8 @@ func (j *job) meter(bytes int64) error {
 }
 
 func (j *job) withCluster(h Home, use func(context.Context, *cluster.Move) error) error {
-	return natscluster.WithMove(j.ctx, h.URL, h.Name, j.options.forCluster(), use)
+	o := natscluster.Options{Timeout: j.options.Timeout, Security: j.options.Security, Logger: j.options.Logger}
+	return natscluster.WithMove(j.ctx, h.URL, h.Name, o, use)
 }
 
 // ofTarget wraps the error in a [TargetError]. It returns nil and [broker.ErrDamaged] unchanged, because damage always
@@ -225,15 +226,12 @@ func (j *job) writeArchive(s *source, head archive.Head) error {
 	if streamed, found := a.Snapshots[archive.Event].(remote.Streamed); found {
 		a.Snapshots[archive.Event] = checkedStream{streamed, s.event}
 	}
-	size := j.summary.Event.size() + j.summary.Message.size()
+	a.Size = j.summary.Event.size() + j.summary.Message.size()
 	if j.isBackup {
-		return writeArchiveFile(j.to.Path, a, j.begin(Writing, size))
-	}
-	if err := natscluster.CheckRoom(j.ctx, j.to.URL, j.to.Name, size, j.options.forCluster()); err != nil {
-		return err
+		return writeArchiveFile(j.to.Path, a, j.begin(Writing, a.Size))
 	}
 	return j.withCluster(j.to, func(ctx context.Context, m *cluster.Move) error {
-		return m.Import(ctx, a, j.begin(Writing, size))
+		return m.Import(ctx, a, j.begin(Writing, a.Size))
 	})
 }
 

@@ -67,12 +67,17 @@ func (j *job) readArchiveFile(use func(*source) error) error {
 		return err
 	}
 	defer f.Close() //nolint:errcheck // it was only read
-	j.begin(Reading, sizeOf(j.from.Path))
-	a, err := archive.Open(meteredReader{f, j.meterReads}, codec.Latest)
+	size := sizeOf(j.from.Path)
+	a, err := j.openArchive(f, size)
 	if err != nil {
 		return fmt.Errorf("%q: %w", j.from.Path, err)
 	}
-	return useArchive(a, j.progress.Total, use)
+	return useArchive(a, size, use)
+}
+
+func (j *job) openArchive(from io.ReaderAt, size int64) (*archive.Archive, error) {
+	j.begin(Reading, 2*size) // Open reads it twice
+	return archive.Open(meteredReader{from, j.meterReads}, codec.Latest)
 }
 
 // useArchive validates the brokers of an archive of this size, and calls use with them.
@@ -106,7 +111,7 @@ func (j *job) readCluster(use func(*source) error) error {
 			_, err = j.plan(brokers)
 		}
 		if err == nil {
-			d, err = newDownload(j.to)
+			d, err = newDownload(j.to, j.isBackup)
 		}
 		if err == nil {
 			j.summary.Clients, err = m.Download(ctx, func() (io.Writer, error) {
@@ -118,8 +123,7 @@ func (j *job) readCluster(use func(*source) error) error {
 	if err != nil {
 		return err
 	}
-	j.begin(Reading, d.size)
-	a, err := archive.Open(meteredReader{d, j.meterReads}, codec.Latest)
+	a, err := j.openArchive(d, d.size)
 	if err == nil {
 		err = useArchive(a, d.size, use)
 	}

@@ -16,6 +16,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -119,12 +121,73 @@ func TestCluster_ADownloadLeavesNoFile(t *testing.T) {
 }
 
 func TestDownload_StartsAgainFromNothing(t *testing.T) {
-	for _, d := range []*download{must(newDownload(newFile(t))), {}} {
+	for _, d := range []*download{must(newDownload(newFile(t), false)), {}} {
 		must(io.WriteString(d, "of the lost replica"))
 		require.NoError(t, d.reset())
 		must(io.WriteString(d, "new"))
 		assert.Equal(t, "new", string(must(io.ReadAll(io.NewSectionReader(d, 0, 100)))))
 		d.discard()
+	}
+}
+
+func TestDownload_HasNoNameThatAKillWouldLeave(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("an open file keeps its name")
+	}
+	to := newFile(t)
+	defer must(newDownload(to, false)).discard()
+	assert.Empty(t, filesOf(to))
+}
+
+func TestDownload_ForAClusterGoesOnInMemoryIfItsFileFails(t *testing.T) {
+	h := newFile(t)
+	require.NoError(t, os.WriteFile(h.Path, []byte("first"), 0o600))
+	d := &download{file: &archiveFile{File: must(os.Open(h.Path))}, size: 5} // it cannot be written
+	_, err := io.WriteString(d, " second")
+	require.ErrorAs(t, err, new(*TargetError))
+	d.isForCluster = true
+	must(io.WriteString(d, " second"))
+	assert.Equal(t, "first second", string(must(io.ReadAll(io.NewSectionReader(d, 0, 100)))))
+	assert.Empty(t, filesOf(h))
+}
+
+// The codec sorts the short name first.
+func TestArchive_OfAStreamHasTheBytesOfTheCodec(t *testing.T) {
+	t.Setenv("EVENTBROKER_TEST_FILE", "small") // so that every kind of record is in blocks, and in memory
+	source, b := create(t, file.Options{Capacity: capacity})
+	work(b, 1, 0)
+	for _, topic := range []string{"aa", "z", strings.Repeat("b", 70), strings.Repeat("c", 130)} {
+		must(b.Create(topic, 2))
+		must(b.Publish(topic, 1, topic))
+	}
+	for _, path := range []string{asArchive(t, source).Path, firstSample.Path} {
+		data := must(os.ReadFile(path))
+		whole := must(archive.Read(bytes.NewReader(data), codec.Latest))
+		streamed := must(archive.Open(bytes.NewReader(data), codec.Latest))
+		for level := archive.FirstLevel; level <= codec.Latest; level++ {
+			var wanted, got bytes.Buffer
+			err := whole.Write(&wanted, level)
+			require.Equal(t, err, streamed.Write(&got, level), "a level may lack a field that is set")
+			assert.True(t, err != nil || bytes.Equal(wanted.Bytes(), got.Bytes()), "%s at level %d", path, level)
+		}
+	}
+}
+
+// MV-04
+func TestCheck_DoesNotFollowADamagedLength(t *testing.T) {
+	const megabytes = 10
+	from := asArchive(t, fileOfSize(t, megabytes))
+	intact := must(os.ReadFile(from.Path))
+	for _, text := range []string{"\x02t\x04", "\xc0\x9a\x0cxxx"} { // the topic and a payload, after their lengths
+		at := bytes.Index(intact, []byte(text))
+		damaged := bytes.Clone(intact)
+		binary.PutVarint(damaged[at:], 1<<40)
+		require.NoError(t, os.WriteFile(from.Path, damaged, 0o600))
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		assert.NotEmpty(t, must(Check(t.Context(), from.Path, Options{})).Faults)
+		runtime.ReadMemStats(&after)
+		assert.Less(t, int(after.TotalAlloc-before.TotalAlloc), megabytes*1_000_000/2, "%q", text)
 	}
 }
 
@@ -168,6 +231,15 @@ func TestCopy_NoticesABackupThatChangesMeanwhile(t *testing.T) {
 	assert.Empty(t, filesOf(to))
 }
 
+// copyWithLog copies a file with this many megabytes of records, and returns the warnings.
+func copyWithLog(t *testing.T, megabytes int, target Home) string {
+	var log strings.Builder
+	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
+	copied := must(Copy(t.Context(), fileOfSize(t, megabytes), target, Changes{}, o))
+	assert.EqualValues(t, 10*megabytes, copied.Event.Records)
+	return log.String()
+}
+
 // MV-02
 func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 	t.Parallel()
@@ -176,20 +248,32 @@ func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 		servers int
 		natstest.Options
 	}{
-		`3 times on 1 server\), but the NATS account has only [\d,]+ of 5,000,000 free`: {
-			1, natstest.Options{Config: fmt.Sprintf(quota, 5_000_000)}},
-		`3 times on 3 servers\), but the NATS account has only [\d,]+ of 15,000,000 free`: {
-			3, natstest.Options{Config: fmt.Sprintf(quota, 15_000_000)}},
-		`3 times on 1 server\), but the NATS server has only [\d,]+ of 5,000,000 free`: {
-			1, natstest.Options{JetStream: "max_file_store: 5000000"}},
+		`2,000,\d+ bytes on 1 server, but the NATS account has only [\d,]+ of 1,500,000 free`: {
+			1, natstest.Options{Config: fmt.Sprintf(quota, 1_500_000)}},
+		`6,00\d,\d+ bytes on 3 servers, but the NATS account has only [\d,]+ of 4,500,000 free`: {
+			3, natstest.Options{Config: fmt.Sprintf(quota, 4_500_000)}},
+		`2,000,\d+ bytes on 1 server, but the NATS server has only [\d,]+ of 1,500,000 free`: {
+			1, natstest.Options{JetStream: "max_file_store: 1500000"}},
 	} {
 		target, _ := startReplica(t, natstest.New(t, c.servers, c.Options), "orders")
 		err := copyError(t, fileOfSize(t, 2), target)
 		require.ErrorIs(t, err, broker.ErrDiskFull)
 		require.ErrorAs(t, err, new(*TargetError))
-		assert.Regexp(t, `\(2,000,\d+ bytes, `+text, err.Error())
-		copyTo(t, fileOfSize(t, 1), target, Changes{}) // so the refused copy has taken no room
+		assert.Regexp(t, text, err.Error())
+		// The refused copy has taken no room, and a copy may take nearly all.
+		assert.Contains(t, copyWithLog(t, 1, target), "the copy and its snapshots may fill the NATS")
 	}
+}
+
+func TestCluster_TakesACopyIntoRoomThatAnotherStreamHasOnlyReserved(t *testing.T) {
+	t.Parallel()
+	c := natstest.New(t, 1, natstest.Options{JetStream: "max_file_store: 100000000"})
+	target, _ := startReplica(t, c, "orders")
+	conn := must(nats.Connect(c.URL()))
+	defer conn.Close()
+	js := must(jetstream.New(conn))
+	must(js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "other", MaxBytes: 99_900_000}))
+	assert.Empty(t, copyWithLog(t, 1, target))
 }
 
 func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
@@ -199,9 +283,7 @@ func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
 			subscribe: "eventbroker.orders.answer.>", publish: "eventbroker.orders.call"}}]}`})
 	target, _ := startReplica(t, c, "orders")
 	target.URL = strings.Replace(target.URL, "://", "://client:c@", 1)
-	var log strings.Builder
-	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&log, nil))}
-	assert.EqualValues(t, 10, must(Copy(t.Context(), fileOfSize(t, 1), target, Changes{}, o)).Event.Records)
-	assert.Contains(t, log.String(), "the copy goes on unchecked")
-	assert.Contains(t, log.String(), "$JS.API.INFO")
+	log := copyWithLog(t, 1, target)
+	assert.Contains(t, log, "the copy goes on unchecked")
+	assert.Contains(t, log, "$JS.API.INFO")
 }

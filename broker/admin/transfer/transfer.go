@@ -41,10 +41,6 @@ type Options struct {
 
 func (o *Options) forFile() file.Options { return file.Options{Timeout: o.Timeout, Logger: o.Logger} }
 
-func (o *Options) forCluster() natscluster.Options {
-	return natscluster.Options{Timeout: o.Timeout, Security: o.Security, Logger: o.Logger}
-}
-
 // Changes say how a copy differs from its source. The settings are those of the event broker; see [broker.Options].
 // If a setting is nil, the copy has the value of the source.
 type Changes struct {
@@ -138,7 +134,7 @@ func Backup(ctx context.Context, from Home, path string, o Options) (Summary, er
 //     does not fit the settings, if a file would have to hold messages, or if new partitions cannot keep the
 //     progress of every group, which a multiple of the old number always can;
 //   - [broker.ErrInUse] if the target is a file that is open;
-//   - [broker.ErrDiskFull] if the disk of the target is too small, or see [natscluster.CheckRoom];
+//   - [broker.ErrDiskFull] if the copy exceeds the target's disk, or a quota that its NATS servers report;
 //   - [broker.ErrDamaged] if the source is damaged.
 //
 // After an error the target is unchanged, except that after [broker.ErrUnknownOutcome] it may have everything.

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
+	"math"
 	"sort"
 
 	"github.com/nats-io/nats.go/jetstream"
@@ -14,88 +14,109 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
-// importFactor is how many times its size an import may take on a server: it is in the log, and in the snapshots that
-// the replicas save meanwhile.
-const importFactor = 3
+// peakFactor is how many times its size an import may take on a server: it is in the log, and in the snapshots that the
+// replicas save meanwhile. Whether they save any depends on their options, so only the log is certain.
+const peakFactor = 3
 
 // errCodeNoStorage is JetStream's error for a stream whose max_bytes a server cannot provide.
 const errCodeNoStorage jetstream.ErrorCode = 10047
 
-// CheckRoom is for package transfer. It fails with [broker.ErrDiskFull] if the import of a broker of this size might
-// exceed the quota of the account, or the max_file_store of a server that runs alone. Servers in a cluster tell that
-// limit only to their system account. If the servers do not answer, for example because the user lacks the permission,
-// CheckRoom logs a warning and returns nil.
-func CheckRoom(ctx context.Context, url, name string, size int64, o Options) error {
-	d, err := newDialer(url, name, clientInbox, o.Security, slog.New(slog.DiscardHandler)) // the import warns, too
-	if err != nil {
-		return err
+// A quota limits the bytes of all copies of the streams.
+type quota struct {
+	owner, setting string
+	limit, used    int64
+}
+
+func (q quota) free() int64 { return max(q.limit-q.used, 0) }
+
+// CheckRoom fails with [broker.ErrDiskFull] if an import of this size exceeds the quota of the account, or the
+// max_file_store of a server that runs alone. Servers in a cluster tell that limit only to their system account.
+// CheckRoom only logs a warning if the snapshots might not fit, or if the servers do not answer.
+func (t *transport) CheckRoom(ctx context.Context, size int64) error {
+	logger := t.dialer.logger
+	q, copies, err := t.askForQuota(ctx, peakFactor*size)
+	switch needed := size * copies; {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case err != nil:
+		logger.Warn("cannot ask the servers for their room, so the copy goes on unchecked", "error", err)
+	case needed > q.free():
+		return fmt.Errorf("%w: the copy needs about %s bytes on %s, but %s has only %s of %s free; "+
+			"raise its %s by at least %s, to have room for snapshots, too",
+			broker.ErrDiskFull, figure.Number(needed), figure.Count(copies, "server"), q.owner,
+			figure.Number(q.free()), figure.Number(q.limit), q.setting, figure.Number(peakFactor*needed-q.free()))
+	case peakFactor*needed > q.free():
+		logger.Warn("the copy and its snapshots may fill "+q.owner+", which stops all names there",
+			"free", q.free(), "needed", peakFactor*needed, "raise", q.setting)
 	}
-	asking, refuse := context.WithCancelCause(ctx)
-	defer refuse(nil)
-	err = askForRoom(asking, d, refuse, size)
-	if err == nil || errors.Is(err, broker.ErrDiskFull) || ctx.Err() != nil {
-		return cmp.Or(ctx.Err(), err)
-	}
-	cmp.Or(o.Logger, slog.Default()).Warn("cannot ask the servers for their room, so the copy goes on unchecked",
-		"error", cmp.Or(context.Cause(asking), err))
 	return nil
 }
 
-func askForRoom(ctx context.Context, d *dialer, refused func(error), size int64) error {
-	conn, err := d.dial(refused)
+// askForQuota returns the quota with the least room, and the number of servers that store the log. It may ignore a
+// quota that has room for the wanted bytes on each server.
+func (t *transport) askForQuota(ctx context.Context, wanted int64) (q quota, copies int64, err error) {
+	// It has a connection of its own, because a missing permission would end the transport.
+	d := &dialer{name: t.dialer.name, hosts: t.dialer.hosts, options: t.dialer.options}
+	ctx, refuse := context.WithCancelCause(ctx)
+	defer refuse(nil)
+	conn, err := d.dial(refuse)
 	if err != nil {
-		return err
+		return q, 0, err
 	}
 	defer conn.Close()
 	js, err := jetstream.New(conn)
 	if err != nil {
-		return err
+		return q, 0, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTime)
 	defer cancel()
 	account, err := js.AccountInfo(ctx)
-	if err != nil {
-		return err
+	var log jetstream.Stream
+	if err == nil {
+		log, err = js.Stream(ctx, "EB_"+d.name)
 	}
-	log, err := js.Stream(ctx, "EB_"+d.name)
 	if err != nil {
-		return err
+		return q, 0, cmp.Or(context.Cause(ctx), err)
 	}
 	config := log.CachedInfo().Config
-	copies := int64(config.Replicas)
-	needed := importFactor * size * copies
-	why := fmt.Sprintf("%s bytes, %d times on %s", figure.Number(size), importFactor, figure.Count(copies, "server"))
-	full := func(limit int64, used uint64, what, remedy string) error {
-		free := max(limit-int64(used), 0)
-		if limit < 0 || needed <= free {
-			return nil
+	copies = int64(config.Replicas)
+	q = accountQuota(account, copies)
+	if runsAlone(conn) {
+		// A stream that has reserved room does not keep other streams from using it.
+		used, reserved := int64(account.Store), int64(account.ReservedStore)
+		limit := reserved + reservable(ctx, js, config.Name, used+wanted)
+		if limit < min(q.limit, used+wanted) {
+			q = quota{"the NATS server", "max_file_store", limit, used}
 		}
-		return fmt.Errorf("%w: the copy needs about %s bytes (%s), but %s has only %s of %s free; %s",
-			broker.ErrDiskFull, figure.Number(needed), why, what, figure.Number(free), figure.Number(limit), remedy)
 	}
-	quota, used := account.Limits.MaxStore, account.Store
-	if tier, found := account.Tiers[fmt.Sprint("R", copies)]; found { // its limit is for one copy
-		quota, used = tier.Limits.MaxStore*copies, tier.Store
-	}
-	if err := full(quota, used, "the NATS account", "raise its max_file"); err != nil || !runsAlone(conn) {
-		return err
-	}
-	limit := serverLimit(ctx, js, config.Name, int64(account.Store)+needed)
-	return full(limit, account.Store, "the NATS server", "raise its max_file_store")
+	return q, copies, nil
 }
 
-// serverLimit returns how many bytes a server that runs alone can store, or at least as many as wanted if that is more
-// or unknown. No request returns this limit. But the server compares it with the max_bytes of a new stream, before it
-// refuses that stream because of its invalid subject.
-func serverLimit(ctx context.Context, js jetstream.JetStream, stream string, wanted int64) int64 {
+func accountQuota(account *jetstream.AccountInfo, copies int64) quota {
+	q := quota{"the NATS account", "max_file", account.Limits.MaxStore, int64(account.Store)}
+	if tier, found := account.Tiers[fmt.Sprint("R", copies)]; found { // its limit is for one copy
+		q.limit = tier.Limits.MaxStore * copies
+		q.used = int64(tier.Store)
+	}
+	if q.limit <= 0 {
+		q.limit = math.MaxInt64
+	}
+	return q
+}
+
+// reservable returns how many bytes a server that runs alone could reserve for a new stream. It returns wanted if the
+// server has more, or does not tell. No request returns this number. But the server compares it with the max_bytes of
+// a new stream, before it refuses that stream because of its invalid subject and its name that is in use.
+func reservable(ctx context.Context, js jetstream.JetStream, stream string, wanted int64) int64 {
 	exceeds := func(bytes int) bool {
 		config := jetstream.StreamConfig{Name: stream, Subjects: []string{".."}, MaxBytes: int64(bytes)}
 		_, err := js.CreateStream(ctx, config)
 		refusal, ok := errors.AsType[*jetstream.APIError](err)
 		return ok && refusal.ErrorCode == errCodeNoStorage
 	}
-	if !exceeds(int(wanted)) {
+	most := int(min(wanted, math.MaxInt))
+	if !exceeds(most) {
 		return wanted
 	}
-	return int64(sort.Search(int(wanted), exceeds)) - 1
+	return int64(sort.Search(most, exceeds)) - 1
 }

@@ -47,6 +47,7 @@ const residue = 0x2144df1c
 type Archive struct {
 	Head
 	Snapshots map[string]any // by name
+	Size      int64          // about the bytes that Write writes, or 0 if that is unknown
 }
 
 // A Head is an archive without the snapshots.
@@ -119,8 +120,16 @@ func (h *Head) WriteAround(w io.Writer, level codec.Level, writeSnapshots func(i
 // [broker.ErrInvalidArgument] if the level is above latest. It does not validate the snapshots; see [Archive.Check].
 func Read(from io.Reader, latest codec.Level) (*Archive, error) { return read(from, nil, latest) }
 
-// Open is [Read], but the snapshot of the event broker is a [remote.Streamed], whose logs stay in the file.
+// Open is [Read], but the snapshot of the event broker is a [remote.Streamed], whose logs stay in the file. It reads
+// the file twice: the checksum comes first, because a damaged length would pull the rest of the file into memory.
 func Open(file io.ReaderAt, latest codec.Level) (*Archive, error) {
+	sum := crc32.NewIEEE()
+	if _, err := io.Copy(sum, io.NewSectionReader(file, 0, math.MaxInt64)); err != nil {
+		return nil, err
+	}
+	if sum.Sum32() != residue {
+		return nil, fmt.Errorf("%w: the backup is cut off or has a wrong checksum", broker.ErrDamaged)
+	}
 	return read(io.NewSectionReader(file, 0, math.MaxInt64), file, latest)
 }
 

@@ -32,7 +32,7 @@ func AdoptFile(file *stored.File, capacity int) error {
 	return damaged(checkCapacity(readersOf(file, nil), capacity))
 }
 
-// damaged returns nil for nil.
+// damaged wraps the error in [broker.ErrDamaged]. It returns nil if err is nil.
 func damaged(err error) error {
 	if err == nil {
 		return nil

@@ -49,13 +49,15 @@ func appendItem(dst []byte, from codec.Reader) ([]byte, error) {
 	item := len(dst)
 	dst = stored.Record{}.AppendItem(dst)
 	text := len(dst)
-	left, err := binary.ReadVarint(from)
-	for ; left > 0 && err == nil; left -= pieceBytes { // in steps, because the length may be wrong
-		step := int(min(left, pieceBytes))
-		dst = slices.Grow(dst, step)[:len(dst)+step]
-		_, err = io.ReadFull(from, dst[len(dst)-step:])
-	}
+	length, err := binary.ReadVarint(from)
 	if err != nil {
+		return nil, err
+	}
+	if length > int64(base.MaxRecordSize(&broker.Limits{MaxPayload: broker.MaxMaxPayload})) {
+		return nil, malformed("record")
+	}
+	dst = append(dst, make([]byte, max(length, 0))...)
+	if _, err := io.ReadFull(from, dst[text:]); err != nil {
 		return nil, err
 	}
 	size, err := binary.ReadVarint(from)

@@ -1,7 +1,9 @@
 package snapshot
 
 import (
+	"bytes"
 	"io"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
@@ -59,7 +61,11 @@ func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 	}
 	state := s.File.Image
 	write(state.Stamp, state.Deliveries, len(state.Topics))
-	for _, r := range readersOf(s.File, s.BlockReader) {
+	topics := readersOf(s.File, s.BlockReader)
+	slices.SortFunc(topics, func(a, b *topicReader) int { // like the keys of a map
+		return bytes.Compare(level.Append(nil, a.name), level.Append(nil, b.name))
+	})
+	for _, r := range topics {
 		write(r.name, len(r.topic.Partitions))
 		for i := range r.topic.Partitions {
 			write(r.earliest(i), r.retained(i))
