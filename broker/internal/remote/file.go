@@ -42,7 +42,7 @@ type FileMachine interface {
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
-	// LeftOut reports whether the last Try has refused some or all of its records, or lets them wait for room.
+	// LeftOut reports whether the last Try has refused records, lets them wait for room, or has had only side effects.
 	LeftOut() bool
 	// BeginAdditions prepares for ReplayAdditions. It lifts the limits, because the room that was free is unknown. It
 	// drops the records that wait for room, and returns their number.
@@ -74,7 +74,7 @@ type Entry struct {
 	NoRoom  bool // the disk has no room for a dead letter
 	Call    []byte
 
-	// LeavesOut says that the call has not published all its records at once. Only a salvage reads it.
+	// LeavesOut is the result of [FileMachine.LeftOut] after the Try of the call. Replay and a salvage need it.
 	LeavesOut bool
 	Undoable  bool // the result needs its Undo; this is not stored
 }

@@ -89,3 +89,24 @@ func TestExpiry_PutsARefusedCallIntoTheJournal(t *testing.T) {
 	assert.True(t, m.LeftOut())
 	assert.Equal(t, []remote.WakeUp{remote.RareChange}, m.WakeUps())
 }
+
+// Other processes replay most polls without the payloads, and these would fit any buffer.
+func TestReplay_OfAPollWhoseBufferWasTooSmallTakesNothing(t *testing.T) {
+	for cause, c := range map[string]protocol.Call{
+		"a sender expires": {Op: "start_send_many", Records: make([]base.ProducerRecord, 100), Timeout: time.Second},
+		"a record is due":  {Op: "send", Send: &base.SendOptions{Delay: time.Second}},
+	} {
+		f := newSavedFile(t, 1, base.ByPartition)
+		f.send(1, withKeys(1))
+		f.call(c, nil)
+		f.checkpoint()
+		poll := protocol.Call{Op: "poll", Group: "g", Member: "m", Count: 1, Room: 100}
+		e := remote.Entry{Session: 1, Time: time.UnixMilli(f.now + 2000), Level: codec.Latest, Call: encodeFor(poll)}
+		_, effect := f.saved.Try(e)
+		require.NotEqual(t, remote.Nothing, effect, cause)
+		e.LeavesOut = f.saved.LeftOut()
+		other := f.load()
+		other.Replay(e)
+		assert.Zero(t, stateOf(other).Topics["t"].Groups["g"].InFlight, cause)
+	}
+}

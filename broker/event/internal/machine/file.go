@@ -78,7 +78,7 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Ef
 		call.Group = c.Group
 	}
 	call.DiskFull = e.NoRoom
-	call.SkipsPayloads = isReplay && m.needsNoPayloads(op, c)
+	call.SkipsPayloads = isReplay && m.needsNoPayloads(op, c, e.LeavesOut)
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
 	m.core.Begin(call)
@@ -115,9 +115,9 @@ func (m *fileMachine) withSideEffects(effect remote.Effect, hasExpired bool) rem
 
 // needsNoPayloads reports whether a call that has had an effect has the same effect with empty records. Otherwise
 // every process would read every record that any process takes.
-func (m *fileMachine) needsNoPayloads(op *protocol.Operation, c *protocol.Call) bool {
+func (m *fileMachine) needsNoPayloads(op *protocol.Operation, c *protocol.Call, leftOut bool) bool {
 	if op != protocol.Next {
-		return op == protocol.Poll
+		return op == protocol.Poll && !leftOut // empty records would fit a buffer that was too small
 	}
 	fits := c.Room == 0 || c.Room >= c.Count*base.MaxRecordSize(m.core.Broker.Limits())
 	return fits && !slices.ContainsFunc(c.Settlements, mayAddDeadLetter)

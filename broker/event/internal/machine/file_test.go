@@ -48,6 +48,7 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 	c.Partition = r.IntN(3)
 	g, exists := state.Topics["t"].Groups[c.Group]
 	payload := fmt.Sprint(step, strings.Repeat("x", r.IntN(120)))
+	timeout := time.Duration(r.IntN(20)) * time.Second
 	switch n := r.IntN(100); {
 	case step == 0:
 		return protocol.Call{Op: "create", Topic: "t", Count: 3}
@@ -63,12 +64,12 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 			c.Messages = append(c.Messages, base.Message{Partition: r.IntN(3), Payload: payload})
 		}
 	case n < 12:
-		c = protocol.Call{Op: oneOf(r, "send_many", "start_send_many"), Topic: "t"}
+		c = protocol.Call{Op: oneOf(r, "send_many", "start_send_many"), Topic: "t", Timeout: timeout}
 		for range r.IntN(12) {
 			c.Records = append(c.Records, base.ProducerRecord{Payload: payload, Key: oneOf(r, "", "a", "b", "c")})
 		}
 	case n < 18 || n > 70:
-		c = protocol.Call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload}
+		c = protocol.Call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload, Timeout: timeout}
 		c.Send = &base.SendOptions{Key: oneOf(r, "", "a", "a", "a", "b", "c")}
 		c.Send.Delay = time.Duration(r.IntN(2)*r.IntN(60)) * time.Second
 	case n < 20:
@@ -77,12 +78,13 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 			c.Deliveries = append(c.Deliveries, g.Dead[i].Delivery)
 		}
 	case n < 22:
-		c.Op = "seek"
+		c.Op = oneOf(r, "seek", "repair_seek")
 		c.Offset = max(g.Places[c.Partition].Committed+r.Int64N(20)-10, 0)
+		c.Seek = &remote.Seek{Partition: new(c.Partition), Offset: c.Offset}
 	case n < 35:
-		c.Op = oneOf(r, "poll", "ack", "retry", "describe", "details", "failures", "leave")
+		c.Op = oneOf(r, "poll", "poll", "ack", "retry", "describe", "details", "inspect", "failures", "leave")
 		c.Count = 2
-		c.Room = base.AnyRoom
+		c.Room = oneOf(r, base.AnyRoom, 3*base.RecordOverhead)
 		c.Offset = g.Places[c.Partition].Committed
 	case n == 35 && step%100 < 5:
 		c.Op = "delete_group"
@@ -142,6 +144,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 			want, _ := whole.Try(e)
 			got, effect := machines[caller].Try(e)
 			require.Equal(t, want, got, "seed %d, step %d: %+v", seed, step, c)
+			e.LeavesOut = machines[caller].LeftOut()
 			ends := r.IntN(60) == 0
 			lost := r.IntN(4) > 0
 			for i, m := range append(machines, whole) {
