@@ -1,6 +1,9 @@
 package machine_test
 
 import (
+	"bytes"
+	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -12,6 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -108,5 +112,108 @@ func TestReplay_OfAPollWhoseBufferWasTooSmallTakesNothing(t *testing.T) {
 		other := f.load()
 		other.Replay(e)
 		assert.Zero(t, stateOf(other).Topics["t"].Groups["g"].InFlight, cause)
+	}
+}
+
+// A race has two replicas, of which one often begins anew from its snapshot.
+type race struct {
+	t                  *testing.T
+	options            broker.Options
+	straight, restored remote.Machine
+	now                time.Time
+	published          int64 // records that the results of the calls have reported
+	waiting            []waitingSend
+}
+
+type waitingSend struct {
+	session remote.Session
+	number  int64
+	records int
+}
+
+func (x *race) both(change func(remote.Machine)) {
+	change(x.straight)
+	change(x.restored)
+}
+
+func (x *race) call(session remote.Session, c protocol.Call) remote.Result {
+	result := x.straight.Apply(session, x.now, codec.Latest, encodeFor(c))
+	require.Equal(x.t, result, x.restored.Apply(session, x.now, codec.Latest, encodeFor(c)), c.Op)
+	require.NoError(x.t, machine.CheckInvariants(x.straight))
+	return result
+}
+
+func (x *race) start(session remote.Session, c protocol.Call) {
+	var sent base.Sent
+	require.NoError(x.t, codec.Latest.Decode(x.call(session, c).Value, &sent))
+	if records := max(len(c.Records), 1); sent.Waiting == 0 {
+		x.published += int64(records)
+	} else {
+		x.waiting = append(x.waiting, waitingSend{session, sent.Waiting, records})
+	}
+}
+
+func (x *race) stop(i int) {
+	s := x.waiting[i]
+	x.waiting = slices.Delete(x.waiting, i, i+1)
+	if err := x.call(s.session, protocol.Call{Op: "stop_send", Stamp: s.number}).Error; err != nil {
+		require.ErrorIs(x.t, err, broker.ErrFull)
+	} else {
+		x.published += int64(s.records)
+	}
+}
+
+func (x *race) reload() {
+	var data bytes.Buffer
+	require.NoError(x.t, codec.Latest.Write(&data, x.restored.Snapshot()))
+	saved := new(stored.State)
+	require.NoError(x.t, codec.Latest.Decode(data.Bytes(), saved))
+	x.restored = block.Must(machine.New(3, x.options))
+	x.restored.Restore(saved)
+}
+
+// EX-17, CL-03, FI-11
+func TestExpiry_PublishesExactlyWhatItReports(t *testing.T) {
+	for seed := range uint64(30) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		x := &race{t: t, now: time.UnixMilli(1e12)}
+		x.options = broker.Options{MaxPayload: 10, MaxBytes: oneOf[int64](r, 0, 300)}
+		x.straight = block.Must(machine.New(3, x.options))
+		x.restored = block.Must(machine.New(3, x.options))
+		x.call(1, protocol.Call{Op: "create", Count: 2})
+		x.call(1, protocol.Call{Op: "create_group", Group: "g", Rules: &base.Rules{}})
+		for range 300 {
+			x.now = x.now.Add(time.Duration(r.IntN(3)) * time.Millisecond)
+			session := remote.Session(1 + r.IntN(3))
+			timeout := oneOf(r, base.Forever, time.Duration(1+r.IntN(20))*time.Millisecond, 10*time.Millisecond)
+			switch n := r.IntN(10); {
+			case n == 0:
+				x.start(session, singleWithin(timeout))
+			case n == 1:
+				x.start(session, pairWithin(timeout))
+			case n < 4 && len(x.waiting) > 2:
+				x.stop(r.IntN(len(x.waiting)))
+			case n == 4:
+				presence := oneOf(r, remote.Absent, remote.Present)
+				x.both(func(m remote.Machine) { m.SetPresence(session, presence, x.now) })
+			case n == 5:
+				step := time.Duration(r.IntN(8)) * -time.Millisecond
+				x.now = x.now.Add(step)
+				x.both(func(m remote.Machine) { m.MoveWaits(step) })
+			case n == 6:
+				i := r.IntN(2)
+				offset := stateOf(x.straight).Topics["t"].Groups["g"].Places[i].Committed + 1
+				x.call(session, protocol.Call{Op: "seek", Group: "g", Partition: i, Offset: offset})
+			default:
+				x.reload()
+			}
+		}
+		for len(x.waiting) > 0 {
+			x.stop(0)
+		}
+		var status base.TopicStatus
+		require.NoError(t, codec.Latest.Decode(x.call(1, protocol.Call{Op: "inspect"}).Value, &status))
+		require.Equal(t, x.published, status.Sent, "seed %d", seed)
+		require.Greater(t, x.published, int64(10), "seed %d", seed)
 	}
 }
