@@ -72,7 +72,7 @@ func TestInspect_CountsThePartitionsThatABatchBlocks(t *testing.T) {
 }
 
 func TestInspect_CountsThePartitionsThatRefuseDelayedRecords(t *testing.T) {
-	b := newInspected(t, 2, event.Options{}, 4)
+	b := newInspected(t, 2, event.Options{}, 3)
 	sendTo(t, b, "", 0, 0, 0)
 	sendTo(t, b, "", time.Hour, 0, 0, 1, 1, 2)
 	assert.Equal(t, event.Blocked{ForDelays: 2}, statusOf(t, b).Blocked)

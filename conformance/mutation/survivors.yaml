@@ -61,6 +61,7 @@ broker/event/internal/client:
 
 broker/event/internal/core:
   functions:
+    leastUseful: {survivors: 1, why: either of two equally useful arrivals will do}
     Broker.Unhandled: {survivors: 4, why: "gap: a second report"}
     budget.sendWaiting: {survivors: 1, why: only saves time}
     topicState.leaveBudget: {survivors: 3, why: "only frees memory; gap: a call that races with the deletion of its topic"}
@@ -188,6 +189,7 @@ broker/event/internal/inspect:
     Pending: {survivors: 1, why: choose has the same limit}
     choose: {survivors: 1, why: a longer list is cut afterwards}
     keepFirst: {survivors: 2, why: only saves time}
+    groupStatus: {survivors: 1, why: the two times are equal}
     trueFirst: {survivors: 2, why: only the sign counts}
 
 broker/event/internal/machine:
