@@ -63,7 +63,7 @@ func DecodeMarked(source *bufio.Reader) (*bufio.Reader, error) {
 	switch {
 	case err != nil && !errors.Is(err, io.EOF):
 		return nil, err
-	case err != nil || first[0] < 0xFE:
+	case len(first) == 0 || first[0] < 0xFE:
 		return source, nil
 	}
 	text, _, err := decode(source)

@@ -201,7 +201,8 @@ func (d *deadlineRecorder) SetWriteDeadline(t time.Time) error {
 func TestHandler_LimitsTheTimeOfASlowReader(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
-		Handler(withGroup(event.GroupStatus{}, time.Time{}), nil).ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/metrics", nil))
+		h := Handler(withGroup(event.GroupStatus{}, time.Time{}), nil)
+		h.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/metrics", nil))
 		assert.Equal(t, 10*time.Second, time.Until(w.deadline))
 	})
 }
