@@ -41,18 +41,17 @@ func describeFull(t *Topic) (causes, advice []string) {
 	add(t.Blocked.ByBytes, "The broker has reached max_bytes, so senders to %s wait or fail.")
 	add(t.Blocked.ByBatch, "A batch waits for more room, and has reserved what is free in %s, so senders wait or fail.")
 	switch {
-	case len(causes) == 0:
+	case t.Full+t.Blocked.ByBatch == 0:
 	case len(t.Groups) == 0:
 		advice = append(advice, "No group reads the topic. Start a worker.")
 	default:
 		slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
-		if slowest.Lag > 0 || t.Blocked.ByBytes == 0 {
-			advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
-				"highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name))
-		}
+		advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
+			"highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name))
 	}
 	if t.Blocked.ByBytes > 0 {
-		advice = append(advice, "The records, delayed records and dead letters of all topics count for max_bytes.")
+		advice = append(advice, "The kept records, delayed records and dead letters of all topics count for "+
+			"max_bytes, so the cause may be in another topic. Work them off, or raise the limit with the command copy.")
 	}
 	add(t.Blocked.ForDelays, "%s reached the capacity of %s, so a send with a delay fails.",
 		figure.Count(t.Capacity, "delayed record"))

@@ -66,7 +66,7 @@ func TestLook_FindsATopicThatMaxBytesBlocks(t *testing.T) {
 	assert.Equal(t, []string{
 		"full : The broker has reached max_bytes, so senders to 1 partition of 2 wait or fail.",
 	}, s.problems(), "an empty partition still has room")
-	assert.Contains(t, must(Look(s.Broker)).Problems[0].Advice, "g has the highest lag")
+	assert.NotContains(t, must(Look(s.Broker)).Problems[0].Advice, "highest lag", "other topics count, too")
 }
 
 func TestLook_FindsATopicThatABatchBlocks(t *testing.T) {

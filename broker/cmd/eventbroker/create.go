@@ -98,7 +98,11 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	missing := errors.As(err, new(*nameError))
 	switch {
 	case missing && !f.given("partitions"):
-		return fmt.Errorf("%w\nTo create the topic, add --partitions N", err)
+		what := "the topic " + topic
+		if len(groups) > 0 {
+			what += " with the groups " + strings.Join(groups, ", ")
+		}
+		return fmt.Errorf("%w\nTo create %s, add --partitions N", err, what)
 	case missing:
 	case err != nil:
 		return err

@@ -35,12 +35,12 @@ func parseHome(argument string) (home, error) {
 	scheme := schemePattern.FindStringSubmatch(strings.TrimSpace(argument))
 	switch {
 	case argument == "":
-		return home{}, usagef("BROKER is empty; give a path, or nats://HOST:PORT/NAME")
+		return home{}, usagef("an argument is empty; give a path, or nats://HOST:PORT/NAME for a cluster")
 	case scheme == nil, hasDrive(argument):
 		path := cmdline.Path(argument)
 		return home{path: path, shown: path}, checkPath(path)
 	case !slices.Contains([]string{"nats", "tls", "ws", "wss"}, strings.ToLower(scheme[1])):
-		return home{}, usagef("BROKER starts with %s; give a path, or an address with nats:// or tls://", scheme[0])
+		return home{}, usagef("%s is not supported; give a local path, or nats:// or tls:// for a cluster", scheme[0])
 	}
 	if strings.Contains(argument, "://***@") { // pasted from our own output
 		return home{},

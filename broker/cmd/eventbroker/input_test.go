@@ -104,3 +104,19 @@ func TestASuggestedCommandKeepsWideSpaces(t *testing.T) {
 	assert.Contains(t, shellWord(path), filepath.Base(path))
 	assert.Contains(t, ok(t, "status", path), "eventbroker peek "+shellWord(path))
 }
+
+func TestSend_WarnsOfLikelyMistakes(t *testing.T) {
+	f := newFixture(t, 1)
+	for message, args := range map[string][]string{
+		"has no record to send": {},
+		"a PAYLOAD is empty":    {""},
+		"--key is empty":        {"x", "--key", ""},
+		"repeat --header":       {"x", "--header", "a=1,b=2"},
+	} {
+		r := run(t, append([]string{"send", f.home, "orders"}, args...)...)
+		assert.Zero(t, r.code)
+		assert.Contains(t, r.err, message)
+	}
+	assert.Equal(t, result{out: "Sent 2 records to orders, one for each argument.\n"},
+		run(t, "send", f.home, "orders", `{"id": 1}`, "a=b", "--key", "k", "--key", "k"))
+}

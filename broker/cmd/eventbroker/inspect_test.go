@@ -227,7 +227,7 @@ func TestRecordsOutsideThePartitionsAreShown(t *testing.T) {
 		r := run(t, "status", f.home, "--check")
 		assert.Equal(t, exitProblem, r.code)
 		assert.Contains(t, r.out, "Nobody runs this group. A delayed record has been due for 3 h.")
-		assert.Regexp(t, `(?s)2 \(overdue by 3 h\).*billing +0 +0 +3 h`, r.out)
+		assert.Regexp(t, `(?s)2 \(first overdue by 3 h\).*billing +0 +0 +3 h`, r.out)
 
 		f.settle("billing", event.Reject, "")
 		f.send("", "waits")

@@ -16,17 +16,18 @@ import (
 var (
 	errBinary = errors.New("the input is not text: it is compressed, binary, or UTF-16 without a byte order mark; " +
 		"convert it to UTF-8, or add --whole for a broker with binary payloads")
-	errLegacy   = errors.New("it is not UTF-8; convert the input, for example from Windows-1252 with " + toUTF8)
+	errLegacy = errors.New("it is not UTF-8, and the broker lacks the option binary; " +
+		"convert the input, for example from Windows-1252 with " + toUTF8)
 	errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
 		"to send it as one record, add --whole")
 )
 
-// checkLine refuses a line that would become a broken record.
-func checkLine(line string, isFirst, allowsBinary bool) error {
+// checkInput refuses a payload from standard input that would become a broken record.
+func checkInput(payload string, isFirstLine, allowsBinary bool) error {
 	switch {
-	case isFirst && strings.Trim(line, "[{ \t") == "":
+	case isFirstLine && strings.Trim(payload, "[{ \t") == "":
 		return errIndented
-	case !allowsBinary && !utf8.ValidString(line):
+	case !allowsBinary && !utf8.ValidString(payload):
 		return errLegacy
 	}
 	return nil

@@ -54,9 +54,12 @@ func (a *app) keepOpen(ctx context.Context, c *connection) {
 		case <-time.After(probeInterval):
 		}
 		_, err := c.current.Load().Inspect("-") // a topic that does not exist gives the cheapest answer
-		if err != nil && !errors.Is(err, broker.ErrInvalidArgument) {
+		if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "topic" {
+			err = nil
+		}
+		if err != nil {
 			if !isDown && ctx.Err() == nil {
-				a.warn("cannot read the broker, and keeps trying: %v", c.home.explain(err))
+				a.warn("cannot read the broker, trying again: %v", c.home.explain(err))
 			}
 			isDown = true
 			next, err := a.open(ctx, c.home)

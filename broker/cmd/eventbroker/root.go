@@ -3,6 +3,8 @@ package main
 import (
 	"errors"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +21,20 @@ const (
 	groupRepair  = "repair"
 	groupMove    = "move"
 )
+
+// otherNames maps a command to its names in other tools.
+var otherNames = map[string]string{
+	"status":       "topics groups ls list info describe lag",
+	"peek":         "consume read get tail cat",
+	"dead-letters": "dlq failed",
+	"redeliver":    "requeue retry redrive",
+	"send":         "produce publish pub put",
+	"seek":         "purge reset reset-offsets skip",
+	"delete":       "rm remove drop",
+	"backup":       "dump export",
+	"restore":      "load import",
+	"copy":         "cp migrate alter",
+}
 
 func init() { cobra.EnableCommandSorting = false }
 
@@ -74,6 +90,8 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	cmdline.UseReaders(flags)
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
+		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key")
+		cmd.SuggestFor = strings.Fields(otherNames[cmd.Name()])
 	}
 	root.SetFlagErrorFunc(explainFlag)
 	return root
@@ -98,11 +116,30 @@ func (a *app) checkFlags(cmd *cobra.Command, words []string) error {
 }
 
 // explainFlag says what to type instead of a flag that cannot be parsed.
-func explainFlag(_ *cobra.Command, err error) error {
-	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() != "" {
-		return fmt.Errorf("%w\nIf this is a name or a payload, put -- before it", err)
+func explainFlag(cmd *cobra.Command, err error) error {
+	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	if !ok {
+		return cmdline.Explain(err)
 	}
-	return cmdline.Explain(err)
+	advice := listFlags(cmd)
+	if short := unknown.GetSpecifiedShortnames(); short != "" && !shortFlag.MatchString(short) {
+		advice += "\nIf this is a name or a payload, put -- before it"
+	}
+	return fmt.Errorf("%w%s", err, advice)
+}
+
+// shortFlag matches what follows the dash in a short flag of another tool.
+var shortFlag = regexp.MustCompile(`^[A-Za-z].?$`)
+
+// listFlags returns a line with the command's own flags, after a line feed, or nothing if it has none.
+func listFlags(cmd *cobra.Command) string {
+	var names []string
+	cmd.LocalNonPersistentFlags().VisitAll(func(flag *pflag.Flag) { names = append(names, "--"+flag.Name) })
+	names = slices.DeleteFunc(names, func(name string) bool { return name == "--help" || name == "--version" })
+	if len(names) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("\nThe flags of %s are: %s", cmd.Name(), strings.Join(names, " "))
 }
 
 // addStrictHelp adds cobra's commands help and completion, and makes them refuse unknown words. Otherwise
@@ -145,7 +182,7 @@ func arguments(cmd *cobra.Command, args []string) error {
 	case len(args) < len(names) && !strings.HasPrefix(names[len(args)], "["):
 		return fmt.Errorf("%s is missing in: %s", names[len(args)], usage)
 	case len(args) > len(names) && !strings.Contains(cmd.Use, "..."):
-		return fmt.Errorf("too many arguments for: %s", usage)
+		return fmt.Errorf("too many arguments for: %s%s", usage, listFlags(cmd))
 	}
 	return nil
 }

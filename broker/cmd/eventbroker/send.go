@@ -5,15 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"os"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -24,6 +21,8 @@ type sendFlags struct {
 	partition int
 	fromLine  int
 	whole     bool
+
+	hasEmptyKey bool
 }
 
 // A sendResult says how far send got.
@@ -72,33 +71,10 @@ is the name of a file or a group.`,
 	flags.StringArrayVar(&f.headers, "header", nil, "a header as `NAME=VALUE`; may be repeated")
 	flags.DurationVar(&f.options.Delay, "delay", 0, "deliver the records after this `TIME`, such as 90s or 2h")
 	flags.IntVar(&f.partition, "partition", 0, "send to the partition `P` (default: by key, or in turn)")
-	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition")
+	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition; not with --delay")
 	flags.IntVar(&f.fromLine, "from-line", 1, "begin at line `N` of standard input")
 	flags.BoolVar(&f.whole, "whole", false, "send all of standard input as one record, unchanged")
 	return cmd
-}
-
-// checkPayloads refuses payloads that are probably meant as something else, because a record cannot be taken back.
-func (a *app) checkPayloads(t *target, payloads []string) error {
-	if len(payloads) > 0 && slices.Contains(groupNames(t.status), payloads[0]) && (a.redirected || len(payloads) > 1) {
-		return usagef("%s is a group, but send takes no GROUP, because all groups get each record; "+
-			"to send that word, put -- before it", payloads[0])
-	}
-	for _, payload := range payloads {
-		path, isMarked := strings.CutPrefix(payload, "@") // as for curl
-		if path == "-" {
-			return usagef("to send standard input, leave out the %s; to send that text, put -- before it", payload)
-		}
-		if !isMarked && !strings.ContainsAny(path, "./"+string(os.PathSeparator)) {
-			continue
-		}
-		path = cmdline.Path(path)
-		if info, err := os.Stat(path); err == nil && !info.IsDir() {
-			return usagef("%s is a file; to send its lines, "+fromFile+"; to send its name, put -- before it",
-				shellWord(path))
-		}
-	}
-	return nil
 }
 
 // check validates the flags, and completes the options.
@@ -120,6 +96,7 @@ func (f *sendFlags) check(cmd *cobra.Command, hasPayloads bool) error {
 		}
 		f.options.Headers = append(f.options.Headers, event.Header{Name: name, Value: value})
 	}
+	f.hasEmptyKey = cmd.Flags().Changed("key") && f.options.Key == ""
 	if cmd.Flags().Changed("partition") {
 		f.options.Partition = &f.partition
 	}
@@ -159,15 +136,19 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 			result.EmptyLines++
 			continue
 		}
-		if err == nil && unit == "line" {
-			err = checkLine(payload, result.Sent == 0 && f.fromLine == 1, t.Options().Binary)
+		if err == nil && len(args) == 0 {
+			err = checkInput(payload, unit == "line" && result.Sent == 0 && f.fromLine == 1, t.Options().Binary)
 		}
 		var at event.Position
 		if err == nil {
 			at, err = t.Send(ctx, t.topic, payload, f.options)
 		}
 		if err != nil {
-			return a.sendFailed(result, unit, n, max(n, f.fromLine), err)
+			mayWait := errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && f.options.Timeout == 0
+			if err = a.sendFailed(result, unit, n, max(n, f.fromLine), err); mayWait {
+				err = fmt.Errorf("%w\nTo wait for room, add for example --wait 1m", err)
+			}
+			return err
 		}
 		result.Sent++
 		result.Partition = &at.Partition
@@ -185,10 +166,14 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 	} else if result.Sent == 1 {
 		text += fmt.Sprintf(": partition %d, offset %d", *result.Partition, *result.Offset)
 	}
+	if len(args) > 1 {
+		text += ", one for each argument"
+	}
 	if result.EmptyLines > 0 {
 		text += "; skipped " + figure.Count(result.EmptyLines, "empty line")
 	}
 	a.report(result, "%s.", text)
+	a.warnOfDoubts(f, args, result.Sent)
 	return nil
 }
 
@@ -210,9 +195,6 @@ func (a *app) sendFailed(result sendResult, unit string, n, next int, cause erro
 		if result.Uncertain {
 			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
 		}
-	}
-	if errors.Is(cause, broker.ErrFull) {
-		progress += "\nTo wait for room, add for example --wait 1m"
 	}
 	return fmt.Errorf("%s %d: %w\n%s", unit, n, cause, progress)
 }

@@ -272,7 +272,7 @@ func (a *app) printTables(shown []admin.Topic, now time.Time) {
 // describeDue says when the first delayed record is due. The topic must have a NextDue.
 func describeDue(t *admin.Topic, now time.Time) string {
 	if late, isOverdue := t.Overdue(now); isOverdue {
-		return "overdue by " + admin.Age(late)
+		return "first overdue by " + admin.Age(late)
 	}
 	return "next in " + admin.Age(t.NextDue.Sub(now))
 }

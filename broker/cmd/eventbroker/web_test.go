@@ -122,7 +122,10 @@ func TestServersFollowARestore(t *testing.T) {
 	for _, command := range []string{"web", "metrics"} {
 		t.Run(command, func(t *testing.T) {
 			t.Parallel()
-			f := newFixture(t, 1) // has the file open, so that the command connects
+			f := &fixture{home: webFile(t)}
+			if command == "web" {
+				f = newFixture(t, 1) // has the file open, so that the command connects
+			}
 			printed, log := startServer(t, command, f.home, "--listen", "127.0.0.1:0")
 			ok(t, "backup", f.home, f.home+".backup")
 			require.NoError(t, os.Rename(f.home, f.home+".old"))

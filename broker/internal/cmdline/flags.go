@@ -123,3 +123,27 @@ func Explain(err error) error {
 	}
 	return fmt.Errorf("--%s: %s %w", invalid.GetFlag().Name, value, invalid.Unwrap())
 }
+
+// RefuseLists makes these flags refuse a second, different value, because the user may expect both to count. It ignores
+// the names of flags that do not exist.
+func RefuseLists(flags *pflag.FlagSet, names ...string) {
+	for _, name := range names {
+		if flag := flags.Lookup(name); flag != nil {
+			flag.Value = singleValue{flag.Value, flag}
+		}
+	}
+}
+
+type singleValue struct {
+	pflag.Value
+	flag *pflag.Flag
+}
+
+func (v singleValue) Set(text string) error {
+	before := v.String()
+	err := v.Value.Set(text)
+	if err == nil && v.flag.Changed && v.String() != before {
+		return errors.New("is a second value; run the command once for each")
+	}
+	return err
+}

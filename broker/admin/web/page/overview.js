@@ -82,7 +82,7 @@ function problemCards(problems, linked) {
  */
 function delayedOf({ delayed, next_due: due }) {
   if (!due) return "";
-  return `${number(delayed)} delayed (${age(due) >= 0 ? `overdue by ${duration(age(due))}` : `next in ${duration(-age(due))}`})`;
+  return `${number(delayed)} delayed (${age(due) >= 0 ? `first overdue by ${duration(age(due))}` : `next in ${duration(-age(due))}`})`;
 }
 
 /** @type {(topic: Topic) => string} */

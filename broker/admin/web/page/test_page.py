@@ -125,7 +125,7 @@ def test_an_overdue_record_is_a_problem(page: Page, shop: Shop) -> None:
     expect(page.locator(".totals")).to_contain_text("1 delayed")
     expect(page.locator("[data-label=Oldest]")).to_have_text("30 min")
     click(page, "reminders / sender", "link")
-    expect(page.locator(".unlisted")).to_have_text("Not listed: 1 delayed (overdue by 30 min)")
+    expect(page.locator(".unlisted")).to_contain_text("1 delayed (first overdue by 30 min)")
 
 
 def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
