@@ -46,6 +46,8 @@ func parseFile(argument string) (home, error) {
 	h, err := parseHome(argument)
 	if err == nil && h.isCluster() {
 		err = usagef("FILE is an address; give the path of a file or a backup")
+	} else if err == nil {
+		err = refuseCompressed(h.path, "> NEW")
 	}
 	return h, err
 }

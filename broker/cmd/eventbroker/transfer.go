@@ -51,6 +51,7 @@ It passes through a temporary file in $TMPDIR.`,
 			}
 			if err == nil {
 				a.report(s, "Saved %s%s to %s.%s", from, asOf(s), to, listContents(s))
+				a.warnOfSuffix(to.path)
 			}
 			return err
 		},
@@ -173,8 +174,8 @@ func (h home) forTransfer() transfer.Home {
 }
 
 func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes) (transfer.Summary, error) {
-	if c := findCompression(from.path); c != nil {
-		return transfer.Summary{}, usagef("%q is compressed with %s; run: %s", from.path, c.name, c.pipe(from.path, to))
+	if err := refuseCompressed(from.path, restorePipe(to)); err != nil {
+		return transfer.Summary{}, err
 	}
 	s, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
 		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,6 +57,11 @@ func (a *app) backupToOutput(ctx context.Context, from home) (s transfer.Summary
 	if isFile && info.Size() > 0 { // restore would take the earlier content for the backup
 		return s, usagef("standard output is a file that is not empty; write a backup with >, not with >>")
 	}
+	other, _ := fileOf(a.err).Stat()
+	// Windows cannot tell two pipes apart.
+	if os.SameFile(info, other) && (isFile || info.Mode()&os.ModeNamedPipe != 0 && runtime.GOOS != "windows") {
+		return s, usagef("standard error goes to the same place as the backup, and would damage it; leave out 2>&1")
+	}
 	a.out = a.err
 	err = withTemporaryFile(func(temporary home) error {
 		if s, err = a.backup(ctx, from, temporary); err != nil {
@@ -91,7 +97,7 @@ func (a *app) restoreFromInput(ctx context.Context, to home, changes transfer.Ch
 			return fmt.Errorf("%w; the target is unchanged", err)
 		}
 		if c := findCompression(temporary.path); c != nil {
-			return usagef("standard input is compressed with %s; save it, and run: %s", c.name, c.pipe("FILE", to))
+			return usagef("standard input is compressed with %s; run: %s FILE %s", c.name, c.unpack, restorePipe(to))
 		}
 		s, err = a.copy(ctx, temporary, to, changes)
 		if err != nil {
@@ -134,43 +140,4 @@ func copyUntil(ctx context.Context, to io.Writer, from io.Reader) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-}
-
-// A compression is a format of compressed files.
-type compression struct {
-	name   string
-	magic  string // the first bytes of a file
-	unpack string // the command that writes the content of a file to standard output
-}
-
-var compressions = []compression{
-	{"gzip", "\x1f\x8b", "gzip -dc"},
-	{"zstd", "\x28\xb5\x2f\xfd", "zstd -dc"},
-	{"xz", "\xfd7zXZ\x00", "xz -dc"},
-	{"bzip2", "BZh", "bzip2 -dc"},
-	{"zip", "PK\x03\x04", "unzip -p"},
-}
-
-// findCompression returns nil unless the path has a compressed file.
-func findCompression(path string) *compression {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-		return nil
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer f.Close() //nolint:errcheck // it was only read
-	first, _ := io.ReadAll(io.LimitReader(f, 16))
-	for _, c := range compressions {
-		if strings.HasPrefix(string(first), c.magic) {
-			return &c
-		}
-	}
-	return nil
-}
-
-// pipe returns the command that restores a compressed backup.
-func (c *compression) pipe(path string, to home) string {
-	return fmt.Sprintf("%s %s | eventbroker restore - %s", c.unpack, shellWord(path), shellWord(to.String()))
 }

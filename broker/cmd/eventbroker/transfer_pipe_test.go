@@ -55,6 +55,20 @@ func TestBackup_IsNotAppendedToAnother(t *testing.T) {
 	require.NoError(t, out.Close())
 }
 
+func TestBackup_IsNotMixedWithItsReport(t *testing.T) {
+	f := newFixture(t, 1)
+	out, err := os.Create(watchTemporaryFiles(t))
+	require.NoError(t, err)
+	assert.Equal(t, exitUsage, (&app{out: out, err: out}).execute(t.Context(), []string{"backup", f.home, "-"}))
+	require.NoError(t, out.Close())
+}
+
+func TestBackup_WarnsOfANameThatPromisesCompression(t *testing.T) {
+	f := newFixture(t, 1)
+	assert.Contains(t, run(t, "backup", f.home, f.home+".gz").err, "is not compressed")
+	assert.Empty(t, run(t, "backup", f.home, f.home+".backup").err)
+}
+
 func TestRestore_OfACutInputChangesNothing(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.send("", "a pen", "a yacht")
@@ -121,6 +135,7 @@ func TestPipes_AreRefusedWhereTheyCannotWork(t *testing.T) {
 		assert.Equal(t, exitUsage, r.code)
 		assert.Contains(t, r.err, command+" "+shellWord(packed)+" | eventbroker restore - "+shellWord(target))
 		assert.Contains(t, restoreFrom(t, first, target).err, "standard input is compressed")
+		assert.Contains(t, run(t, "check", packed).err, "is compressed with")
 	}
 	assert.NoFileExists(t, target)
 }
