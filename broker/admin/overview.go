@@ -105,6 +105,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		Blocked:    Blocked(s.Blocked),
 	}
 	_, isOverdue := t.Overdue(time.Now())
+	isOverdue = isOverdue && s.Full == 0 // otherwise it may wait only for the slowest group, whose lag shows that
 	for _, g := range s.Groups {
 		since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
 		if isOverdue && (since.IsZero() || s.NextDue.Before(since)) {

@@ -121,7 +121,11 @@ func TestAges(t *testing.T) {
 
 func TestAnOverdueRecordWaitsForEachGroup(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		text := get(Handler(withGroup(event.GroupStatus{}, time.Now().Add(-time.Hour)), nil), "/metrics").Body.String()
+		status := event.TopicStatus{NextDue: time.Now().Add(-time.Hour), Groups: []event.GroupStatus{{Name: "g"}}}
+		inspect := func() (map[string]event.TopicStatus, error) {
+			return map[string]event.TopicStatus{"t": status}, nil
+		}
+		text := get(Handler(inspect, nil), "/metrics").Body.String()
 		assert.Contains(t, text, `eventbroker_group_oldest_record_age_seconds{group="g",topic="t"} 3600`+"\n")
 	})
 }

@@ -54,7 +54,7 @@ func TestDuration(t *testing.T) {
 		"0": 0, "1.500s": 1500 * time.Millisecond, "20us": 20 * time.Microsecond, "-1d": -day,
 		"7d": 7 * day, "90min": 90 * time.Minute, "2 h": 2 * time.Hour, "2H": 2 * time.Hour, "1.5 days": 36 * time.Hour,
 		"1d12h": 36 * time.Hour, "1 hour 30 minutes": 90 * time.Minute, "3,650 days": 3650 * day, "2w": 14 * day,
-		"1M": "minutes or months", "999999d": "too large",
+		"1M": "minutes or months", "1M 30s": "minutes or months", "5MIN": 5 * time.Minute, "999999d": "too large",
 		"": malformed, "5": malformed, "1h30": malformed, "1,5h": malformed, "1y": malformed, "1:30": malformed,
 		"0x10": malformed,
 	})

@@ -63,6 +63,7 @@ var term = regexp.MustCompile(`^([1-9]\d{0,2}(?:[,' ]\d{3})+|\d+(?:_\d+)*)(\.\d+
 
 var (
 	otherBase       = regexp.MustCompile(`^[+-]?0[xXoObB][0-9A-Fa-f_]+$`)
+	capitalM        = regexp.MustCompile(`\d\s*M([^A-Za-z]|$)`)
 	dottedThousands = regexp.MustCompile(`^[1-9]\d{0,2}\.\d{3}$`)
 )
 
@@ -77,7 +78,7 @@ func Duration(text string) (time.Duration, error) {
 	if d, err := time.ParseDuration(strings.TrimSpace(text)); err == nil {
 		return d, nil
 	}
-	if strings.HasSuffix(strings.TrimSpace(text), "M") {
+	if capitalM.MatchString(text) {
 		return 0, errors.New("may be minutes or months, so write min or days")
 	}
 	d, err := duration.read(text, len(duration.units))
