@@ -99,6 +99,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"send DB orders @-":                    "leave out the @-",
 		"discard DB orders billing -y 1,001":   "separate numbers with spaces",
 		"redeliver DB orders billing declined": "with --reason",
+		"backup DB me:secret@host:4222":        `"***@host:4222" looks like an address`,
 		"status nats://host/":                  "lacks the name of the cluster",
 		"status s3://bucket/orders.db":         "s3:// is not supported",
 		"produce DB orders x":                  "Did you mean this?\n  send",
