@@ -74,7 +74,7 @@ func nextLevel(t *testing.T) string {
 		},
 		internal + "client/sender.go": {
 			{"op = protocol.StartSend\n", "op = protocol.Probe\n"},
-			{"Send: &o}", `Send: &o, Probe: "start_send"}`},
+			{"Send: &o,", `Send: &o, Probe: "start_send",`},
 		},
 		internal + "machine/apply.go": {
 			{"switch op {", "switch op {\ncase protocol.Probe:\nreturn m.apply(protocol.Find(c.Probe, 1), c)"},

@@ -88,7 +88,7 @@ func run(ctx context.Context, arguments []string, out io.Writer) error {
 	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
 	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
 	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
-		"save a snapshot after this many `BYTES` of log (default 16MiB)")
+		"save a snapshot after this many `BYTES` of log (default 16777216)")
 	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
 	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
