@@ -10,10 +10,11 @@ import (
 // A record keeps the time at which it was sent, so its age includes its delay. To tell how long it has waited for a
 // group, each partition remembers when a few of its delayed records were due. No record has entered the partition
 // before an arrival at or below its offset. So the wait that follows from the arrivals is never too short.
+const arrivalsLevel codec.Level = 5
+
 const (
-	arrivalsLevel codec.Level = 5
-	maxArrivals               = 16   // of a partition
-	arrivalGap                = 1000 // the least milliseconds between two arrivals
+	maxArrivals = 16   // of a partition
+	arrivalGap  = 1000 // the least milliseconds between two arrivals
 )
 
 // noteArrival remembers when the next record of the partition was due. A full disk has no room for that.
