@@ -65,7 +65,7 @@ func TestPathsWithDrives(t *testing.T) {
 		f.home[len(drive):], drive + "orders.db", `.\ORDERS.DB`} {
 		assert.Contains(t, ok(t, "status", path), "orders", path)
 	}
-	assert.Contains(t, run(t, "status", "file:///"+drive+slashes).err, "BROKER starts with file://; give a path")
+	assert.Contains(t, run(t, "status", "file:///"+drive+slashes).err, "file:// is not supported; give a local path")
 	assert.Contains(t, run(t, "status", filepath.Dir(f.home)+`\me@example.db`).err, `\me@example.db`,
 		"a path has no password")
 	assert.NotContains(t, run(t, "status", "u:secret@host/shop").err, "secret")
