@@ -166,7 +166,8 @@ func (ch *checker) control(name string, check func() error) error {
 // run runs cases up to the first failure, with this fault switched on; 0 means none.
 func (ch *checker) run(ctx context.Context, name string, number int, order []corpus.Case) runner.Report {
 	own := findSurface(name)
-	command := adapter.Command{Args: own.Command, Dir: ch.tree.root, Env: ch.tree.environment(number)}
+	env := append(ch.tree.environment(number), own.Env...)
+	command := adapter.Command{Args: own.Command, Dir: ch.tree.root, Env: env}
 	s := runner.Process(name, command, caseTimeout)
 	s.Own = own
 	return runner.Run(ctx, []runner.Surface{s}, order, runner.Options{FirstFailure: true})[0]
