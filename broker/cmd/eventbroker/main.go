@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
@@ -49,7 +48,7 @@ func main() {
 	input, err := os.Stdin.Stat()
 	a := &app{in: standardInput(ctx), out: os.Stdout, err: os.Stderr,
 		redirected:  err == nil && input.Mode()&os.ModeCharDevice == 0,
-		interactive: term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stderr.Fd()))}
+		interactive: isTerminal(os.Stdin) && isTerminal(os.Stderr)}
 	os.Exit(a.execute(ctx, os.Args[1:]))
 }
 

@@ -30,7 +30,7 @@ func (t *topicState) noteArrival(partition int, due int64) {
 		return
 	}
 	list = append(list, stored.Arrival{Offset: t.partitions[partition].log.Next(), Due: due})
-	list = slices.Delete(list, 0, max(lastArrivalBy(list, t.firstNeeded(partition)), 0))
+	list = slices.Delete(list, 0, max(stored.LastArrival(list, t.firstNeeded(partition)), 0))
 	if len(list) > maxArrivals {
 		i := leastUseful(list)
 		list = slices.Delete(list, i, i+1)
@@ -39,15 +39,6 @@ func (t *topicState) noteArrival(partition int, due int64) {
 	if t.replicated.isFile() {
 		t.replicated.Estimate.AddArrival(len(t.partitions))
 	}
-}
-
-// lastArrivalBy returns the index of the last arrival at or below the offset, or -1.
-func lastArrivalBy(list []stored.Arrival, offset int64) int {
-	i := len(list) - 1
-	for i >= 0 && list[i].Offset > offset {
-		i--
-	}
-	return i
 }
 
 // firstNeeded returns an offset below which all groups have settled the partition's records.
@@ -78,13 +69,7 @@ func leastUseful(list []stored.Arrival) int {
 
 // NotBefore returns a time before which the record at the offset has not waited in its partition, or 0.
 func (v View) NotBefore(partition int, offset int64) int64 {
-	if v.topic.arrivals != nil {
-		list := v.topic.arrivals[partition]
-		if i := lastArrivalBy(list, offset); i >= 0 {
-			return list[i].Due
-		}
-	}
-	return 0
+	return stored.NotBefore(v.topic.arrivals, partition, offset)
 }
 
 func cloneArrivals(arrivals [][]stored.Arrival) (copied [][]stored.Arrival) {

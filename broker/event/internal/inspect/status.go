@@ -106,12 +106,7 @@ func groupStatus(
 // firstTime returns the time of the group's first record that is not settled. It does not fail if a file cannot
 // read the record, because operators need the other numbers most when a file is damaged.
 func firstTime(g core.GroupView, partition int, committed int64) (_ time.Time, isReadable bool) {
-	defer func() {
-		p := recover()
-		if _, unreadable := p.(remote.BlockError); p != nil && !unreadable {
-			panic(p)
-		}
-	}()
+	defer remote.CatchBlockError(new(error))
 	return g.First(partition, committed).Time(), true
 }
 

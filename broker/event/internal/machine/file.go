@@ -193,15 +193,7 @@ func (m *fileMachine) Unsaved() int64 { return m.core.Estimate.Unsaved }
 func (m *fileMachine) Growth() int64 { return m.core.Estimate.Growth }
 
 func (m *fileMachine) Save(level codec.Level, to remote.BlockWriter) (_ []byte, err error) {
-	defer func() {
-		switch p := recover().(type) {
-		case nil:
-		case remote.BlockError: // the broker is unchanged, so the caller may try again
-			err = p.Err
-		default:
-			panic(p)
-		}
-	}()
+	defer remote.CatchBlockError(&err) // the broker is unchanged, so the caller may try again
 	file := m.core.SnapshotFile()
 	snapshot.WriteBlocks(file, &block.Writer{From: m.blocks, To: to}, level)
 	var state bytes.Buffer

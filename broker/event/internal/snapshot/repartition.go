@@ -268,7 +268,7 @@ func (m *topicMove) newLog(partition int, groups map[string]stored.Group) stored
 // earliest of their times.
 func (m *topicMove) newArrivals(partition int) (arrivals []stored.Arrival) {
 	for k, r := range slices.Backward(m.lists[partition]) {
-		due := m.notBefore(r.from)
+		due := stored.NotBefore(m.topic.Arrivals, r.from.partition, r.from.offset)
 		if len(arrivals) == 0 || due < arrivals[len(arrivals)-1].Due {
 			arrivals = append(arrivals, stored.Arrival{Due: due})
 		}
@@ -276,16 +276,6 @@ func (m *topicMove) newArrivals(partition int) (arrivals []stored.Arrival) {
 	}
 	slices.Reverse(arrivals)
 	return arrivals
-}
-
-// notBefore returns a time before which the record has not waited in its old partition, or 0.
-func (m *topicMove) notBefore(at position) int64 {
-	for _, a := range slices.Backward(m.topic.Arrivals[at.partition]) {
-		if a.Offset <= at.offset {
-			return a.Due
-		}
-	}
-	return 0
 }
 
 // moveDelayed returns nil if no record is delayed.

@@ -74,3 +74,28 @@ func (r *Run) Read(from remote.BlockReader, number int64) Delayed {
 	due := max(decodeNumber(item)+r.Moved, 1)
 	return Delayed{Time: DueTime{Due: due, Number: rest.Number}, Record: rest.Record, Relative: r.Relative}
 }
+
+// An Arrival says when a delayed record that has entered its partition was due.
+type Arrival struct {
+	Offset int64
+	Due    int64 // in milliseconds since 1970
+}
+
+// LastArrival returns the index of the last arrival at or below the offset, or -1.
+func LastArrival(list []Arrival, offset int64) int {
+	i := len(list) - 1
+	for i >= 0 && list[i].Offset > offset {
+		i--
+	}
+	return i
+}
+
+// NotBefore returns a time before which the record has not waited in its partition, or 0. It takes [Topic.Arrivals].
+func NotBefore(arrivals [][]Arrival, partition int, offset int64) int64 {
+	if len(arrivals) > 0 {
+		if i := LastArrival(arrivals[partition], offset); i >= 0 {
+			return arrivals[partition][i].Due
+		}
+	}
+	return 0
+}

@@ -32,12 +32,6 @@ type Topic struct {
 	Arrivals [][]Arrival `level:"5"` // by partition, sorted; empty until a delayed record is published
 }
 
-// An Arrival says when a delayed record that has entered its partition was due.
-type Arrival struct {
-	Offset int64
-	Due    int64 // in milliseconds since 1970
-}
-
 // A Partition is the part of a partition's log that is not in blocks.
 type Partition struct {
 	Base    int64 // offset of the first of the records
