@@ -60,7 +60,7 @@ type Changes struct {
 //
 // A record moves to the new partition of its key. A record without a key, or in another partition than its key's, moves
 // to its old partition modulo the new number. Each key keeps its order, and each group gets exactly the records that it
-// has not settled. Records and dead letters get new offsets, above those that their partition has had.
+// has not settled. Records and dead letters get new offsets, above their partition's old offsets.
 type Partitions map[string]int
 
 // Repartitioned says what [Partitions] has changed.

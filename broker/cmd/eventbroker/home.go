@@ -63,7 +63,7 @@ func parseHome(argument string) (home, error) {
 	return h, nil
 }
 
-// misreadings has the names that a user hardly means as a local file, each with what it looks like.
+// misreadings has patterns for arguments that are probably not local files, and what each looks like instead.
 var misreadings = []struct {
 	pattern *regexp.Regexp
 	meaning string

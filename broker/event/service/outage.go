@@ -43,7 +43,7 @@ func (s *Service) watchCluster() {
 		case <-s.membership.Done():
 			return
 		}
-		if s.member.Closed() { // a loop that nobody runs does not leave
+		if s.member.Closed() { // a loop leaves only while its thread runs it
 			return
 		}
 		answered, err := s.contact()

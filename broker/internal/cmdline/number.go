@@ -138,7 +138,7 @@ func (q quantity) readTerm(whole, fraction, unit string) (*big.Rat, error) {
 	return value.Mul(value, big.NewRat(factor, 1)), nil
 }
 
-// plain returns the ASCII character for one that documents and other keyboards have in numbers.
+// plain converts other spaces, a typographic apostrophe and full-width digits to ASCII.
 func plain(r rune) rune {
 	switch {
 	case unicode.IsSpace(r):
