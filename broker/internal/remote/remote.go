@@ -31,6 +31,21 @@ type Client interface {
 	Close(ctx context.Context)
 }
 
+type patienceKey struct{}
+
+// WithPatience returns a context for calls that would rather be late than have an unknown outcome. If such a call
+// may have reached the cluster when the connection's timeout ends, it waits on for its answer until the given time. The
+// zero time means no limit. A call that has certainly had no effect fails at the connection's timeout, like any other.
+func WithPatience(ctx context.Context, until time.Time) context.Context {
+	return context.WithValue(ctx, patienceKey{}, until)
+}
+
+// Patience returns the time that [WithPatience] has put into the context, and whether there is one.
+func Patience(ctx context.Context) (until time.Time, patient bool) {
+	until, patient = ctx.Value(patienceKey{}).(time.Time)
+	return until, patient
+}
+
 // A Querier is a [Client] that can read without an entry in the log.
 type Querier interface {
 	// Query returns the value or the error of [Machine.Query], or an error of the connection. The state machine has
