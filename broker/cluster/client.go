@@ -39,10 +39,20 @@ type call struct {
 	data       []byte
 	keepTrying bool // stays in the queue when it is abandoned
 	abandoned  bool // its caller is gone
+	overdue    bool // its caller waits beyond the timeout, because the call may have taken effect
 
 	done  chan struct{} // closed when value and err are set
 	value []byte
 	err   error
+}
+
+func (c *call) isDone() bool {
+	select {
+	case <-c.done:
+		return true
+	default:
+		return false
+	}
 }
 
 // A signal wakes a goroutine, now or when it waits the next time.
@@ -92,36 +102,71 @@ func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte
 	c.mu.Unlock()
 	c.queued.raise()
 
+	c.await(ctx, made, grace)
+	if until, patient := remote.Patience(ctx); patient && c.markOverdue(made) {
+		awaitLate(ctx, made, until)
+	}
+	return c.conclude(made)
+}
+
+// await waits for the answer until the timeout, and at most for grace after ctx has ended.
+func (c *client) await(ctx context.Context, made *call, grace time.Duration) {
 	began := time.Now()
 	timer := time.NewTimer(c.timeout)
 	defer timer.Stop()
 	for ended := ctx.Done(); ; ended = nil {
 		select {
 		case <-made.done:
-			return made.value, made.err
+			return
 		case <-ended:
 			timer.Reset(min(grace, c.timeout-time.Since(began)))
 		case <-timer.C:
-			return c.abandon(made)
+			return
 		}
 	}
 }
 
-// abandon ends the wait for a call. Its error says whether the call may still take effect.
-func (c *client) abandon(late *call) ([]byte, error) {
+// markOverdue marks the call and returns true if giving up now would leave its outcome unknown.
+func (c *client) markOverdue(made *call) bool {
+	if made.isDone() {
+		return false
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	made.overdue = made.keepTrying || !slices.Contains(c.queue, made)
+	return made.overdue
+}
+
+// awaitLate waits for the answer until ctx ends, or until the given time unless that is zero.
+func awaitLate(ctx context.Context, made *call, until time.Time) {
+	var over <-chan time.Time
+	if !until.IsZero() {
+		over = time.After(time.Until(until))
+	}
 	select {
-	case <-late.done:
-		return late.value, late.err
-	default:
+	case <-made.done:
+	case <-ctx.Done():
+	case <-over:
+	}
+}
+
+// conclude returns the result of a call, or else abandons it. The error then says whether the call may still take
+// effect.
+func (c *client) conclude(made *call) ([]byte, error) {
+	if made.isDone() { // the usual case needs no lock
+		return made.value, made.err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if made.isDone() {
+		return made.value, made.err
 	}
 	c.silent = true
-	if i := slices.Index(c.queue, late); i >= 0 && !late.keepTrying {
+	if i := slices.Index(c.queue, made); i >= 0 && !made.keepTrying {
 		c.queue = slices.Delete(c.queue, i, i+1)
 		return nil, c.sender.timeoutError()
 	}
-	late.abandoned = true
+	made.abandoned = true
 	// Only the text of the cause, because its kind would say that nothing has happened.
 	return nil, fmt.Errorf("%w: the call may still take effect (%s)", broker.ErrUnknownOutcome,
 		c.sender.timeoutError().Error())
@@ -249,10 +294,20 @@ func (c *client) take() []*call {
 	return calls
 }
 
+// putBack returns calls that have had no effect to the queue. A call whose timeout is over fails instead.
 func (c *client) putBack(calls []*call) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.queue = append(slices.DeleteFunc(calls, func(c *call) bool { return c.abandoned && !c.keepTrying }), c.queue...)
+	var kept []*call
+	for _, made := range calls {
+		if made.keepTrying || !made.abandoned && !made.overdue {
+			kept = append(kept, made)
+			continue
+		}
+		made.err = c.sender.timeoutError()
+		close(made.done)
+	}
+	c.queue = append(kept, c.queue...)
 }
 
 // finish gives the calls their results, or all the same error. What an abandoned call has taken

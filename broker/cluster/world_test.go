@@ -196,6 +196,7 @@ type fakeTransport struct {
 	*world
 	cut, dropsAnswers atomic.Bool  // requests do not leave; answers do not arrive
 	byteTime          atomic.Int64 // the nanoseconds that a byte takes
+	refusalTime       atomic.Int64 // the nanoseconds after which a request that does not leave fails
 	longest           atomic.Int64 // the size of the longest request that it carries, or 0
 	chosen            atomic.Int64
 }
@@ -204,6 +205,7 @@ func (c *fakeTransport) Close() {}
 
 func (c *fakeTransport) Request(ctx context.Context, request []byte) ([]byte, error) {
 	if c.cut.Load() || c.lossy.Load() && rand.N(20) == 0 {
+		time.Sleep(time.Duration(c.refusalTime.Load()))
 		return nil, broker.ErrUnreachable
 	}
 	if longest := c.longest.Load(); longest > 0 && int64(len(request)) > longest {
