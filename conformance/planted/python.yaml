@@ -167,8 +167,19 @@ bindings/python/src/eventbroker/_event/send.py:
   - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], _NO_ATTRIBUTES, 24)'}
   - {what: send timeout is too short, at: 'self._enqueue(-1) wait_for_room(self._sender.value, «timeout»)', to: «» and «» / 1000}
   - {what: send to a file timeout is too short, after: 'def _send_or_cancel(', at: 'self._sender.value, «timeout»)', to: «» and «» / 1000, on: python-file}
-  - {what: async send timeout is too short, at: '«end - monotonic()», self._stop)', to: '(«») / 1000', on: python-async}
-  - {what: async send to a file timeout is too short, at: '«end - monotonic()»)', to: '(«») / 1000', on: python-async-file}
+  - {what: async send timeout is too short, at: '«end - monotonic()», withdraw)', to: '(«») / 1000', on: python-async}
+  - {what: async send to a file timeout is too short, at: '«end - monotonic()», cancellation.note)', to: '(«») / 1000', on: python-async-file}
+  - {what: async send that is cancelled loses its result, at: 'self._stop()) >= «0»', to: '64', test: tests/test_cancellation.py::test_a_task_ends_with_the_position}
+  - {what: async send that is cancelled starts its call, at: 'None if «self._is_finished»', to: 'False', test: tests/test_cancellation.py::test_a_record_on_its_way_to_a_file}
+
+bindings/python/src/eventbroker/_calls/cancellation.py:
+  - {what: a postponed cancellation is lost, at: '«task.cancel(*message)»', to: None, test: tests/test_cancellation.py::test_the_next_await_is_cancelled}
+  - {what: a postponed cancellation counts twice, at: '«task.uncancel()»', to: None, test: tests/test_cancellation.py::test_the_next_await_is_cancelled}
+  - {what: a postponed cancellation outlasts its timeout, at: '«task.cancelling() >= count»', to: 'True', test: tests/test_cancellation.py::test_a_timeout_is_taken_back}
+  - {what: a postponed cancellation lets the next send pass, at: '«this_thread.budget.spend()»', to: None, test: tests/test_cancellation.py::test_the_next_send_has_no_effect}
+  - {what: a postponed cancellation misses the awaiting task, at: 'task.done() and «awaiting»', to: 'False',
+     test: tests/test_cancellation.py::test_a_task_that_awaits_the_sending_task_is_cancelled}
+  - {what: a postponed cancellation passes a shield of anyio, at: '«str(error).startswith(_BY_ANYIO)»', to: 'False', test: tests/test_cancellation.py::test_anyio_keeps_its_shields}
 
 bindings/python/src/eventbroker/_event/send_many.py:
   - {what: send_many drops key, at: '(binary, «key», headers, at)', to: None}

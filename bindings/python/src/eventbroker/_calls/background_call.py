@@ -22,6 +22,7 @@ from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import system
 
+from .cancellation import create_future, wake
 from .wait import SLICE
 
 if TYPE_CHECKING:
@@ -144,22 +145,23 @@ async def arun(
     work: Callable[[], _T],
     undo: Callable[[_T], object] | None = None,
     limit: asyncio.Semaphore | None = None,
+    on_cancel: Callable[[], object] | None = None,
 ) -> _T:
     """Do the same as run for asyncio. The work holds the semaphore, also after a cancellation."""
     loop = asyncio.get_running_loop()
-    done = asyncio.Event()
+    done = create_future(on_cancel)
 
-    def wake() -> None:
+    def on_done() -> None:
         with suppress(RuntimeError):  # the loop is closed
-            loop.call_soon_threadsafe(done.set)
+            loop.call_soon_threadsafe(wake, done)
             if limit:
                 loop.call_soon_threadsafe(limit.release)
 
     if limit:
         await limit.acquire()
-    pending = BackgroundCall(work, wake).start()
+    pending = BackgroundCall(work, on_done).start()
     try:
-        await done.wait()
+        await done
     except BaseException:
         pending.abandon(undo)
         raise

@@ -6,9 +6,8 @@ import os
 import threading
 from contextlib import suppress
 from ctypes import byref, c_uint64
-from functools import cache
 from math import inf
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, ClassVar
 from weakref import WeakKeyDictionary, finalize, ref
 
 from eventbroker._native import abi
@@ -18,6 +17,7 @@ from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import system
 
+from .cancellation import create_future, wake
 from .wait import SLICE
 
 if TYPE_CHECKING:
@@ -29,25 +29,6 @@ _GRACE = 1.0  # s: how long the end of an event loop waits for the poller's thre
 _PAUSE = 0.01  # s: how often a poller looks if it has neither a pipe nor a thread
 
 _threads: dict[int, threading.Thread] = {}  # by the handle of their poller, until it is closed
-
-
-@cache
-def with_on_cancel(base: type[asyncio.Future[None]]) -> Callable[..., Any]:
-    """Return a subclass of Future or Task, whose first argument is a function that cancel calls.
-
-    A task itself learns of its cancellation only in a later iteration of the loop.
-    """
-
-    class Watched(base):  # type: ignore[valid-type,misc]
-        def __init__(self, on_cancel: Callable[[], object], *given: Any, **named: Any) -> None:
-            super().__init__(*given, **named)
-            self._on_cancel = on_cancel
-
-        def cancel(self, msg: Any = None) -> Any:
-            self._on_cancel()
-            return super().cancel(msg)
-
-    return Watched
 
 
 class Poller:
@@ -85,10 +66,10 @@ class Poller:
     ) -> None:
         """Wait until a call for this handle need not wait, or the time is over."""
         loop = asyncio.get_running_loop()
-        future = with_on_cancel(asyncio.Future)(on_cancel) if on_cancel else loop.create_future()
+        future = create_future(on_cancel)
         if timeout > 0:  # asyncio runs a timer up to one tick early, by a clock that lags as much
             timeout += 2 * system.TICK
-        timer = loop.call_later(timeout, _wake, future) if timeout < inf else None
+        timer = loop.call_later(timeout, wake, future) if timeout < inf else None
         waiting = self._waiting.setdefault(handle, set())
         waiting.add(future)
         try:
@@ -112,16 +93,11 @@ class Poller:
             # On a cluster, wake one task at a time, because each call is an entry in the log.
             waiting = self._waiting.get(handle, set())
             if handle >= CONNECTED and len(waiting) > 1:
-                _wake(waiting.pop())
+                wake(waiting.pop())
                 if abi.event_poller_watch(self._handle, handle) == 0:
                     continue
             for future in self._waiting.pop(handle, ()):
-                _wake(future)
-
-
-def _wake(future: asyncio.Future[None]) -> None:
-    if not future.done():
-        future.set_result(None)
+                wake(future)
 
 
 class _PipePoller(Poller):
@@ -186,13 +162,13 @@ def _forward(handle: int, loop: ref[asyncio.AbstractEventLoop], poller: ref[Poll
     """Pass the ready handles to the event loop, until the poller is closed."""
     ready = (c_uint64 * _MAX_READY)()
 
-    def wake(handles: list[int]) -> None:
+    def wake_tasks(handles: list[int]) -> None:
         if alive := poller():
             alive._wake_tasks(handles)
 
     def post(handles: list[int]) -> None:
         if alive := loop():
-            alive.call_soon_threadsafe(wake, handles)
+            alive.call_soon_threadsafe(wake_tasks, handles)
 
     with suppress(RuntimeError):  # the loop or the poller is closed
         while abi.event_poller_wait(handle, -1) == 1:

@@ -54,6 +54,11 @@ class TimeBudget:
         self.end = monotonic() + _LENGTH
         return False
 
+    def spend(self) -> None:
+        """Make the next call of the running task yield first."""
+        self._watch(asyncio.get_running_loop())
+        self.end = 0.0
+
     async def yield_to_loop(self) -> None:
         """Let the other tasks run."""
         self._yielded += 1

@@ -124,11 +124,12 @@ def _warn_if_blocking() -> None:
     if any(task.get_loop() is loop and not task.done() for task in this_thread.supervisors):
         level = 1
         frame = sys._getframe()
-        while frame.f_back and _is_in_package(frame):
+        while frame.f_back and is_in_package(frame):
             level = level + 1
             frame = frame.f_back
         warnings.warn(_BLOCKS, RuntimeWarning, stacklevel=level)
 
 
-def _is_in_package(frame: FrameType) -> bool:
+def is_in_package(frame: FrameType) -> bool:
+    """Return whether the frame runs code of this package."""
     return str(frame.f_globals.get("__package__")).partition(".")[0] == "eventbroker"

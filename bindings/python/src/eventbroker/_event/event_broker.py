@@ -691,8 +691,17 @@ class EventBroker(Broker[Payload]):
     ) -> Position:
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
-        If you cancel a task that waits, its record is not published, unless there was room just
-        before. In a file or on a cluster, a record that is on its way may be published, too.
+        If the task is cancelled and the record is not published, asend raises CancelledError, and
+        has no effect. If the record is already published, asend returns its position, and the task
+        is cancelled at its next await. So asyncio.timeout and asyncio.wait_for then return it, too.
+
+        In these cases, a published record still gives CancelledError:
+
+        - A file or a cluster has not answered one second after the cancellation, or the task is
+          cancelled a second time meanwhile.
+        - You cancel asyncio.gather or, before Python 3.12, asyncio.wait_for, which drop results.
+        - In Python 3.10, asend is not the whole task, as it is in wait_for, and the cancellation
+          does not come from anyio.
         """
         budget = this_thread.budget
         if monotonic() > budget.end or budget.callers:
@@ -1270,8 +1279,8 @@ class EventBroker(Broker[Payload]):
         has had to wait, so clean up what belongs to asyncio.current_task().
 
         Other tasks run at least every 4 ms, plus the time of one record for each busy task. So any
-        awaited call of the broker can be cancelled, even if it need not wait. It then has no
-        effect, except for the settlements of anext.
+        awaited call of the broker can be cancelled, even if it need not wait. If it then raises, it
+        has had no effect, except for the settlements of anext.
 
         In a file or on a cluster, every awaited call uses a helper thread, so calls of different
         tasks can overtake each other, and a cancelled call may still take effect. An event loop

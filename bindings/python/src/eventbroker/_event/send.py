@@ -8,14 +8,15 @@ step of a wait is a `finally` that begins with `try` and calls one C function.
 
 from __future__ import annotations
 
-from _thread import start_new_thread
+from _thread import allocate_lock, start_new_thread
 from collections.abc import Mapping
 from ctypes import byref, c_int64, c_uint64
 from functools import partial
 from math import ceil
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar, cast
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
+from eventbroker._calls.cancellation import Cancellation
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import call_and_wait, find_deadline
@@ -59,11 +60,37 @@ class Position(NamedTuple):
     """The offset in the partition, or DELAYED."""
 
 
+class _Helpers:
+    """Puts the steps that helper threads make for one asend in order, and ends them."""
+
+    def __init__(self) -> None:
+        self._turn = allocate_lock()  # held during a step
+        self._has_begun = False
+        self._is_finished = False
+
+    def step(self, work: Callable[..., _T], *arguments: object) -> _T | None:
+        """Return the result of the work, or skip it after finish."""
+        with self._turn:
+            self._has_begun = True  # before the test, so that finish cannot miss this step
+            return None if self._is_finished else work(*arguments)
+
+    def finish(self, work: Callable[[], None]) -> BackgroundCall[None] | None:
+        """Start the work after the running step. Return None if no step has begun or will begin."""
+
+        def in_turn() -> None:
+            with self._turn:
+                work()
+
+        self._is_finished = True
+        return BackgroundCall(in_turn).start() if self._has_begun else None
+
+
 class Sending(Generic[_T]):
     """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
 
     _is_delayed = False
     _is_stopping = False  # whether _stop has run, or a helper will run it
+    _published: _T | None = None  # the result, as soon as any thread knows it
 
     def __init__(
         self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
@@ -91,21 +118,33 @@ class Sending(Generic[_T]):
         return self._result(status)
 
     async def asend(self, timeout: float | None) -> _T:
-        """Do the same as send for asyncio."""
+        """Do the same as send for asyncio. A published record postpones a cancellation."""
         if self._arguments[0] >= CONNECTED:
             return await self._asend_connected(timeout)
         end = find_deadline(timeout)
         status = self._try()
-        if self._must_wait(status, timeout):
-            poller = Poller.of_running_loop()
+        if not self._must_wait(status, timeout):
+            return self._result(status)
+        poller = Poller.of_running_loop()
+        cancellation = Cancellation()
+
+        def withdraw() -> None:
+            if (stopped := self._stop()) >= 0:
+                self._published = self._result(stopped)
+            cancellation.note()
+
+        try:
+            self._enqueue(-1)
+            await poller.wait(self._sender.value, end - monotonic(), withdraw)
+        except asyncio.CancelledError as error:
+            if self._published is None or not cancellation.postpone(error):
+                raise
+            return self._published
+        finally:
             try:
-                self._enqueue(-1)
-                await poller.wait(self._sender.value, end - monotonic(), self._stop)
+                status = self._stop()
             finally:
-                try:
-                    status = self._stop()
-                finally:
-                    pass  # for Python 3.10; see the top of the file
+                pass  # for Python 3.10; see the top of the file
         return self._result(status)
 
     def _send_connected(self, timeout: float | None) -> _T:
@@ -140,33 +179,43 @@ class Sending(Generic[_T]):
         """Do the same as _send_connected for asyncio."""
         end = find_deadline(timeout)
         poller = Poller.of_running_loop()
-        begin = partial(self._begin, timeout)
-        if (result := await arun(begin, lambda _: self._stop(), poller.calls)) is not None:
-            return result
+        cancellation = Cancellation()
+        helpers = _Helpers()
+        in_helper = partial(arun, limit=poller.calls, on_cancel=cancellation.note)
         try:
-            await poller.wait(self._sender.value, end - monotonic())
-            return await arun(self._end, limit=poller.calls)
-        except asyncio.CancelledError:
-            with shield_after(asyncio.CancelledError):
-                await arun(self._cancel)
-            raise
+            if await in_helper(partial(helpers.step, self._begin, timeout)) is None:
+                await poller.wait(self._sender.value, end - monotonic(), cancellation.note)
+                await in_helper(partial(helpers.step, self._end))
+        except asyncio.CancelledError as error:
+            if withdrawal := helpers.finish(self._withdraw):
+                with shield_after(asyncio.CancelledError):
+                    await arun(withdrawal.wait_briefly)
+            if self._published is None or not cancellation.postpone(error):
+                raise
         except BaseException:  # such as Ctrl-C in this task
-            if not self._is_stopping:
-                BackgroundCall(self._stop).start()
+            helpers.finish(self._withdraw)
             raise
+        return cast("_T", self._published)
 
     def _begin(self, timeout: float | None) -> _T | None:
         """Publish the record, or put it into the queue and return None."""
         status = self._try()
         if not self._must_wait(status, timeout):
-            return self._result(status)
+            self._published = self._result(status)
+            return self._published
         self._enqueue(-1 if timeout is None else ceil(1000 * timeout))
         return None
 
     def _end(self) -> _T:
         status = self._stop()
         self._is_stopping = True
-        return self._result(status)
+        self._published = self._result(status)
+        return self._published
+
+    def _withdraw(self) -> None:
+        """Take the record out of the queue, or learn that it is published."""
+        if self._sender and not self._is_stopping:
+            self._end()
 
     def _cancel(self) -> None:
         stopping = BackgroundCall(self._stop).start()

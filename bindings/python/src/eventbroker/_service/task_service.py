@@ -15,7 +15,7 @@ from math import inf
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.background_call import BackgroundCall, arun
-from eventbroker._calls.poller import with_on_cancel
+from eventbroker._calls.cancellation import with_on_cancel
 from eventbroker._calls.result import call_in_task
 from eventbroker._calls.wait import this_thread
 from eventbroker._calls.worker import Worker, current

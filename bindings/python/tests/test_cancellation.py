@@ -1,0 +1,272 @@
+"""A cancelled asend whose record is published returns its position. The cancellation follows."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import threading
+from contextlib import nullcontext, suppress
+from typing import TYPE_CHECKING, Any
+
+import pytest
+from handlers import HANG
+
+from eventbroker import EventBroker, Position
+from eventbroker._calls.background_call import BackgroundCall
+from eventbroker._calls.poller import Poller
+from eventbroker._event.send import RecordSending
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Coroutine, Iterator
+    from pathlib import Path
+
+needs_cancelling = pytest.mark.skipif(sys.version_info < (3, 11), reason="needs Task.cancelling")
+aio: Any = asyncio  # with the names that Python 3.10 lacks
+
+
+@pytest.fixture(params=["memory", "file"])
+def full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
+    """A broker whose topic t is full."""
+    with EventBroker(1) if request.param == "memory" else open_file(tmp_path, 1) as broker:
+        broker.create("t", 1)
+        broker.create_group("t", "g")
+        broker.send("t", "first")
+        yield broker
+
+
+def open_file(folder: Path, capacity: int) -> EventBroker:
+    broker: EventBroker = EventBroker.open(folder / "o.db", capacity)
+    broker.create("t", 1)
+    return broker
+
+
+def count_sent(broker: EventBroker) -> int:
+    return broker.inspect("t").sent
+
+
+async def make_room_when_waiting(broker: EventBroker) -> None:
+    """Let the broker publish the record that waits. Its task has not resumed yet."""
+    while not Poller.of_running_loop()._waiting:
+        await asyncio.sleep(0)
+    broker.seek("t", "g", 0, 1)
+
+
+def cancel_too_late(broker: EventBroker, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
+    """Return the ended task of the work, which was cancelled just after its record got room."""
+
+    async def main() -> asyncio.Task[Any]:
+        task = asyncio.create_task(work)
+        await make_room_when_waiting(broker)
+        task.cancel("why")
+        assert (await asyncio.wait([task], timeout=HANG))[0]
+        return task
+
+    return asyncio.run(main())
+
+
+def test_a_task_ends_with_the_position(full: EventBroker) -> None:
+    assert cancel_too_late(full, full.asend("t", "x", timeout=None)).result() == (0, 1)
+
+
+def test_a_task_ends_with_the_positions_of_a_batch(full: EventBroker) -> None:
+    sending = full.topic("t").asend_many(["x"], timeout=None)
+    assert cancel_too_late(full, sending).result() == [(0, 1)]
+
+
+def test_a_task_without_room_is_cancelled(full: EventBroker) -> None:
+    full.create_group("t", "behind")
+    assert cancel_too_late(full, full.asend("t", "x", timeout=None)).cancelled()
+    full.seek("t", "behind", 0, 1)
+    assert count_sent(full) == 1
+
+
+@needs_cancelling
+def test_the_next_await_is_cancelled(full: EventBroker) -> None:
+    async def work() -> object:
+        position = await full.asend("t", "x", timeout=None)
+        with pytest.raises(asyncio.CancelledError, match="why"):
+            await asyncio.Event().wait()
+        await asyncio.sleep(0)  # only once
+        return position, aio.current_task().cancelling()
+
+    assert cancel_too_late(full, work()).result() == ((0, 1), 1)
+
+
+@pytest.mark.skipif(sys.version_info >= (3, 11), reason="has Task.cancelling")
+@pytest.mark.parametrize("start", [lambda call: call, asyncio.create_task], ids=["call", "task"])
+def test_python_3_10_cancels_a_longer_task_at_once(full: EventBroker, start: Any) -> None:
+    async def work() -> None:
+        await start(full.asend("t", "x", timeout=None))
+
+    assert cancel_too_late(full, work()).cancelled()
+
+
+@needs_cancelling
+def test_the_next_send_has_no_effect(full: EventBroker) -> None:
+    async def work() -> None:
+        await full.asend("t", "x", timeout=None)
+        full.seek("t", "g", 0, 2)
+        await full.asend("t", "y")
+
+    assert cancel_too_late(full, work()).cancelled()
+    assert count_sent(full) == 2
+
+
+@needs_cancelling
+def test_a_task_that_awaits_the_sending_task_is_cancelled(full: EventBroker) -> None:
+    positions: list[Position] = []
+
+    async def send() -> Position:
+        return await asyncio.create_task(full.asend("t", "x", timeout=None))
+
+    async def work() -> None:
+        positions.append(await asyncio.create_task(send()))
+        await asyncio.Event().wait()
+
+    assert cancel_too_late(full, work()).cancelled()
+    assert positions == [(0, 1)]
+
+
+def test_a_clean_up_that_cancels_the_sending_task_goes_on(full: EventBroker) -> None:
+    async def main() -> None:
+        sending = asyncio.create_task(full.asend("t", "x", timeout=None))
+        aio.current_task().cancel()
+        with suppress(asyncio.CancelledError):
+            await asyncio.sleep(0)
+        await make_room_when_waiting(full)
+        sending.cancel()
+        assert await sending == (0, 1)
+        await asyncio.sleep(0)
+
+    asyncio.run(main())
+
+
+def on_wait(monkeypatch: pytest.MonkeyPatch, broker: EventBroker, end: Callable[[], Any]) -> None:
+    """When a record begins to wait, make room for it and call end. Nothing wakes its task."""
+
+    def watch(*_: object) -> int:
+        broker.seek("t", "g", 0, 1)
+        end()
+        return 0
+
+    monkeypatch.setattr("eventbroker._native.abi.event_poller_watch", watch)
+
+
+@needs_cancelling
+@pytest.mark.parametrize("is_also_cancelled", [False, True])
+def test_a_timeout_is_taken_back(
+    full: EventBroker, monkeypatch: pytest.MonkeyPatch, is_also_cancelled: bool
+) -> None:
+    positions: list[Position] = []
+
+    async def main() -> None:
+        def expire() -> None:
+            limit.reschedule(0)
+            if is_also_cancelled:
+                asyncio.get_running_loop().call_soon(aio.current_task().cancel)
+
+        async with aio.timeout(None) as limit:
+            on_wait(monkeypatch, full, expire)
+            positions.append(await full.asend("t", "x", timeout=None))
+        assert limit.expired()
+        await asyncio.sleep(0)
+
+    with pytest.raises(asyncio.CancelledError) if is_also_cancelled else nullcontext():
+        asyncio.run(main())
+    assert positions == [(0, 1)]
+
+
+@needs_cancelling
+def test_a_task_group_ends_with_the_error_of_its_task(
+    full: EventBroker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def fail() -> None:
+        raise KeyError
+
+    async def main() -> None:
+        with pytest.raises(Exception, match="TaskGroup"):  # noqa: PT012 - it raises at its end
+            async with aio.TaskGroup() as group:
+                on_wait(monkeypatch, full, lambda: group.create_task(fail()))
+                positions.append(await full.asend("t", "x", timeout=None))
+                await asyncio.Event().wait()
+        await asyncio.sleep(0)
+
+    positions: list[Position] = []
+    asyncio.run(main())
+    assert positions == [(0, 1)]
+
+
+def test_anyio_keeps_its_shields(full: EventBroker, monkeypatch: pytest.MonkeyPatch) -> None:
+    anyio = pytest.importorskip("anyio")
+    steps: list[object] = []
+
+    async def main() -> None:
+        with anyio.CancelScope() as scope:
+            on_wait(monkeypatch, full, scope.cancel)
+            steps.append(await full.asend("t", "x", timeout=None))
+            with anyio.CancelScope(shield=True):
+                await asyncio.sleep(0)
+                steps.append("cleaned up")
+            await asyncio.Event().wait()
+        await asyncio.sleep(0)
+
+    asyncio.run(main())
+    assert steps == [(0, 1), "cleaned up"]
+
+
+@pytest.mark.parametrize("has_begun", [False, True])
+def test_a_record_on_its_way_to_a_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_begun: bool
+) -> None:
+    """If its helper has begun, the task waits for the outcome. Otherwise the helper skips it."""
+    arrived = threading.Event()
+    cancelled = threading.Event()
+    ended = threading.Event()
+    kind, name = (RecordSending, "_try") if has_begun else (BackgroundCall, "_run")
+    original = getattr(kind, name)
+
+    def pause(self: object) -> object:
+        arrived.set()
+        cancelled.wait(HANG)
+        try:
+            return original(self)
+        finally:
+            ended.set()
+
+    async def main() -> object:
+        task = asyncio.create_task(broker.asend("t", "x"))
+        while not arrived.is_set():
+            await asyncio.sleep(0)
+        task.cancel()
+        await asyncio.sleep(0)
+        cancelled.set()
+        await asyncio.wait([task])
+        return None if task.cancelled() else task.result()
+
+    with open_file(tmp_path, 10) as broker:
+        monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
+        monkeypatch.setattr(kind, name, pause)
+        assert asyncio.run(main()) == ((0, 0) if has_begun else None)
+        assert ended.wait(HANG)
+        assert count_sent(broker) == has_begun
+
+
+@needs_cancelling
+def test_a_cancelled_loop_of_sends_knows_each_record(tmp_path: Path) -> None:
+    positions: list[Position] = []
+
+    async def work() -> None:
+        while True:
+            positions.append(await broker.asend("t", "x"))
+
+    async def main() -> None:
+        task = asyncio.create_task(work())
+        while not positions:
+            await asyncio.sleep(0)
+        task.cancel()
+        await asyncio.wait([task], timeout=HANG)
+        assert task.cancelled()
+
+    with open_file(tmp_path, 1_000_000) as broker:
+        asyncio.run(main())
+        assert count_sent(broker) == len(positions)
