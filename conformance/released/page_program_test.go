@@ -111,7 +111,7 @@ func (p pageProgram) source(t *testing.T) string {
 // check runs the program in a new folder, because it may create files. It must print what the page
 // shows after it, or in its comments.
 func (p pageProgram) check(t *testing.T, c *exec.Cmd) {
-	stdout, stderr := stoppingOutput{command: c, stop: p.Stop}, bytes.Buffer{}
+	stdout, stderr := stoppingOutput{command: c, stop: p.Stop, repeats: p.language == "python"}, bytes.Buffer{}
 	c.Dir = t.TempDir()
 	c.Stdin, c.Stdout, c.Stderr = strings.NewReader(p.input), &stdout, &stderr
 	require.NoError(t, c.Start())
@@ -133,6 +133,9 @@ func (p pageProgram) check(t *testing.T, c *exec.Cmd) {
 type stoppingOutput struct {
 	command *exec.Cmd
 	stop    string
+	// repeats sends a second SIGTERM if the program goes on. Python's Event.wait misses a signal that
+	// another thread takes, also without the library: a thread takes it while it starts a thread, for example.
+	repeats bool
 	text    bytes.Buffer
 }
 
@@ -142,5 +145,8 @@ func (o *stoppingOutput) Write(data []byte) (int, error) {
 		return len(data), nil
 	}
 	o.stop = ""
+	if o.repeats {
+		time.AfterFunc(30*time.Second, func() { _ = o.command.Process.Signal(syscall.SIGTERM) })
+	}
 	return len(data), o.command.Process.Signal(syscall.SIGTERM)
 }
