@@ -10,12 +10,16 @@ const (
 	MaxBatch      = base.MaxBatch      // 1,024: items of one batch
 
 	MaxDeadLetters = base.MaxDeadLetters // 65,536: delivery numbers of one Redeliver or Discard
-	MaxPage        = base.MaxPage        // 1,000: the largest maxRecords of Pending, Peek and FailuresAfter
+	MaxPage        = base.MaxPage        // 1,000: the largest maxRecords of Pending, Peek, FailuresAfter and Delayed
 	MaxReason      = base.MaxReason      // 512: bytes that a dead letter keeps of its reason
+	MaxID          = base.MaxID          // 256: bytes of an ID
 
 	MaxWait  = base.MaxWait  // 24 hours: the longest timeout of a call, or rest of a partition
-	MaxDelay = base.MaxDelay // 3,650 days: the longest SendOptions.Delay
+	MaxDelay = base.MaxDelay // 3,650 days: the longest SendOptions.Delay, or window of IDs
 )
+
+// DefaultIDWindow is one hour; see [Broker.SetIDWindow].
+const DefaultIDWindow = base.DefaultIDWindow
 
 // Full is -1. [Broker.Publish] returns it instead of an offset if the partition is full.
 const Full = base.Full

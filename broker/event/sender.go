@@ -8,15 +8,15 @@ import (
 // A Sender sends a record or a batch for programs that must not wait in a call; others call [Broker.Send] or
 // [Broker.SendMany]. The broker publishes as soon as there is room, unless the sender was stopped before.
 type Sender struct {
-	position Position     // of a single record that had room at once
-	queued   queuedSender // nil for such a record
-	isBatch  bool
+	receipt Receipt      // of a single record that had room at once
+	queued  queuedSender // nil for such a record
+	isBatch bool
 }
 
 // A queuedSender is a [*core.Sender] or a [*client.Sender].
 type queuedSender interface {
 	Done() <-chan struct{}
-	Stop() ([]Position, error)
+	Stop() ([]Receipt, error)
 }
 
 // done returns a channel that is closed when the wait has ended, or nil if there was room at once.
@@ -64,24 +64,48 @@ func (s *Sender) waitAtMost(ctx context.Context, timeout time.Duration) {
 // from the queue and returns an error, which matches [broker.ErrFull] if the topic still exists.
 // For a batch, it returns the position of the first record.
 func (s *Sender) Stop() (Position, error) {
+	receipt, err := s.stopOne()
+	return positionOf(receipt), err
+}
+
+func (s *Sender) stopOne() (Receipt, error) {
 	if s.queued == nil {
-		return s.position, nil
+		return s.receipt, nil
 	}
-	positions, err := s.queued.Stop()
-	if len(positions) == 0 {
-		return Position{}, err
+	receipts, err := s.queued.Stop()
+	if len(receipts) == 0 {
+		return Receipt{}, err
 	}
-	return positions[0], nil
+	return receipts[0], nil
 }
 
 // StopMany is [Sender.Stop], but returns the positions of all records.
 func (s *Sender) StopMany() ([]Position, error) {
+	receipts, err := s.StopWithReceipts()
+	return positionsOf(receipts), err
+}
+
+// StopWithReceipts is [Sender.StopMany], but also reports which records are duplicates.
+func (s *Sender) StopWithReceipts() ([]Receipt, error) {
 	if s.isBatch {
 		return s.queued.Stop()
 	}
-	position, err := s.Stop() // the list of the queued sender would keep the record in memory
+	receipt, err := s.stopOne() // the list of the queued sender would keep the record in memory
 	if err != nil {
 		return nil, err
 	}
-	return []Position{position}, nil
+	return []Receipt{receipt}, nil
+}
+
+func positionOf(r Receipt) Position { return Position{Partition: r.Partition, Offset: r.Offset} }
+
+func positionsOf(receipts []Receipt) []Position {
+	if receipts == nil {
+		return nil
+	}
+	positions := make([]Position, len(receipts))
+	for i, r := range receipts {
+		positions[i] = positionOf(r)
+	}
+	return positions
 }

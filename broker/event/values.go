@@ -29,14 +29,32 @@ type Message = base.Message
 //	Offset    int64 // in its partition, from 0
 type Position = base.Position
 
-// A ProducerRecord is one record of [Broker.SendMany]. A record of a batch cannot be delayed. Beside the payload,
-// its fields have the meaning and the defaults that they have in [SendOptions]:
+// A Receipt is the result of [Broker.SendWithReceipt]. Its fields are:
+//
+//	Partition int   // from 0
+//	Offset    int64 // in its partition, from 0; or Delayed
+//	Duplicate bool  // nothing was sent, and the position is that of the first record with the ID
+type Receipt = base.Receipt
+
+// A DelayedRecord is an element of [Broker.Delayed]. Its fields are:
+//
+//	Record   ConsumerRecord // its Offset is Delayed, and its Attempt and Delivery are 0
+//	Due      time.Time
+//	Sequence int64 // orders the records that are due at the same time
+type DelayedRecord = base.DelayedRecord
+
+// A ProducerRecord is one record of [Broker.SendMany]. Beside the payload, its fields have the meaning and the
+// defaults that they have in [SendOptions]:
 //
 //	Payload   string
 //	Key       string
 //	Headers   []Header
 //	Time      time.Time
 //	Partition *int
+//	Delay     time.Duration
+//	NotBefore time.Time
+//	ID        string
+//	Replace   bool
 type ProducerRecord = base.ProducerRecord
 
 // A Header is a name with a value. A record may have several headers of the same name. Its fields are:
@@ -45,16 +63,17 @@ type ProducerRecord = base.ProducerRecord
 //	Value string
 type Header = base.Header
 
-// Attributes are the key, the headers and the time of a record. Records that were not published
+// Attributes are the key, the headers, the time and the ID of a record. Records that were not published
 // with [Broker.Send] have none: the string is then empty. Its methods are:
 //
 //	Key() string                        // "" if the record has no key
 //	Time() time.Time                    // when it was sent, or the time that the sender has set, in milliseconds
 //	Headers() iter.Seq2[string, string] // the names and values, in the order in which they were given
 //	Header(name string) string          // the value of the first header with this name, or ""
+//	ID() string                         // "" if the record has no ID
 //
 // The string is a frame of the C interface: { number time; string key; list of { string name; string value; }
-// headers; }. Do not convert other strings to this type; use [NewAttributes]. The
+// headers; string id; }, without an empty id. Do not convert other strings to this type; use [NewAttributes]. The
 // JSON of a record leaves the frame out, because it is not text.
 type Attributes = base.Attributes
 
@@ -215,6 +234,8 @@ type GroupDetails = base.GroupDetails
 //	NextDue    time.Time     // when the earliest is due
 //	Groups     []GroupStatus // sorted by name
 //	Blocked    Blocked       // the partitions that refuse records for other causes
+//	IDs        int64         // number of IDs whose window is not over
+//	IDWindow   time.Duration // see [Broker.SetIDWindow]
 type TopicStatus = base.TopicStatus
 
 // Blocked counts the partitions of a topic that refuse records, although they are below their capacity. Its fields are:

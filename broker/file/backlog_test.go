@@ -74,7 +74,7 @@ func TestOthersDoNotReadWhatAWorkerTakes(t *testing.T) {
 	must(worker.NextAt("t", "g", "m", nil, 1, time.Now()))
 	other, c := connect(t, path, Options{}, tuned)
 	assert.True(t, must(other.Describe("t")).Groups[0].Partitions[0].InFlight)
-	assert.Empty(t, c.blocks.young)
+	assert.Empty(t, c.blocks.got.young)
 }
 
 // The record that stays is at the end of the file, so its block must move.

@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"maps"
 	"math/rand/v2"
 	"os"
-	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -102,50 +100,4 @@ func (s *store) readBlock(b remote.Block) ([]byte, error) {
 		return nil, damagedError(s.path, "wrong checksum of the block at byte %d", b.Offset)
 	}
 	return data, nil
-}
-
-// A cache is a [remote.BlockReader] that keeps the blocks that were used last, up to twice cacheBytes. It is not
-// safe for concurrent use.
-type cache struct {
-	store      *store
-	young, old map[remote.Block]string
-	size       int64 // the bytes in young
-	failures   int   // counts the blocks that could not be read
-}
-
-const cacheBytes = 5 << 20
-
-func (c *cache) Get(b remote.Block) (string, error) {
-	text, found := c.young[b]
-	if found {
-		return text, nil
-	}
-	text, found = c.old[b]
-	if !found {
-		data, err := c.store.readBlock(b)
-		if err != nil {
-			c.failures++
-			return "", err
-		}
-		text = unsafe.String(unsafe.SliceData(data), len(data))
-	}
-	c.size += b.Size
-	if c.young == nil || c.size > cacheBytes {
-		c.old = c.young
-		c.young = map[remote.Block]string{}
-		c.size = b.Size
-	}
-	c.young[b] = text
-	return text, nil
-}
-
-// keepOnly drops the blocks that a checkpoint no longer uses.
-func (c *cache) keepOnly(used space) {
-	maps.DeleteFunc(c.old, func(b remote.Block, _ string) bool { return !used.has(b.Offset) })
-	for b := range c.young {
-		if !used.has(b.Offset) {
-			delete(c.young, b)
-			c.size -= b.Size
-		}
-	}
 }

@@ -33,6 +33,7 @@ type (
 const (
 	LostRecords     = remote.LostRecords     // exactly those with the Offsets
 	LostHeldBack    = remote.LostHeldBack    // records of one key that are among the Offsets
+	LostIDs         = remote.LostIDs         // at most this many; a record with such an id is no duplicate
 	LostDelayed     = remote.LostDelayed     // records that are due within a period
 	LostDeadLetters = remote.LostDeadLetters // including those that were being redelivered
 )

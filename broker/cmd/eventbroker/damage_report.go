@@ -66,6 +66,9 @@ func paragraph(heading string, lines []string) string {
 func listLost(d transfer.Damage) (lines []string) {
 	for _, loss := range d.Losses {
 		where := fmt.Sprintf("topic %s, partition %d", loss.Topic, loss.Partition)
+		if loss.Kind == transfer.LostIDs {
+			where = "topic " + loss.Topic
+		}
 		if loss.Group != "" {
 			where += ", group " + loss.Group
 		}
@@ -99,6 +102,8 @@ func describeLoss(loss transfer.Loss) string {
 		return fmt.Sprintf("%s of %s, among the offsets %s", records, key, ranges[0])
 	case transfer.LostDelayed:
 		return figure.Count(loss.Count, "delayed record") + ", due " + describePeriod(loss.Due)
+	case transfer.LostIDs:
+		return "at most " + figure.Count(loss.Count, "id") + ", with which a record can be sent again"
 	case transfer.LostDeadLetters:
 		return figure.Count(loss.Count, "dead letter")
 	}

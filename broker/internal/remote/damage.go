@@ -100,6 +100,7 @@ const (
 	LostHeldBack    LossKind = "held_back"    // records of one key that are among the Offsets
 	LostDelayed     LossKind = "delayed"      // records that are due within a period
 	LostDeadLetters LossKind = "dead_letters" // including those that were being redelivered
+	LostIDs         LossKind = "ids"          // at most this many; a record with such an id is no duplicate
 )
 
 // A Range of offsets includes both its ends.

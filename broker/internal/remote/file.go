@@ -42,14 +42,15 @@ type FileMachine interface {
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
-	// LeftOut reports whether the last Try has refused records, lets them wait for room, or has had only side effects.
+	// LeftOut reports whether the last Try has refused records, has found duplicates, lets records wait for room, or
+	// has had only side effects.
 	LeftOut() bool
 	// BeginAdditions prepares for ReplayAdditions. It lifts the limits, because the room that was free is unknown. It
 	// drops the records that wait for room, and returns their number.
 	BeginAdditions() (dropped int64)
 	// ReplayAdditions is Replay for a call that follows a lost call. It carries out only a call that adds a topic, a
-	// group or records, because any other call might now remove the wrong record. It returns the number of records
-	// that it drops, because they may have been refused, or their topic is lost.
+	// group or records, or that is about ids, because any other call might now remove the wrong record. It returns the
+	// number of records that it drops, because they may have been refused, or their topic is lost.
 	ReplayAdditions(e Entry) (dropped int64)
 	// DropDamaged reads every block, removes what the damaged blocks have, and adds that to the report. All sessions
 	// must have ended. Call Fit before Save.
@@ -103,6 +104,20 @@ type Block struct {
 // A BlockReader returns the content of blocks.
 type BlockReader interface {
 	Get(Block) (string, error)
+}
+
+// A BlockHolder is a [BlockReader] with a second cache, for blocks that every call may need.
+type BlockHolder interface {
+	// Hold is Get, but other blocks do not push this block out of the cache.
+	Hold(Block) (string, error)
+}
+
+// Hold calls [BlockHolder.Hold] if the reader has that method, and otherwise Get.
+func Hold(from BlockReader, b Block) (string, error) {
+	if holder, ok := from.(BlockHolder); ok {
+		return holder.Hold(b)
+	}
+	return from.Get(b)
 }
 
 // A BlockWriter writes the blocks of a new state.

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// Attributes are the key, the headers and the time of a record, or empty.
+// Attributes are the key, the headers, the time and the id of a record, or empty.
 //
 // The string is a frame of the C interface: { number time; string key; list of { string name;
-// string value; } headers; }.
+// string value; } headers; string id; }. It ends after the headers if the record has no id.
 type Attributes string
 
 // A Header is a name with a value. A record may have several headers of the same name.
@@ -40,6 +40,22 @@ func AppendAttributes(dst []byte, key string, headers []Header, at time.Time) []
 		dst = appendText(dst, h.Value)
 	}
 	return dst
+}
+
+// IDSize returns the number of bytes that the id adds to the attributes.
+func IDSize(id string) int {
+	if id == "" {
+		return 0
+	}
+	return word + padded(id)
+}
+
+// AppendID follows [AppendAttributes], and needs [IDSize] bytes more. It appends nothing for an empty id.
+func AppendID(dst []byte, id string) []byte {
+	if id == "" {
+		return dst
+	}
+	return appendText(dst, id)
 }
 
 // padded returns the length of the text filled up to whole words.
@@ -110,6 +126,31 @@ func (a Attributes) Header(name string) string {
 	return ""
 }
 
+// ID returns the id of the record, or "" if it has none.
+func (a Attributes) ID() string {
+	rest := afterHeaders(a)
+	if rest == "" {
+		return ""
+	}
+	id, _ := readText(rest)
+	return id
+}
+
+// WithoutID returns the attributes as a record without an id has them.
+func WithoutID(a Attributes) Attributes { return a[:len(a)-len(afterHeaders(a))] }
+
+func afterHeaders(a Attributes) Attributes {
+	if len(a) <= minAttributes {
+		return ""
+	}
+	_, rest := readText(a[word:])
+	headers, rest := readNumber(rest)
+	for range 2 * headers {
+		_, rest = readText(rest)
+	}
+	return rest
+}
+
 // ValidAttributes reports whether the methods of the attributes can read them.
 func ValidAttributes(a Attributes) bool {
 	if len(a) < minAttributes {
@@ -123,7 +164,10 @@ func ValidAttributes(a Attributes) bool {
 	for headers > 0 && skipText(&rest) && skipText(&rest) {
 		headers--
 	}
-	return headers == 0 && rest == ""
+	if headers != 0 || rest == "" {
+		return headers == 0
+	}
+	return len(rest) > word && skipText(&rest) && rest == ""
 }
 
 // skipText removes the text at the beginning of the frame. It returns false if the frame begins with no whole text.

@@ -32,7 +32,14 @@ type Position struct {
 	Offset    int64 // in its partition, from 0
 }
 
-// A ProducerRecord is one record of SendMany. Key, Headers, Time and Partition have the meaning
+// A Receipt is the result of sending a record. Below level 5, it has the bytes of a [Position].
+type Receipt struct {
+	Partition int   // from 0
+	Offset    int64 // in its partition, from 0; or Delayed
+	Duplicate bool  `level:"5"` // nothing was sent, and the position is that of the first record with the id
+}
+
+// A ProducerRecord is one record of SendMany. Beside the payload, its fields have the meaning
 // and the defaults that they have in the options of Send.
 type ProducerRecord struct {
 	Payload   string
@@ -40,6 +47,10 @@ type ProducerRecord struct {
 	Headers   []Header
 	Time      time.Time
 	Partition *int
+	Delay     time.Duration `level:"5"`
+	NotBefore time.Time     `level:"5"`
+	ID        string        `level:"5"`
+	Replace   bool          `level:"5"`
 }
 
 // A ConsumerRecord is a record returned by Next, or a dead letter.

@@ -16,10 +16,12 @@ type SendOptions struct {
 	Timeout   time.Duration
 	Delay     time.Duration `level:"4"`
 	NotBefore time.Time     `level:"4"`
+	ID        string        `level:"5"`
+	Replace   bool          `level:"5"`
 }
 
-// CheckTexts validates the payload, the key and the headers of a record, which share a limit (EX-15).
-func CheckTexts(limits *broker.Limits, payload, key string, headers []Header) error {
+// CheckTexts validates the payload, the key, the headers and the id of a record, which share a limit (EX-15).
+func CheckTexts(limits *broker.Limits, payload, key string, headers []Header, id string) error {
 	if err := limits.CheckPayload(payload); err != nil {
 		return err
 	}
@@ -33,7 +35,10 @@ func CheckTexts(limits *broker.Limits, payload, key string, headers []Header) er
 	}
 	size := AttributesSize(key, headers) - minAttributes
 	if size+len(payload) <= limits.MaxPayload {
-		return nil
+		if id == "" {
+			return nil
+		}
+		return checkIDFits(limits, id, size+len(payload))
 	}
 	argument := "key"
 	if padded(key)+len(payload) <= limits.MaxPayload {
@@ -44,6 +49,15 @@ func CheckTexts(limits *broker.Limits, payload, key string, headers []Header) er
 		size, len(payload), limits.MaxPayload)
 }
 
+// checkIDFits validates the id of a record whose other texts count as this many bytes.
+func checkIDFits(limits *broker.Limits, id string, others int) error {
+	if err := CheckID(id); err != nil || IDSize(id)+others <= limits.MaxPayload {
+		return err
+	}
+	return Invalid("id", "counts as %d bytes and the rest of the record as %d, but the option max_payload is %d",
+		IDSize(id), others, limits.MaxPayload)
+}
+
 // CheckSendMany validates the number of records and the timeout of SendMany.
 func CheckSendMany(records int, timeout time.Duration) error {
 	return cmp.Or(broker.CheckCount("records", records, MaxBatch), CheckTimeout(timeout))
@@ -51,10 +65,24 @@ func CheckSendMany(records int, timeout time.Duration) error {
 
 // Sent is the result of a call that sends to a file or a cluster.
 type Sent struct {
-	Position Position // of a single record
-	Waiting  int64    // the number of the call if it waits for room, otherwise 0
+	Position Receipt // of a single record
+	Waiting  int64   // the number of the call if it waits for room, otherwise 0
 
-	Positions []Position `level:"4"` // of a batch
+	Positions []Receipt `level:"4"` // of a batch
 
-	BehindBatch bool `level:"5"` // the call waits, and so does an earlier batch of the topic
+	// NeedsExpiry says that the call waits, and may get room when time passes: that of an earlier batch, or of ids.
+	NeedsExpiry bool `level:"5"`
+}
+
+// Duplicates returns the number of the call's records that are duplicates.
+func (s *Sent) Duplicates() (n int) {
+	if s.Position.Duplicate {
+		return 1
+	}
+	for _, r := range s.Positions {
+		if r.Duplicate {
+			n++
+		}
+	}
+	return n
 }

@@ -102,6 +102,7 @@ func (n *Connection) checkLengths(c *protocol.Call) error {
 		remote.CheckLength(l, "group", c.Group),
 		remote.CheckLength(l, "member", c.Member),
 		l.CheckPayload(c.Payload),
+		base.CheckID(c.ID),
 		broker.CheckCount("settlements", len(c.Settlements), base.MaxBatch),
 		broker.CheckCount("deliveries", len(c.Deliveries), base.MaxDeadLetters),
 	)
@@ -109,7 +110,7 @@ func (n *Connection) checkLengths(c *protocol.Call) error {
 		return err
 	}
 	if c.Send != nil {
-		return base.CheckTexts(l, c.Payload, c.Send.Key, c.Send.Headers)
+		return base.CheckTexts(l, c.Payload, c.Send.Key, c.Send.Headers, c.Send.ID)
 	}
 	for i := range c.Messages {
 		if err := l.CheckPayload(c.Messages[i].Payload); err != nil {
@@ -118,7 +119,7 @@ func (n *Connection) checkLengths(c *protocol.Call) error {
 	}
 	for i := range c.Records {
 		r := &c.Records[i]
-		if err := base.CheckTexts(l, r.Payload, r.Key, r.Headers); err != nil {
+		if err := base.CheckTexts(l, r.Payload, r.Key, r.Headers, r.ID); err != nil {
 			return base.InvalidItem(err, "records", "record", i)
 		}
 	}

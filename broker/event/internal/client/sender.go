@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -17,33 +18,36 @@ import (
 // A Sender is the result of a send, or a send that waits for room in the file or cluster.
 type Sender struct {
 	done chan struct{} // closed when the wait ends; nil if there was room at once
-	stop func() ([]base.Position, error)
+	stop func() ([]base.Receipt, error)
 }
 
 // Done returns a channel that is closed when the wait has ended, or nil if there was room at once.
 func (s *Sender) Done() <-chan struct{} { return s.done }
 
-// Stop ends the wait. It returns the positions of the records, or an error if they were not published.
-func (s *Sender) Stop() ([]base.Position, error) { return s.stop() }
+// Stop ends the wait. It returns the receipts of the records, or an error if they were not published.
+func (s *Sender) Stop() ([]base.Receipt, error) { return s.stop() }
 
-// StartSend returns the position of the record, or a sender if the record waits for room. If the timeout is 0, it
+// StartSend returns the receipt of the record, or a sender if the record waits for room. If the timeout is 0, it
 // fails unless there is room. It replaces the timeout of the options.
 func (n *Connection) StartSend(
 	ctx context.Context, topic, payload string, o base.SendOptions, timeout time.Duration,
-) (base.Position, *Sender, error) {
+) (base.Receipt, *Sender, error) {
 	op := protocol.Send
 	if timeout != 0 {
 		op = protocol.StartSend
 	}
+	if o.ID != "" {
+		ctx = withPatience(ctx, timeout)
+	}
 	c := protocol.Call{Topic: topic, Payload: payload, Send: &o, Timeout: timeout}
 	sent, err := AskUntil[base.Sent](ctx, n, op, c)
 	if err != nil {
-		return base.Position{}, nil, err
+		return base.Receipt{}, nil, err
 	}
 	if sent.Waiting == 0 {
 		return sent.Position, nil, nil
 	}
-	return base.Position{}, n.newSender(ctx, sent, false), nil
+	return base.Receipt{}, n.newSender(ctx, sent, false), nil
 }
 
 // StartSendMany returns a sender for the batch. If the timeout is 0, it fails unless there is room.
@@ -57,15 +61,29 @@ func (n *Connection) StartSendMany(
 	if timeout != 0 {
 		op = protocol.StartSendMany
 	}
+	if !slices.ContainsFunc(records, func(r base.ProducerRecord) bool { return r.ID == "" }) {
+		ctx = withPatience(ctx, timeout)
+	}
 	c := protocol.Call{Topic: topic, Records: onHeap(records), Timeout: timeout}
 	sent, err := AskUntil[base.Sent](ctx, n, op, c)
 	if err != nil {
 		return nil, err
 	}
 	if sent.Waiting == 0 {
-		return &Sender{stop: func() ([]base.Position, error) { return sent.Positions, nil }}, nil
+		return &Sender{stop: func() ([]base.Receipt, error) { return sent.Positions, nil }}, nil
 	}
 	return n.newSender(ctx, sent, true), nil
+}
+
+// withPatience lets a cluster wait for a late answer until the timeout of the send is over (CL-02).
+func withPatience(ctx context.Context, timeout time.Duration) context.Context {
+	switch timeout {
+	case 0:
+		return ctx
+	case base.Forever:
+		return remote.WithPatience(ctx, time.Time{})
+	}
+	return remote.WithPatience(ctx, time.Now().Add(timeout))
 }
 
 // newSender returns the sender that has begun to wait in the call with this result.
@@ -73,12 +91,12 @@ func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool
 	s := &Sender{done: make(chan struct{})}
 	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
 	watching, cancel := context.WithCancel(context.Background())
-	s.stop = sync.OnceValues(func() ([]base.Position, error) {
+	s.stop = sync.OnceValues(func() ([]base.Receipt, error) {
 		defer n.senders.Delete(s)
 		cancel()
 		<-s.done
-		positions, err := n.stopSend(ctx, &stop, isBatch)
-		return positions, n.explainStop(err)
+		receipts, err := n.stopSend(ctx, &stop, isBatch)
+		return receipts, n.explainStop(err)
 	})
 	n.senders.Store(s, nil)
 	go func() {
@@ -86,14 +104,14 @@ func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool
 		defer cancel()
 		_ = n.watch(watching, protocol.StopSend, stop)
 	}()
-	if sent.BehindBatch {
+	if sent.NeedsExpiry {
 		go n.expireSends(watching)
 	}
 	return s
 }
 
-// expireSends makes a call whenever the deadline of a sender has passed, until ctx ends. Otherwise the batch of a dead
-// client would keep its room as long as no other call comes.
+// expireSends makes a call whenever the deadline of a sender or the window of ids has passed, until ctx ends. Otherwise
+// the batch of a dead client, or the ids, would keep their room as long as no other call comes.
 func (n *Connection) expireSends(ctx context.Context) {
 	for n.watch(ctx, protocol.ExpireSends, protocol.Call{}) == nil && ctx.Err() == nil {
 		_, err := AskUntil[bool](ctx, n, protocol.ExpireSends, protocol.Call{})
@@ -104,15 +122,15 @@ func (n *Connection) expireSends(ctx context.Context) {
 }
 
 // stopSend does not call [AskUntil], because it must also work while the connection closes.
-func (n *Connection) stopSend(ctx context.Context, stop *protocol.Call, isBatch bool) ([]base.Position, error) {
+func (n *Connection) stopSend(ctx context.Context, stop *protocol.Call, isBatch bool) ([]base.Receipt, error) {
 	if isBatch {
-		return remote.Call[[]base.Position](ctx, n.client, stop, true)
+		return remote.Call[[]base.Receipt](ctx, n.client, stop, true)
 	}
-	position, err := remote.Call[base.Position](ctx, n.client, stop, true)
+	receipt, err := remote.Call[base.Receipt](ctx, n.client, stop, true)
 	if err != nil {
 		return nil, err
 	}
-	return []base.Position{position}, nil
+	return []base.Receipt{receipt}, nil
 }
 
 // explainStop returns the error of a stopped sender. It differs from err only if the connection is closed.

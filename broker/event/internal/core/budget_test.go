@@ -28,5 +28,5 @@ func TestBudget_ADeletedTopicMakesRoomForTheSendersOfOthers(t *testing.T) {
 	require.NoError(t, err)
 	require.NotNil(t, sender)
 	block.Must(b.DeleteTopic("deleted"))
-	assert.Equal(t, []base.Position{{Offset: 1}}, block.Must(sender.Stop()))
+	assert.Equal(t, []base.Receipt{{Offset: 1}}, block.Must(sender.Stop()))
 }

@@ -1,19 +1,24 @@
 package core
 
-import "time"
+import (
+	"container/heap"
+	"time"
+)
 
-// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders and the option Delay
-// keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
+// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders, ids and the option
+// Delay keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
 func (r *Replicated) MoveWaits(by time.Duration) {
 	step := by.Milliseconds()
 	r.call.Time = r.call.Time.Add(by)
 	for _, s := range r.senders {
 		moveTime(&s.deadline, step)
 	}
-	r.firstDeadline = 0 // the next call finds it
+	r.firstDeadline = 0 // the next call finds both
+	r.firstPeriodEnd = 0
 	for _, t := range r.Broker.topics.all() {
 		moveTime(&t.diskFullUntil, step)
 		t.delays.moveWaits(step)
+		t.ids.moveWaits(step)
 		for _, list := range t.arrivals {
 			for i := range list {
 				moveTime(&list[i].Due, step)
@@ -72,9 +77,21 @@ func (d *delays) moveWaits(step int64) {
 				run.Moved += step
 			}
 		}
-		q.inMemory.Reorder()
+		heap.Init(&q.inMemory)
 		q.runs.Reorder()
 	}
 	d.blocked = 0 // a first record may not be due any more
 	d.findFirst()
+}
+
+// moveWaits moves the periods, and follows the relative delayed records. ids may be nil.
+func (ids *idState) moveWaits(step int64) {
+	if ids == nil {
+		return
+	}
+	ids.Moved += step
+	for i := range ids.Periods {
+		moveTime(&ids.Periods[i].First, step)
+		moveTime(&ids.Periods[i].Last, step)
+	}
 }

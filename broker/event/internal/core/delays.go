@@ -1,14 +1,12 @@
 package core
 
 import (
-	"fmt"
+	"container/heap"
 	"math/bits"
 	"strings"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -22,43 +20,8 @@ type delays struct {
 	last        int64  // number of the last record
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
 	quarantined uint64 // set of the partitions whose first record is in a damaged block of a file
-}
 
-// A delayQueue has the delayed records of a partition.
-type delayQueue struct {
-	inMemory pqueue.Queue[*stored.Delayed]
-	runs     pqueue.Queue[*stored.Run] // in a file: the records on the disk
-	count    int                       // number of records in both
-}
-
-// first returns the time of the first record, and whether a run has that record. The time is [base.Never] if the
-// queue is empty.
-func (q *delayQueue) first() (first stored.DueTime, inRun bool) {
-	first.Due = base.Never
-	if len(q.inMemory) > 0 {
-		first = q.inMemory[0].Time
-	}
-	if len(q.runs) > 0 && q.runs[0].Next.Compare(first) < 0 {
-		return q.runs[0].Next, true
-	}
-	return first, false
-}
-
-func (q *delayQueue) due() int64 {
-	first, _ := q.first()
-	return first.Due
-}
-
-// popRun removes the first record of the runs.
-func (q *delayQueue) popRun(from remote.BlockReader) stored.Record {
-	run := q.runs.RemoveFirst()
-	first := run.Read(from, run.Records.First)
-	run.Records.DropBefore(run.Records.First + 1)
-	if run.Records.Len() > 0 {
-		run.Next = run.Read(from, run.Records.First).Time
-		q.runs.Add(run)
-	}
-	return first.Record
+	byID map[stored.IDHash]*delayedRecord // the records in memory that have an id
 }
 
 // firstDue returns when the earliest record is due, or the zero time if d is nil.
@@ -84,80 +47,72 @@ func (d *delays) findFirst() {
 	}
 }
 
-// dueAt returns when a record with these options is due, or 0 if it is not delayed.
-func (b *Broker) dueAt(o *base.SendOptions) (int64, error) {
-	switch {
-	case o.Delay < 0 || o.Delay > base.MaxDelay:
-		return 0, base.Invalid("delay", "%v is outside 0 through 3,650 days", o.Delay)
-	case o.NotBefore.IsZero() || o.NotBefore.Equal(time.UnixMilli(0)):
-		if o.Delay == 0 {
-			return 0, nil
-		}
-		return b.callTime() + 1 + base.Milliseconds(o.Delay), nil // callTime is rounded down
-	case o.Delay != 0:
-		return 0, base.Invalid("delay", "cannot be combined with not_before")
+// add adds a record in memory.
+func (d *delays) add(record *delayedRecord) {
+	q := &d.partitions[record.partition]
+	heap.Push(&q.inMemory, record)
+	q.count++
+	d.count++
+	d.first = min(d.first, record.Time.Due)
+	if !record.id.IsZero() {
+		d.byID[record.id] = record
 	}
-	if err := base.CheckTime("not_before", o.NotBefore); err != nil {
-		return 0, err
-	}
-	due := o.NotBefore.UnixMilli()
-	if o.NotBefore.After(time.UnixMilli(due)) {
-		due++
-	}
-	return due, nil
 }
 
-// delay adds a delayed record to the wanted partition, which may be anyPartition.
-func (t *topicState) delay(wanted int, record stored.Record, due int64, isRelative bool) (base.Position, error) {
-	if t.budget.isFull() {
-		return base.Position{}, t.budget.fullError()
+func newDelays(partitions int) *delays {
+	return &delays{
+		partitions: make([]delayQueue, partitions),
+		first:      base.Never,
+		byID:       map[stored.IDHash]*delayedRecord{},
+	}
+}
+
+// delay adds a delayed record to a partition that has room for it.
+func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash, when timing) base.Receipt {
+	if t.delays == nil {
+		t.delays = newDelays(len(t.partitions))
 	}
 	d := t.delays
-	if d == nil {
-		d = &delays{partitions: make([]delayQueue, len(t.partitions)), first: base.Never}
-	}
-	partition, err := t.findDelayRoom(d, wanted)
-	if err != nil {
-		return base.Position{}, err
-	}
-	if wanted == anyPartition {
-		t.turn = partition + 1
-	}
 	q := &d.partitions[partition]
-	if due < q.due() {
+	if when.due < q.due() {
 		t.wakeGroups(partition)
 	}
-	t.delays = d
-	d.first = min(d.first, due)
-	d.last++
-	d.count++
-	q.count++
 	if len(q.inMemory) == 0 && t.replicated.isFile() {
 		t.replicated.Estimate.AddRun(len(t.partitions))
 	}
-	q.inMemory.Add(&stored.Delayed{
-		Time:     stored.DueTime{Due: due, Number: d.last},
+	d.last++
+	d.add(&delayedRecord{id: id, partition: partition, Delayed: stored.Delayed{
+		Time:     stored.DueTime{Due: when.due, Number: d.last},
 		Record:   record,
-		Relative: isRelative && t.replicated.hasLevel(remote.ClockLevel),
-	})
+		Relative: when.isRelative && t.replicated.hasLevel(remote.ClockLevel),
+	}})
 	t.count(record.Size())
-	return base.Position{Partition: partition, Offset: base.Delayed}, nil
+	receipt := base.Receipt{Partition: partition, Offset: base.Delayed}
+	if !id.IsZero() {
+		t.ensureIDs()
+		t.endWaitsFor(id, receipt)
+	}
+	return receipt
 }
 
-func (t *topicState) findDelayRoom(d *delays, wanted int) (int, error) {
-	from := wanted
-	tries := 1
-	if wanted == anyPartition {
-		from = t.turn
-		tries = len(t.partitions)
+// removeDelayed removes a record, because it is published or cancelled.
+func (t *topicState) removeDelayed(record *delayedRecord) {
+	d := t.delays
+	q := &d.partitions[record.partition]
+	if first, _ := q.first(); first == record.Time {
+		d.blocked &^= base.Bit(record.partition) // the next record may not be due
 	}
-	for i := range tries {
-		if partition := (from + i) % len(t.partitions); d.partitions[partition].count < t.capacity {
-			return partition, nil
-		}
+	q.remove(t.replicated.blockReader(), record)
+	if d.byID[record.id] == record {
+		delete(d.byID, record.id)
 	}
-	return 0, fmt.Errorf("%w: %s of topic %q has %d delayed records, as many as capacity_per_partition allows",
-		broker.ErrFull, partitionName(wanted), t.name, t.capacity)
+	d.count--
+	if d.count == 0 {
+		t.delays = nil
+	} else if record.Time.Due == d.first {
+		d.findFirst()
+	}
+	t.count(-record.Record.Size())
 }
 
 // wakeGroups wakes the calls that wait for the partition or for an idle group, because the partition's first
@@ -209,30 +164,26 @@ func (t *topicState) publishBlocked() {
 
 // publishFirst moves the partition's first delayed record into its log, and returns its size.
 func (t *topicState) publishFirst(partition int) int {
-	d := t.delays
-	q := &d.partitions[partition]
-	var record stored.Record
-	first, inRun := q.first()
-	if inRun {
-		record = q.popRun(t.useDelayedBlocks(partition))
-		record.Text = strings.Clone(record.Text) // otherwise it would keep its whole block in memory
-		t.replicated.Estimate.AddMoved(record, false)
+	q := &t.delays.partitions[partition]
+	var first *delayedRecord
+	if _, inRun := q.first(); inRun {
+		first = readDelayed(t.useDelayedBlocks(partition), partition, q.runs[0], q.runs[0].Records.First)
+		first.Record.Text = strings.Clone(first.Record.Text) // otherwise it would keep its whole block in memory
+		t.replicated.Estimate.AddMoved(first.Record, false)
+		if !first.id.IsZero() {
+			t.replicated.Estimate.AddMovedID()
+		}
 	} else {
-		record = q.inMemory.RemoveFirst().Record
+		first = q.inMemory[0]
 	}
 	t.progressCount++
-	q.count--
-	d.count--
-	d.blocked &^= base.Bit(partition)
-	if d.count == 0 {
-		t.delays = nil
-	} else if first.Due == d.first {
-		d.findFirst()
+	t.removeDelayed(first)
+	t.noteArrival(partition, first.Time.Due)
+	offset := t.append(partition, first.Record)
+	if !first.id.IsZero() {
+		t.rememberID(first.id, stored.IDPlace{Partition: int32(partition), Offset: offset, WasDelayed: true})
 	}
-	t.count(-record.Size()) // append counts it again
-	t.noteArrival(partition, first.Due)
-	t.append(partition, record)
-	return record.Size()
+	return first.Record.Size()
 }
 
 // nextDue returns the time from which publishDue changes one of these partitions, or [base.Never].

@@ -28,9 +28,14 @@ func (r *Replicated) LimitWait(timeout time.Duration) {
 	r.firstDeadline = min(r.firstDeadline, s.deadline)
 }
 
-// ExpireSenders ends the waits whose deadlines have passed, and reports whether there were any. Call it directly
-// after [Replicated.Begin], unless the call must leave no trace.
-func (r *Replicated) ExpireSenders() bool {
+// Expire ends the waits of senders and the windows of ids whose time is over, and reports whether there were any. Call
+// it directly after [Replicated.Begin], unless the call must leave no trace.
+func (r *Replicated) Expire() bool {
+	hasExpired := r.expireSenders()
+	return r.expireIDs() || hasExpired
+}
+
+func (r *Replicated) expireSenders() bool {
 	now := r.time()
 	if now < r.firstDeadline {
 		return false
@@ -62,8 +67,14 @@ func (r *Replicated) ExpireSenders() bool {
 	return len(late) > 0
 }
 
-// ExpiryDue is for a client whose sender waits behind a batch; see [Replicated.SenderDue]. It may be too early.
-func (r *Replicated) ExpiryDue() int64 { return min(r.firstDeadline, base.Never-stopTime) + stopTime }
+// ExpiryDue is for a client whose sender has [base.Sent.NeedsExpiry]; see [Replicated.SenderDue]. It may be too early.
+func (r *Replicated) ExpiryDue() int64 {
+	due := min(r.firstDeadline, base.Never-stopTime) + stopTime
+	if r.Broker.budget != nil {
+		due = min(due, r.firstPeriodEnd)
+	}
+	return due
+}
 
 // pauseBatches makes the waiting batches of the session reserve no room, or reserve it again. It reports whether the
 // session has such a batch.

@@ -26,7 +26,7 @@ func (r *replica) waitWith(session remote.Session, records int, timeout time.Dur
 
 func (r *replica) expireAt(now int64) (hasExpired bool) {
 	r.now = now
-	r.call(1, func() { hasExpired = r.ExpireSenders() })
+	r.call(1, func() { hasExpired = r.Expire() })
 	return hasExpired
 }
 
@@ -39,11 +39,11 @@ func TestExpiry_TellsWaitingClientsWhenToCall(t *testing.T) {
 	r := newReplica(t, 2, 1)
 	r.send(0, "a", "b")
 	assert.Equal(t, never, r.ExpiryDue())
-	assert.False(t, r.waitWith(1, 1, 0).BehindBatch)
+	assert.False(t, r.waitWith(1, 1, 0).NeedsExpiry)
 	stopped := r.waitWith(1, 2, time.Second)
-	assert.False(t, stopped.BehindBatch)
-	assert.True(t, r.waitWith(1, 2, 3*time.Second).BehindBatch)
-	assert.True(t, r.waitWith(1, 1, 2*time.Second).BehindBatch)
+	assert.False(t, stopped.NeedsExpiry)
+	assert.True(t, r.waitWith(1, 2, 3*time.Second).NeedsExpiry)
+	assert.True(t, r.waitWith(1, 1, 2*time.Second).NeedsExpiry)
 	r.waitWith(1, 1, time.Nanosecond)
 	assert.True(t, r.expireAt(1002))
 	r.restart()

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // CheckInvariants returns an error for the first invariant that does not hold. It reads the whole state, and is only
@@ -42,7 +43,9 @@ func (b *Broker) verifyBudget() error {
 	b.budget.mu.Lock()
 	defer b.budget.mu.Unlock()
 	var records, deadLetters int
+	var ids int64
 	for _, t := range b.topics.all() {
+		ids += t.ids.count()
 		for i := range t.partitions {
 			for offset := t.earliest(i); offset < t.partitions[i].log.Next(); offset++ {
 				records += t.record(i, offset).Size()
@@ -60,7 +63,10 @@ func (b *Broker) verifyBudget() error {
 			deadLetters += dead
 		}
 	}
-	if counted := (usage{int64(records + deadLetters), int64(deadLetters)}); counted != b.budget.usage {
+	if ids != b.budget.ids {
+		return fmt.Errorf("%d ids are in their window, but %d counted", ids, b.budget.ids)
+	}
+	if counted := (usage{int64(records+deadLetters) + ids*stored.IDBudget, int64(deadLetters)}); counted != b.budget.usage {
 		return fmt.Errorf("%d bytes are stored, but %d counted", counted, b.budget.usage)
 	}
 	return nil
@@ -224,7 +230,7 @@ func (t *topicState) verifyDeliveries(g *group) error {
 			return fmt.Errorf("partition %d: counts %d dead letters instead of %d and %d",
 				i, p.deadLetters, listed[i], len(p.redeliveries))
 		}
-		if last := t.lastDelivery.Load(); p.delivery > last {
+		if last := t.broker.lastDelivery.Load(); p.delivery > last {
 			return fmt.Errorf("partition %d: delivery %d is after the last delivery, %d", i, p.delivery, last)
 		}
 	}

@@ -172,7 +172,7 @@ func (t *topicState) takeByKey(dst []base.ConsumerRecord, m *member, want demand
 		from = i + 1
 	}
 	want.giveTurn(m, len(taken) > 0)
-	last := t.lastDelivery.Add(int64(len(taken)))
+	last := t.broker.lastDelivery.Add(int64(len(taken)))
 	for i, e := range taken {
 		e.Delivery = last - int64(len(taken)-1-i)
 		e.Since = now

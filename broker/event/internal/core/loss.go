@@ -20,7 +20,7 @@ const reasonLost = "the process was lost"
 func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	c.Level = handOverLevel // only members of that level can be lost
 	r.Begin(c)
-	r.ExpireSenders()                  // because a dead letter may make room
+	r.Expire()                         // because a dead letter may make room
 	topics := r.Broker.topics.sorted() // a dead letter may make room, so the order of topics and groups shows
 	isLost := presence == remote.Absent
 	makesSuspects := isLost && r.makesSuspects(c.Session)

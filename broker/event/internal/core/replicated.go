@@ -20,10 +20,11 @@ type Replicated struct {
 	Broker   Broker
 	Estimate stored.Estimate // only a file reads it
 
-	blocks        remote.BlockReader     // nil for a cluster
-	senders       map[int64]*ownedSender // by the number of their call: senders that had to wait, until their stop
-	firstDeadline int64                  // no waiting sender has an earlier deadline; it may differ between copies
-	revocations   revocations            // of the current call
+	blocks         remote.BlockReader     // nil for a cluster
+	senders        map[int64]*ownedSender // by the number of their call: senders that had to wait, until their stop
+	firstDeadline  int64                  // no waiting sender has an earlier deadline; it may differ between copies
+	firstPeriodEnd int64                  // the same for the windows of ids
+	revocations    revocations            // of the current call
 
 	call           Call        // the current or last call
 	number         int64       // of that call; it identifies the member, the deliveries or the sender that it adds
@@ -44,6 +45,8 @@ type Call struct {
 	Group         string // for which the call takes or settles records, or empty
 	DiskFull      bool   // the call must add no dead letter, and must move few records (FI-06)
 	SkipsPayloads bool   // the call treats records on the disk as empty, so that it need not read them
+
+	HasNoDuplicates bool // the call is known to have none, so it need not search the ids on the disk
 }
 
 // revocations has the groups in which the current call has revoked deliveries, each with
@@ -54,6 +57,7 @@ type revocations map[*group]uint64
 func NewReplicated(capacity int, options broker.Options, blocks remote.BlockReader) (*Replicated, error) {
 	r := &Replicated{blocks: blocks, senders: map[int64]*ownedSender{}, revocations: revocations{}}
 	r.firstDeadline = base.Never
+	r.firstPeriodEnd = base.Never
 	r.Broker.replicated = r
 	if err := r.Broker.Init(capacity, options); err != nil {
 		return nil, err

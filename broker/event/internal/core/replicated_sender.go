@@ -27,10 +27,10 @@ func (r *Replicated) Send(topic, payload string, o base.SendOptions, mayWait boo
 		return base.Sent{}, err
 	}
 	o.Time = r.orCallTime(o.Time)
-	position, s, err := t.StartSend(payload, &o)
+	receipt, s, err := t.StartSend(payload, &o)
 	switch {
 	case s == nil:
-		return base.Sent{Position: position}, err
+		return base.Sent{Position: receipt}, err
 	case mayWait:
 		return r.claimSender(s), nil
 	}
@@ -58,7 +58,7 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 	case s.isWaiting():
 		return r.claimSender(s), nil
 	}
-	return base.Sent{Positions: s.positions()}, nil
+	return base.Sent{Positions: s.receipts()}, nil
 }
 
 func (r *Replicated) claimSender(s *Sender) base.Sent {
@@ -70,25 +70,26 @@ func (r *Replicated) claimSender(s *Sender) base.Sent {
 		s.batch.needsLease = !r.isFile()
 	}
 	t := s.state
-	return base.Sent{Waiting: r.number, BehindBatch: t.hasBatches && t.senders[manyPartitions].Front() != s.element}
+	isNeedsExpiry := t.hasBatches && t.senders[manyPartitions].Front() != s.element
+	return base.Sent{Waiting: r.number, NeedsExpiry: isNeedsExpiry || t.budget != nil && t.budget.ids > 0}
 }
 
 // StopSend is [Sender.Stop] for the session's sender of the call with this number. It also reports whether the
 // sender has a batch.
-func (r *Replicated) StopSend(number int64) (positions []base.Position, isBatch bool, err error) {
+func (r *Replicated) StopSend(number int64) (receipts []base.Receipt, isBatch bool, err error) {
 	s, found := r.senders[number]
 	if !found || s.session != r.call.Session {
 		const format = "%w: the cluster has forgotten the record that waited for room"
 		return nil, false, fmt.Errorf(format, broker.ErrUnknownOutcome)
 	}
 	delete(r.senders, number)
-	positions, err = s.Stop()
+	receipts, err = s.Stop()
 	if s.isExpired && errors.Is(err, broker.ErrFull) {
 		if room := s.state.roomFor(nil); room.fits(s.Sender) { // so err gives a wrong reason
 			err = fmt.Errorf("%w: topic %q had no room before the timeout was over", broker.ErrFull, s.state.name)
 		}
 	}
-	return positions, s.batch != nil, err
+	return receipts, s.batch != nil, err
 }
 
 // HasSenders reports whether a sender had to wait, and is not stopped yet.
@@ -116,7 +117,7 @@ func (r *Replicated) LiftLimits() (dropped int64) {
 		switch {
 		case !s.isWaiting():
 		case s.batch != nil:
-			dropped += int64(len(s.batch.records))
+			dropped += int64(s.batch.need.records)
 		default:
 			dropped++
 		}

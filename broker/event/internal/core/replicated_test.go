@@ -295,7 +295,7 @@ func TestReplicated_KeepsSendersThatWait(t *testing.T) {
 		_, _, err := r.StopSend(single)
 		assert.ErrorIs(t, err, broker.ErrUnknownOutcome, "the sender of another session")
 	})
-	for number, want := range map[int64][]base.Position{single: {{Offset: 2}}, batch: {{Offset: 3}, {Offset: 4}}} {
+	for number, want := range map[int64][]base.Receipt{single: {{Offset: 2}}, batch: {{Offset: 3}, {Offset: 4}}} {
 		r.call(1, func() {
 			positions, isBatch, err := r.StopSend(number)
 			require.NoError(t, err)
@@ -336,7 +336,7 @@ func TestReplicated_AnAbsentOrGoneSessionReservesNothing(t *testing.T) {
 		r.call(2, func() {
 			positions, _, err := r.StopSend(single)
 			require.NoError(t, err)
-			assert.Equal(t, []base.Position{{Offset: 1}}, positions)
+			assert.Equal(t, []base.Receipt{{Offset: 1}}, positions)
 		})
 		mayComeBack := presence == remote.Absent
 		assert.Equal(t, mayComeBack, r.HasSenders())

@@ -57,16 +57,20 @@ func (b *Broker) restoreSender(saved stored.Sender) *Sender {
 	s := &Sender{
 		record:    saved.Record,
 		partition: saved.Partition,
-		position:  [1]base.Position{saved.Position},
+		id:        saved.Record.IDHash(),
+		receipt:   [1]base.Receipt{saved.Position},
 		done:      make(chan struct{}),
 		published: saved.Published,
 	}
 	if batch := saved.Batch; batch != nil {
 		s.batch = &sendBatch{
-			records: batch.Records, partitions: batch.Partitions, positions: batch.Positions,
+			records: batch.Records, partitions: batch.Partitions, receipts: batch.Positions,
 			needsLease: batch.NeedsLease, isPaused: batch.Paused,
 		}
-		s.batch.countShares()
+		for i, record := range batch.Records {
+			setAt(&s.batch.ids, len(batch.Records), i, record.IDHash())
+		}
+		s.batch.need = s.batch.needOf(false)
 	}
 	s.state = staleTopic(saved.Topic)
 	if saved.Waiting || saved.Expired {
@@ -91,6 +95,9 @@ func (t *topicState) restore(saved stored.Topic) {
 	t.turn = saved.Turn
 	t.diskFullUntil = saved.CrampedUntil
 	t.arrivals = cloneArrivals(saved.Arrivals)
+	if saved.IDs != nil {
+		t.restoreIDs(saved.IDs)
+	}
 	if saved.Delays != nil {
 		t.restoreDelays(saved.Delays)
 	}
@@ -115,21 +122,36 @@ func (t *topicState) restore(saved stored.Topic) {
 	}
 }
 
+func (t *topicState) restoreIDs(saved *stored.IDs) {
+	t.ensureIDs()
+	t.ids.IDs = *saved
+	t.ids.Recent = nil
+	for _, id := range saved.Recent {
+		t.ids.recent.put(id.Hash, id.Place)
+	}
+	t.countIDs(saved.Count())
+	t.schedulePeriodEnd()
+}
+
 func (t *topicState) restoreDelays(saved *stored.Delays) {
-	d := &delays{partitions: make([]delayQueue, len(saved.Partitions)), last: saved.Last, blocked: saved.Blocked}
+	d := newDelays(len(saved.Partitions))
+	d.last = saved.Last
+	d.blocked = saved.Blocked
 	d.quarantined = saved.Quarantined
 	for i, savedQueue := range saved.Partitions {
-		q := &d.partitions[i]
-		for _, delayed := range savedQueue.Records { // a sorted list is a valid queue
-			q.inMemory = append(q.inMemory, &delayed)
+		for _, delayed := range savedQueue.Records {
+			d.add(&delayedRecord{Delayed: delayed, id: delayed.Record.IDHash(), partition: i})
 			t.count(delayed.Record.Size())
 		}
-		q.count = len(q.inMemory)
+		q := &d.partitions[i]
 		for _, run := range savedQueue.Runs {
 			q.runs.Add(&run)
-			q.count += run.Records.Len()
+			q.count += run.Len()
+			d.count += run.Len()
 		}
-		d.count += q.count
+	}
+	if len(d.byID) > 0 {
+		t.ensureIDs()
 	}
 	d.findFirst()
 	t.delays = d

@@ -15,45 +15,80 @@ const (
 	manyPartitions = -2 // the sender has a batch
 )
 
-// StartSend publishes or delays a record, and returns its position. If the record has no room, StartSend instead
+// StartSend publishes or delays a record, and returns its receipt. If the record has no room, StartSend instead
 // returns a sender that waits in the queue. It allocates no sender otherwise.
-func (t *Topic) StartSend(payload string, o *base.SendOptions) (base.Position, *Sender, error) {
+func (t *Topic) StartSend(payload string, o *base.SendOptions) (base.Receipt, *Sender, error) {
 	if _, err := t.current(); err != nil {
-		return base.Position{}, nil, err
+		return base.Receipt{}, nil, err
 	}
 	record, err := t.broker.newRecord(payload, o)
 	if err != nil {
-		return base.Position{}, nil, err
-	}
-	due, err := t.broker.dueAt(o)
-	if err != nil {
-		return base.Position{}, nil, err
+		return base.Receipt{}, nil, err
 	}
 	s := Sender{topic: *t, record: record}
+	var when timing
+	isPlain := isPlain(o)
+	if !isPlain {
+		if when, err = timingOf(o, t.broker.callTime); err != nil {
+			return base.Receipt{}, nil, err
+		}
+		s.id = stored.HashID(o.ID)
+	}
 	err = s.lock(func(state *topicState) (err error) {
 		s.partition, err = state.choosePartition(o.Partition, o.Key)
 		return err
 	})
 	if err != nil {
-		return base.Position{}, nil, err
+		return base.Receipt{}, nil, err
 	}
 	s.state.mu.DeferWake()
 	defer s.state.mu.UnlockAndWake()
-	if due != 0 {
-		position, err := s.state.delay(s.partition, record, due, o.Delay != 0)
-		return position, nil, err
+	if !isPlain {
+		return s.state.sendSpecial(&s, when)
 	}
-	if s.state.send(&s) {
-		return s.position[0], nil, nil
-	}
-	queued := new(s)
-	s.state.enqueue(queued)
-	return base.Position{}, queued, nil
+	return s.state.sendOrEnqueue(&s)
 }
 
-// newRecord validates everything except the partition, which depends on the topic.
+// isPlain reports whether the options have neither an id nor a delay.
+func isPlain(o *base.SendOptions) bool {
+	return o.ID == "" && o.Delay == 0 && o.NotBefore.IsZero() && !o.Replace
+}
+
+// sendSpecial is sendOrEnqueue for a record that may have an id or a delay.
+func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, queued *Sender, err error) {
+	var replaced *delayedRecord
+	if !s.id.IsZero() {
+		if receipt, replaced = t.findDuplicate(s.id, when.replaces); receipt.Duplicate {
+			return receipt, nil, nil
+		}
+		if err := t.checkIDRoom(); err != nil {
+			return receipt, nil, err
+		}
+	}
+	if when.due == 0 {
+		receipt, queued, err = t.sendOrEnqueue(s)
+	} else {
+		receipt, err = t.sendDelayed(s, when, replaced)
+	}
+	if !s.id.IsZero() && (t.hasBatches || replaced != nil) { // it may have freed room
+		t.sendWaiting()
+	}
+	return receipt, queued, err
+}
+
+// sendOrEnqueue publishes the sender's record, or else returns a copy of the sender that waits.
+func (t *topicState) sendOrEnqueue(s *Sender) (base.Receipt, *Sender, error) {
+	if t.send(s) {
+		return s.receipt[0], nil, nil
+	}
+	queued := new(*s)
+	t.enqueue(queued)
+	return base.Receipt{}, queued, nil
+}
+
+// newRecord validates the texts, the time and the timeout.
 func (b *Broker) newRecord(payload string, o *base.SendOptions) (stored.Record, error) {
-	if err := base.CheckTexts(&b.limits, payload, o.Key, o.Headers); err != nil {
+	if err := base.CheckTexts(&b.limits, payload, o.Key, o.Headers, o.ID); err != nil {
 		return stored.Record{}, err
 	}
 	at := o.Time
@@ -66,9 +101,9 @@ func (b *Broker) newRecord(payload string, o *base.SendOptions) (stored.Record, 
 	if err := base.CheckTimeout(o.Timeout); err != nil {
 		return stored.Record{}, err
 	}
-	size := base.AttributesSize(o.Key, o.Headers)
+	size := base.AttributesSize(o.Key, o.Headers) + base.IDSize(o.ID)
 	text := append(make([]byte, 0, len(payload)+size), payload...)
-	text = base.AppendAttributes(text, o.Key, o.Headers, at)
+	text = base.AppendID(base.AppendAttributes(text, o.Key, o.Headers, at), o.ID)
 	// A conversion to a string would copy the text again.
 	return stored.Record{Text: unsafe.String(&text[0], len(text)), Attributes: int32(size)}, nil
 }
@@ -93,8 +128,18 @@ func (t *topicState) send(s *Sender) bool {
 	if s.partition == anyPartition {
 		t.turn = partition + 1
 	}
-	s.position[0] = base.Position{Partition: partition, Offset: t.append(partition, s.record)}
+	s.receipt[0] = base.Receipt{Partition: partition, Offset: t.append(partition, s.record)}
+	if !s.id.IsZero() {
+		t.useID(s.id, s.receipt[0])
+	}
 	return true
+}
+
+// useID follows the publication of a sender's record with an id.
+func (t *topicState) useID(id stored.IDHash, receipt base.Receipt) {
+	t.ensureIDs()
+	t.rememberID(id, stored.IDPlace{Partition: int32(receipt.Partition), Offset: receipt.Offset})
+	t.endWaitsFor(id, receipt)
 }
 
 // findRoom returns the wanted partition and whether it has room. For anyPartition it returns the

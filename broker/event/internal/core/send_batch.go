@@ -2,6 +2,7 @@ package core
 
 import (
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -26,51 +27,111 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 		return nil, err
 	}
 	defer s.state.mu.Unlock()
-	switch r := s.state.roomFor(nil); {
-	case r.fits(s):
-		s.state.publishInto(s, &r)
-	case timeout == 0:
-		return nil, s.fullError()
-	default:
-		s.state.enqueue(s)
+	hasIDs := batch.ids != nil
+	if err := s.state.sendBatch(s, timeout != 0); err != nil {
+		return nil, err
+	}
+	if hasIDs { // it may have freed room
+		s.state.sendWaiting()
 	}
 	return s, nil
 }
 
-// A sendBatch has the records of a sender of StartSendMany.
-type sendBatch struct {
-	records    []stored.Record // nil once they are published
-	partitions []int           // by record: the partition in which it must be, or anyPartition; nil once published
-	positions  []base.Position // by record, once they are published
+// sendBatch publishes the sender's batch, or makes the sender wait.
+func (t *topicState) sendBatch(s *Sender, mayWait bool) error {
+	replaced, err := t.findDuplicates(s)
+	if err != nil {
+		return err
+	}
+	if s.batch.timings != nil {
+		return t.sendWithDelays(s, replaced)
+	}
+	switch r := t.roomFor(nil); {
+	case r.fits(s):
+		t.publishBatch(s.batch, &r, nil)
+	case !mayWait:
+		return s.fullError()
+	default:
+		t.enqueue(s)
+	}
+	return nil
+}
 
-	shares   []share // of the partitions that records must be in
-	anywhere int     // number of records for anyPartition
+// A sendBatch has the records of a sender of StartSendMany. Its lists are by record. Only the receipts outlast the
+// publication.
+type sendBatch struct {
+	records    []stored.Record
+	partitions []int           // the partition in which the record must be, anyPartition, or a mark of a duplicate
+	ids        []stored.IDHash // nil if no record has an id
+	timings    []timing        // nil if no record is delayed
+	receipts   []base.Receipt  // nil until the first is known
+
+	need need // of the records that enter the log
 
 	needsLease bool // on a cluster: it reserves room only while its client has a lease
 	isPaused   bool // that lease has ended
 }
 
-// A share is the number of records of a batch that must be in a partition.
-type share struct{ partition, records int }
+// Marks of duplicates in sendBatch.partitions. Files and clusters store them.
+const (
+	knownDuplicate = -3 // the record has its receipt
+	firstRepeat    = -4 // less i: the record has the id of record i of the batch
+)
+
+func (b *sendBatch) isDuplicate(i int) bool { return b.partitions[i] <= knownDuplicate }
+
+func (b *sendBatch) isDelayed(i int) bool { return b.timings != nil && b.timings[i].due != 0 }
+
+func (b *sendBatch) id(i int) stored.IDHash {
+	if b.ids == nil {
+		return stored.IDHash{}
+	}
+	return b.ids[i]
+}
+
+func (b *sendBatch) replaces(i int) bool { return b.timings != nil && b.timings[i].replaces }
+
+// setAt sets an element of a list that is nil as long as all its n elements are zero.
+func setAt[T comparable](list *[]T, n, i int, value T) {
+	if *list == nil && value != *new(T) {
+		*list = make([]T, n)
+	}
+	if *list != nil {
+		(*list)[i] = value
+	}
+}
 
 // newSendBatch validates everything except the partitions, which depend on the topic.
 func (b *Broker) newSendBatch(records []base.ProducerRecord) (*sendBatch, error) {
 	batch := &sendBatch{records: make([]stored.Record, len(records)), partitions: make([]int, len(records))}
 	var now time.Time // read only if a record needs it, because a replicated broker must read no clock
+	var callTime func() int64
 	var bytes int64
+	var o base.SendOptions
 	for i := range records {
 		if b.budget != nil && bytes >= b.budget.max {
 			return nil, neverFits("the first %d of %d count as %d bytes, but the option max_bytes is %d",
 				i, len(records), bytes, b.budget.max)
 		}
-		o := base.SendOptions{Key: records[i].Key, Headers: records[i].Headers, Time: records[i].Time}
+		r := &records[i]
+		o.Key, o.Headers, o.Time, o.ID = r.Key, r.Headers, r.Time, r.ID
+		o.Delay, o.NotBefore, o.Replace = r.Delay, r.NotBefore, r.Replace
 		if o.Time.IsZero() {
 			if now.IsZero() {
 				now = time.Now()
 			}
 			o.Time = now
 		}
-		record, err := b.newRecord(records[i].Payload, &o)
+		record, err := b.newRecord(r.Payload, &o)
+		if err == nil && !isPlain(&o) {
+			if callTime == nil {
+				callTime = sync.OnceValue(b.callTime) // equal delays end together
+			}
+			var when timing
+			when, err = timingOf(&o, callTime)
+			setAt(&batch.timings, len(records), i, when)
+			setAt(&batch.ids, len(records), i, stored.HashID(o.ID))
+		}
 		if err != nil {
 			return nil, base.InvalidItem(err, "records", "record", i)
 		}
@@ -89,15 +150,28 @@ func (b *sendBatch) choosePartitions(t *topicState, records []base.ProducerRecor
 		}
 		b.partitions[i] = partition
 	}
-	b.countShares()
-	for _, s := range b.shares {
-		if s.records > t.capacity {
-			return neverFits("%d are for partition %d, but capacity_per_partition is %d",
-				s.records, s.partition, t.capacity)
+	b.need = b.needOf(false)
+	if err := t.checkCanFit(b.need, ""); err != nil {
+		return err
+	}
+	if b.timings != nil {
+		if err := t.checkCanFit(b.needOf(true), " delayed records"); err != nil {
+			return err
 		}
 	}
-	if most := int64(len(t.partitions)) * int64(t.capacity); int64(len(records)) > most {
-		return neverFits("they are %d, but all partitions of topic %q together hold %d", len(records), t.name, most)
+	return b.markRepeats()
+}
+
+// checkCanFit needs no lock. what follows the number in the error.
+func (t *topicState) checkCanFit(d need, what string) error {
+	for _, s := range d.shares {
+		if s.records > t.capacity {
+			return neverFits("%d%s are for partition %d, but capacity_per_partition is %d",
+				s.records, what, s.partition, t.capacity)
+		}
+	}
+	if most := int64(len(t.partitions)) * int64(t.capacity); int64(d.records) > most {
+		return neverFits("they are %d%s, but all partitions of topic %q together hold %d", d.records, what, t.name, most)
 	}
 	return nil
 }
@@ -106,21 +180,98 @@ func neverFits(format string, args ...any) error {
 	return base.Invalid("records", "can never fit: %s", fmt.Sprintf(format, args...))
 }
 
-// countShares derives shares and anywhere from the partitions.
-func (b *sendBatch) countShares() {
+// markRepeats marks the records whose id an earlier record of the batch has (EX-40).
+func (b *sendBatch) markRepeats() error {
+	if b.ids == nil {
+		return nil
+	}
+	firsts := make(map[stored.IDHash]int, len(b.ids))
+	for i, id := range b.ids {
+		first, isRepeat := firsts[id]
+		switch {
+		case id.IsZero():
+		case !isRepeat:
+			firsts[id] = i
+		case b.replaces(i):
+			return base.Invalid("records", "replace of record %d: record %d has the same id", i, first)
+		default:
+			b.partitions[i] = firstRepeat - first
+		}
+	}
+	return nil
+}
+
+// findDuplicates marks the records whose id the topic remembers, and returns the delayed records that the batch
+// replaces. It fails if the broker has no room for ids.
+func (t *topicState) findDuplicates(s *Sender) (replaced []*delayedRecord, err error) {
+	b := s.batch
+	if b.ids == nil {
+		return nil, nil
+	}
+	hasNewID := false
+	for i, id := range s.newIDs {
+		receipt, old := t.findDuplicate(id, b.replaces(i))
+		if receipt.Duplicate {
+			b.markDuplicate(i, receipt)
+			continue
+		}
+		hasNewID = true
+		if old != nil {
+			replaced = append(replaced, old)
+		}
+	}
+	b.need = b.needOf(false)
+	if hasNewID {
+		err = t.checkIDRoom()
+	}
+	return replaced, err
+}
+
+func (b *sendBatch) markDuplicate(i int, receipt base.Receipt) {
+	setAt(&b.receipts, len(b.records), i, receipt)
+	b.partitions[i] = knownDuplicate
+}
+
+// needOf returns the room that the delayed records need, or that the others need.
+func (b *sendBatch) needOf(delayed bool) (d need) {
 	var counts [base.MaxPartitions]int
-	b.shares = nil
-	b.anywhere = 0
-	for _, partition := range b.partitions {
+	for i, partition := range b.partitions {
+		if b.isDuplicate(i) || b.isDelayed(i) != delayed {
+			continue
+		}
+		d.records++
 		if partition == anyPartition {
-			b.anywhere++
+			d.anywhere++
 		} else {
 			counts[partition]++
 		}
 	}
 	for partition, n := range counts {
 		if n > 0 {
-			b.shares = append(b.shares, share{partition, n})
+			d.shares = append(d.shares, share{partition, n})
 		}
 	}
+	return d
+}
+
+// publishBatch publishes a batch that fits the rooms, and uses them up. inDelays is only for a batch with delayed
+// records, and their shares must be set aside in it.
+func (t *topicState) publishBatch(b *sendBatch, inLog, inDelays *room) {
+	inLog.setAside(&b.need)
+	if b.receipts == nil {
+		b.receipts = make([]base.Receipt, len(b.records))
+	}
+	for i, record := range b.records {
+		switch partition := b.partitions[i]; {
+		case partition == knownDuplicate:
+		case partition <= firstRepeat:
+			b.receipts[i] = b.receipts[firstRepeat-partition]
+			b.receipts[i].Duplicate = true
+		case b.isDelayed(i):
+			b.receipts[i] = t.delay(t.takeTurn(partition, inDelays), record, b.id(i), b.timings[i])
+		default:
+			b.receipts[i] = t.publishInto(inLog, partition, record, b.id(i))
+		}
+	}
+	*b = sendBatch{receipts: b.receipts, needsLease: b.needsLease, isPaused: b.isPaused}
 }

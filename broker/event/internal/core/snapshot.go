@@ -31,15 +31,15 @@ func (s *ownedSender) snapshot() stored.Sender {
 		Topic:     s.state.name,
 		Partition: s.partition,
 		Record:    s.record,
-		Position:  s.position[0],
+		Position:  s.receipt[0],
 		Waiting:   s.isWaiting(),
 		Published: s.published,
 		Deadline:  s.deadline,
 		Expired:   s.isExpired && !s.state.stale.Load(),
 	}
-	if b := s.batch; b != nil { // the copy shares the lists, because their elements never change
+	if b := s.batch; b != nil { // the copy shares the records, because they never change
 		copied.Batch = &stored.Batch{
-			Records: b.records, Partitions: b.partitions, Positions: b.positions,
+			Records: b.records, Partitions: slices.Clone(b.partitions), Positions: slices.Clone(b.receipts),
 			NeedsLease: b.needsLease, Paused: b.isPaused,
 		}
 	}
@@ -53,6 +53,7 @@ func (t *topicState) snapshot() stored.Topic {
 		Delays:       t.delays.snapshot(),
 		CrampedUntil: t.diskFullUntil,
 		Arrivals:     cloneArrivals(t.arrivals),
+		IDs:          t.snapshotIDs(),
 	}
 	for i := range t.partitions {
 		log := &t.partitions[i].log
@@ -68,6 +69,23 @@ func (t *topicState) snapshot() stored.Topic {
 	return copied
 }
 
+// snapshotIDs leaves out the forgotten ids, so that all replicas have the same snapshot. A file leaves that to package
+// snapshot, because it would have to read blocks.
+func (t *topicState) snapshotIDs() *stored.IDs {
+	if t.ids == nil {
+		return nil
+	}
+	copied := t.ids.IDs
+	copied.Periods = slices.Clone(copied.Periods)
+	for id, place := range t.ids.recent.all {
+		if t.replicated.isFile() || t.isRemembered(place) {
+			copied.Recent = append(copied.Recent, stored.ID{Hash: id, Place: place})
+		}
+	}
+	slices.SortFunc(copied.Recent, stored.CompareIDs)
+	return &copied
+}
+
 // snapshot returns nil if d is nil.
 func (d *delays) snapshot() *stored.Delays {
 	if d == nil {
@@ -78,7 +96,7 @@ func (d *delays) snapshot() *stored.Delays {
 	for i := range d.partitions {
 		q := &copied.Partitions[i]
 		for _, delayed := range d.partitions[i].inMemory {
-			q.Records = append(q.Records, *delayed)
+			q.Records = append(q.Records, delayed.Delayed)
 		}
 		slices.SortFunc(q.Records, stored.CompareDelayed)
 		for _, run := range d.partitions[i].runs {
@@ -194,6 +212,9 @@ func (r *Replicated) BlockBytes() int64 {
 			size += t.onDisk[i].Size()
 		}
 		size += t.delays.blockBytes()
+		if t.ids != nil {
+			size += t.ids.BlockBytes()
+		}
 		for _, g := range t.groups {
 			size += g.deliveries.deadOnDisk.Size() + g.keys.blockBytes()
 		}

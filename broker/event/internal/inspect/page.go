@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -38,6 +39,25 @@ func Peek(b *core.Broker, topic, group string, partition int, offset int64, limi
 		records = g.Unsettled(partition, offset)
 	}
 	return page(records, limit, func(r *base.ConsumerRecord) *base.ConsumerRecord { return r }), nil
+}
+
+// Delayed returns a page of the delayed records that come after this place (EX-41).
+func Delayed(
+	b *core.Broker, topic string, afterDue time.Time, afterSequence int64, limit int,
+) ([]base.DelayedRecord, error) {
+	v, err := b.View(topic)
+	if err != nil {
+		return nil, err
+	}
+	defer v.Close()
+	if err := cmp.Or(base.CheckTime("after_due", afterDue), checkLimit(limit)); err != nil {
+		return nil, err
+	}
+	if afterSequence < 0 {
+		return nil, base.Invalid("after_sequence", "%d is negative", afterSequence)
+	}
+	records := v.Delayed(afterDue.UnixMilli(), afterSequence)
+	return page(records, limit, func(d *base.DelayedRecord) *base.ConsumerRecord { return &d.Record }), nil
 }
 
 // FailuresAfter returns a page of the dead letters whose delivery numbers are above after (EX-32).

@@ -54,6 +54,7 @@ func topicStatus(v core.View) base.TopicStatus {
 		NextDue:    details.NextDue,
 		Blocked:    v.Blocked(),
 	}
+	s.IDs, s.IDWindow = v.IDs()
 	for _, p := range description.Partitions {
 		s.Retained += p.Retained
 		s.Sent += p.Next

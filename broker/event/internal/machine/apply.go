@@ -57,6 +57,10 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 		return m.stopSend(c)
 	case protocol.ExpireSends:
 		return true, nil
+	case protocol.Cancel:
+		return b.Cancel(c.Topic, c.ID)
+	case protocol.SetIDWindow:
+		return b.SetIDWindow(c.Topic, c.Window)
 
 	case protocol.Poll:
 		return m.poll(c)
@@ -113,6 +117,8 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 		return inspect.Peek(b, c.Topic, c.Group, c.Partition, c.Offset, c.Count)
 	case protocol.FailuresAfter:
 		return inspect.FailuresAfter(b, c.Topic, c.Group, c.Delivery, c.Count)
+	case protocol.Delayed:
+		return inspect.Delayed(b, c.Topic, c.Now, c.Offset, c.Count)
 	}
 	_, err := b.Topic(c.Topic) // the replicas of every release report an unknown topic first
 	return nil, cmp.Or[error](err, remote.ErrMalformed)
@@ -161,13 +167,13 @@ func (m *stateMachine) limitWait(c *protocol.Call, sent base.Sent) {
 	}
 }
 
-// stopSend returns a position, or a list of positions for a batch.
+// stopSend returns a receipt, or a list of receipts for a batch.
 func (m *stateMachine) stopSend(c *protocol.Call) (any, error) {
-	positions, isBatch, err := m.core.StopSend(c.Stamp)
+	receipts, isBatch, err := m.core.StopSend(c.Stamp)
 	if err != nil || isBatch {
-		return positions, err
+		return receipts, err
 	}
-	return positions[0], nil
+	return receipts[0], nil
 }
 
 func (m *stateMachine) poll(c *protocol.Call) (protocol.Sized[base.Record], error) {

@@ -79,10 +79,11 @@ func (m *fileMachine) applyEntry(e *remote.Entry, isReplay bool) (any, remote.Ef
 	}
 	call.DiskFull = e.NoRoom
 	call.SkipsPayloads = isReplay && m.needsNoPayloads(op, c, e.LeavesOut)
+	call.HasNoDuplicates = isReplay && !e.LeavesOut
 	before := m.core.Estimate
 	hadSenders := m.core.HasSenders()
 	m.core.Begin(call)
-	hasExpired := m.core.ExpireSenders()
+	hasExpired := m.core.Expire()
 	value, err := m.apply(op, c)
 	effect := op.Effect(c, value, err)
 	m.leftOut = effect == remote.Nothing || leavesOut(value) // side effects may put a refused call into the journal
@@ -146,15 +147,24 @@ func recordBytes(c *protocol.Call) int {
 	size := stored.RecordItemOverhead + len(c.Payload)
 	if c.Send != nil {
 		size = stored.MovedItemOverhead + len(c.Payload) + base.AttributesSize(c.Send.Key, c.Send.Headers)
+		size += idBytes(c.Send.ID)
 	}
 	for i := range c.Messages {
 		size += stored.RecordItemOverhead + len(c.Messages[i].Payload)
 	}
 	for i := range c.Records {
 		r := &c.Records[i]
-		size += stored.MovedItemOverhead + len(r.Payload) + base.AttributesSize(r.Key, r.Headers)
+		size += stored.MovedItemOverhead + len(r.Payload) + base.AttributesSize(r.Key, r.Headers) + idBytes(r.ID)
 	}
 	return size
+}
+
+// idBytes returns the most bytes that an id takes in a file: in its record, and in a run of ids.
+func idBytes(id string) int {
+	if id == "" {
+		return 0
+	}
+	return base.IDSize(id) + stored.IDOverhead
 }
 
 func (m *fileMachine) End(e remote.Entry, lost bool) remote.Effect {

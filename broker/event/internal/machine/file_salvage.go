@@ -14,11 +14,11 @@ import (
 
 func (m *fileMachine) LeftOut() bool { return m.leftOut }
 
-// leavesOut reports whether a result shows that some records of the call were refused, or wait for room.
+// leavesOut reports whether a result shows that some records of the call were refused, are duplicates, or wait.
 func leavesOut(result any) bool {
 	offsets, _ := result.([]int64)
 	sent, _ := result.(base.Sent)
-	return sent.Waiting != 0 || slices.Contains(offsets, base.Full)
+	return sent.Waiting != 0 || sent.Duplicates() > 0 || slices.Contains(offsets, base.Full)
 }
 
 func (m *fileMachine) BeginAdditions() (dropped int64) { return m.core.LiftLimits() }
@@ -30,6 +30,7 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 	}
 	switch protocol.Find(c.Op, e.Level) {
 	case protocol.Create, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
+	case protocol.Cancel, protocol.SetIDWindow: // they name no delivery
 	case protocol.Publish, protocol.Send, protocol.StartSend:
 		dropped = 1
 	case protocol.PublishMany, protocol.SendMany, protocol.StartSendMany:

@@ -37,10 +37,10 @@ func (m *stateMachine) Apply(from remote.Session, now time.Time, level codec.Lev
 	}
 	m.undo = nil
 	m.core.Begin(core.Call{Session: from, Time: now, Level: level})
-	m.core.ExpireSenders()
+	m.core.Expire()
 	value, err := m.apply(protocol.Find(c.Op, level), &c) // an unknown operation also takes a number
 	m.core.End()
-	result := remote.NewResult(level, value, err)
+	result := remote.NewResult(level, hideIDs(level, value), err)
 	if m.undo != nil {
 		result.Undo = level.Append(nil, m.undo)
 	}
@@ -55,7 +55,7 @@ func (m *stateMachine) Query(level codec.Level, data []byte) remote.Result {
 		return remote.NewResult(level, nil, remote.ErrMalformed)
 	}
 	value, err := m.apply(op, &c)
-	return remote.NewResult(level, value, err)
+	return remote.NewResult(level, hideIDs(level, value), err)
 }
 
 func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {

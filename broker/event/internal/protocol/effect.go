@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -54,8 +55,17 @@ func publishManyEffect(_ *Call, result any) remote.Effect {
 	return effectIf(slices.ContainsFunc(result.([]int64), isPublished), remote.Added)
 }
 
-func sendManyEffect(c *Call, _ any) remote.Effect {
-	return effectIf(len(c.Records) > 0, remote.Added)
+func sendEffect(_ *Call, result any) remote.Effect {
+	return effectIf(!result.(base.Sent).Position.Duplicate, remote.Added)
+}
+
+func sendManyEffect(c *Call, result any) remote.Effect {
+	sent := result.(base.Sent)
+	return effectIf(len(c.Records) > sent.Duplicates(), remote.Added)
+}
+
+func idWindowEffect(c *Call, result any) remote.Effect {
+	return effectIf(result.(time.Duration).Milliseconds() != base.Milliseconds(c.Window), remote.Changed)
 }
 
 func pollEffect(_ *Call, result any) remote.Effect {

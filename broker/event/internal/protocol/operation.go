@@ -23,12 +23,14 @@ var (
 
 	Publish       = define(1, "publish", Flows, publishEffect)
 	PublishMany   = define(1, "publish_many", Flows, publishManyEffect)
-	Send          = define(1, "send", Flows, always(remote.Added))
-	StartSend     = define(1, "start_send", Flows, always(remote.Added))
+	Send          = define(1, "send", Flows, sendEffect)
+	StartSend     = define(1, "start_send", Flows, sendEffect)
 	SendMany      = define(4, "send_many", Flows, sendManyEffect)
 	StartSendMany = define(4, "start_send_many", Flows, sendManyEffect)
 	StopSend      = define(1, "stop_send", Releases, always(remote.Changed))
 	ExpireSends   = define(5, "expire_sends", Changes, always(remote.Nothing)) // does only what every change does first
+	Cancel        = define(5, "cancel", Flows, ifTrue(remote.Changed))
+	SetIDWindow   = define(5, "set_id_window", Changes, idWindowEffect)
 
 	Poll     = define(1, "poll", Flows, pollEffect)
 	Ack      = define(1, "ack", Flows, ifTrue(remote.Changed))
@@ -62,6 +64,7 @@ var (
 	Pending       = define(4, "pending", Queries, nil)
 	Peek          = define(4, "peek", Queries, nil)
 	FailuresAfter = define(4, "failures_after", Queries, nil)
+	Delayed       = define(5, "delayed", Queries, nil)
 )
 
 // An Operation is a line of the table.
@@ -79,8 +82,8 @@ type Kind int
 const (
 	// Changes is for an operation that may change anything. In a file, it wakes all waiting processes.
 	Changes Kind = iota
-	// Flows is for an operation that only publishes, takes or settles records of its topic. In a file, it does not
-	// wake the processes that wait for other changes.
+	// Flows is for an operation that only publishes, cancels, takes or settles records of its topic. In a file, it
+	// does not wake the processes that wait for other changes.
 	Flows
 	// Releases is for an operation that gives up something that its client holds. It has its effect even if it
 	// fails, and the client repeats it after an outage.

@@ -91,6 +91,9 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
+	if t.IDs != nil && !validIDs(t.IDs, s.partitions) {
+		return malformed("id")
+	}
 	if t.Delays == nil {
 		return nil
 	}
@@ -116,6 +119,26 @@ func checkPartition(t *stored.Topic, partition, inBlocks int) error {
 		return malformed("offset")
 	}
 	return nil
+}
+
+func validIDs(ids *stored.IDs, partitions int) bool {
+	const maxIDs = 1 << 40 // so that their bytes cannot overflow
+	var count int64
+	for _, p := range ids.Periods {
+		count += p.Count
+		if !areCounts(p.First, p.Last, p.Count) || count > maxIDs {
+			return false
+		}
+	}
+	for _, id := range ids.Recent {
+		p := id.Place
+		hasPartition := 0 <= p.Partition && p.Partition < base.MaxPartitions && (p.Gone || int(p.Partition) < partitions)
+		if p.Delayed || !hasPartition || !areCounts(p.Offset, p.Number) {
+			return false
+		}
+	}
+	return len(ids.Runs) == 0 && ids.Depth == 0 && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
+		areCounts(ids.Ended, max(ids.Moved, -ids.Moved)) && 0 <= ids.Window && ids.Window <= base.MaxDelay.Milliseconds()
 }
 
 func validDelays(d *stored.Delays, partitions int) bool {

@@ -24,6 +24,8 @@ func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Dama
 		s.blocks.Records = slices.Clone(s.blocks.Records)
 		s.blocks.Letters = maps.Clone(s.blocks.Letters)
 		groups := slices.Sorted(maps.Keys(s.topic.Groups))
+		losses := len(report.Losses)
+		firstKept := s.firstKept()
 		for _, group := range groups { // before the logs, because they may get new offsets
 			s.salvageGroup(group)
 		}
@@ -31,6 +33,7 @@ func DropDamaged(file *stored.File, from remote.BlockReader, report *remote.Dama
 			s.salvageLog(i, groups)
 		}
 		s.salvageDelays()
+		s.salvageIDs(report.Losses[losses:], firstKept)
 		file.Image.Topics[name] = s.topic
 		file.Shelved[name] = s.blocks
 	}
@@ -192,7 +195,7 @@ func (s *salvager) salvageDelays() {
 		q := &d.Partitions[i]
 		var runs []stored.Run
 		for _, run := range q.Runs {
-			if run = s.salvageRun(run, i); run.Records.Len() > 0 {
+			if run = s.salvageRun(run, i); run.Len() > 0 {
 				runs = append(runs, run)
 			}
 		}
@@ -207,7 +210,10 @@ func (s *salvager) salvageDelays() {
 func (s *salvager) salvageRun(old stored.Run, partition int) stored.Run {
 	records, lost := s.salvageQueue(&old.Records)
 	for _, r := range lost {
-		loss := remote.Loss{Kind: remote.LostDelayed, Partition: partition, Count: size(r)}
+		loss := remote.Loss{Kind: remote.LostDelayed, Partition: partition}
+		for number := old.SkipCancelled(r.First); number <= r.Last; number = old.SkipCancelled(number + 1) {
+			loss.Count++
+		}
 		loss.Due.From = time.UnixMilli(old.Next.Due)
 		if r.First > old.Records.First {
 			loss.Due.From = time.UnixMilli(old.Read(s.from, r.First-1).Time.Due)
@@ -217,13 +223,26 @@ func (s *salvager) salvageRun(old stored.Run, partition int) stored.Run {
 		}
 		s.lose(loss)
 	}
+	if len(lost) == 0 {
+		return old
+	}
+	s.topic.Delays.Blocked &^= base.Bit(partition) // its first record may not be due any more
 	run := old
 	run.Records = records
-	if len(lost) > 0 {
-		s.topic.Delays.Blocked &^= base.Bit(partition) // its first record may not be due any more
-		if records.Len() > 0 {
-			run.Next = run.Read(s.from, records.First).Time
+	run.Cancelled = nil
+	run.Gaps = 0
+	if run.Len() > 0 {
+		run.Next = run.Read(s.from, records.First).Time
+	}
+	number := records.First
+	for before := old.Records.First; old.Gaps > 0 && before < old.Records.End; before++ {
+		if s.isDamaged(old.Records.SpanOf(before).Block) {
+			continue
 		}
+		if old.IsCancelled(before) {
+			run.Remove(s.from, number)
+		}
+		number++
 	}
 	return run
 }

@@ -114,6 +114,7 @@ func (c *counter) addTopic(t *topicReader) {
 	for _, name := range slices.Sorted(maps.Keys(t.topic.Groups)) {
 		c.addGroup(t, name)
 	}
+	c.bytes += t.topic.IDs.Count() * stored.IDBudget
 	c.counts.Topics++
 	c.counts.Groups += len(t.topic.Groups)
 	c.counts.Bytes += c.bytes
@@ -165,7 +166,7 @@ func (c *counter) add(record stored.Record, isDeadLetter bool) {
 	for name, value := range record.Frame().Headers() {
 		headers = append(headers, base.Header{Name: name, Value: value})
 	}
-	c.err = base.CheckTexts(c.limits, record.Payload(), record.Frame().Key(), headers)
+	c.err = base.CheckTexts(c.limits, record.Payload(), record.Frame().Key(), headers, record.Frame().ID())
 }
 
 // countFreed sets [block.Queue.Freed] of each log.

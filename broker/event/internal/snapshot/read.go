@@ -38,9 +38,10 @@ func (r *topicReader) readAll() {
 	}
 }
 
-// readAllButLogs puts the delayed records, the windows and the dead letters into the topic. After that, the reader can
-// only read the logs.
+// readAllButLogs puts the ids, the delayed records, the windows and the dead letters into the topic. After that, the
+// reader can only read the logs.
 func (r *topicReader) readAllButLogs() {
+	r.readIDs(r.firstKept(), nil)
 	if delays := r.topic.Delays; delays != nil {
 		for i := range delays.Partitions {
 			delays.Partitions[i] = stored.DelayQueue{Records: slices.SortedFunc(r.delayed(i), stored.CompareDelayed)}
@@ -98,7 +99,7 @@ func (r *topicReader) delayedCount(partition int) int {
 	q := &r.topic.Delays.Partitions[partition]
 	count := len(q.Records)
 	for i := range q.Runs {
-		count += q.Runs[i].Records.Len()
+		count += q.Runs[i].Len()
 	}
 	return count
 }
@@ -116,9 +117,15 @@ func (r *topicReader) delayed(partition int) iter.Seq[stored.Delayed] {
 	return concat(parts...)
 }
 
+// runRecords yields the records of the run that are not cancelled.
 func runRecords(run *stored.Run, from remote.BlockReader) iter.Seq[stored.Delayed] {
-	read := func(number int64) stored.Delayed { return run.Read(from, number) }
-	return between(run.Records.First, run.Records.End, read)
+	return func(yield func(stored.Delayed) bool) {
+		for number := run.Records.First; number < run.Records.End; number = run.SkipCancelled(number + 1) {
+			if !yield(run.Read(from, number)) {
+				return
+			}
+		}
+	}
 }
 
 // deadLetters yields the dead letters of the group in their order.

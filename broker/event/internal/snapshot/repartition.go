@@ -38,11 +38,13 @@ func (r *Repartitioning) Apply(file *stored.File, from remote.BlockReader) error
 		if err != nil {
 			return err
 		}
+		moved := topicReader{name: name, topic: t}
+		moved.relocateIDs(func(stored.IDPlace) bool { return false })
 		s := scope{name, wanted[name], file.Image.Deliveries}
 		if err := adoptTopic(&t, stored.TopicBlocks{}, s); err != nil { // derives the counts
 			return damaged(fmt.Errorf("topic %q: %w", name, err))
 		}
-		if err := checkCapacity([]*topicReader{{name: name, topic: t}}, r.Capacity); err != nil {
+		if err := checkCapacity([]*topicReader{&moved}, r.Capacity); err != nil {
 			return fmt.Errorf("with the new number of partitions: %w", err)
 		}
 		file.Image.Topics[name] = t
@@ -149,7 +151,7 @@ func newTopicMove(r *Repartitioning, name string, old stored.Topic, partitions i
 
 func (m *topicMove) run() (stored.Topic, error) {
 	m.listRecords()
-	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed()}
+	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed(), IDs: m.topic.IDs}
 	for _, name := range slices.Sorted(maps.Keys(m.topic.Groups)) {
 		g, err := m.moveGroup(name)
 		if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// mergedBlocks is the most blocks of delayed records that one checkpoint merges into a run, so that the
+// mergedBlocks is the most blocks of delayed records or ids that one checkpoint merges into a run, so that the
 // checkpoint stays short.
 const mergedBlocks = 32
 
@@ -44,10 +44,14 @@ func writeTopic(t stored.Topic, old stored.TopicBlocks, w *block.Writer, level c
 	for i := range t.Partitions {
 		writeEntries(entriesOf(t, groups, i), written.Log(i), w)
 	}
+	delayed := delayedIDs(t)
 	if t.Delays != nil {
 		for i := range t.Delays.Partitions {
 			writeDelayed(&t.Delays.Partitions[i], w)
 		}
+	}
+	if t.IDs != nil {
+		writeIDs(&topicReader{topic: t, blocks: written}, delayed, w)
 	}
 	for _, name := range groups {
 		g := t.Groups[name]
@@ -145,7 +149,7 @@ func writeDelayed(q *stored.DelayQueue, w *block.Writer) {
 }
 
 // writeRun moves the records into a new run, and returns all runs. It merges the old runs that are not much longer into
-// the new run, so a record is written again only when its run doubles.
+// the new run, so a record is written again only when its run doubles, or when half of its run is cancelled.
 func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer) (runs []stored.Run) {
 	complete, small := w.To.Sizes()
 	var size int64
@@ -154,9 +158,9 @@ func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer) (runs
 	}
 	slices.SortStableFunc(old, func(a, b stored.Run) int { return cmp.Compare(a.Records.Size(), b.Records.Size()) })
 	for _, r := range old {
-		runSize := r.Records.Size()
-		isShort := runSize <= max(size+size/2, small) && size+runSize <= mergedBlocks*complete
-		if size == 0 || small == 0 || !isShort || !isReadable(&r.Records, w.From) {
+		runSize := r.Records.Size() * int64(r.Len()) / int64(r.Records.Len())
+		isWorthIt := size > 0 && runSize <= max(size+size/2, small) || r.Gaps >= r.Len()
+		if small == 0 || !isWorthIt || size+runSize > mergedBlocks*complete || !isReadable(&r.Records, w.From) {
 			r.Records = r.Records.Extend(w, 0, nil)
 			runs = append(runs, r)
 			continue
@@ -165,11 +169,22 @@ func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer) (runs
 		size += runSize
 	}
 	if len(records) > 0 {
-		slices.SortFunc(records, stored.CompareDelayed)
-		written := extend(&block.Queue{}, w, records)
-		runs = append(runs, stored.Run{Next: records[0].Time, Records: written, Relative: records[0].Relative})
+		runs = append(runs, newRun(records, w))
 	}
 	return runs
+}
+
+// newRun sorts and writes records that are all relative, or all not.
+func newRun(records []stored.Delayed, w *block.Writer) stored.Run {
+	slices.SortFunc(records, stored.CompareDelayed)
+	run := stored.Run{Next: records[0].Time, Records: extend(&block.Queue{}, w, records), Relative: records[0].Relative}
+	for i := range records {
+		if number := records[i].Time.Number; records[i].Record.Frame().ID() != "" {
+			run.Low = min(cmp.Or(run.Low, number), number)
+			run.High = max(run.High, number)
+		}
+	}
+	return run
 }
 
 // isReadable reports whether all blocks of the queue can be read. A damaged block must not stop all checkpoints.

@@ -19,12 +19,19 @@ const (
 	arrivalBytes    = 24                  // an arrival
 	countersBytes   = base.MaxReason + 40 // the counters of a group, with their reason
 	deadLetterBytes = 128                 // a dead letter in a block
+	idsBytes        = 1024                // the periods of a topic's ids, and a new run of them
+
+	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.
+	IDOverhead = IDItemBytes + 6
 )
 
 // AddLoaded counts by how much a loaded state can grow without a call that needs disk: numbers and times get
-// longer, and each window gets an entry.
+// longer, each window gets an entry, and delayed records are cancelled.
 func (e *Estimate) AddLoaded(state *State) {
 	for _, t := range state.Topics {
+		if t.IDs != nil {
+			e.addCancellations(t.Delays)
+		}
 		for _, g := range t.Groups {
 			e.Growth += int64(partitionBytes * len(t.Partitions))
 			for _, w := range g.Windows {
@@ -36,6 +43,26 @@ func (e *Estimate) AddLoaded(state *State) {
 		}
 	}
 }
+
+// addCancellations counts the bits of [Run.Cancelled]. d may be nil.
+func (e *Estimate) addCancellations(d *Delays) {
+	if d == nil {
+		return
+	}
+	for _, q := range d.Partitions {
+		for _, run := range q.Runs {
+			if run.High != 0 && len(run.Cancelled) == 0 {
+				e.Growth += run.Records.End/8 + 2*numberBytes
+			}
+		}
+	}
+}
+
+// AddIDs counts the [IDs] of a topic.
+func (e *Estimate) AddIDs() { e.Growth += idsBytes }
+
+// AddMovedID counts an id that must be written again, because its delayed record has moved to the log.
+func (e *Estimate) AddMovedID() { e.Unsaved += IDOverhead }
 
 // AddNames counts a new topic, group or member. Names that are not new may be empty.
 func (e *Estimate) AddNames(topic, group, member string, partitions int) {

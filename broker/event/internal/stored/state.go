@@ -30,6 +30,7 @@ type Topic struct {
 	CrampedUntil int64   `level:"4"` // the time until which a full disk keeps records from moving, or 0
 
 	Arrivals [][]Arrival `level:"5"` // by partition, sorted; empty until a delayed record is published
+	IDs      *IDs        `level:"5"` // nil until the topic gets an id or an id window
 }
 
 // A Partition is the part of a partition's log that is not in blocks.
@@ -87,7 +88,7 @@ type Sender struct {
 	Topic     string
 	Partition int // in which the record must be; negative for any partition, or for a batch
 	Record    Record
-	Position  base.Position // of the record, once it is published
+	Position  base.Receipt // of the record, once it is published
 
 	Waiting, Published bool // if both are false, and so is Expired, the topic was deleted
 
@@ -99,9 +100,9 @@ type Sender struct {
 
 // A Batch has the records of a [Sender] of SendMany.
 type Batch struct {
-	Records    []Record        // empty once they are published
-	Partitions []int           // by record: the partition in which it must be, or negative for any
-	Positions  []base.Position // by record, once they are published
+	Records    []Record       // empty once they are published
+	Partitions []int          // by record: the partition in which it must be, -1 for any, or less for a duplicate
+	Positions  []base.Receipt // by record, once they are published; with ids, duplicates have theirs earlier
 
 	NeedsLease bool `level:"5"` // it reserves room only while its client has a lease
 	Paused     bool `level:"5"` // that lease has ended

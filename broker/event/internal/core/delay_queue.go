@@ -1,0 +1,98 @@
+package core
+
+import (
+	"container/heap"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A delayQueue has the delayed records of a partition.
+type delayQueue struct {
+	inMemory delayHeap
+	runs     pqueue.Queue[*stored.Run] // in a file: the records on the disk
+	count    int                       // number of records in both
+}
+
+// A delayedRecord is a delayed record with its place: in a heap, or in a run from which it was just read.
+type delayedRecord struct {
+	stored.Delayed
+	id        stored.IDHash
+	partition int
+	run       *stored.Run // nil if the record is in memory
+	index     int64       // in the heap or the run
+}
+
+// first returns the time of the first record, and whether a run has that record. The time is [base.Never] if the
+// queue is empty.
+func (q *delayQueue) first() (first stored.DueTime, inRun bool) {
+	first.Due = base.Never
+	if len(q.inMemory) > 0 {
+		first = q.inMemory[0].Time
+	}
+	if len(q.runs) > 0 && q.runs[0].Next.Compare(first) < 0 {
+		return q.runs[0].Next, true
+	}
+	return first, false
+}
+
+func (q *delayQueue) due() int64 {
+	first, _ := q.first()
+	return first.Due
+}
+
+// readDelayed returns the record with this number in a run of the partition.
+func readDelayed(from remote.BlockReader, partition int, run *stored.Run, number int64) *delayedRecord {
+	d := &delayedRecord{Delayed: run.Read(from, number), partition: partition, run: run, index: number}
+	d.id = d.Record.IDHash()
+	return d
+}
+
+// remove removes a record of the queue.
+func (q *delayQueue) remove(from remote.BlockReader, d *delayedRecord) {
+	q.count--
+	if d.run == nil {
+		heap.Remove(&q.inMemory, int(d.index))
+		return
+	}
+	d.run.Remove(from, d.index)
+	if d.run != q.runs[0] {
+		q.runs = slices.DeleteFunc(q.runs, func(r *stored.Run) bool { return r.Len() == 0 })
+		q.runs.Reorder()
+		return
+	}
+	q.runs.RemoveFirst()
+	if d.run.Len() > 0 {
+		q.runs.Add(d.run)
+	}
+}
+
+// A delayHeap implements [heap.Interface], and keeps the index of each record up to date.
+type delayHeap []*delayedRecord
+
+func (h delayHeap) Len() int { return len(h) }
+
+func (h delayHeap) Less(i, j int) bool { return h[i].Time.Compare(h[j].Time) < 0 }
+
+func (h delayHeap) Swap(i, j int) {
+	h[i], h[j] = h[j], h[i]
+	h[i].index = int64(i)
+	h[j].index = int64(j)
+}
+
+func (h *delayHeap) Push(element any) {
+	d := element.(*delayedRecord)
+	d.index = int64(len(*h))
+	*h = append(*h, d)
+}
+
+func (h *delayHeap) Pop() any {
+	last := len(*h) - 1
+	d := (*h)[last]
+	(*h)[last] = nil
+	*h = (*h)[:last]
+	return d
+}

@@ -1,0 +1,168 @@
+package core
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+	"weak"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// periodsPerWindow says how exactly the window of an id ends (EX-37).
+const periodsPerWindow = 16
+
+// SetIDWindow sets the id window of the topic, and returns the earlier one (EX-36).
+func (b *Broker) SetIDWindow(topic string, window time.Duration) (time.Duration, error) {
+	if err := cmp.Or(b.CheckOpen(), base.CheckDelay("window", window)); err != nil {
+		return 0, err
+	}
+	t, err := b.topics.find(topic)
+	if err != nil {
+		return 0, err
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	earlier := t.ids.window()
+	if base.Milliseconds(window) == earlier.Milliseconds() {
+		return earlier, nil
+	}
+	t.ensureIDs()
+	now := b.callTime()
+	t.endPeriods(now) // first, because a longer window renews no id
+	t.ids.Window = base.Milliseconds(window)
+	t.endPeriods(now)
+	t.schedulePeriodEnd()
+	t.sendWaiting()
+	return earlier, nil
+}
+
+// window returns the id window. ids may be nil.
+func (ids *idState) window() time.Duration {
+	if ids == nil {
+		return base.DefaultIDWindow
+	}
+	return time.Duration(ids.Window) * time.Millisecond
+}
+
+// joinPeriod counts a new id, and returns the number of its period, or 0 if the topic has no window.
+func (t *topicState) joinPeriod() int64 {
+	ids := t.ids
+	if ids.Window == 0 {
+		return 0
+	}
+	now := t.broker.callTime()
+	if n := len(ids.Periods); n == 0 || now > ids.Periods[n-1].First+ids.Window/periodsPerWindow {
+		ids.Periods = append(ids.Periods, stored.IDPeriod{First: now, Last: now})
+		if n == 0 {
+			t.schedulePeriodEnd()
+		}
+	}
+	p := &ids.Periods[len(ids.Periods)-1]
+	p.Last = max(p.Last, now)
+	p.Count++
+	t.countIDs(1)
+	return ids.Ended + int64(len(ids.Periods))
+}
+
+// periodEnd returns when the window of the first period ends, or [base.Never]. ids may be nil.
+func (ids *idState) periodEnd() int64 {
+	switch {
+	case ids == nil || len(ids.Periods) == 0:
+		return base.Never
+	case ids.Window == 0:
+		return 0
+	}
+	return ids.Periods[0].Last + 1 + ids.Window // the time is rounded down
+}
+
+// endPeriods ends the windows that are over, and reports whether there were any. The caller must hand the bytes that
+// this frees to the waiting senders.
+func (t *topicState) endPeriods(now int64) bool {
+	ids := t.ids
+	if ids.periodEnd() > now {
+		return false
+	}
+	for ids.periodEnd() <= now {
+		t.countIDs(-ids.Periods[0].Count)
+		ids.Periods = ids.Periods[1:]
+		ids.Ended++
+	}
+	switch {
+	case t.replicated.isFile():
+		t.dropEndedRuns()
+	case len(ids.Periods) == 0: // the topic gets no ids that would cause a sweep
+		for i := range ids.recent {
+			ids.recent[i].sweep(t.isRemembered)
+		}
+	}
+	return true
+}
+
+// dropEndedRuns lets a file shrink after a burst. While the topic keeps records, only checkpoints remove ids, because
+// they must read them.
+func (t *topicState) dropEndedRuns() {
+	for i := range t.partitions {
+		if t.retained(i) > 0 {
+			return
+		}
+	}
+	hasRecords := func(g *group) bool { return g.keys.hasRecords() }
+	if t.delays != nil || slices.ContainsFunc(t.sortedGroups(), hasRecords) {
+		return
+	}
+	ids := t.ids
+	for node, runs := range ids.Runs {
+		ids.Runs[node] = slices.DeleteFunc(slices.Clone(runs), func(r stored.IDRun) bool { return r.Newest <= ids.Ended })
+	}
+	maps.DeleteFunc(ids.Runs, func(_ int64, runs []stored.IDRun) bool { return len(runs) == 0 })
+}
+
+// schedulePeriodEnd makes sure that endPeriods is called in time, even if the topic gets no call. That frees memory, and
+// room for the senders of all topics.
+func (t *topicState) schedulePeriodEnd() {
+	end := t.ids.periodEnd()
+	if t.replicated != nil {
+		t.replicated.firstPeriodEnd = min(t.replicated.firstPeriodEnd, end)
+		return
+	}
+	t.ids.stopTimer()
+	if end == base.Never || t.stale.Load() {
+		return
+	}
+	topic := weak.Make(t) // the timer must not keep a broker that was dropped without Close
+	t.ids.timer = time.AfterFunc(time.Duration(end-t.broker.now())*time.Millisecond, func() {
+		if t := topic.Value(); t != nil {
+			t.mu.Lock()
+			defer t.mu.Unlock()
+			t.endPeriods(t.broker.now())
+			t.sendWaiting()
+			t.schedulePeriodEnd()
+		}
+	})
+}
+
+// stopTimer does nothing if ids is nil.
+func (ids *idState) stopTimer() {
+	if ids != nil && ids.timer != nil {
+		ids.timer.Stop()
+	}
+}
+
+// expireIDs does for a replicated broker what the timers do in memory, and reports whether a window has ended.
+func (r *Replicated) expireIDs() (hasEnded bool) {
+	if r.time() < r.firstPeriodEnd {
+		return false
+	}
+	r.firstPeriodEnd = base.Never
+	for _, t := range r.Broker.topics.all() {
+		hasEnded = t.endPeriods(r.time()) || hasEnded
+		r.firstPeriodEnd = min(r.firstPeriodEnd, t.ids.periodEnd())
+	}
+	if hasEnded && r.Broker.budget != nil {
+		r.Broker.budget.sendWaiting()
+	}
+	return hasEnded
+}

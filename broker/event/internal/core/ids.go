@@ -1,0 +1,152 @@
+package core
+
+import (
+	"fmt"
+	"sort"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// idState has the ids of a topic's published records (EX-36). A delayed record is found in delays.byID, or in a file
+// through the runs.
+//
+// Forgetting an id changes nothing here, because an acknowledgement would otherwise have to read its record. Instead,
+// isRemembered judges each id that is found. So the tables of two copies may differ, but their results do not.
+type idState struct {
+	stored.IDs         // without Recent
+	recent     idTable // the ids that are not in runs
+
+	awaited map[stored.IDHash][]awaitedID // the ids of the waiting senders
+	timer   *time.Timer                   // in memory: ends the first period; may be nil
+}
+
+// ensureIDs must precede each change that gives the topic an id.
+func (t *topicState) ensureIDs() {
+	if t.ids != nil {
+		return
+	}
+	t.ids = &idState{awaited: map[stored.IDHash][]awaitedID{}}
+	t.ids.Window = base.DefaultIDWindow.Milliseconds()
+	if t.replicated != nil {
+		t.replicated.Estimate.AddIDs()
+	}
+}
+
+// findDuplicate returns the result of a record that is a duplicate (EX-35), or else the zero Receipt. It also returns
+// the delayed record that the record replaces, or nil.
+func (t *topicState) findDuplicate(id stored.IDHash, replaces bool) (base.Receipt, *delayedRecord) {
+	if t.ids == nil || !replaces && t.replicated != nil && t.replicated.call.HasNoDuplicates {
+		return base.Receipt{}, nil
+	}
+	receipt, delayed := t.findID(id)
+	if replaces && delayed != nil {
+		return base.Receipt{}, delayed
+	}
+	return receipt, nil
+}
+
+// findID returns the result for a duplicate of the id, or the zero Receipt if the topic does not remember it. It also
+// returns the id's record if that is delayed.
+func (t *topicState) findID(id stored.IDHash) (base.Receipt, *delayedRecord) {
+	if t.delays != nil {
+		if d := t.delays.byID[id]; d != nil {
+			return base.Receipt{Partition: d.partition, Offset: base.Delayed, Duplicate: true}, d
+		}
+	}
+	place, found := t.ids.recent.get(id)
+	if !found && len(t.ids.Runs) > 0 {
+		place, found = t.ids.FindInRuns(t.replicated.blocks, id)
+	}
+	if found && place.Delayed {
+		if d := t.findInDelayRuns(id, place); d != nil {
+			return place.Receipt(), d
+		}
+	} else if found && t.isRemembered(place) {
+		return place.Receipt(), nil
+	}
+	return base.Receipt{}, nil
+}
+
+// findInDelayRuns returns nil if the record was published or cancelled since its place was stored.
+func (t *topicState) findInDelayRuns(id stored.IDHash, place stored.IDPlace) *delayedRecord {
+	if t.delays == nil {
+		return nil
+	}
+	at := t.ids.DueTime(place)
+	partition := int(place.Partition)
+	for _, run := range t.delays.partitions[partition].runs {
+		if !run.MayHave(at, place.Relative) {
+			continue
+		}
+		if number := run.Search(t.replicated.blocks, at); number < run.Records.End && !run.IsCancelled(number) {
+			if d := readDelayed(t.replicated.blocks, partition, run, number); d.id == id {
+				return d
+			}
+		}
+	}
+	return nil
+}
+
+// isRemembered reports whether the window of a published record's id is not over, or the record is kept.
+func (t *topicState) isRemembered(place stored.IDPlace) bool {
+	return place.Number > t.ids.Ended || !place.Gone && t.isKept(int(place.Partition), place.Offset)
+}
+
+// isKept reports whether the record is retained, or in a window.
+func (t *topicState) isKept(partition int, offset int64) bool {
+	if offset >= t.earliest(partition) {
+		return true
+	}
+	for _, g := range t.groups {
+		if g.keys == nil {
+			continue
+		}
+		for _, e := range g.keys.windows[partition].entries {
+			if !e.Letter && e.Offset == offset || (e.Letter || e.Offset < offset) && t.holdsBack(e, offset) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// holdsBack reports whether the record at the offset is in the backlog of the entry.
+func (t *topicState) holdsBack(e *entry, offset int64) bool {
+	_, found := sort.Find(e.backlog.len(), func(i int) int { return int(offset - t.heldBackAt(e, i).Number) })
+	return found
+}
+
+// rememberID begins the window of an id whose record has entered the log at this place.
+func (t *topicState) rememberID(id stored.IDHash, place stored.IDPlace) {
+	place.Number = t.joinPeriod()
+	if shard := t.ids.recent.put(id, place); shard.needsSweep() && !t.replicated.isFile() {
+		shard.sweep(t.isRemembered) // in a file, the next checkpoint does that
+	}
+}
+
+// checkIDRoom returns an error if the ids alone fill the budget (EX-38). Otherwise they could grow without limit,
+// because an empty partition has room even in a full broker.
+func (t *topicState) checkIDRoom() error {
+	b := t.budget
+	if b == nil || b.ids*stored.IDBudget < b.max {
+		return nil
+	}
+	return fmt.Errorf("%w: the broker remembers %d ids, which count as %d bytes, and the option max_bytes is %d; "+
+		"raise it, or shorten the id window", broker.ErrFull, b.ids, b.ids*stored.IDBudget, b.max)
+}
+
+// IDs returns the number of the ids whose window is not over, and the id window.
+func (v View) IDs() (count int64, window time.Duration) {
+	return v.topic.ids.count(), v.topic.ids.window()
+}
+
+// count returns the number of the ids whose window is not over. ids may be nil.
+func (ids *idState) count() int64 {
+	if ids == nil {
+		return 0
+	}
+	return ids.Count()
+}

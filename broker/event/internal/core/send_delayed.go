@@ -1,0 +1,140 @@
+package core
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// A timing says whether and how a record is delayed.
+type timing struct {
+	due        int64 // 0 if the record is not delayed
+	isRelative bool  // it has the option Delay
+	replaces   bool  // it has the option Replace
+}
+
+// timingOf validates the options that delay a record. now returns the time of the call.
+func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
+	when := timing{isRelative: o.Delay != 0, replaces: o.Replace}
+	if err := base.CheckDelay("delay", o.Delay); err != nil {
+		return when, err
+	}
+	switch hasPoint := !o.NotBefore.IsZero() && !o.NotBefore.Equal(time.UnixMilli(0)); {
+	case hasPoint && when.isRelative:
+		return when, base.Invalid("delay", "cannot be combined with not_before")
+	case hasPoint:
+		if err := base.CheckTime("not_before", o.NotBefore); err != nil {
+			return when, err
+		}
+		when.due = o.NotBefore.UnixMilli()
+		if o.NotBefore.After(time.UnixMilli(when.due)) {
+			when.due++
+		}
+	case when.isRelative:
+		when.due = now() + 1 + base.Milliseconds(o.Delay) // the time is rounded down
+	}
+	switch {
+	case when.replaces && o.ID == "":
+		return when, base.Invalid("replace", "needs an id")
+	case when.replaces && when.due == 0:
+		return when, base.Invalid("replace", "needs delay or not_before; a not_before that has passed means at once")
+	}
+	return when, nil
+}
+
+// sendDelayed delays the sender's record (EX-27), in place of the old record unless that is nil.
+func (t *topicState) sendDelayed(s *Sender, when timing, old *delayedRecord) (base.Receipt, error) {
+	var replaced []*delayedRecord
+	if old != nil {
+		replaced = []*delayedRecord{old}
+	}
+	var r room
+	err := t.asIfCancelled(replaced, func() error {
+		r = t.delayRoom(replaced)
+		if r.fitsOne(s.partition) {
+			return nil
+		}
+		return t.delaysFullError(s.partition)
+	})
+	if err != nil {
+		return base.Receipt{}, err
+	}
+	t.cancelAll(replaced)
+	return t.delay(t.takeTurn(s.partition, &r), s.record, s.id, when), nil
+}
+
+// sendWithDelays sends a batch that has delayed records, in place of the replaced ones. It never waits (EX-40).
+func (t *topicState) sendWithDelays(s *Sender, replaced []*delayedRecord) error {
+	b := s.batch
+	delayed := b.needOf(true)
+	var inLog, inDelays room
+	err := t.asIfCancelled(replaced, func() error {
+		inLog = t.roomFor(nil)
+		inDelays = t.delayRoom(replaced)
+		switch {
+		case !inDelays.holds(&delayed):
+			return t.delayedBatchError(&inDelays, &delayed)
+		case !inLog.fits(s):
+			return fmt.Errorf("%w; a batch with delayed records does not wait for room", s.fullError())
+		}
+		return nil
+	})
+	if err == nil {
+		t.cancelAll(replaced)
+		inDelays.setAside(&delayed)
+		t.publishBatch(b, &inLog, &inDelays)
+	}
+	return err
+}
+
+// asIfCancelled calls check while the budget does not count the records.
+func (t *topicState) asIfCancelled(records []*delayedRecord, check func() error) error {
+	size := 0
+	for _, d := range records {
+		size += d.Record.Size()
+	}
+	t.count(-size)
+	defer t.count(size)
+	return check()
+}
+
+// delayRoom returns the room for delayed records, including the room of the replaced ones.
+func (t *topicState) delayRoom(replaced []*delayedRecord) (r room) {
+	if t.budget.isFull() {
+		return r
+	}
+	for _, d := range replaced {
+		r.free[d.partition]++
+	}
+	for i := range t.partitions {
+		free := r.free[i] + t.capacity
+		if t.delays != nil {
+			free -= t.delays.partitions[i].count
+		}
+		r.free[i] = max(free, 0) // a salvage may exceed the capacity
+		r.all += int64(r.free[i])
+	}
+	return r
+}
+
+func (t *topicState) delaysFullError(partition int) error {
+	if t.budget.isFull() {
+		return t.budget.fullError()
+	}
+	return fmt.Errorf("%w: %s of topic %q has %d delayed records, as many as capacity_per_partition allows",
+		broker.ErrFull, partitionName(partition), t.name, t.capacity)
+}
+
+func (t *topicState) delayedBatchError(r *room, d *need) error {
+	if t.budget.isFull() {
+		return t.budget.fullError()
+	}
+	free, wanted, where := r.all, d.records, "the partitions"
+	if lacks := r.lacking(d); lacks != nil {
+		free, wanted, where = int64(r.free[lacks.partition]), lacks.records, partitionName(lacks.partition)
+	}
+	return fmt.Errorf("%w: room for %d of %d delayed records in %s of topic %q, because capacity_per_partition is %d",
+		broker.ErrFull, free, wanted, where, t.name, t.capacity)
+}

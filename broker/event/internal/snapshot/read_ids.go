@@ -1,0 +1,148 @@
+package snapshot
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// mayBeRemembered returns a function that is false only for an id that the topic has forgotten. It reads no block.
+func (r *topicReader) mayBeRemembered(firstKept []int64) func(stored.IDPlace) bool {
+	ids := r.topic.IDs
+	return func(p stored.IDPlace) bool {
+		if !p.Delayed {
+			return p.Number > ids.Ended || !p.Gone && p.Offset >= firstKept[p.Partition]
+		}
+		if r.topic.Delays == nil {
+			return false
+		}
+		runs := r.topic.Delays.Partitions[p.Partition].Runs
+		for i := range runs {
+			if runs[i].MayHave(ids.DueTime(p), p.Relative) {
+				return true
+			}
+		}
+		return false
+	}
+}
+
+// firstKept returns for each partition an offset below which no record is in the log or in a window.
+func (r *topicReader) firstKept() []int64 {
+	first := make([]int64, len(r.topic.Partitions))
+	for i := range first {
+		first[i] = r.earliest(i)
+	}
+	for _, g := range r.topic.Groups {
+		for i, w := range g.Windows {
+			for k := range w.Slots {
+				switch e := &w.Slots[k]; {
+				case !e.State.Letter:
+					first[i] = min(first[i], e.State.Offset)
+				case e.Shelved != nil || len(e.Backlog) > 0: // only a block may know the offsets
+					first[i] = 0
+				}
+			}
+		}
+	}
+	return first
+}
+
+// readIDs puts the ids of the published records into the topic, and leaves out the blocks for which skips is true.
+func (r *topicReader) readIDs(firstKept []int64, skips func(*stored.IDBlock) bool) {
+	ids := r.topic.IDs
+	if ids == nil {
+		return
+	}
+	all := ids.Recent
+	for _, node := range slices.Sorted(maps.Keys(ids.Runs)) { // so the newest place of an id comes first
+		for _, run := range slices.Backward(ids.Runs[node]) {
+			for i := range run.Blocks {
+				if b := &run.Blocks[i]; skips == nil || !skips(b) {
+					all = b.AppendIDs(all, r.from)
+				}
+			}
+		}
+	}
+	mayBeRemembered := r.mayBeRemembered(firstKept)
+	all = slices.DeleteFunc(all, func(id stored.ID) bool { return id.Place.Delayed || !mayBeRemembered(id.Place) })
+	ids.Recent = newestIDs(all)
+	ids.Runs = nil
+	ids.Depth = 0
+}
+
+// newestIDs sorts the list, and keeps of each id the place that came first.
+func newestIDs(all []stored.ID) []stored.ID {
+	slices.SortStableFunc(all, stored.CompareIDs)
+	return slices.CompactFunc(all, func(a, b stored.ID) bool { return a.Hash == b.Hash })
+}
+
+// relocateIDs gives the ids the positions that their records have now, after records were moved or lost. The topic
+// must have all ids in memory. An id whose record is not kept any more is forgotten if isLost is true for its old
+// place. relocateIDs returns how many those were, and how many ids it has added because their records had none.
+func (r *topicReader) relocateIDs(isLost func(stored.IDPlace) bool) (lost, added int64) {
+	ids := r.topic.IDs
+	if ids == nil {
+		return 0, 0
+	}
+	positions := map[stored.IDHash]position{}
+	for at, record := range r.keptRecords {
+		if hash := record.IDHash(); !hash.IsZero() {
+			positions[hash] = at
+		}
+	}
+	var all []stored.ID
+	add := func(id stored.ID, at position) {
+		id.Place.Partition = int32(at.partition)
+		id.Place.Offset = at.offset
+		id.Place.Gone = false
+		all = append(all, id)
+		delete(positions, id.Hash)
+	}
+	for _, id := range ids.Recent {
+		switch at, isKept := positions[id.Hash]; {
+		case isKept:
+			add(id, at)
+		case isLost(id.Place):
+			lost++
+		case id.Place.Number > ids.Ended:
+			id.Place.Gone = true
+			all = append(all, id)
+		}
+	}
+	for hash, at := range positions {
+		add(stored.ID{Hash: hash, Place: stored.IDPlace{Number: ids.Ended + int64(len(ids.Periods))}}, at)
+		added++
+	}
+	slices.SortFunc(all, stored.CompareIDs)
+	ids.Recent = all
+	return lost, added
+}
+
+// keptRecords yields the records of the windows, without dead letters, and then those of the logs.
+func (r *topicReader) keptRecords(yield func(position, stored.Record) bool) {
+	for _, name := range slices.Sorted(maps.Keys(r.topic.Groups)) {
+		for i, w := range r.topic.Groups[name].Windows {
+			for k := range w.Slots {
+				e := &w.Slots[k]
+				if !e.State.Letter && !yield(position{i, e.State.Offset}, r.entryRecord(e)) {
+					return
+				}
+				for held := range r.heldBack(e) {
+					if !yield(position{i, held.Number}, held.Record) {
+						return
+					}
+				}
+			}
+		}
+	}
+	for i := range r.topic.Partitions {
+		offset := r.earliest(i)
+		for record := range r.log(i) {
+			if !yield(position{i, offset}, record) {
+				return
+			}
+			offset++
+		}
+	}
+}

@@ -1,0 +1,211 @@
+package snapshot
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// delayedIDs returns the ids of the delayed records that are not in blocks, sorted.
+func delayedIDs(t stored.Topic) (ids []stored.ID) {
+	if t.Delays == nil || t.IDs == nil {
+		return nil
+	}
+	for i, q := range t.Delays.Partitions {
+		for k := range q.Records {
+			if hash := q.Records[k].Record.IDHash(); !hash.IsZero() {
+				ids = append(ids, t.IDs.DelayedID(hash, i, &q.Records[k]))
+			}
+		}
+	}
+	slices.SortFunc(ids, stored.CompareIDs)
+	return ids
+}
+
+// writeIDs moves the recent ids and those of the new delayed records into the tree of runs; see [stored.RootNode]. The
+// topic's records must be in blocks already.
+func writeIDs(t *topicReader, delayed []stored.ID, w *block.Writer) {
+	ids := t.topic.IDs
+	complete, small := w.To.Sizes()
+	tree := idTree{
+		w:            w,
+		ended:        ids.Ended,
+		mayBeNeeded:  t.mayBeRemembered(t.firstKept()),
+		runs:         maps.Clone(ids.Runs),
+		unsaved:      map[int64][]stored.ID{},
+		isDone:       map[int64]bool{},
+		nodeCapacity: int(mergedBlocks * complete / stored.IDItemBytes),
+	}
+	fresh := tree.merge(delayed, ids.Recent)
+	tree.unsaved[stored.RootNode] = fresh
+	if small > 0 { // otherwise the disk is full
+		tree.mergeShortRuns()
+		// Each id passes a few nodes, so this work keeps up with the new ids.
+		for work := tree.nodeCapacity + 4*len(fresh); work > 0; {
+			node := tree.neediestNode()
+			if node == 0 {
+				break
+			}
+			work -= tree.rewrite(node)
+		}
+	}
+	ids.Recent = nil
+	ids.Runs, ids.Depth = tree.write()
+}
+
+// An idTree plans the new runs of a topic's ids, and then writes them.
+type idTree struct {
+	w            *block.Writer
+	ended        int64                     // as in [stored.IDs]
+	mayBeNeeded  func(stored.IDPlace) bool // false only for a forgotten id
+	runs         map[int64][]stored.IDRun  // by node: the old runs that stay
+	unsaved      map[int64][]stored.ID     // by node: the ids of its new run, sorted
+	isDone       map[int64]bool            // the nodes that another rewrite would not help
+	nodeCapacity int                       // the ids that a node may have before it hands them down
+}
+
+// merge merges two sorted lists, and leaves out what is forgotten. Of two places of an id, it takes the newer one.
+func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
+	merged := make([]stored.ID, 0, len(newer)+len(older))
+	for len(newer) > 0 || len(older) > 0 {
+		from := &newer
+		if len(newer) == 0 || len(older) > 0 && older[0].Hash.Compare(newer[0].Hash) < 0 {
+			from = &older
+		} else if len(older) > 0 && older[0].Hash == newer[0].Hash {
+			older = older[1:]
+		}
+		if id := &(*from)[0]; t.mayBeNeeded(id.Place) {
+			merged = append(merged, *id)
+		}
+		*from = (*from)[1:]
+	}
+	return merged
+}
+
+// absorb moves the newest old run of the node into its new run. It returns false if that run is damaged, because this
+// must not stop all checkpoints.
+func (t *idTree) absorb(node int64) bool {
+	last := len(t.runs[node]) - 1
+	run := &t.runs[node][last]
+	ids := make([]stored.ID, 0, run.Len())
+	for i := range run.Blocks {
+		if _, err := t.w.From.Get(run.Blocks[i].Block); err != nil {
+			return false
+		}
+		ids = run.Blocks[i].AppendIDs(ids, t.w.From)
+	}
+	t.unsaved[node] = t.merge(t.unsaved[node], ids)
+	t.runs[node] = t.runs[node][:last]
+	return true
+}
+
+// mergeShortRuns merges the root's runs that are not much longer into its new run, so that the root has few runs.
+func (t *idTree) mergeShortRuns() {
+	for runs := t.runs[stored.RootNode]; len(runs) > 0; runs = t.runs[stored.RootNode] {
+		size := len(t.unsaved[stored.RootNode])
+		if runs[len(runs)-1].Len() > size+size/2 || !t.absorb(stored.RootNode) {
+			return
+		}
+	}
+}
+
+// neediestNode returns the fullest node that has too many ids, or else one with a run whose windows are over, or 0.
+func (t *idTree) neediestNode() (neediest int64) {
+	most := 0
+	consider := func(node int64) {
+		size := len(t.unsaved[node])
+		hasEnded := false
+		for i := range t.runs[node] {
+			run := &t.runs[node][i]
+			size += run.Len()
+			hasEnded = hasEnded || run.Newest != 0 && run.Newest <= t.ended
+		}
+		isNeedy := (size > t.nodeCapacity || hasEnded) && !t.isDone[node]
+		if isNeedy && (size > most || size == most && node < neediest) {
+			neediest = node
+			most = size
+		}
+	}
+	for node := range t.runs {
+		consider(node)
+	}
+	for node := range t.unsaved {
+		consider(node)
+	}
+	return neediest
+}
+
+// rewrite merges all runs of the node, and hands the ids down if many are left. It returns how many it has read.
+func (t *idTree) rewrite(node int64) (read int) {
+	depth := stored.NodeDepth(node)
+	for runs := t.runs[node]; len(runs) > 0; runs = t.runs[node] {
+		read += runs[len(runs)-1].Len()
+		if !t.absorb(node) {
+			t.isDone[node] = true
+			return read
+		}
+	}
+	ids := t.unsaved[node]
+	if len(ids) <= t.nodeCapacity/2 || depth == stored.MaxNodeDepth {
+		t.isDone[node] = true
+		return read
+	}
+	delete(t.unsaved, node)
+	for len(ids) > 0 {
+		child := ids[0].Hash.Node(depth + 1)
+		n := 1
+		for n < len(ids) && ids[n].Hash.Node(depth+1) == child {
+			n++
+		}
+		t.unsaved[child] = t.merge(ids[:n], t.unsaved[child])
+		ids = ids[n:]
+	}
+	return read
+}
+
+// write keeps the old runs, and writes the new ones. It returns all of them, and the depth of the tree.
+func (t *idTree) write() (runs map[int64][]stored.IDRun, depth int) {
+	runs = map[int64][]stored.IDRun{}
+	for _, node := range slices.Sorted(maps.Keys(t.runs)) {
+		for _, run := range t.runs[node] {
+			runs[node] = append(runs[node], t.keep(run))
+		}
+	}
+	for _, node := range slices.Sorted(maps.Keys(t.unsaved)) {
+		if ids := t.unsaved[node]; len(ids) > 0 {
+			runs[node] = append(runs[node], t.newRun(ids))
+		}
+	}
+	for node := range runs {
+		depth = max(depth, stored.NodeDepth(node))
+	}
+	return runs, depth
+}
+
+func (t *idTree) keep(run stored.IDRun) stored.IDRun {
+	run.Filter = t.w.Keep(run.Filter)
+	run.Blocks = slices.Clone(run.Blocks)
+	for i := range run.Blocks {
+		run.Blocks[i].Block = t.w.Keep(run.Blocks[i].Block)
+	}
+	return run
+}
+
+func (t *idTree) newRun(ids []stored.ID) stored.IDRun {
+	run := stored.IDRun{Filter: block.Must(t.w.To.Put(stored.NewFilter(ids)))}
+	perBlock := max(t.nodeCapacity/mergedBlocks, 1)
+	data := make([]byte, 0, min(perBlock, len(ids))*stored.IDItemBytes)
+	for part := range slices.Chunk(ids, perBlock) {
+		data = data[:0]
+		for i := range part {
+			data = part[i].AppendItem(data)
+			if p := &part[i].Place; !p.Delayed && p.Number > t.ended {
+				run.Newest = max(run.Newest, p.Number)
+			}
+		}
+		run.Blocks = append(run.Blocks, stored.IDBlock{Block: block.Must(t.w.To.Put(data)), First: part[0].Hash})
+	}
+	return run
+}

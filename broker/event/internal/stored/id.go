@@ -1,0 +1,115 @@
+package stored
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/binary"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// IDBudget is the number of bytes that the option MaxBytes counts for an id during its window (EX-38).
+const IDBudget = 64
+
+// IDs has what a topic knows about the ids of its records. Times are in milliseconds since 1970.
+//
+// The ids that were published at about the same time form a period, and their windows end together. So an [ID] needs no
+// time, and the end of a window changes no ID: it may stay stored long after the topic has forgotten it.
+type IDs struct {
+	Window  int64      // in milliseconds
+	Ended   int64      // number of the last period whose window is over; periods count from 1
+	Periods []IDPeriod // those after it
+
+	Recent []ID              // those that are not in blocks, sorted; never the id of a delayed record
+	Runs   map[int64][]IDRun // by node of the tree, the oldest first; see [RootNode]
+	Depth  int               // no node with runs is deeper
+	Moved  int64             // milliseconds by which the relative delayed records have ever moved with the clock
+}
+
+// An IDPeriod stands for the ids that were published from First through Last.
+type IDPeriod struct{ First, Last, Count int64 }
+
+// Count returns the number of the ids whose window is not over. ids may be nil.
+func (ids *IDs) Count() (n int64) {
+	if ids == nil {
+		return 0
+	}
+	for _, p := range ids.Periods {
+		n += p.Count
+	}
+	return n
+}
+
+// An IDHash stands for an id: it is the first half of its SHA-256. The zero value means none.
+type IDHash struct{ High, Low uint64 }
+
+// HashID returns the hash of the id, or the zero value for the empty id.
+func HashID(id string) IDHash {
+	if id == "" {
+		return IDHash{}
+	}
+	sum := sha256.Sum256(unsafe.Slice(unsafe.StringData(id), len(id)))
+	return IDHash{binary.BigEndian.Uint64(sum[:]), binary.BigEndian.Uint64(sum[8:])}
+}
+
+// IDHash returns the hash of the record's id, or the zero value.
+func (r Record) IDHash() IDHash { return HashID(r.Frame().ID()) }
+
+// IsZero reports whether the hash stands for no id.
+func (h IDHash) IsZero() bool { return h == IDHash{} }
+
+// Compare orders hashes.
+func (h IDHash) Compare(other IDHash) int {
+	if h.High != other.High {
+		return cmp.Compare(h.High, other.High)
+	}
+	return cmp.Compare(h.Low, other.Low)
+}
+
+// An ID says where the record with an id is or was.
+type ID struct {
+	Hash  IDHash
+	Place IDPlace
+}
+
+// CompareIDs orders ids, for package slices.
+func CompareIDs(a, b ID) int { return a.Hash.Compare(b.Hash) }
+
+// An IDPlace is the place of a published record, or with Delayed of a record in a [Run].
+type IDPlace struct {
+	Offset    int64 // with Delayed: when the record is due, less IDs.Moved if it is relative
+	Number    int64 // of the period, or 0 for none; with Delayed: that of the record
+	Partition int32
+
+	Delayed    bool // the place is outdated unless a run has a record with the id there
+	Relative   bool // of the delayed record
+	WasDelayed bool // the published record was delayed before
+	Gone       bool // the record is not kept, whatever is at its position now
+}
+
+// Receipt returns the result of a duplicate.
+func (p IDPlace) Receipt() base.Receipt {
+	if p.Delayed || p.WasDelayed {
+		p.Offset = base.Delayed
+	}
+	return base.Receipt{Partition: int(p.Partition), Offset: p.Offset, Duplicate: true}
+}
+
+// DelayedID returns the id of a delayed record that goes into a run.
+func (ids *IDs) DelayedID(hash IDHash, partition int, d *Delayed) ID {
+	p := IDPlace{Offset: d.Time.Due, Number: d.Time.Number, Partition: int32(partition), Delayed: true}
+	if d.Relative {
+		p.Relative = true
+		p.Offset -= ids.Moved
+	}
+	return ID{hash, p}
+}
+
+// DueTime returns the time of the record of a [IDs.DelayedID].
+func (ids *IDs) DueTime(p IDPlace) DueTime {
+	if p.Relative {
+		p.Offset = max(p.Offset+ids.Moved, 1)
+	}
+	return DueTime{Due: p.Offset, Number: p.Number}
+}

@@ -1,0 +1,147 @@
+package stored
+
+import (
+	"encoding/binary"
+	"sort"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A file has its ids in sorted runs, and these in a tree. New ids get into the root. A node that has too many hands
+// them down to its children, by the next bits of their hashes. So a checkpoint rewrites few ids, and a search needs
+// only the runs on one path, of which the deeper ones are older.
+const (
+	RootNode     = 1 // the children of node n have the numbers from n << nodeBits on
+	MaxNodeDepth = 20
+	nodeBits     = 3
+)
+
+// Node returns the node of the hash at this depth.
+func (h IDHash) Node(depth int) int64 {
+	return int64(RootNode<<(nodeBits*depth) | h.High>>(64-nodeBits*depth))
+}
+
+// NodeDepth returns the depth of a node; that of the root is 0.
+func NodeDepth(node int64) (depth int) {
+	for ; node > RootNode; node >>= nodeBits {
+		depth++
+	}
+	return depth
+}
+
+// An IDRun has ids in blocks, sorted.
+type IDRun struct {
+	Blocks []IDBlock
+	Filter remote.Block // tells of almost every other id that the run lacks it
+	Newest int64        // the last period of its ids; 0 if no window was left when the run was written
+}
+
+// An IDBlock is a block of an [IDRun]. It has only items of [IDItemBytes]: the two halves of the hash, the offset and
+// the number with 64 bits each, a byte for the partition, and a byte with the flags.
+type IDBlock struct {
+	remote.Block
+	First IDHash // of its first item
+}
+
+// IDItemBytes is the size of an [ID] in a block.
+const IDItemBytes = 4*numberBytes + 2
+
+// Len returns the number of the block's ids.
+func (b *IDBlock) Len() int { return int(b.Size / IDItemBytes) }
+
+// Len returns the number of the run's ids.
+func (r *IDRun) Len() (n int) {
+	for i := range r.Blocks {
+		n += r.Blocks[i].Len()
+	}
+	return n
+}
+
+// BlockBytes returns the size of the blocks of all runs.
+func (ids *IDs) BlockBytes() (size int64) {
+	for _, runs := range ids.Runs {
+		for i := range runs {
+			size += runs[i].Filter.Size + int64(runs[i].Len()*IDItemBytes)
+		}
+	}
+	return size
+}
+
+// FindInRuns returns the newest place of the id in the runs. It fails like [block.Must].
+func (ids *IDs) FindInRuns(from remote.BlockReader, hash IDHash) (IDPlace, bool) {
+	for depth := range ids.Depth + 1 {
+		runs := ids.Runs[hash.Node(depth)]
+		for i := len(runs) - 1; i >= 0; i-- {
+			if !filterMayHave(mustHaveIDs(remote.Hold(from, runs[i].Filter)), hash) {
+				continue
+			}
+			if place, found := runs[i].find(from, hash); found {
+				return place, true
+			}
+		}
+	}
+	return IDPlace{}, false
+}
+
+func (r *IDRun) find(from remote.BlockReader, hash IDHash) (IDPlace, bool) {
+	after := sort.Search(len(r.Blocks), func(i int) bool { return r.Blocks[i].First.Compare(hash) > 0 })
+	if after == 0 {
+		return IDPlace{}, false
+	}
+	b := &r.Blocks[after-1]
+	content := mustHaveIDs(from.Get(b.Block))
+	i, found := sort.Find(b.Len(), func(i int) int { return hash.Compare(decodeID(content[i*IDItemBytes:]).Hash) })
+	if !found {
+		return IDPlace{}, false
+	}
+	return decodeID(content[i*IDItemBytes:]).Place, true
+}
+
+func mustHaveIDs(content string, err error) string {
+	if err != nil {
+		err = remote.WithContent(err, "the ids of records")
+	}
+	return block.Must(content, err)
+}
+
+// AppendIDs appends the ids of the block. It fails like [block.Must].
+func (b *IDBlock) AppendIDs(dst []ID, from remote.BlockReader) []ID {
+	for content := mustHaveIDs(from.Get(b.Block)); content != ""; content = content[IDItemBytes:] {
+		dst = append(dst, decodeID(content))
+	}
+	return dst
+}
+
+// AppendItem appends the id as an item of an [IDBlock].
+func (id *ID) AppendItem(dst []byte) []byte {
+	p := &id.Place
+	dst = binary.LittleEndian.AppendUint64(dst, id.Hash.High)
+	dst = binary.LittleEndian.AppendUint64(dst, id.Hash.Low)
+	dst = appendNumber(dst, p.Offset)
+	dst = appendNumber(dst, p.Number)
+	return append(dst, byte(p.Partition), bit(p.Delayed)|bit(p.Relative)<<1|bit(p.WasDelayed)<<2|bit(p.Gone)<<3)
+}
+
+func bit(isSet bool) byte {
+	if isSet {
+		return 1
+	}
+	return 0
+}
+
+func decodeID(item string) ID {
+	flags := item[IDItemBytes-1]
+	return ID{
+		Hash: IDHash{uint64(decodeNumber(item)), uint64(decodeNumber(item[numberBytes:]))},
+		Place: IDPlace{
+			Offset:     decodeNumber(item[2*numberBytes:]),
+			Number:     decodeNumber(item[3*numberBytes:]),
+			Partition:  int32(item[4*numberBytes]),
+			Delayed:    flags&1 != 0,
+			Relative:   flags&2 != 0,
+			WasDelayed: flags&4 != 0,
+			Gone:       flags&8 != 0,
+		},
+	}
+}

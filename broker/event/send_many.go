@@ -1,0 +1,94 @@
+package event
+
+import (
+	"cmp"
+	"context"
+	"time"
+)
+
+// SendManyOptions are the options of [Broker.SendMany]. The zero value has the defaults.
+type SendManyOptions struct {
+	// Timeout is how long to wait for room, at most [MaxWait], or [Forever] to wait until the
+	// context ends. By default SendMany does not wait.
+	Timeout time.Duration
+}
+
+// SendMany publishes up to [MaxBatch] records at one instant, and returns their positions. It publishes
+// all records or none. In a file or on a cluster, the batch is one call.
+//
+// SendMany waits like [Broker.Send] until there is room for all records. Meanwhile, later calls of Send,
+// SendMany and Publish do not get the room that the batch needs. A batch with a delayed record does not wait.
+// Duplicates need no room, and a record is one also if an earlier record of the batch has its ID.
+//
+// SendMany fails like Send. It also fails with [broker.ErrInvalidArgument] if the batch can never fit,
+// because it exceeds the capacity of a partition or of the topic, or Options.MaxBytes.
+func (b *Broker) SendMany(
+	ctx context.Context, topic string, records []ProducerRecord, o SendManyOptions,
+) ([]Position, error) {
+	t, err := b.topicForCall(topic)
+	if err != nil {
+		return nil, err
+	}
+	return t.SendMany(ctx, records, o)
+}
+
+// SendMany publishes all records or none, like [Broker.SendMany].
+func (t *Topic) SendMany(ctx context.Context, records []ProducerRecord, o SendManyOptions) ([]Position, error) {
+	receipts, err := t.SendManyWithReceipts(ctx, records, o)
+	return positionsOf(receipts), err
+}
+
+// SendManyWithReceipts is [Broker.SendMany], but also reports which records are duplicates; see SendOptions.ID.
+func (b *Broker) SendManyWithReceipts(
+	ctx context.Context, topic string, records []ProducerRecord, o SendManyOptions,
+) ([]Receipt, error) {
+	t, err := b.topicForCall(topic)
+	if err != nil {
+		return nil, err
+	}
+	return t.SendManyWithReceipts(ctx, records, o)
+}
+
+// SendManyWithReceipts also reports which records are duplicates, like [Broker.SendManyWithReceipts].
+func (t *Topic) SendManyWithReceipts(
+	ctx context.Context, records []ProducerRecord, o SendManyOptions,
+) ([]Receipt, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	s, err := t.startSendMany(ctx, records, o.Timeout)
+	if err != nil {
+		return nil, withEnd(ctx, err)
+	}
+	s.waitAtMost(ctx, o.Timeout)
+	receipts, err := s.StopWithReceipts()
+	if err != nil {
+		return nil, withEnd(ctx, err)
+	}
+	return receipts, nil
+}
+
+// StartSendMany does the same as [Topic.SendMany], but does not wait: if there is no room, the batch
+// waits in a queue until you call [Sender.StopMany], which returns the result.
+func (t *Topic) StartSendMany(records []ProducerRecord) (*Sender, error) {
+	return t.StartSendManyWithin(records, Forever)
+}
+
+// StartSendManyWithin is [Topic.StartSendMany] with the timeout of [Topic.StartSendWithin].
+func (t *Topic) StartSendManyWithin(records []ProducerRecord, timeout time.Duration) (*Sender, error) {
+	s, err := t.startSendMany(context.Background(), records, cmp.Or(timeout, shortestWait))
+	if err != nil {
+		return nil, err
+	}
+	return new(s), nil
+}
+
+// startSendMany starts a sender. If the timeout is 0, it fails unless there is room.
+func (t *Topic) startSendMany(ctx context.Context, records []ProducerRecord, timeout time.Duration) (Sender, error) {
+	if t.remote != nil {
+		queued, err := t.remote.StartSendMany(ctx, t.name, records, timeout)
+		return Sender{queued: queued, isBatch: true}, err
+	}
+	queued, err := t.local.StartSendMany(records, timeout)
+	return Sender{queued: queued, isBatch: true}, err
+}

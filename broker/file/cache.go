@@ -1,0 +1,68 @@
+package file
+
+import (
+	"maps"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// A cache is a [remote.BlockHolder] that keeps the blocks that were used last. It is not safe for concurrent use.
+type cache struct {
+	store     *store
+	got, held generations
+	failures  int // counts the blocks that could not be read
+}
+
+// The sizes of a generation.
+const (
+	cacheBytes = 5 << 20
+	heldBytes  = 32 << 20 // enough for the filters of twelve million ids
+)
+
+// generations has the blocks that were used last. When young is full, it replaces old.
+type generations struct {
+	young, old map[remote.Block]string
+	size       int64 // the bytes in young
+}
+
+func (c *cache) Get(b remote.Block) (string, error) { return c.read(&c.got, cacheBytes, b) }
+
+func (c *cache) Hold(b remote.Block) (string, error) { return c.read(&c.held, heldBytes, b) }
+
+func (c *cache) read(g *generations, limit int64, b remote.Block) (string, error) {
+	text, found := g.young[b]
+	if found {
+		return text, nil
+	}
+	text, found = g.old[b]
+	if !found {
+		data, err := c.store.readBlock(b)
+		if err != nil {
+			c.failures++
+			return "", err
+		}
+		text = unsafe.String(unsafe.SliceData(data), len(data))
+	}
+	g.size += b.Size
+	if g.young == nil || g.size > limit {
+		g.old = g.young
+		g.young = map[remote.Block]string{}
+		g.size = b.Size
+	}
+	g.young[b] = text
+	return text, nil
+}
+
+// keepOnly drops the blocks that a checkpoint no longer uses.
+func (c *cache) keepOnly(used space) {
+	for _, g := range []*generations{&c.got, &c.held} {
+		maps.DeleteFunc(g.old, func(b remote.Block, _ string) bool { return !used.has(b.Offset) })
+		for b := range g.young {
+			if !used.has(b.Offset) {
+				delete(g.young, b)
+				g.size -= b.Size
+			}
+		}
+	}
+}
