@@ -216,6 +216,60 @@ int64_t eb_event_sender_stop_many(uint64_t sender, eb_event_position *positions,
     return shim_go_event_sender_stop_many(sender, (eb_event_position *)positions, count);
 }
 
+int64_t eb_event_send_record(uint64_t broker, const char *topic, int64_t topic_len, const void *record, int64_t record_len, int64_t timeout_ms, eb_event_receipt *receipt) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "record", shim_check_string(record, record_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "receipt", shim_check_pointer(receipt, 8));
+    return shim_go_event_send_record(broker, SHIM_STRING(topic), SHIM_STRING(record), timeout_ms, (eb_event_receipt *)receipt);
+}
+
+int64_t eb_event_send_records(uint64_t broker, const char *topic, int64_t topic_len, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, eb_event_receipt *receipts) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "receipts", shim_check_pointer(receipts, 8));
+    return shim_go_event_send_records(broker, SHIM_STRING(topic), SHIM_STRING(records), count, timeout_ms, (eb_event_receipt *)receipts);
+}
+
+int64_t eb_event_sender_record(uint64_t broker, const char *topic, int64_t topic_len, const void *record, int64_t record_len, int64_t timeout_ms, uint64_t *sender) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "record", shim_check_string(record, record_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
+    return shim_go_event_sender_record(broker, SHIM_STRING(topic), SHIM_STRING(record), timeout_ms, (uint64_t *)sender);
+}
+
+int64_t eb_event_sender_records(uint64_t broker, const char *topic, int64_t topic_len, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, uint64_t *sender) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "sender", shim_check_pointer(sender, 8));
+    return shim_go_event_sender_records(broker, SHIM_STRING(topic), SHIM_STRING(records), count, timeout_ms, (uint64_t *)sender);
+}
+
+int64_t eb_event_sender_stop_receipts(uint64_t sender, eb_event_receipt *receipts, int64_t count) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_sender_check, sender, "receipts", shim_check_pointer(receipts, 8));
+    SHIM_CHECK_ON(shim_go_event_sender_check, sender, "count", shim_check_size(count));
+    return shim_go_event_sender_stop_receipts(sender, (eb_event_receipt *)receipts, count);
+}
+
+int64_t eb_event_cancel(uint64_t broker, const char *topic, int64_t topic_len, const char *id, int64_t id_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "id", shim_check_string(id, id_len));
+    return shim_go_event_cancel(broker, SHIM_STRING(topic), SHIM_STRING(id));
+}
+
+int64_t eb_event_set_id_window(uint64_t broker, const char *topic, int64_t topic_len, int64_t window_ms) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    return shim_go_event_set_id_window(broker, SHIM_STRING(topic), window_ms);
+}
+
 int64_t eb_event_publish_many(uint64_t broker, const char *topic, int64_t topic_len, const void *messages, int64_t messages_len, int64_t count, int64_t *offsets) {
     SHIM_ENTER();
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
@@ -273,6 +327,21 @@ int64_t eb_event_topic_send_many(uint64_t topic, const void *records, int64_t re
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "count", shim_check_size(count));
     SHIM_CHECK_ON(shim_go_event_topic_check, topic, "positions", shim_check_pointer(positions, 8));
     return shim_go_event_topic_send_many(topic, SHIM_STRING(records), count, timeout_ms, (eb_event_position *)positions);
+}
+
+int64_t eb_event_topic_send_record(uint64_t topic, const void *record, int64_t record_len, int64_t timeout_ms, eb_event_receipt *receipt) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "record", shim_check_string(record, record_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "receipt", shim_check_pointer(receipt, 8));
+    return shim_go_event_topic_send_record(topic, SHIM_STRING(record), timeout_ms, (eb_event_receipt *)receipt);
+}
+
+int64_t eb_event_topic_send_records(uint64_t topic, const void *records, int64_t records_len, int64_t count, int64_t timeout_ms, eb_event_receipt *receipts) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "records", shim_check_string(records, records_len));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "count", shim_check_size(count));
+    SHIM_CHECK_ON(shim_go_event_topic_check, topic, "receipts", shim_check_pointer(receipts, 8));
+    return shim_go_event_topic_send_records(topic, SHIM_STRING(records), count, timeout_ms, (eb_event_receipt *)receipts);
 }
 
 int64_t eb_event_consumer(uint64_t topic, const char *group, int64_t group_len, const char *member, int64_t member_len, uint64_t *handle) {
@@ -411,6 +480,14 @@ int64_t eb_event_peek(uint64_t broker, const char *topic, int64_t topic_len, con
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
     SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
     return shim_go_event_peek(broker, SHIM_STRING(topic), SHIM_STRING(group), partition, offset, max_records, (void *)buf, cap);
+}
+
+int64_t eb_event_delayed(uint64_t broker, const char *topic, int64_t topic_len, int64_t after_due_ms, int64_t after_sequence, int64_t max_records, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_delayed(broker, SHIM_STRING(topic), after_due_ms, after_sequence, max_records, (void *)buf, cap);
 }
 
 int64_t eb_event_failures_after(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t after, int64_t max_records, void *buf, int64_t cap) {

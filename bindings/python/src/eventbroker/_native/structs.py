@@ -19,6 +19,9 @@ EVENT_MESSAGE_LAYOUT = Struct("<qq")
 # partition, offset
 EVENT_POSITION_LAYOUT = Struct("<qq")
 
+# partition, offset, duplicate
+EVENT_RECEIPT_LAYOUT = Struct("<qqq")
+
 # partition, delivery, outcome, rest_ms, result
 EVENT_SETTLEMENT_LAYOUT = Struct("<qqqqq")
 
@@ -30,6 +33,9 @@ EVENT_FAILURE_LAYOUT = Struct("<qqiiiiqii")
 
 # offset, delivery, partition, attempt, payload_len, attributes_len, since_ms, rests_until_ms, member_len
 EVENT_PENDING_RECORD_LAYOUT = Struct("<qqiiiiqqq")
+
+# offset, delivery, partition, attempt, payload_len, attributes_len, due_ms, sequence
+EVENT_DELAYED_RECORD_LAYOUT = Struct("<qqiiiiqq")
 
 # offset, attempts, payload_len
 MESSAGE_HEADER_LAYOUT = Struct("<qii")

@@ -50,6 +50,8 @@ abstract class Abi {
     static final int EVENT_BY_KEY = 1;
     static final int EVENT_MIN_ATTRIBUTES = 24;
     static final int EVENT_DELAYED = -2;
+    static final int EVENT_MAX_ID = 256;
+    static final int EVENT_DEFAULT_ID_WINDOW = 3600000;
     static final int EVENT_ACK = 0;
     static final int EVENT_RETRY = 1;
     static final int EVENT_REJECT = 2;
@@ -379,6 +381,62 @@ abstract class Abi {
         return result;
     }
 
+    private static final MemorySegment eb_event_send_record = Library.function("eb_event_send_record");
+    final long eventSendRecord(String topic, String record, long timeoutMs, long receipt) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_send_record, handle(), copy("topic", topic), copiedLength(), copy("record", record), copiedLength(), timeoutMs, receipt, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_send_records = Library.function("eb_event_send_records");
+    final long eventSendRecords(String topic, byte[] records, long count, long timeoutMs, long receipts) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_send_records, handle(), copy("topic", topic), copiedLength(), copy(records), copiedLength(), count, timeoutMs, receipts, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_sender_record = Library.function("eb_event_sender_record");
+    final long eventSenderRecord(String topic, String record, long timeoutMs, long sender) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_record, handle(), copy("topic", topic), copiedLength(), copy("record", record), copiedLength(), timeoutMs, sender, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_sender_records = Library.function("eb_event_sender_records");
+    final long eventSenderRecords(String topic, byte[] records, long count, long timeoutMs, long sender) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_records, handle(), copy("topic", topic), copiedLength(), copy(records), copiedLength(), count, timeoutMs, sender, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_sender_stop_receipts = Library.function("eb_event_sender_stop_receipts");
+    final long eventSenderStopReceipts(long receipts, long count) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_sender_stop_receipts, handle(), receipts, count, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_cancel = Library.function("eb_event_cancel");
+    final long eventCancel(String topic, String id) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_cancel, handle(), copy("topic", topic), copiedLength(), copy("id", id), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_set_id_window = Library.function("eb_event_set_id_window");
+    final long eventSetIdWindow(String topic, long windowMs) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_set_id_window, handle(), copy("topic", topic), copiedLength(), windowMs, 0, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
     private static final MemorySegment eb_event_publish_many = Library.function("eb_event_publish_many");
     final long eventPublishMany(String topic, byte[] messages, long count, long offsets) throws Throwable {
         long result;
@@ -439,6 +497,22 @@ abstract class Abi {
     final long eventTopicSendMany(byte[] records, long count, long timeoutMs, long positions) throws Throwable {
         long result;
         do result = Libc.call(eb_event_topic_send_many, handle(), copy(records), copiedLength(), count, timeoutMs, positions, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_topic_send_record = Library.function("eb_event_topic_send_record");
+    final long eventTopicSendRecord(String record, long timeoutMs, long receipt) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_topic_send_record, handle(), copy("record", record), copiedLength(), timeoutMs, receipt, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_topic_send_records = Library.function("eb_event_topic_send_records");
+    final long eventTopicSendRecords(byte[] records, long count, long timeoutMs, long receipts) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_topic_send_records, handle(), copy(records), copiedLength(), count, timeoutMs, receipts, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -631,6 +705,14 @@ abstract class Abi {
     final long eventPeek(String topic, String group, long partition, long offset, long maxRecords) throws Throwable {
         long result;
         do result = Libc.call(eb_event_peek, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, maxRecords, output(), outputSize(), 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_delayed = Library.function("eb_event_delayed");
+    final long eventDelayed(String topic, long afterDueMs, long afterSequence, long maxRecords) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_delayed, handle(), copy("topic", topic), copiedLength(), afterDueMs, afterSequence, maxRecords, output(), outputSize(), 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
