@@ -382,9 +382,9 @@ abstract class Abi {
     }
 
     private static final MemorySegment eb_event_send_record = Library.function("eb_event_send_record");
-    final long eventSendRecord(String topic, String record, long timeoutMs, long receipt) throws Throwable {
+    final long eventSendRecord(String topic, byte[] record, long timeoutMs, long receipt) throws Throwable {
         long result;
-        do result = Libc.call(eb_event_send_record, handle(), copy("topic", topic), copiedLength(), copy("record", record), copiedLength(), timeoutMs, receipt, 0, 0, 0, 0, 0);
+        do result = Libc.call(eb_event_send_record, handle(), copy("topic", topic), copiedLength(), copy(record), copiedLength(), timeoutMs, receipt, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -398,9 +398,9 @@ abstract class Abi {
     }
 
     private static final MemorySegment eb_event_sender_record = Library.function("eb_event_sender_record");
-    final long eventSenderRecord(String topic, String record, long timeoutMs, long sender) throws Throwable {
+    final long eventSenderRecord(String topic, byte[] record, long timeoutMs, long sender) throws Throwable {
         long result;
-        do result = Libc.call(eb_event_sender_record, handle(), copy("topic", topic), copiedLength(), copy("record", record), copiedLength(), timeoutMs, sender, 0, 0, 0, 0, 0);
+        do result = Libc.call(eb_event_sender_record, handle(), copy("topic", topic), copiedLength(), copy(record), copiedLength(), timeoutMs, sender, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
@@ -502,9 +502,9 @@ abstract class Abi {
     }
 
     private static final MemorySegment eb_event_topic_send_record = Library.function("eb_event_topic_send_record");
-    final long eventTopicSendRecord(String record, long timeoutMs, long receipt) throws Throwable {
+    final long eventTopicSendRecord(byte[] record, long timeoutMs, long receipt) throws Throwable {
         long result;
-        do result = Libc.call(eb_event_topic_send_record, handle(), copy("record", record), copiedLength(), timeoutMs, receipt, 0, 0, 0, 0, 0, 0, 0);
+        do result = Libc.call(eb_event_topic_send_record, handle(), copy(record), copiedLength(), timeoutMs, receipt, 0, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
