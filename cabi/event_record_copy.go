@@ -49,9 +49,7 @@ func copyRecord(e *entry, partition C.int64_t, payload, attributes string) (*rec
 }
 
 func (r *recordCopy) setTimes(delay, notBefore, timeout C.int64_t) {
-	if notBefore != 0 {
-		r.options.NotBefore = timeOf(int64(notBefore))
-	}
+	r.options.NotBefore = optionalTime(int64(notBefore))
 	r.options.Delay = duration(delay)
 	r.options.Timeout = readTimeout(timeout)
 }
@@ -81,5 +79,15 @@ func readAttributes(options *event.SendOptions, frame []byte) error {
 		options.Headers = append(options.Headers,
 			event.Header{Name: r.readView("headers", "a name"), Value: r.readView("headers", "a value")})
 	}
+	if len(r.left) > 0 && isID(r.left) { // the attributes of a delivered record are forwarded
+		return nil
+	}
 	return r.end()
+}
+
+// isID reports whether the frame consists of one string that has the length of an id.
+func isID(frame []byte) bool {
+	r := wordReader{left: frame}
+	id, _ := r.readBytes()
+	return r.end() == nil && len(id) > 0 && len(id) <= event.MaxID
 }

@@ -73,11 +73,16 @@ func startSender(
 		r.setTimes(delay, notBefore, 0)
 		s, err := t.StartSendWithin(r.payload, r.options, readTimeout(timeout))
 		r.release(e)
-		if err == nil {
-			*out = C.uint64_t(handles.addWaiter(e, s))
-		}
-		return C.EB_OK, err
+		return C.EB_OK, putSender(out, e, s, err)
 	})
+}
+
+// putSender writes a new handle for the sender, unless its start has failed. It returns err.
+func putSender(out *C.uint64_t, e *entry, s *event.Sender, err error) error {
+	if err == nil {
+		*out = C.uint64_t(handles.addWaiter(e, s))
+	}
+	return err
 }
 
 //export shim_go_event_sender_wait

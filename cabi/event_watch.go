@@ -71,6 +71,26 @@ func shim_go_event_peek(
 	})
 }
 
+//export shim_go_event_delayed
+func shim_go_event_delayed(
+	handle C.uint64_t, topic string, afterDue, afterSequence, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
+) C.int64_t {
+	return call(handle, func(b *event.Broker) (int64, error) {
+		records, err := b.Delayed(topic, optionalTime(int64(afterDue)), int64(afterSequence), int(maxRecords))
+		if err != nil {
+			return 0, err
+		}
+		return putFrame(buf, room, records, C.sizeof_eb_event_delayed_record,
+			func(header []byte, d *event.DelayedRecord) {
+				putRecordHeader(header, &d.Record)
+				binary.LittleEndian.PutUint64(header[32:], uint64(milliseconds(d.Due)))
+				binary.LittleEndian.PutUint64(header[40:], uint64(d.Sequence))
+			}, func(d *event.DelayedRecord) [4]string {
+				return [4]string{d.Record.Payload, string(d.Record.Attributes)}
+			})
+	})
+}
+
 //export shim_go_event_failures_after
 func shim_go_event_failures_after(
 	handle C.uint64_t, topic, group string, after, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,

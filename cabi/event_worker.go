@@ -109,6 +109,14 @@ func readTimeout(ms C.int64_t) time.Duration {
 // is the zero time, which the broker would replace by the current time.
 func timeOf(ms int64) time.Time { return time.UnixMilli(max(ms, -1)) }
 
+// optionalTime is timeOf, but returns the zero time for 0.
+func optionalTime(ms int64) time.Time {
+	if ms == 0 {
+		return time.Time{}
+	}
+	return timeOf(ms)
+}
+
 func putConsumerRecords(buf unsafe.Pointer, records []event.ConsumerRecord) {
 	const size = C.sizeof_eb_event_consumer_record
 	payloads := unsafe.Add(buf, len(records)*size)

@@ -47,6 +47,15 @@ static int64_t send_many(const void *records, int64_t len, void *positions, int6
     return status == EB_OK ? 32 : status;
 }
 
+static int64_t send_record(const void *record, int64_t len, void *receipt, int64_t size) {
+    static uint64_t broker;
+    if (broker == 0)
+        broker = broker_with_topic(1000, 2);
+    CHECK(size >= 24);
+    const int64_t status = eb_event_send_record(broker, S("t"), record, len, 0, receipt);
+    return status == EB_OK ? 24 : status;
+}
+
 static int64_t decode_subscription(const void *bytes, int64_t len, void *out, int64_t cap) {
     return eb_assign_decode_subscription(bytes, len, out, cap);
 }
@@ -144,6 +153,11 @@ int main(void) {
     static const int64_t records[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 1, 'b', 7, 0, 0};
     malformed(send_many, records, sizeof records, "records");
     CHECK_REFUSES(send_many(records, INT64_MAX, buf, sizeof buf), "records");
+
+    /* The first of them, with the id "i" and a delay, which replaces an earlier record. */
+    static const int64_t record[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 'i', 1000, 0, 1};
+    malformed(send_record, record, sizeof record, "record");
+    CHECK_REFUSES(send_record(record, INT64_MAX, buf, sizeof buf), "record");
 
     static const int64_t messages[] = {0, 8, 1, 8, 0, 0};
     malformed(publish, messages, sizeof messages, "messages");

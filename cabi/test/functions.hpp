@@ -31,8 +31,8 @@ inline int64_t buffer[1024];
 /* A batch with one empty message, or with one position. */
 inline const int64_t batch[2] = {0, 0};
 
-/* A frame with one empty record for partition 0. */
-inline const int64_t empty_record[5] = {};
+/* A frame with one empty record for partition 0. eb_event_send_many takes its first five words. */
+inline const int64_t empty_record[9] = {};
 
 /* A settlement of the first delivery, which open_handles ends. */
 inline eb_event_settlement settlement = {0, 1, EB_EVENT_REJECT, 0, 0};
@@ -75,7 +75,7 @@ struct Function {
                                   : parameter == "url"                                      ? "%"
                                   : parameter == "adopted"                                  ? nullptr
                                   : parameter == "messages" || parameter == "positions"     ? (const void *)batch
-                                  : parameter == "records"                                  ? (const void *)empty_record
+                                  : parameter == "records" || parameter == "record"         ? (const void *)empty_record
                                   : has_length(i)                                           ? "x"
                                                                                             : (const void *)buffer;
             a[i] = parameter == "cap"              ? sizeof buffer / 4
@@ -85,7 +85,8 @@ struct Function {
                    : parameter == "after"          ? 0
                    : parameter == "size"           ? sizeof(eb_event_failure)
                    : parameter == "messages_len"   ? sizeof batch
-                   : parameter == "records_len"    ? sizeof empty_record
+                   : parameter == "records_len"    ? (name.find("_many") == name.npos ? sizeof empty_record : 5 * 8)
+                   : parameter == "record_len"     ? sizeof empty_record
                    : parameter == "attributes_len" ? 0
                                                    : 1;
             if (parameters[i].is_pointer())
@@ -142,6 +143,7 @@ inline std::map<std::string, uint64_t> open_handles() {
     uint64_t poller = 0;
     uint64_t sender = 0;
     CHECK_EQ(eb_event_sender(event, S("t"), 3, S("x"), "", 0, &sender), EB_OK);
+    CHECK_EQ(eb_event_send_later(event, S("t"), 3, S("x"), "", 0, 86400000, 0, 0, buffer), 3);
     CHECK_EQ(eb_event_poller(any_descriptor(), &poller), EB_OK);
 
     uint64_t services[2] = {}; /* a record waits for the first; the second has given up on its handler */
