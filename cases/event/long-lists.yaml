@@ -490,3 +490,29 @@ cases:
               attempt: 1
               delivery: 1
               attributes: {time: 0, key: "", headers: [{for: i, from: 0, to: 256, each: [[h$(i), v]]}]}
+
+  - id: long-list-of-delayed-records
+    spec: [EX-41]
+    why: one page has all of them
+    new: [512]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {for: i, from: 1, to: 257, each: [{call: [send, t, a, {time: 5, not_before: $(i)}], returns: {partition: 0, offset: -2}}]}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{for: i, from: 1, to: 257, each: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: $(i), sequence: $(i)}]}]}
+
+  - id: long-list-of-headers-of-a-delayed-record
+    spec: [EX-41, EX-15]
+    why: delayed returns all headers of a record
+    new: [1, {max_payload: 16384}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, a, {time: 5, not_before: 100, headers: [{for: i, from: 0, to: 256, each: [[h, v$(i)]]}]}], returns: {partition: 0, offset: -2}}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [{for: i, from: 0, to: 256, each: [[h, v$(i)]]}]}}, due: 100, sequence: 1}]}
+
+  - id: long-list-of-receipts
+    spec: [EX-40]
+    why: each of 1,024 records says whether it is a duplicate
+    new: [1024, {kafka_limits: true}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send_many, t, [{for: i, from: 0, to: 1023, each: [{payload: a, time: 5, id: x$(i/2)}]}], {timeout: 0}], returns: [{for: i, from: 0, to: 511, each: [{partition: 0, offset: $(i)}, {partition: 0, offset: $(i), duplicate: true}]}]}

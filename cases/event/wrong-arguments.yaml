@@ -84,3 +84,15 @@ cases:
       - {call: [peek, t, g, 0, 0, 1000], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0}]}
       - {call: [failures_after, t, g, 0, 1000], returns: []}
       - {call: [send_many, t, [{payload: a, time: 5, key: k, headers: [[h, v]], partition: 1}], {timeout: 1}], returns: [{partition: 1, offset: 0}]}
+
+  - id: ids-wrong-arguments
+    spec: [EB-04]
+    why: cancel, set_id_window, delayed and the calls with an id accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [set_id_window, t, 600000], returns: 3600000}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 100, replace: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 200, replace: true}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
+      - {call: [cancel, t, x], returns: true}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 200, sequence: 2}]}

@@ -160,3 +160,29 @@ cases:
       - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [{hex: ff}, d], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [c, {hex: ff}], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 0, partition: 0}, {payload: b, time: 0, partition: 1, headers: [[a, b], [c, d], [e, f]]}, {payload: c, time: 0, partition: 2}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: 0}]}
+
+  - id: wrong-option-between-good-records-in-send-many
+    spec: [EX-40, EB-04]
+    why: a refused batch leaves no record and no id
+    new: [2]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: {repeat: x, times: 257}}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, delay: -1}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, delay: 315360000001}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: -1}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: 253402300800000}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, delay: 1, not_before: 1}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: w, replace: true}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: 100, replace: true}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: x, partition: 3}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: w}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: -2}]}
+
+  - id: wrong-id-between-good-records-in-send-many
+    spec: [EX-40, EB-04]
+    why: the id of every record must be UTF-8
+    new: [2]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: {hex: ff}}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: w}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: -2}]}

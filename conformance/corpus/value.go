@@ -50,7 +50,11 @@ func (r *reader) value(n *yaml.Node, t surface.Type, side side) any {
 	case *surface.Struct:
 		return r.structure(n, t, side)
 	case *surface.Options:
-		return r.options(n, t.Name, t.Fields)
+		options := r.options(n, t.Name, t.Fields)
+		for _, feature := range t.Features(options) {
+			r.need(feature)
+		}
+		return options
 	case surface.Call:
 		return r.inner(n, t)
 	}

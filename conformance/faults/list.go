@@ -129,6 +129,7 @@ var toFill = map[string][]string{
 	"failures_after": {surface.Batch, surface.Next},
 	"pending":        {surface.Batch, surface.Next, surface.JoinWith, surface.Order},
 	"peek":           {surface.Batch},
+	"delayed":        {"send", surface.NotBefore},
 }
 
 // ShortLists returns brokers that return only the last items of a list, at most this number.

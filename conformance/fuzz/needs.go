@@ -121,8 +121,13 @@ func needMap(needed map[string]bool, of surface.Type, object map[string]any) {
 			need(needed, of.Of, v)
 		}
 	case *surface.Struct:
-		needOptions(needed, of.Fields, object)
+		for _, field := range of.Fields {
+			need(needed, field.Type, object[field.Name])
+		}
 	case *surface.Options:
+		for _, feature := range of.Features(object) {
+			needed[feature] = true
+		}
 		needOptions(needed, of.Fields, object)
 	case surface.Optional:
 		needMap(needed, of.Of, object)

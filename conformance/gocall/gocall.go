@@ -3,6 +3,7 @@
 package gocall
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +16,11 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
-var firstLetter = regexp.MustCompile(`(^|_)[a-z]`)
+// capitals matches what a name in Go has in upper case.
+var capitals = regexp.MustCompile(`_id_[a-z]|(^|_)[a-z]`)
+
+// withReceipts has the methods whose result says whether a record is a duplicate.
+var withReceipts = map[string]string{"send": "SendWithReceipt", "send_many": "SendManyWithReceipts"}
 
 // Methods returns the operations of a system that are methods of the broker. For example,
 // create_topic is the method CreateTopic.
@@ -23,10 +28,10 @@ func Methods(system string, broker any) map[string]any {
 	found := map[string]any{}
 	s, _ := surface.FindSystem(system)
 	for _, op := range s.Operations {
-		name := firstLetter.ReplaceAllStringFunc(op.Name, func(s string) string {
-			return strings.ToUpper(strings.TrimPrefix(s, "_"))
+		name := capitals.ReplaceAllStringFunc(op.Name, func(s string) string {
+			return strings.ToUpper(strings.ReplaceAll(s, "_", ""))
 		})
-		if method := reflect.ValueOf(broker).MethodByName(name); method.IsValid() {
+		if method := reflect.ValueOf(broker).MethodByName(cmp.Or(withReceipts[op.Name], name)); method.IsValid() {
 			found[op.Name] = method.Interface()
 		}
 	}

@@ -25,7 +25,10 @@ func (e *Event) Copy() Branching {
 }
 
 func (t *EventTopic) copy() *EventTopic {
-	to := &EventTopic{Turn: t.Turn, Partitions: make([]*EventPartition, len(t.Partitions)), Groups: make(map[string]*EventGroup, len(t.Groups))}
+	to := &EventTopic{
+		Partitions: make([]*EventPartition, len(t.Partitions)), Groups: make(map[string]*EventGroup, len(t.Groups)),
+		Turn: t.Turn, IDWindow: t.IDWindow, RecentIDs: maps.Clone(t.RecentIDs), Sequence: t.Sequence,
+	}
 	for p, partition := range t.Partitions {
 		to.Partitions[p] = &EventPartition{slices.Clone(partition.Retained), partition.Next, slices.Clone(partition.Delayed), partition.Overdue}
 	}
@@ -42,7 +45,9 @@ func (t *EventTopic) copy() *EventTopic {
 // Same compares the topics.
 func (e *Event) Same(other Branching) bool {
 	return e.Deliveries == other.(*Event).Deliveries && maps.EqualFunc(e.Topics, other.(*Event).Topics, func(a, b *EventTopic) bool {
-		return a.Turn == b.Turn && slices.EqualFunc(a.Partitions, b.Partitions, samePartition) && maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
+		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence &&
+			maps.Equal(a.RecentIDs, b.RecentIDs) &&
+			slices.EqualFunc(a.Partitions, b.Partitions, samePartition) && maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
 	})
 }
 

@@ -21,6 +21,9 @@ func TestBranching(t *testing.T) {
 			{"join", "t", "g", "b"}, {"leave", "t", "g", "b"}, {"create", "u", int64(2)},
 			{"join_with", "u", "g", "a", map[string]any{"order": "key"}}, {"send", "u", "x", map[string]any{"time": int64(0), "not_before": int64(1)}},
 			{"next_at", "u", "g", "a", []any{}, int64(1), int64(1)}, {"next_at", "u", "g", "a", []any{[]any{int64(0), int64(1), "retry", int64(0)}}, int64(0), int64(1)},
+			{"send", "t", "x", map[string]any{"time": int64(0), "id": "a"}},
+			{"send", "t", "x", map[string]any{"time": int64(0), "id": "b", "not_before": int64(1)}},
+			{"cancel", "t", "b"}, {"set_id_window", "t", int64(60_000)}, {"set_id_window", "t", int64(0)},
 		},
 		"message": {
 			{"create_topic", "t"}, {"poll", "t", "g"}, {"publish", "t", "x"}, {"poll", "t", "g"}, {"nack", "t", "g", int64(0), int64(1)},

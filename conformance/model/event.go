@@ -26,6 +26,10 @@ type EventTopic struct {
 	Partitions []*EventPartition
 	Groups     map[string]*EventGroup
 	Turn       int // partition with which the next send without a key begins (EX-16)
+
+	IDWindow  int64                   // in milliseconds (EX-36)
+	RecentIDs map[string]EventReceipt // the ids whose window has begun and is not over
+	Sequence  int64                   // of the last delayed record that was sent (EX-41)
 }
 
 // An EventPartition has the retained records, oldest first, and the next offset.
@@ -45,6 +49,9 @@ type EventRecord struct {
 	Attributes string // of a record published with send, as JSON, so that records can be compared (EX-15)
 
 	AttributesSize int64 // what the attributes count towards max_bytes (OP-03)
+
+	ID         string // "" is none (EX-35)
+	WasDelayed bool   // so its send has returned the offset Delayed
 }
 
 // An EventGroup has sorted members, and a cursor for each partition.
@@ -130,9 +137,9 @@ func (e *Event) Call(op string, args []any) (any, error) {
 	case "wait_idle":
 		return nil, e.checkIdle(c)
 	case "send":
-		return e.send(c)
+		return e.replacing(c, []eventCall{c}, e.send)
 	case "send_many":
-		return e.sendMany(c)
+		return e.replacing(c, c.batch, e.sendMany)
 	}
 	result := eventOperations[op](e, c)
 	if topic := e.Topics[c.topic]; topic != nil {
@@ -172,6 +179,10 @@ var eventOperations = map[string]func(*Event, eventCall) any{
 	"pending":        (*Event).pending,
 	"peek":           (*Event).peek,
 	"failures_after": (*Event).failuresAfter,
+	"delayed":        (*Event).delayed,
+
+	"cancel":        (*Event).cancel,
+	"set_id_window": (*Event).setIDWindow,
 }
 
 // create returns false if the topic exists, which does not change it (EB-02).
@@ -179,7 +190,7 @@ func (e *Event) create(c eventCall) any {
 	if e.Topics[c.topic] != nil {
 		return false
 	}
-	topic := &EventTopic{Groups: map[string]*EventGroup{}}
+	topic := &EventTopic{Groups: map[string]*EventGroup{}, IDWindow: defaultIDWindow, RecentIDs: map[string]EventReceipt{}}
 	for range c.partitionCount {
 		topic.Partitions = append(topic.Partitions, &EventPartition{})
 	}
@@ -277,14 +288,18 @@ func (e *Event) publish(c eventCall) any {
 	if !e.HasRoom(topic, c.partition) {
 		return Full
 	}
-	return topic.Partitions[c.partition].append(c.record())
+	return topic.append(c.partition, c.record())
 }
 
-// append gives the record the next offset, and returns it.
-func (p *EventPartition) append(record EventRecord) int64 {
-	record.Offset = p.Next
-	p.Retained = append(p.Retained, record)
-	p.Next++
+// append gives the record the next offset, and returns it. The window of its id begins (EX-36).
+func (t *EventTopic) append(partition int, record EventRecord) int64 {
+	log := t.Partitions[partition]
+	record.Offset = log.Next
+	log.Retained = append(log.Retained, record)
+	log.Next++
+	if record.ID != "" && t.IDWindow > 0 {
+		t.RecentIDs[record.ID] = record.receipt(partition)
+	}
 	return record.Offset
 }
 

@@ -28,11 +28,17 @@ type eventCall struct {
 	attributesSize, time, due     int64
 	rules                         MemberRules
 	order                         string
+	id                            string
+	replace                       bool
+	window, afterDue              int64
 }
 
 // record returns the record of a publish or send, without an offset.
 func (c eventCall) record() EventRecord {
-	return EventRecord{Payload: c.payload, Key: c.key, Time: c.time, Attributes: c.attributes, AttributesSize: c.attributesSize}
+	return EventRecord{
+		Payload: c.payload, Key: c.key, Time: c.time, Attributes: c.attributes, AttributesSize: c.attributesSize,
+		ID: c.id, WasDelayed: c.due > 0,
+	}
 }
 
 // judgeNew validates the capacity (EB-01) and max_payload.
@@ -133,8 +139,14 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 		c.partitionCount, err = integer(name, value, e.Rules.PartitionCount)
 	case "max_records":
 		c.maxRecords, err = integer(name, value, e.maxRecordsOf(c.op))
-	case "after":
+	case "after", "after_sequence":
 		c.after, err = integer(name, value, e.Rules.Offset)
+	case "after_due":
+		c.afterDue, err = integer(name, value, e.Rules.Now)
+	case "id":
+		c.id, err = judgeID(value, Range{1, e.Rules.MaxID})
+	case "window":
+		c.window, err = integer(name, value, e.Rules.IDWindow)
 	case "offset":
 		c.offset, err = integer(name, value, e.Rules.Offset)
 	case "partition":

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// pageBytes is the size with which a list of pending, peek or failures_after ends.
+// pageBytes is the size with which a list of pending, peek, failures_after or delayed ends.
 const pageBytes = 4 << 20
 
 // page returns the values of the first elements: at most limit, and none after pageBytes are reached.
@@ -59,6 +59,29 @@ func (e *Event) failuresAfter(c eventCall) any {
 	}
 	slices.SortFunc(letters, func(a, b EventLetter) int { return cmp.Compare(a.Delivery, b.Delivery) })
 	return page(letters, c.maxRecords, func(l EventLetter) map[string]any { return failureValue(c.topic, l) })
+}
+
+// delayed returns a page of the delayed records of all partitions (EX-41).
+func (e *Event) delayed(c eventCall) any {
+	type placed struct {
+		EventDelayed
+		partition int
+	}
+	compare := func(a, b placed) int { return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Sequence, b.Sequence)) }
+	after := placed{EventDelayed: EventDelayed{Due: c.afterDue, Sequence: c.after}}
+	var records []placed
+	for p, partition := range e.Topics[c.topic].Partitions {
+		for _, record := range partition.Delayed {
+			records = append(records, placed{record, p})
+		}
+	}
+	records = slices.DeleteFunc(records, func(r placed) bool { return compare(r, after) <= 0 })
+	slices.SortFunc(records, compare)
+	return page(records, c.maxRecords, func(r placed) map[string]any {
+		r.Offset = Delayed
+		record := letterValue(c.topic, EventLetter{Partition: r.partition, EventRecord: r.EventRecord})
+		return map[string]any{"record": record, "due": r.Due, "sequence": r.Sequence}
+	})
 }
 
 // A pendingRecord is a record that is not settled. In a group ordered by partition, it has the rest of its partition.

@@ -26,6 +26,8 @@ type EventRules struct {
 	HandOverTime   Range                 // EX-19
 	Delay          Range                 // EX-27
 	MaxPage        Range                 // EX-30 to EX-32, max_records
+	IDWindow       Range                 // EX-36
+	MaxID          int64                 // EX-35, in bytes
 
 	Identifier func(name string) bool
 	Payload    func(payload string, limit int64) bool
@@ -57,6 +59,9 @@ type EventRules struct {
 
 	// Choose returns the partition for a key (EX-16).
 	Choose func(key string, partitions int) int
+
+	// Remembers returns the result of the first send if the topic remembers the id (EX-36).
+	Remembers func(topic *EventTopic, id string) (EventReceipt, bool)
 
 	// Take returns the partitions from which next_at takes a record, in order (EX-02).
 	Take func(topic *EventTopic, group *EventGroup, member string, limit, now int64) []int
@@ -100,7 +105,7 @@ func CorrectEventRules() EventRules {
 		Assign:         modulo,
 		HandOver:       cancelWhereMoved,
 		IsFull:         atCapacity,
-		Stored:         recordsAndLetters,
+		Stored:         storedBytes,
 		Reserve:        readyPartitions,
 		MayAck:         holdsDelivery,
 		MayRetry:       holdsDelivery,
@@ -125,6 +130,9 @@ func CorrectEventRules() EventRules {
 		HandOverTime:   Range{0, 86_400_000},
 		Delay:          Range{0, 315_360_000_000},
 		MaxPage:        Range{1, 1000},
+		IDWindow:       Range{0, 315_360_000_000},
+		MaxID:          256,
+		Remembers:      recentOrKept,
 		GoesOn:         bothHaveRules,
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,

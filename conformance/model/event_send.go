@@ -15,7 +15,7 @@ import (
 const noPartition = -1
 
 // judgeSend validates the options of send, except for the partition, whose range depends on the
-// topic. The limit max_payload also applies to the key and the headers (EX-15).
+// topic. The limit max_payload also applies to the key, the headers and the id (EX-15, EX-35).
 func (e *Event) judgeSend(c *eventCall, value any) error {
 	options, is := value.(map[string]any)
 	if !is || options["time"] == nil {
@@ -37,6 +37,9 @@ func (e *Event) judgeSend(c *eventCall, value any) error {
 	if c.due, err = e.judgeDue(options); err != nil {
 		return err
 	}
+	if err := e.judgeIDOptions(c, options); err != nil {
+		return err
+	}
 	if c.key, err = e.judgeText("key", cmp.Or[any](options["key"], "")); err != nil {
 		return err
 	}
@@ -45,10 +48,15 @@ func (e *Event) judgeSend(c *eventCall, value any) error {
 	if err != nil {
 		return err
 	}
+	fields := map[string]any{"time": time, "key": textValue(c.key), "headers": append([]any{}, headers...)}
+	if c.id != "" {
+		fields["id"] = c.id
+		size += 8 + inWords(c.id)
+	}
 	if size += inWords(c.key); int64(size+len(c.payload)) > e.MaxPayload {
 		return &InvalidArgument{"headers", fmt.Sprintf("%d bytes, with a payload of %d bytes, exceed %d", size, len(c.payload), e.MaxPayload)}
 	}
-	attributes, err := wire.Encode(map[string]any{"time": time, "key": textValue(c.key), "headers": append([]any{}, headers...)})
+	attributes, err := wire.Encode(fields)
 	c.time, c.attributes, c.attributesSize = time, string(attributes), attributesBytes+int64(size)
 	return err
 }
@@ -80,6 +88,12 @@ func inWords(text string) int { return (len(text) + 7) / 8 * 8 }
 // because no other call can make room meanwhile (EX-17, EX-27).
 func (e *Event) send(c eventCall) (any, error) {
 	topic := e.Topics[c.topic]
+	if first, duplicate := e.firstSend(topic, c.id); duplicate {
+		return first.value(true), nil
+	}
+	if err := e.checkRoomForID(c.id); err != nil {
+		return nil, err
+	}
 	hasRoom := e.HasRoom
 	if c.due > 0 {
 		hasRoom = e.hasRoomBeside
@@ -90,16 +104,19 @@ func (e *Event) send(c eventCall) (any, error) {
 	if !hasRoom(topic, c.partition) {
 		return nil, &NoRoom{fmt.Sprintf("partition %d of topic %s", c.partition, c.topic)}
 	}
-	offset := Delayed
-	if c.due > 0 {
-		topic.Partitions[c.partition].delay(c.record(), c.due)
-	} else {
-		offset = topic.Partitions[c.partition].append(c.record())
-	}
 	if c.wanted == nil && c.key == "" {
 		topic.Turn = (c.partition + 1) % len(topic.Partitions)
 	}
-	return map[string]any{"partition": int64(c.partition), "offset": offset}, nil
+	return topic.store(c).value(false), nil
+}
+
+// store publishes or delays the record of a send that has a partition.
+func (t *EventTopic) store(c eventCall) EventReceipt {
+	if c.due > 0 {
+		t.delay(c.partition, c.record(), c.due)
+		return EventReceipt{c.partition, Delayed}
+	}
+	return EventReceipt{c.partition, t.append(c.partition, c.record())}
 }
 
 // choose returns the partition for a key. Without a key, partitions take turns, and those that

@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"fmt"
+	"slices"
 )
 
 // judgeRecords validates each record of send_many like the arguments of send (EX-33).
@@ -18,6 +19,9 @@ func (e *Event) judgeRecords(value any) ([]eventCall, error) {
 		if err == nil {
 			err = e.judgeSend(&batch[i], record)
 		}
+		if err == nil && batch[i].replace && repeatsID(batch, i) {
+			err = &InvalidArgument{"replace", "an earlier record has the same id"}
+		}
 		if err != nil {
 			return nil, ofElement(err, "records", fmt.Sprint("record ", i))
 		}
@@ -31,64 +35,104 @@ func (e *Event) judgeSendManyOptions(value any) error {
 	return err
 }
 
-// judgeFit chooses the partitions for the keys, and refuses a batch that can never fit.
+// judgeFit chooses the partitions for the keys, and refuses a batch that can never fit. Duplicates count, too (EX-40).
 func (e *Event) judgeFit(c eventCall, topic *EventTopic) error {
 	var bytes int64
-	room := make([]int64, len(topic.Partitions))
-	for p := range room {
-		room[p] = e.Capacity
-	}
 	for i := range c.batch {
 		if e.MaxBytes > 0 && bytes >= e.MaxBytes {
 			return &InvalidArgument{"records", "exceed max_bytes"}
 		}
 		r := &c.batch[i]
-		if bytes += r.record().size(); r.partition == noPartition && r.key != "" {
-			r.partition = e.Rules.Choose(r.key, len(room))
+		bytes += r.record().size()
+		if r.id != "" {
+			bytes += idBytes
+		}
+		if r.partition == noPartition && r.key != "" {
+			r.partition = e.Rules.Choose(r.key, len(topic.Partitions))
 		}
 	}
-	if !takeRoom(room, c.batch) {
+	all := slices.Repeat([]int64{e.Capacity}, len(topic.Partitions))
+	if !(room{all, slices.Clone(all)}).take(c.batch) {
 		return &InvalidArgument{"records", "exceed the capacity"}
 	}
 	return nil
 }
 
-// takeRoom takes the room for the records that have a partition. It reports whether the whole batch fits.
-func takeRoom(room []int64, batch []eventCall) bool {
-	var all int64
-	for _, n := range room {
-		all += n
-	}
-	for _, r := range batch {
-		if r.partition != noPartition {
-			if room[r.partition]--; room[r.partition] < 0 {
-				return false
-			}
-		}
-	}
-	return int64(len(batch)) <= all
-}
+// room says how many records each partition takes in its log, and how many delayed ones (EX-40).
+type room struct{ log, delayed []int64 }
 
-// sendMany publishes all records, or fails at once like send.
-func (e *Event) sendMany(c eventCall) (any, error) {
-	topic := e.Topics[c.topic]
-	room := make([]int64, len(topic.Partitions))
+func (e *Event) roomOf(topic *EventTopic) room {
+	free := room{make([]int64, len(topic.Partitions)), make([]int64, len(topic.Partitions))}
 	for p, partition := range topic.Partitions {
 		if e.HasRoom(topic, p) {
-			room[p] = e.Capacity - int64(len(partition.Retained))
+			free.log[p] = e.Capacity - int64(len(partition.Retained))
+		}
+		if e.hasRoomBeside(topic, p) {
+			free.delayed[p] = e.Capacity - int64(len(partition.Delayed))
 		}
 	}
-	if !takeRoom(room, c.batch) {
-		return nil, &NoRoom{fmt.Sprintf("topic %s, for %d records", c.topic, len(c.batch))}
+	return free
+}
+
+// of returns the room for a record like this one.
+func (r room) of(record eventCall) []int64 {
+	if record.due > 0 {
+		return r.delayed
 	}
-	positions := []any{}
+	return r.log
+}
+
+// take takes the room for the records that have a partition. It reports whether the whole batch fits.
+func (r room) take(batch []eventCall) bool {
+	whole := room{[]int64{0}, []int64{0}} // the topic, as if it had one partition
+	for p := range r.log {
+		whole.log[0] += r.log[p]
+		whole.delayed[0] += r.delayed[p]
+	}
+	for _, record := range batch {
+		whole.of(record)[0]--
+		if record.partition != noPartition {
+			r.of(record)[record.partition]--
+		}
+	}
+	return slices.Min(slices.Concat(r.log, r.delayed, whole.log, whole.delayed)) >= 0
+}
+
+// sendMany publishes or delays all records that are no duplicates, or fails at once like send.
+func (e *Event) sendMany(c eventCall) (any, error) {
+	topic := e.Topics[c.topic]
+	var fresh []eventCall
+	for i, r := range c.batch {
+		if _, duplicate := e.firstSend(topic, r.id); duplicate || repeatsID(c.batch, i) {
+			continue
+		}
+		if err := e.checkRoomForID(r.id); err != nil {
+			return nil, err
+		}
+		fresh = append(fresh, r)
+	}
+	free := e.roomOf(topic)
+	if !free.take(fresh) {
+		return nil, &NoRoom{fmt.Sprintf("topic %s, for %d records", c.topic, len(fresh))}
+	}
+	results := []any{}
 	for _, r := range c.batch {
-		if r.partition == noPartition {
-			r.partition = e.choose(topic, "", func(_ *EventTopic, p int) bool { return room[p] > 0 })
-			room[r.partition]--
-			topic.Turn = (r.partition + 1) % len(room)
+		if first, duplicate := e.firstSend(topic, r.id); duplicate {
+			results = append(results, first.value(true))
+			continue
 		}
-		positions = append(positions, map[string]any{"partition": int64(r.partition), "offset": topic.Partitions[r.partition].append(r.record())})
+		if r.partition == noPartition {
+			r.partition = e.choose(topic, "", func(_ *EventTopic, p int) bool { return free.of(r)[p] > 0 })
+			free.of(r)[r.partition]--
+			topic.Turn = (r.partition + 1) % len(topic.Partitions)
+		}
+		results = append(results, topic.store(r).value(false))
 	}
-	return positions, nil
+	return results, nil
+}
+
+// repeatsID reports whether an earlier record of the batch has the id of record i (EX-40).
+func repeatsID(batch []eventCall, i int) bool {
+	id := batch[i].id
+	return id != "" && slices.ContainsFunc(batch[:i], func(r eventCall) bool { return r.id == id })
 }

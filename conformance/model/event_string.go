@@ -21,6 +21,9 @@ func (e *Event) String() string {
 
 func (t *EventTopic) String() string {
 	var b strings.Builder
+	if t.IDWindow != defaultIDWindow || len(t.RecentIDs) > 0 {
+		fmt.Fprintf(&b, "  id window %d ms, with the ids %.20q\n", t.IDWindow, slices.Sorted(maps.Keys(t.RecentIDs)))
+	}
 	for p, partition := range t.Partitions {
 		fmt.Fprintf(&b, "  partition %d: %s\n", p, partition)
 	}
@@ -53,7 +56,12 @@ func (p *EventPartition) String() string {
 	return s
 }
 
-func (d EventDelayed) String() string { return fmt.Sprintf("(%.20q until %d)", d.Payload, d.Due) }
+func (d EventDelayed) String() string {
+	if d.ID != "" {
+		return fmt.Sprintf("(%.20q with the id %.20q until %d)", d.Payload, d.ID, d.Due)
+	}
+	return fmt.Sprintf("(%.20q until %d)", d.Payload, d.Due)
+}
 
 func (e EventEntry) String() string {
 	s := fmt.Sprintf("(offset %d, key %.20q", e.Offset, e.Key)

@@ -6,6 +6,7 @@ import "slices"
 const (
 	recordBytes     = 32
 	attributesBytes = 24
+	idBytes         = 64 // until the window of the id is over (EX-38)
 )
 
 func (r EventRecord) size() int64 { return recordBytes + int64(len(r.Payload)) + r.AttributesSize }
@@ -32,10 +33,33 @@ func (t *EventTopic) retains(partition int) bool {
 	return len(t.Partitions[partition].Retained) > 0
 }
 
-// recordsAndLetters returns the bytes of all dead letters, and of the records that are retained,
+// checkRoomForID refuses a new id while the ids alone have filled the broker (EX-38).
+func (e *Event) checkRoomForID(id string) error {
+	if id != "" && e.MaxBytes > 0 && e.IDBytes() >= e.MaxBytes {
+		return &NoRoom{"the ids have reached max_bytes"}
+	}
+	return nil
+}
+
+// IDBytes returns the bytes of the ids whose window is not over, also if it has not begun (EX-38).
+func (e *Event) IDBytes() (stored int64) {
+	for _, topic := range e.Topics {
+		stored += idBytes * int64(len(topic.RecentIDs))
+		for _, partition := range topic.Partitions {
+			for _, record := range partition.Delayed {
+				if record.ID != "" {
+					stored += idBytes
+				}
+			}
+		}
+	}
+	return stored
+}
+
+// storedBytes returns the bytes of all ids and dead letters, and of the records that are retained,
 // delayed (EX-27) or in a window (EX-24).
-func recordsAndLetters(e *Event) int64 {
-	stored := letters(e)
+func storedBytes(e *Event) int64 {
+	stored := letters(e) + e.IDBytes()
 	for _, topic := range e.Topics {
 		for _, partition := range topic.Partitions {
 			for _, record := range partition.Retained {

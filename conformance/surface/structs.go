@@ -28,21 +28,25 @@ var (
 	// Failure is a dead letter with its cause.
 	Failure = &Struct{"failure", []Param{{"record", ConsumerRecord}, {"reason", String}, member, {"time", Time}}}
 	// Attributes are what send adds to a record.
-	Attributes = &Struct{"attributes", []Param{{"time", Time}, {"key", Text}, {"headers", List{Header}}}}
-	Header     = &Tuple{"header", []Param{{"name", String}, {"value", Text}}}
+	Attributes = &Struct{"attributes", []Param{
+		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {ID, Extra{String}},
+	}}
+	Header = &Tuple{"header", []Param{{"name", String}, {"value", Text}}}
 
 	// SendOptions always have a time. Otherwise it would be the current one, which no case
 	// can know.
 	SendOptions = &Options{"send options", []Param{
 		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
+		{ID, String}, {Replace, Bool},
 	}}
 	// ProducerRecord is a record of send_many. It always has a payload, and a time like SendOptions.
 	ProducerRecord = &Options{"producer record", []Param{
 		payload, {"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32},
+		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Replace, Bool},
 	}}
 	SendManyOptions = &Options{"send many options", []Param{{"timeout", Time}}}
-	// Sent is the result of send.
-	Sent = &Struct{"sent record", []Param{{"partition", Int32}, {"offset", Int64}}}
+	// Sent is the result of send. Only a duplicate has the field duplicate.
+	Sent = &Struct{"sent record", []Param{{"partition", Int32}, {"offset", Int64}, {"duplicate", Extra{Bool}}}}
 	// Taken is the result of next_at. Its field settled has a result for each settlement.
 	Taken = &Struct{"taken", []Param{{"settled", List{Int32}}, {"records", List{ConsumerRecord}}}}
 
@@ -77,6 +81,8 @@ var (
 	}}
 	// PendingRecord is a record that is in flight or has failed. Its member is "" if it is not in flight.
 	PendingRecord = &Struct{"pending record", []Param{{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time}}}
+	// DelayedRecord is a record that is not in the log yet.
+	DelayedRecord = &Struct{"delayed record", []Param{{"record", ConsumerRecord}, {"due", Time}, {"sequence", Int64}}}
 
 	Delivery = &Struct{"delivery", []Param{
 		{"topic", Identifier}, {"offset", Int64}, {"payload", Text}, {"attempt", Int32},
