@@ -11,38 +11,38 @@ import (
 
 // answer returns a value as all programs print it: in ASCII, because languages print
 // other characters in different ways.
-func answer(v any, t surface.Type) string {
+func (p *page) answer(v any, t surface.Type) string {
 	if v == nil {
 		return "null"
 	}
 	switch t := t.(type) {
 	case surface.Optional:
-		return answer(v, t.Of)
+		return p.answer(v, t.Of)
 	case surface.Extra:
-		return answer(v, t.Of)
+		return p.answer(v, t.Of)
 	case surface.List:
 		var parts []string
 		for _, element := range v.([]any) {
-			parts = append(parts, answer(element, t.Of))
+			parts = append(parts, p.answer(element, t.Of))
 		}
 		return "[" + strings.Join(parts, ", ") + "]"
 	case *surface.Tuple:
 		var parts []string
 		for i, element := range v.([]any) {
-			parts = append(parts, answer(element, t.Fields[i].Type))
+			parts = append(parts, p.answer(element, t.Fields[i].Type))
 		}
 		return "[" + strings.Join(parts, ", ") + "]"
 	case surface.Map:
 		var parts []string
 		for key, element := range v.(map[string]any) {
-			parts = append(parts, quote(key)+": "+answer(element, t.Of))
+			parts = append(parts, quote(key)+": "+p.answer(element, t.Of))
 		}
 		slices.Sort(parts)
 		return "{" + strings.Join(parts, ", ") + "}"
 	case *surface.Struct:
 		var parts []string
-		for _, f := range t.Fields {
-			parts = append(parts, f.Name+": "+answer(v.(map[string]any)[f.Name], f.Type))
+		for _, f := range p.shown(t).Fields {
+			parts = append(parts, f.Name+": "+p.answer(v.(map[string]any)[f.Name], f.Type))
 		}
 		return "{" + strings.Join(parts, ", ") + "}"
 	}

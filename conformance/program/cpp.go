@@ -28,7 +28,7 @@ var cppTypes = map[any]string{
 	surface.Settlement: "eventbroker::Settlement", surface.Taken: "eventbroker::Taken", surface.ConsumerRecord: "eventbroker::ConsumerRecord",
 	surface.TopicDescription: "eventbroker::TopicDescription", surface.PartitionDescription: "eventbroker::PartitionDescription",
 	surface.GroupDescription: "eventbroker::GroupDescription", surface.GroupPartition: "eventbroker::GroupPartition",
-	surface.Sent: "eventbroker::BrokerPosition", surface.Attributes: "eventbroker::Attributes", surface.Header: "eventbroker::Header",
+	position: "eventbroker::BrokerPosition", plainAttributes: "eventbroker::Attributes", surface.Header: "eventbroker::Header",
 	surface.Letter: "eventbroker::DeadLetter", surface.SubscriptionStatus: "eventbroker::Status",
 	surface.TopicPartitions: "eventbroker::assign::TopicPartitions", surface.Member: "eventbroker::assign::Member",
 	surface.Subscription: "eventbroker::assign::Subscription", surface.Assignment: "eventbroker::assign::Assignment",

@@ -29,7 +29,7 @@ var goTypes = map[any]string{
 	surface.Settlement: "event.Settlement", surface.Taken: "event.Taken", surface.ConsumerRecord: "event.ConsumerRecord",
 	surface.TopicDescription: "event.TopicDescription", surface.PartitionDescription: "event.PartitionDescription",
 	surface.GroupDescription: "event.GroupDescription", surface.GroupPartition: "event.GroupPartition",
-	surface.Sent: "event.Position", surface.Attributes: "event.Attributes", surface.Header: "event.Header",
+	position: "event.Position", plainAttributes: "event.Attributes", surface.Header: "event.Header",
 	surface.Letter: "pubsub.DeadLetter", surface.SubscriptionStatus: "pubsub.Status",
 	surface.TopicPartitions: "assign.TopicPartitions", surface.Member: "assign.Member",
 	surface.Subscription: "assign.Subscription", surface.Assignment: "assign.Assignment",

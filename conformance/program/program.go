@@ -97,6 +97,7 @@ func Write(c *corpus.Case, name string) (string, error) {
 var unsupported = slices.Concat([]string{
 	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Delay, surface.NotBefore, surface.Details, surface.SendMany,
 	surface.Binary, surface.KafkaLimits, surface.MaxBytes,
+	surface.ID, surface.Replace, surface.Cancel, surface.SetIDWindow,
 }, surface.Watching, surface.UnmodelledFeatures)
 
 // writable returns an error if the case cannot be a program.
@@ -137,7 +138,7 @@ func (p *page) fill(self surface.Surface) {
 		call := p.parse(s.Call)
 		wants := self.Errors[s.Raises]
 		if s.Raises == "" {
-			wants = answer(s.Returns, call.Returns)
+			wants = p.answer(s.Returns, call.Returns)
 		}
 		p.Steps = append(p.Steps, step{s.Call.String(), wants, p.language.call(p, call)})
 	}
@@ -179,31 +180,49 @@ func (p *page) literals(c call) []string {
 	return list
 }
 
+// These structs lack their last field, which only a record with an id has.
+var (
+	position        = &surface.Struct{Name: surface.Sent.Name, Fields: surface.Sent.Fields[:2]}
+	plainAttributes = &surface.Struct{Name: surface.Attributes.Name, Fields: surface.Attributes.Fields[:3]}
+)
+
+// shown returns the struct with the fields that the program prints.
+func (p *page) shown(s *surface.Struct) *surface.Struct {
+	switch s {
+	case surface.Sent:
+		return position
+	case surface.Attributes:
+		return plainAttributes
+	}
+	return s
+}
+
 // Returned returns the structs in results of the system. A struct comes after those
 // that it contains.
 func (p *page) Returned() []*surface.Struct {
 	var list []*surface.Struct
 	for _, op := range p.System.Operations {
 		if !slices.Contains(unsupported, op.Feature) {
-			list = structs(list, op.Returns)
+			list = p.structs(list, op.Returns)
 		}
 	}
 	return list
 }
 
-func structs(list []*surface.Struct, t surface.Type) []*surface.Struct {
+func (p *page) structs(list []*surface.Struct, t surface.Type) []*surface.Struct {
 	switch t := t.(type) {
 	case surface.List:
-		return structs(list, t.Of)
+		return p.structs(list, t.Of)
 	case surface.Map:
-		return structs(list, t.Of)
+		return p.structs(list, t.Of)
 	case surface.Optional:
-		return structs(list, t.Of)
+		return p.structs(list, t.Of)
 	case surface.Extra:
-		return structs(list, t.Of)
+		return p.structs(list, t.Of)
 	case *surface.Struct:
+		t = p.shown(t)
 		for _, f := range t.Fields {
-			list = structs(list, f.Type)
+			list = p.structs(list, f.Type)
 		}
 		if !slices.Contains(list, t) {
 			list = append(list, t)

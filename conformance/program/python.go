@@ -27,7 +27,7 @@ var pythonTypes = map[any]string{
 	surface.Settlement: "eventbroker.Settlement", surface.Taken: "eventbroker.Taken", surface.ConsumerRecord: "eventbroker.ConsumerRecord",
 	surface.TopicDescription: "eventbroker.TopicDescription", surface.PartitionDescription: "eventbroker.PartitionDescription",
 	surface.GroupDescription: "eventbroker.GroupDescription", surface.GroupPartition: "eventbroker.GroupPartition",
-	surface.Sent: "eventbroker.Position", surface.Letter: "eventbroker.DeadLetter", surface.SubscriptionStatus: "eventbroker.Status",
+	position: "eventbroker.Position", surface.Letter: "eventbroker.DeadLetter", surface.SubscriptionStatus: "eventbroker.Status",
 	surface.TopicPartitions: "eventbroker.assign.TopicPartitions", surface.Member: "eventbroker.assign.Member",
 	surface.Subscription: "eventbroker.assign.Subscription", surface.Assignment: "eventbroker.assign.Assignment",
 	"event": "eventbroker.EventBroker", "message": "eventbroker.MessageBroker", "pubsub": "eventbroker.PubSub",
