@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"github.com/eventbroker/eventbroker/conformance/model"
+	"github.com/eventbroker/eventbroker/conformance/surface"
 )
 
 // future is a time that neither the clock of a broker nor that of the model has reached. Other times in
@@ -39,6 +40,7 @@ func (d drawer) sendOptions(e *model.Event, partitions int64) map[string]any {
 	if d.oneIn(16) {
 		options["timeout"] = int64(1)
 	}
+	d.addID(options, e)
 	return options
 }
 
@@ -53,7 +55,10 @@ func (d drawer) records(e *model.Event, partitions int64) []any {
 		if len(list) <= 5 {
 			record = d.sendOptions(e, partitions)
 			record["payload"] = d.payload(e.Limits)
-			maps.DeleteFunc(record, func(name string, _ any) bool { return name == "timeout" || name == "delay" || name == "not_before" })
+			delete(record, "timeout")
+			if !usesIDs(e) { // most batches need no feature but send_many
+				maps.DeleteFunc(record, func(name string, _ any) bool { return surface.Param{Name: name}.IsFeature() })
+			}
 		}
 		list[i] = record
 	}

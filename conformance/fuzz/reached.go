@@ -66,7 +66,7 @@ const (
 	negative, zero, more         = "-1", "0", "above 0"
 	subscribed, ended, unheardOf = "subscribed", "disconnected", "unsubscribed"
 	noRoom, settled, late, took  = "no room", "settled", "late", "took"
-	lastAttempt                  = "last attempt"
+	lastAttempt, duplicate       = "last attempt", "duplicate"
 	invalidPrefix                = "invalid "
 )
 
@@ -89,12 +89,14 @@ func some(length int) string {
 	return several
 }
 
-// mapOutcome distinguishes the states of a subscription, and what next_at did.
+// mapOutcome distinguishes duplicates, the states of a subscription, and what next_at did.
 func mapOutcome(object map[string]any) string {
 	if results, is := object["settled"].([]any); is {
 		return takenOutcome(results, object["records"].([]any))
 	}
 	switch {
+	case object["duplicate"] == true:
+		return duplicate
 	case object["subscribed"] == true:
 		return subscribed
 	case object["disconnected"] == true:
@@ -144,6 +146,7 @@ func possible(system surface.System, op surface.Operation) []string {
 	switch op.Name { // their errors name an option
 	case "send":
 		params = slices.Concat(params[:2], surface.SendOptions.Fields)
+		outcomes = append(outcomes, duplicate, invalid(surface.Replace))
 	case "send_many":
 		params = slices.Concat(params[:2], surface.SendManyOptions.Fields)
 	case "join_with":
@@ -183,6 +186,8 @@ func outcomesOf(t surface.Type) []string {
 		return []string{"true", "false"}
 	case surface.Int32, surface.Int64:
 		return []string{negative, zero, more}
+	case surface.Time:
+		return []string{zero, more}
 	case surface.Null:
 		return []string{null}
 	}

@@ -65,7 +65,9 @@ func simplerCalls(system surface.System, call corpus.Call) (calls []corpus.Call)
 	args, options := splitOptions(op, call.Args)
 	for i, p := range op.Given(args) {
 		for _, v := range simplerValues(p.Type, args[i]) {
-			calls = append(calls, corpus.Call{Op: call.Op, Args: with(call.Args, i, v)})
+			if p.Name != "window" || v == int64(0) { // a short id window would end during the case
+				calls = append(calls, corpus.Call{Op: call.Op, Args: with(call.Args, i, v)})
+			}
 		}
 	}
 	for _, v := range simplerOptions(op.Options, options) {

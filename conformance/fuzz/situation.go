@@ -39,6 +39,7 @@ var situations = map[string][]row{"event": {
 	{maxBytes, []string{refused, refusedForLetters}},
 	{windows, []string{heldBack, letterHeldBack, atCapacity, rested, holderLeft, sought}},
 	{delays, []string{published, withoutRoom}},
+	idSituations,
 }}
 
 // watch returns a function that counts the situations of a call, after it has succeeded.
@@ -60,7 +61,12 @@ func (r *Reached) watch(m model.System, call corpus.Call) func() {
 		}
 	}
 	if groupOf(e, call) == nil {
-		return func() {}
+		reached := idSituationsOf(e, call)
+		return func() {
+			for situation, happened := range reached {
+				c.count(withID, situation, happened)
+			}
+		}
 	}
 	before := e.Copy().(*model.Event)
 	c.before = groupOf(before, call)

@@ -127,9 +127,12 @@ func (d drawer) wrongPayload(limit int) any {
 	return pick[any](d, wire.Bytes("\xff"), wire.Bytes("\xed\xa0\x80"), wire.Bytes("a\xc3"), wire.Bytes("\xc0\x80"), wire.Bytes("\xf4\x90\x80\x80"))
 }
 
-// wrongString returns a string that is too long, not UTF-8, or empty. Ids are never
-// long, because YAML limits the length of keys.
+// wrongString returns a string that is too long, not UTF-8, or empty. Ids are only too long
+// for a record, because the id of a member is a key in YAML, which limits their length.
 func (d drawer) wrongString(name string) any {
+	if name == "id" && d.oneIn(4) {
+		return strings.Repeat("x", 257)
+	}
 	if name != "id" && d.oneIn(30) {
 		return strings.Repeat("x", pick(d, math.MaxInt16, math.MaxInt16+1))
 	}
@@ -140,6 +143,7 @@ func (d drawer) wrongString(name string) any {
 var edges = map[string][2]int64{
 	"capacity_per_partition": {1, 1000}, "partition_count": {1, 64}, "max_records": {1, 64},
 	"max_payload": {0, 1 << 20}, "max_bytes": {0, math.MaxInt64 - 1}, "workers": {0, 1024}, "attempt": {1, math.MaxInt32}, "max_attempts": {0, math.MaxInt32},
+	"window": {0, 315_360_000_000}, "after_due": {0, 253_402_300_799_999},
 	"backoff": {0, 86_400_000}, "max_backoff": {0, 86_400_000}, "hand_over": {0, 86_400_000},
 	"rest": {0, 86_400_000}, "timeout": {0, 86_400_000}, "time": {0, 253_402_300_799_999}, "not_before": {0, 253_402_300_799_999}, "now": {0, 253_402_300_799_999}, "delivery": {1, math.MaxInt64 - 1}, "deliveries": {1, math.MaxInt64 - 1},
 }
@@ -159,6 +163,9 @@ func (d drawer) wrongInteger(name string, n int64) any {
 	}
 	if big, is := value.(*big.Int); is && big.IsInt64() {
 		value = big.Int64()
+	}
+	if name == "window" && value == int64(1) { // it would end during the trace
+		return int64(-1)
 	}
 	return value
 }

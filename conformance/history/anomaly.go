@@ -44,6 +44,7 @@ const (
 	HalfRebalanced    = "rebalance seen halfway"
 	HalfDone          = "batch seen half done"
 	GaveUpEarly       = "gave up early"
+	SentTwice         = "id sent twice"
 	NoOrder           = "no order of the calls"
 )
 
@@ -107,6 +108,10 @@ func nameOf(prefix []Op, got, expected Op) string {
 	switch got.Call.Op {
 	case "publish":
 		return nameOfPublish(got.Value, expected.Value)
+	case "send":
+		if isDuplicate(expected.Value) && !isDuplicate(got.Value) {
+			return SentTwice
+		}
 	case "poll":
 		return nameOfPoll(prefix, got, expected)
 	case "next_at", "next":
@@ -120,6 +125,11 @@ func nameOf(prefix []Op, got, expected Op) string {
 		return Lost
 	}
 	return NoOrder
+}
+
+func isDuplicate(sent any) bool {
+	fields, _ := sent.(map[string]any)
+	return fields["duplicate"] == true
 }
 
 // nameOfBatch names the first difference.

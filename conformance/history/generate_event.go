@@ -2,6 +2,7 @@ package history
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/model"
@@ -31,6 +32,9 @@ var eventMixes = [][]weight{
 	{{"send", 6}, {"publish", 2}, {"next_at", 10}, {"details", 1}, {"inspect", 2}, {"pending", 2}, {"peek", 2}, {"redeliver", 1}}, // watching windows
 	{{"send_many", 5}, {"send", 2}, {"publish", 2}, {"poll", 5}, {"ack_many", 5}, {"describe", 1}},                                // batches that are whole or missing
 	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"ack", 2}},                                                                  // batches that wait for room
+	{{"send", 8}, {"publish", 1}, {"next_at", 10}, {"set_id_window", 2}},                                                          // ids, also of senders that wait
+	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"set_id_window", 1}},                                                        // ids of batches that wait
+	{{"send", 6}, {"send_many", 2}, {"publish", 1}, {"cancel", 3}, {"delayed", 2}, {"next_at", 5}, {"set_id_window", 1}},          // delayed records with ids
 }
 
 type eventGenerator struct {
@@ -42,6 +46,7 @@ type eventGenerator struct {
 	ruled      bool // all members have rules, so that partitions are handed over
 	byKey      bool // all groups are ordered by key
 	delays     bool // some records are delayed
+	ids        bool // some records have ids
 	reserves   bool // batches wait; then each record has a partition, because the model knows no reservations (EX-34)
 }
 
@@ -53,7 +58,8 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		groups:     pick(d, []string{"g"}, []string{"g", "h"}),
 		members:    []string{"a", "b", "c"}[:1+d.IntN(3)],
 		byKey:      d.draws("details") && !d.draws("poll"),
-		delays:     d.draws("details"),
+		delays:     d.draws("details") || d.draws("cancel"),
+		ids:        d.draws("set_id_window"),
 		reserves:   d.draws("send_many") && !d.draws("publish"),
 	}
 	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey
@@ -122,6 +128,10 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 	values := map[string]any{
 		"topic": topic, "group": group, "member": member, "partition": partition, "offset": offset,
 		"after":           g.Int64N(g.Deliveries + 1),
+		"after_due":       g.Int64N(3),
+		"after_sequence":  g.Int64N(3),
+		"id":              g.id(),
+		"window":          g.idWindow(),
 		"partition_count": g.partitions,
 		"max_records":     pick[int64](g.drawer, 1, 2, 64, 64),
 		"payload":         g.payload(),
@@ -180,6 +190,12 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	if g.delays && g.chance(40) {
 		options[surface.NotBefore] = 1 + g.Int64N(3) // among the times of next_at, and long ago for poll
 	}
+	if g.ids && g.chance(70) {
+		options[surface.ID] = g.id()
+		if options[surface.NotBefore] != nil {
+			options[surface.Replace] = g.chance(50)
+		}
+	}
 	if g.chance(30) {
 		options["partition"] = partition
 	} else if g.byKey || g.reserves || g.chance(50) {
@@ -188,13 +204,28 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	return options
 }
 
+// id returns one of three ids, so that threads compete for them. They change as the script goes on,
+// because otherwise all later sends would be duplicates.
+func (g *eventGenerator) id() string { return fmt.Sprint("x", g.payloads/200+g.IntN(3)) }
+
+// idWindow returns 0 or a long window, because no time passes in the model. If batches wait, no id is forgotten:
+// their records stay duplicates then (EX-40), which the model cannot explain.
+func (g *eventGenerator) idWindow() int64 {
+	if g.reserves || g.chance(30) {
+		return 3_600_000
+	}
+	return 0
+}
+
 // records returns a batch for send_many, which may exceed a small capacity.
 func (g *eventGenerator) records() []any {
 	list := make([]any, 1+g.IntN(3))
 	for i := range list {
 		record := g.sendOptions(g.Int64N(g.partitions))
 		delete(record, "timeout")
-		delete(record, surface.NotBefore)
+		if !g.ids {
+			delete(record, surface.NotBefore)
+		}
 		record["payload"], list[i] = g.payload(), record
 	}
 	return list

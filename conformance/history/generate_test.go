@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/corpus"
@@ -72,7 +73,7 @@ func TestJudge_AcceptsWhatTheModelDoes(t *testing.T) {
 			require.Equal(t, history.Linearizable, j.Verdict, "%s, seed %d: %s", system, seed, j.Anomaly)
 		}
 	}
-	for _, op := range []string{"ack", "retry", "nack", "leave", "create", "create_topic", "publish_many", "ack_many"} {
+	for _, op := range []string{"ack", "retry", "nack", "leave", "create", "create_topic", "publish_many", "ack_many", "cancel"} {
 		assert.True(t, reached[op], "%s was never true", op)
 	}
 }
@@ -106,6 +107,21 @@ func TestScript_ForASurfaceWithoutRulesAndOptions(t *testing.T) {
 	}
 }
 
+// The records of a batch keep their ids only with the feature batch_options.
+func TestScript_ForASurfaceWithoutIDs(t *testing.T) {
+	record := map[string]any{"payload": "a", "time": int64(0), "id": "x"}
+	s := history.Script{System: "event", Threads: [][]corpus.Call{{
+		{Op: "send", Args: []any{"t", "a", map[string]any{"time": int64(0), "id": "x"}}},
+		{Op: "send_many", Args: []any{"t", []any{record}, map[string]any{"timeout": int64(0)}}},
+		{Op: "cancel", Args: []any{"t", "x"}},
+	}}}
+	features := []string{"send", surface.SendMany}
+	for ids, next := range []string{surface.ID, surface.BatchOptions, surface.Cancel, ""} {
+		assert.Equal(t, ids, strings.Count(fmt.Sprint(s.For(features).Threads), "x"), features)
+		features = append(features, next)
+	}
+}
+
 // The results of some histories depend on each of these rules, so a broker that breaks it is found.
 func TestGenerate_ReachesRareRules(t *testing.T) {
 	var histories []history.History
@@ -122,7 +138,14 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 		},
 		"jitter":    func(r *model.EventRules) { r.Jittered = func(rest, _ int64) int64 { return rest } },
 		"max_bytes": func(r *model.EventRules) { r.Stored = func(*model.Event) int64 { return 0 } },
-		"reason":    func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
+		"id window": func(r *model.EventRules) { r.Remembers = (*model.EventTopic).Kept },
+		"kept id": func(r *model.EventRules) {
+			r.Remembers = func(t *model.EventTopic, id string) (model.EventReceipt, bool) {
+				receipt, recent := t.RecentIDs[id]
+				return receipt, recent
+			}
+		},
+		"reason": func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
 	} {
 		rules, found := model.CorrectEventRules(), 0
 		change(&rules)

@@ -81,7 +81,7 @@ func (s Script) For(features []string) Script {
 			op, _ := system.Find(call.Op)
 			switch call = withoutOptions(op, call, features); {
 			case settlesWithFail(call) && !slices.Contains(features, surface.JoinWith): // dropped
-			case op.Feature == "" || slices.Contains(features, op.Feature):
+			case containsAll(features, op.Features(call.Args)):
 				possible = append(possible, call)
 			case op.Feature == surface.JoinWith:
 				possible = append(possible, corpus.Call{Op: "join", Args: call.Args[:3]})
@@ -97,24 +97,37 @@ func (s Script) For(features []string) Script {
 
 // withoutOptions removes the options and the last argument of a call if they need other features.
 func withoutOptions(op surface.Operation, call corpus.Call, features []string) corpus.Call {
-	lacks := func(p surface.Param) bool { return p.IsFeature() && !slices.Contains(features, p.Name) }
 	var args []any
 	for i, p := range op.Given(call.Args) {
-		arg := call.Args[i]
-		if options, is := p.Type.(*surface.Options); is {
-			given := maps.Clone(arg.(map[string]any))
-			for _, option := range options.Fields {
-				if lacks(option) {
-					delete(given, option.Name)
-				}
-			}
-			arg = given
-		}
-		if !lacks(p) {
-			args = append(args, arg)
+		isExtra := i >= surface.Required(op.Params)
+		if !isExtra || !p.IsFeature() || slices.Contains(features, p.Name) {
+			args = append(args, onlyWith(features, p.Type, call.Args[i]))
 		}
 	}
 	return corpus.Call{Op: call.Op, Args: args}
+}
+
+// onlyWith returns the value without the options that need other features, also in the records of a batch.
+func onlyWith(features []string, t surface.Type, value any) any {
+	switch t := t.(type) {
+	case surface.List:
+		list := slices.Clone(value.([]any))
+		for i := range list {
+			list[i] = onlyWith(features, t.Of, list[i])
+		}
+		return list
+	case *surface.Options:
+		given := maps.Clone(value.(map[string]any))
+		maps.DeleteFunc(given, func(name string, option any) bool {
+			return !containsAll(features, t.Features(map[string]any{name: option}))
+		})
+		return given
+	}
+	return value
+}
+
+func containsAll(features, needed []string) bool {
+	return !slices.ContainsFunc(needed, func(feature string) bool { return !slices.Contains(features, feature) })
 }
 
 func settlesWithFail(call corpus.Call) bool {

@@ -119,6 +119,10 @@ func settleX(result int) history.Op {
 func TestJudge_NamesTheAnomaly(t *testing.T) {
 	failed := made(nil, "poll", "t", "g", "a", 64)
 	failed.Error = "EB_INTERNAL"
+	sendID := func(offset int64) history.Op {
+		sent := map[string]any{"partition": int64(0), "offset": offset}
+		return made(sent, "send", "t", "x", map[string]any{"time": int64(0), "partition": int64(0), "id": "a"})
+	}
 	for _, tc := range []struct {
 		name string
 		h    history.History
@@ -160,6 +164,7 @@ func TestJudge_NamesTheAnomaly(t *testing.T) {
 		{history.DeliveredTwice, in("event", 2, create, joinA, first, pollX, meanwhile(nextX))},
 		{history.Lost, in("event", 2, create, joinA, first, next())},
 
+		{history.SentTwice, in("event", 2, create, sendID(0), meanwhile(sendID(1)))},
 		{history.GaveUpEarly, in("event", 2, create, joinA, made(next().Value, "next", "t", "g", "a", []any{}, 1, 1000))},
 
 		{history.OffsetReused, in("message", 2, topic, message, made(0, "publish", "t", "b"))},

@@ -74,6 +74,7 @@ type connections struct {
 var ownerless = []string{
 	"create", "publish", "publish_many", "create_group", "delete_group", "delete_topic", "seek", "redeliver", "discard",
 	"topics", "groups", "describe", "dead_letters", "failures", "inspect", "pending", "peek", "failures_after", "backup",
+	"cancel", "set_id_window", "delayed",
 }
 
 // oneVisitIn says how rarely an ownerless call gets a connection of its own.
