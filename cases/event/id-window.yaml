@@ -269,6 +269,23 @@ cases:
       - {call: [publish, t, 0, ""], returns: 2}
       - {call: [publish, t, 0, ""], returns: -1}
 
+  - id: id-of-a-delayed-record-counts-when-it-is-published
+    spec: [EX-38]
+    why: the 64 bytes belong to the window, so the record counts 73 bytes before and 137 after
+    new: [9, {max_bytes: 139}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [publish, t, 0, b], returns: 0}
+      - {call: [publish, t, 0, c], returns: 1}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: b}]}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: c}]}
+      - {call: [ack, t, g, m, 0, 1], returns: true}
+      - {call: [publish, t, 0, d], returns: 3}
+      - {call: [publish, t, 0, e], returns: -1}
+
   - id: id-counts-after-its-record-is-handled
     spec: [EX-38]
     why: its 64 bytes are free when its window is over

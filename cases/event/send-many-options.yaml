@@ -99,6 +99,15 @@ cases:
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}, {payload: a, time: 5, id: x}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: 0, duplicate: true}]}
 
+  - id: batch-with-ids-can-never-fit
+    spec: [EX-40, EX-33, EX-35]
+    why: the first record counts 73 or 74 bytes here, because no window has begun
+    new: [9, {max_bytes: 74}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send_many, t, [{payload: aa, time: 5, id: x}, {payload: b, time: 5, id: z}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: z}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 0, offset: 1}]}
+
   - id: batch-has-separate-room-for-delayed-records
     spec: [EX-40]
     why: the capacity holds for them, and once more for the others

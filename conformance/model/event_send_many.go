@@ -43,11 +43,7 @@ func (e *Event) judgeFit(c eventCall, topic *EventTopic) error {
 			return &InvalidArgument{"records", "exceed max_bytes"}
 		}
 		r := &c.batch[i]
-		bytes += r.record().size()
-		if r.id != "" {
-			bytes += idBytes
-		}
-		if r.partition == noPartition && r.key != "" {
+		if bytes += r.record().size(); r.partition == noPartition && r.key != "" {
 			r.partition = e.Rules.Choose(r.key, len(topic.Partitions))
 		}
 	}

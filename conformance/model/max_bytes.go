@@ -6,7 +6,7 @@ import "slices"
 const (
 	recordBytes     = 32
 	attributesBytes = 24
-	idBytes         = 64 // until the window of the id is over (EX-38)
+	idBytes         = 64 // during the window of the id (EX-38)
 )
 
 func (r EventRecord) size() int64 { return recordBytes + int64(len(r.Payload)) + r.AttributesSize }
@@ -41,17 +41,10 @@ func (e *Event) checkRoomForID(id string) error {
 	return nil
 }
 
-// IDBytes returns the bytes of the ids whose window is not over, also if it has not begun (EX-38).
+// IDBytes returns the bytes of the ids whose window has begun and is not over (EX-38).
 func (e *Event) IDBytes() (stored int64) {
 	for _, topic := range e.Topics {
 		stored += idBytes * int64(len(topic.RecentIDs))
-		for _, partition := range topic.Partitions {
-			for _, record := range partition.Delayed {
-				if record.ID != "" {
-					stored += idBytes
-				}
-			}
-		}
 	}
 	return stored
 }
