@@ -35,6 +35,8 @@ type world struct {
 	skew     atomic.Int64
 	ahead    codec.Level // levels that new replicas know beyond the latest
 
+	downAfterEntry atomic.Bool // the log stores one more entry, and is then down
+
 	logged output // what all replicas have logged
 
 	mu        sync.Mutex
@@ -135,6 +137,9 @@ func (w *world) store(e Entry) {
 		e.Position = uint64(len(w.entries) + 1)
 		e.Time = time.Now().Add(time.Duration(w.skew.Load()))
 		w.entries = append(w.entries, e)
+		if w.downAfterEntry.Swap(false) {
+			w.down.Store(true)
+		}
 		close(w.grown)
 		w.grown = make(chan struct{})
 	}

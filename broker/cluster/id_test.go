@@ -1,0 +1,166 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// An idSend sends one record with the id and the timeout to partition 0.
+type idSend func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error)
+
+// forEachSend runs the test with each way to send a record.
+func forEachSend(t *testing.T, test func(*testing.T, *world, idSend)) {
+	batch := func(id string) []event.ProducerRecord { return []event.ProducerRecord{{ID: id, Partition: new(0)}} }
+	only := func(receipts []event.Receipt, err error) (event.Receipt, error) {
+		if err != nil {
+			return event.Receipt{}, err
+		}
+		return receipts[0], nil
+	}
+	finish := func(timeout time.Duration, start func() (*event.Sender, error)) (event.Receipt, error) {
+		ctx, cancel := context.WithCancel(context.Background())
+		defer cancel()
+		if timeout != event.Forever {
+			defer time.AfterFunc(timeout, cancel).Stop()
+		}
+		s, err := start()
+		if err != nil {
+			return event.Receipt{}, err
+		}
+		_ = s.Wait(ctx)
+		return only(s.StopWithReceipts())
+	}
+	for name, send := range map[string]idSend{
+		"send": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+			o := event.SendOptions{ID: id, Partition: new(0), Timeout: timeout}
+			return to.SendWithReceipt(context.Background(), "", o)
+		},
+		"batch": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+			o := event.SendManyOptions{Timeout: timeout}
+			return only(to.SendManyWithReceipts(context.Background(), batch(id), o))
+		},
+		"sender": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+			o := event.SendOptions{ID: id, Partition: new(0)}
+			return finish(timeout, func() (*event.Sender, error) { return to.StartSendWithin("", o, timeout) })
+		},
+		"sender of a batch": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+			return finish(timeout, func() (*event.Sender, error) { return to.StartSendManyWithin(batch(id), timeout) })
+		},
+	} {
+		t.Run(name, func(t *testing.T) { inWorld(t, func(t *testing.T, w *world) { test(t, w, send) }) })
+	}
+}
+
+func TestSend_WithAnIDOutlastsAnOutage(t *testing.T) {
+	forEachSend(t, func(t *testing.T, w *world, send idSend) {
+		b, c := w.connect(Options{})
+		to := must(b.Topic("t"))
+		c.dropsAnswers.Store(true)
+		time.AfterFunc(10*time.Minute, func() { c.dropsAnswers.Store(false) })
+		assert.Equal(t, event.Receipt{Offset: 0}, must(send(to, "answer lost", 20*time.Minute)))
+
+		w.down.Store(true)
+		time.AfterFunc(10*time.Minute, func() { w.down.Store(false) })
+		assert.Equal(t, event.Receipt{Offset: 1}, must(send(to, "entry lost", event.Forever)))
+		assert.EqualValues(t, 2, published(b))
+	})
+}
+
+func TestSend_WithAnIDOutlastsAnOutageAfterItsWait(t *testing.T) {
+	forEachSend(t, func(t *testing.T, w *world, send idSend) {
+		b, _ := w.connect(Options{})
+		to := must(b.Topic("t"))
+		must(b.CreateGroup("t", "g"))
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		sent := later(func() error { return errorOf(send(to, "a", time.Hour)) })
+		w.downAfterEntry.Store(true) // the sender learns of its room, but the log does not store its stop
+		must(b.Seek("t", "g", 0, 1))
+		time.Sleep(10 * time.Minute)
+		assert.Empty(t, sent)
+		w.down.Store(false)
+		assert.NoError(t, <-sent)
+		assert.EqualValues(t, 3, published(b))
+	})
+}
+
+func TestSend_IsSafeToRepeatAfterItsTimeout(t *testing.T) {
+	forEachSend(t, func(t *testing.T, w *world, send idSend) {
+		b, c := w.connect(Options{})
+		to := must(b.Topic("t"))
+		for offset, timeout := range []time.Duration{0, time.Minute} {
+			id := fmt.Sprint(offset)
+			c.dropsAnswers.Store(true)
+			began := time.Now()
+			require.ErrorIs(t, errorOf(send(to, id, timeout)), broker.ErrUnknownOutcome)
+			assert.Equal(t, max(timeout, defaultTimeout), time.Since(began))
+			c.dropsAnswers.Store(false)
+			assert.Equal(t, event.Receipt{Offset: int64(offset), Duplicate: true}, must(send(to, id, 0)))
+		}
+	})
+}
+
+func TestSend_WithoutAnIDDoesNotWaitLonger(t *testing.T) {
+	forEachSend(t, func(t *testing.T, w *world, send idSend) {
+		b, _ := w.connect(Options{})
+		to := must(b.Topic("t"))
+		w.down.Store(true)
+		began := time.Now()
+		require.ErrorIs(t, errorOf(send(to, "", time.Hour)), broker.ErrUnknownOutcome)
+		assert.Equal(t, defaultTimeout, time.Since(began))
+	})
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		w.down.Store(true)
+		began := time.Now()
+		_, err := b.SendMany(t.Context(), "t", []event.ProducerRecord{{ID: "a"}, {}},
+			event.SendManyOptions{Timeout: time.Hour})
+		require.ErrorIs(t, err, broker.ErrUnknownOutcome)
+		assert.Equal(t, defaultTimeout, time.Since(began))
+	})
+}
+
+// Every client sends every id, with a connection that gives up early, and repeats after each failure.
+func TestSend_RepeatedByManyClientsHappensOnce(t *testing.T) {
+	forEachSend(t, func(t *testing.T, w *world, send idSend) {
+		const clients, ids = 3, 40
+		worker, _ := w.connect(Options{Timeout: time.Hour, Lease: time.Hour})
+		must(worker.SetIDWindow("t", event.MaxDelay))
+		var senders []*event.Topic
+		for range clients {
+			b, _ := w.connect(Options{Timeout: attemptTime / 2})
+			senders = append(senders, must(b.Topic("t")))
+		}
+		must(worker.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil },
+			event.ServeOptions{}))
+		w.lossy.Store(true)
+		var threads sync.WaitGroup
+		for _, to := range senders {
+			threads.Go(func() {
+				for id := 0; id < ids; {
+					receipt, err := send(to, fmt.Sprint(id), rand.N(3*time.Second).Truncate(time.Second))
+					if err == nil {
+						assert.EqualValues(t, id, receipt.Offset)
+						id++
+					} else if !remote.IsOutage(err) && !assert.ErrorIs(t, err, broker.ErrFull) {
+						return
+					}
+					time.Sleep(retryPause)
+				}
+			})
+		}
+		threads.Wait()
+		w.lossy.Store(false)
+		time.Sleep(time.Minute) // for all delayed messages
+		assert.EqualValues(t, ids, published(worker))
+	})
+}
