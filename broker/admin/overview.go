@@ -30,6 +30,9 @@ type Topic struct {
 	NextDue    *time.Time `json:"next_due"`
 	Groups     []Group    `json:"groups"`
 	Blocked    Blocked    `json:"blocked"`
+	IDs        int64      `json:"ids,omitempty"`
+	// IDWindow is in milliseconds. It is nil if the topic has the default window, and no id in it.
+	IDWindow *int64 `json:"id_window_ms,omitempty"`
 }
 
 // Blocked is an [event.Blocked].
@@ -76,17 +79,39 @@ func Look(b *event.Broker) (Overview, error) {
 	if err != nil {
 		return Overview{}, err
 	}
-	return LookAt(b, topics)
+	return look(b, topics, countIDs(topics))
 }
 
 // LookAt is [Look] for only these topics, which the caller has just inspected. The keys are their names.
-func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (o Overview, err error) {
+func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, error) {
+	all := topics
+	for _, t := range topics {
+		if b.Options().MaxBytes > 0 && (t.IDs > 0 || t.Blocked.ByBytes > 0) { // the ids of other topics matter
+			var err error
+			if all, err = b.InspectAll(); err != nil {
+				return Overview{}, err
+			}
+			break
+		}
+	}
+	return look(b, topics, countIDs(all))
+}
+
+func countIDs(topics map[string]event.TopicStatus) (ids int64) {
+	for _, t := range topics {
+		ids += t.IDs
+	}
+	return ids
+}
+
+// look returns the overview of the topics. The broker has this many ids in the windows of all its topics.
+func look(b *event.Broker, topics map[string]event.TopicStatus, ids int64) (o Overview, err error) {
 	o.Topics = []Topic{}
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
 		o.Topics = append(o.Topics, NewTopic(name, topics[name]))
 	}
 	o.Time = time.Now().UTC().Truncate(time.Millisecond)
-	o.Problems, err = findProblems(b, o.Topics, o.Time)
+	o.Problems, err = findProblems(b, o.Topics, ids, o.Time)
 	return o, err
 }
 
@@ -103,6 +128,10 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		NextDue:    optional(s.NextDue),
 		Groups:     []Group{},
 		Blocked:    Blocked(s.Blocked),
+		IDs:        s.IDs,
+	}
+	if s.IDs > 0 || s.IDWindow != event.DefaultIDWindow {
+		t.IDWindow = new(s.IDWindow.Milliseconds())
 	}
 	_, isOverdue := t.Overdue(time.Now())
 	isOverdue = isOverdue && s.Full == 0 // otherwise it may wait only for the slowest group, whose lag shows that

@@ -36,7 +36,7 @@ const (
 	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
 	Failing     Kind = "failing"      // a record has failed twice, or its back-off lasts 5 more seconds
 	NoMembers   Kind = "no_members"   // records wait or are overdue, and the group has no members
-	Full        Kind = "full"         // a partition refuses records
+	Full        Kind = "full"         // a partition refuses records, or the broker refuses new ids
 	DeadLetters Kind = "dead_letters" // a group has dead letters
 	Behind      Kind = "behind"       // a record has waited for 5 minutes, for none of the causes above
 	NoGroups    Kind = "no_groups"    // a topic has records but no group
@@ -61,13 +61,14 @@ const damageAdvice = "The command check lists what is lost, and salvage saves th
 type finder struct {
 	broker   *event.Broker
 	now      time.Time
+	ids      int64 // in the id windows of all topics
 	problems []Problem
 	reads    int
 	err      error
 }
 
-func findProblems(b *event.Broker, topics []Topic, now time.Time) ([]Problem, error) {
-	f := &finder{broker: b, now: now, problems: []Problem{}}
+func findProblems(b *event.Broker, topics []Topic, ids int64, now time.Time) ([]Problem, error) {
+	f := &finder{broker: b, now: now, ids: ids, problems: []Problem{}}
 	for i := range topics {
 		f.checkTopic(&topics[i])
 		for k := range topics[i].Groups {

@@ -8,7 +8,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// A Record is a record, a pending record or a dead letter, in a form that JSON keeps whole.
+// A Record is a record, a pending or delayed record, or a dead letter, in a form that JSON keeps whole.
 type Record struct {
 	Partition int        `json:"partition"`
 	Offset    int64      `json:"offset"`
@@ -20,6 +20,7 @@ type Record struct {
 	Cut       bool       `json:"cut"`      // a text or the list of headers is incomplete
 	Encoding  string     `json:"encoding"` // "utf-8", or "base64" if the key, payload or a header's value is binary
 
+	ID         string     `json:"id,omitempty"` // never cut, and never in base64
 	Attempt    int        `json:"attempt,omitempty"`
 	Delivery   int64      `json:"delivery,omitempty"`
 	Member     string     `json:"member,omitempty"`
@@ -27,6 +28,8 @@ type Record struct {
 	RestsUntil *time.Time `json:"rests_until,omitempty"`
 	Reason     string     `json:"reason,omitempty"`
 	FailedAt   *time.Time `json:"failed_at,omitempty"`
+	Due        *time.Time `json:"due,omitempty"`
+	Sequence   int64      `json:"sequence,omitempty"` // orders delayed records with the same Due
 }
 
 // A Header is a header of a [Record].
@@ -45,6 +48,7 @@ func NewRecord(r event.ConsumerRecord, limit int) Record {
 		Headers:   []Header{},
 		Size:      len(r.Payload),
 		Encoding:  "utf-8",
+		ID:        r.ID(),
 		Attempt:   r.Attempt,
 		Delivery:  r.Delivery,
 	}
@@ -99,6 +103,14 @@ func NewPending(p event.PendingRecord, limit int) Record {
 	r.Member = p.Member
 	r.Since = optional(p.Since)
 	r.RestsUntil = optional(p.RestsUntil)
+	return r
+}
+
+// NewDelayed is [NewRecord] for a delayed record.
+func NewDelayed(d event.DelayedRecord, limit int) Record {
+	r := NewRecord(d.Record, limit)
+	r.Due = new(time.UnixMilli(CursorAfter(d).due).UTC())
+	r.Sequence = d.Sequence
 	return r
 }
 

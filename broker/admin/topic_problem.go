@@ -9,9 +9,17 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
+// idBytes is what an id counts for max_bytes until its window is over (EX-38).
+const idBytes = 64
+
 func (f *finder) checkTopic(t *Topic) {
 	p := Problem{Topic: t.Name}
 	causes, advice := describeFull(t)
+	if cause := f.describeIDs(t); cause != "" {
+		causes = append(causes, cause)
+		advice = append(advice, "An id makes room when its window is over. The command create --id-window shortens "+
+			"the window of a topic, and the command copy can raise max_bytes.")
+	}
 	_, isOverdue := t.Overdue(f.now)
 	switch {
 	case len(causes) > 0:
@@ -60,6 +68,24 @@ func describeFull(t *Topic) (causes, advice []string) {
 			"The command copy can raise the capacity.")
 	}
 	return causes, advice
+}
+
+// describeIDs returns a sentence if ids keep the broker full, and that affects the topic.
+func (f *finder) describeIDs(t *Topic) string {
+	limit := f.broker.Options().MaxBytes
+	used := f.ids * idBytes
+	if limit == 0 || used*2 < limit {
+		return ""
+	}
+	share := fmt.Sprintf("The broker remembers %s, %s of them for this topic, in %s", figure.Count(f.ids, "id"),
+		figure.Number(t.IDs), figure.Count(used, "byte"))
+	switch {
+	case used >= limit && (t.IDs > 0 || t.Blocked.ByBytes > 0):
+		return share + ". That is all of max_bytes, so a send with a new id fails."
+	case t.Blocked.ByBytes > 0:
+		return share + ". That is at least half of max_bytes."
+	}
+	return ""
 }
 
 // overdueSentence returns a space and a sentence if a delayed record of the topic is overdue.

@@ -1,13 +1,16 @@
 package admin
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/conformance/bubble"
 )
@@ -68,6 +71,43 @@ func TestLook_FindsATopicThatMaxBytesBlocks(t *testing.T) {
 		"full : The broker has reached max_bytes, so senders to 1 partition of 2 wait or fail.",
 	}, s.problems(), "an empty partition still has room")
 	assert.NotContains(t, must(Look(s.Broker)).Problems[0].Advice, "highest lag", "other topics count, too")
+}
+
+func TestLook_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
+	s := shop{must(event.New(10, event.Options{MaxBytes: 1024})), t}
+	for _, topic := range []string{"t", "other", "without"} {
+		must(s.Create(topic, 1))
+		must(s.JoinWith(topic, "g", "m", event.Rules{}))
+	}
+	send := func(topic string, id int) error {
+		at, err := s.Send(t.Context(), topic, "", event.SendOptions{ID: fmt.Sprint(id)})
+		if err == nil {
+			must(s.Seek(topic, "g", 0, at.Offset+1))
+		}
+		return err
+	}
+	for id := range 15 {
+		require.NoError(t, send("other", id))
+	}
+	assert.Empty(t, s.problems())
+	must(s.Publish("t", 0, strings.Repeat("x", 100)))
+	assert.Equal(t, []string{"full : The broker has reached max_bytes, so senders to 1 partition of 1 wait or fail. " +
+		"The broker remembers 15 ids, 0 of them for this topic, in 960 bytes. That is at least half of max_bytes.",
+	}, s.problems())
+	must(s.Seek("t", "g", 0, 1))
+
+	require.NoError(t, send("t", 0))
+	require.ErrorIs(t, send("t", 1), broker.ErrFull)
+	const text = "The broker remembers 16 ids, %d of them for this topic, in 1,024 bytes. " +
+		"That is all of max_bytes, so a send with a new id fails."
+	assert.Equal(t, []string{"full : " + fmt.Sprintf(text, 15), "full : " + fmt.Sprintf(text, 1)}, s.problems())
+	alone := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))})).Problems
+	require.Len(t, alone, 1)
+	assert.Equal(t, fmt.Sprintf(text, 1), alone[0].Text)
+	assert.Contains(t, alone[0].Advice, "--id-window")
+
+	must(s.SetIDWindow("other", 0))
+	assert.Empty(t, s.problems())
 }
 
 func TestLook_FindsATopicThatABatchBlocks(t *testing.T) {

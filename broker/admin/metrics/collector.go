@@ -60,6 +60,8 @@ var topicMetrics = []metric[admin.Topic]{
 		func(t admin.Topic) float64 { return float64(t.Delayed) }},
 	{ofTopic("overdue_seconds", "How long the earliest of the delayed records has been due."), gauge,
 		func(t admin.Topic) float64 { return age(t.NextDue, 0) }},
+	{ofTopic("remembered_ids", "Ids whose window is not over."), gauge,
+		func(t admin.Topic) float64 { return float64(t.IDs) }},
 	{ofTopic("capacity_records", "Records that all partitions can hold together."), gauge,
 		func(t admin.Topic) float64 { return float64(t.Capacity) * float64(t.Partitions) }},
 	{ofTopic("partitions", "Partitions of the topic."), gauge,

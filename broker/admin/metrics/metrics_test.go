@@ -43,6 +43,7 @@ func withGroup(g event.GroupStatus, due time.Time) func() (map[string]event.Topi
 			Sent:       90,
 			Delayed:    6,
 			NextDue:    due,
+			IDs:        8,
 			Blocked:    event.Blocked{ByBytes: 2, ByBatch: 3, ForDelays: 4},
 			Groups:     []event.GroupStatus{g},
 		}}, nil
@@ -84,6 +85,7 @@ eventbroker_topic_delayed_records{topic="t"} 6
 eventbroker_topic_full_partitions{topic="t"} 1
 eventbroker_topic_overdue_seconds{topic="t"} 20
 eventbroker_topic_partitions{topic="t"} 4
+eventbroker_topic_remembered_ids{topic="t"} 8
 eventbroker_topic_retained_records{topic="t"} 17
 eventbroker_topic_sent_records_total{topic="t"} 90
 eventbroker_up 1
