@@ -42,5 +42,9 @@ func TestCluster_Commands(t *testing.T) {
 	ok(t, "delete", f.home, "orders", "report", "--yes")
 	assert.Zero(t, f.pipe(strings.NewReader("a\nb\n")).code)
 	assert.Equal(t, []string{"a", "b"}, f.payloads("mail"))
+	ok(t, "create", f.home, "orders", "--id-window", "2h")
+	ok(t, "send", f.home, "orders", `{"n": 1}`, `{"n": 2}`, `{"n": 1}`, "--id-field", "n", "--delay", "1h")
+	ok(t, "cancel", f.home, "orders", "1", "--yes")
+	assert.Equal(t, []string{"2"}, f.delayedIDs())
 	assert.Equal(t, []string{"billing", "mail", "shipping"}, groupNames(f.status()))
 }

@@ -20,7 +20,7 @@ func (a *app) complete(
 	}
 	var names []string
 	use := strings.Fields(cmd.Use)[1:]
-	if len(args) < min(len(use), 3) && !strings.Contains(use[len(args)], "PAYLOAD") {
+	if len(args) < min(len(use), 3) && (len(args) == 1 || strings.Contains(use[2], "GROUP")) {
 		quiet := *a // a shell cannot show errors here, and the user is waiting
 		quiet.err = io.Discard
 		quiet.inspects = true

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -21,6 +22,7 @@ import (
 type createFlags struct {
 	partitions int
 	order      string
+	idWindow   time.Duration
 	newBroker  bool
 	capacity   int
 	limits     broker.Options
@@ -33,6 +35,12 @@ type creation struct {
 	Created bool   `json:"created"`
 }
 
+// A windowChange has the id window of a topic after and before create, in milliseconds.
+type windowChange struct {
+	Now     int64 `json:"ms"`
+	Earlier int64 `json:"earlier_ms"`
+}
+
 func (a *app) createCommand() *cobra.Command {
 	var f createFlags
 	settings := pflag.NewFlagSet("", pflag.ContinueOnError)
@@ -40,13 +48,16 @@ func (a *app) createCommand() *cobra.Command {
 		Use:   "create BROKER TOPIC [GROUP...]",
 		Short: "create a topic or groups",
 		Long: `create adds groups to a topic. With --partitions it also creates the topic, and with
---new-broker the file or the cluster's broker. What exists already stays as it is.
+--new-broker the file or the cluster's broker. What exists already stays as it is,
+except that --id-window also changes an existing topic. It asks before it shortens
+the window of ids that the topic remembers.
 
 A topic deletes a record when all its groups have acknowledged it, so create every
 group before you send. Programs that connect to a cluster must ask for the same
 settings as the new broker has.`,
 		Example: `  eventbroker create orders.db orders billing shipping --partitions 8 --new-broker
-  eventbroker create orders.db orders mail --order key`,
+  eventbroker create orders.db orders mail --order key
+  eventbroker create orders.db orders --id-window 24h`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
@@ -69,6 +80,7 @@ settings as the new broker has.`,
 	flags.IntVar(&f.partitions, "partitions", 0, "create the topic with `N` partitions, from 1 through 64")
 	flags.StringVar(&f.order, "order", string(event.ByPartition),
 		"the `ORDER` of the groups' records: partition or key")
+	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
 	flags.BoolVar(&f.newBroker, "new-broker", false, "create the broker if it is missing, with the next settings")
 	settings.IntVar(&f.capacity, "capacity", 0, "`N` records in a partition (file: 1,000,000; cluster: required)")
 	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0, "`BYTES` of a record (file: 1,048,576; cluster: 1,024)")
@@ -88,6 +100,9 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	order := event.Order(strings.ToLower(strings.TrimSpace(f.order)))
 	if order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
+	}
+	if f.idWindow < 0 || f.idWindow > event.MaxDelay || f.idWindow%time.Millisecond != 0 {
+		return usagef("--id-window must be whole milliseconds from 0 through %dd", event.MaxDelay/(24*time.Hour))
 	}
 	b, err := a.openForCreate(ctx, h, f, topic, groups)
 	if err != nil {
@@ -113,6 +128,21 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
 		return err
 	}
+	if t != nil && f.given("id-window") && f.idWindow < t.status.IDWindow && t.status.IDs > 0 {
+		err := a.confirm(ctx, fmt.Sprintf("This shortens the id window of %s from %s to %s, so the topic forgets "+
+			"up to %s early.\nA repeated send with such an id then makes a second record.", topic, t.status.IDWindow,
+			f.idWindow, figure.Count(t.status.IDs, "id")))
+		if err != nil {
+			return err
+		}
+	}
+	return a.createMissing(b, f, topic, missing, groups, order)
+}
+
+// createMissing makes the changes of create, and reports them.
+func (a *app) createMissing(
+	b *event.Broker, f *createFlags, topic string, isMissing bool, groups []string, order event.Order,
+) (err error) {
 	var done []creation // the topic, and then the groups
 	var text []string
 	add := func(noun, name string, created bool) {
@@ -124,19 +154,34 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		text = append(text, fmt.Sprintf(format, noun, name))
 	}
 	created := false
-	if t == nil {
+	if isMissing {
 		if created, err = b.Create(topic, f.partitions); err != nil {
 			return err
 		}
 	}
 	add("topic", topic, created)
+	result := map[string]any{}
+	if f.given("id-window") {
+		earlier, err := b.SetIDWindow(topic, f.idWindow)
+		if err != nil {
+			return fmt.Errorf("--id-window: %w\n%s", err, text[0])
+		}
+		result["id_window"] = windowChange{f.idWindow.Milliseconds(), earlier.Milliseconds()}
+		line := fmt.Sprintf("Its id window is %s", f.idWindow)
+		if !created && earlier != f.idWindow {
+			line += fmt.Sprintf(", and was %s", earlier)
+		}
+		text = append(text, line+".")
+	}
 	for _, group := range groups {
 		if created, err = b.CreateGroup(topic, group, order); err != nil {
 			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
 		}
 		add("group", group, created)
 	}
-	a.report(map[string]any{"topic": done[0], "groups": done[1:]}, "%s", strings.Join(text, "\n"))
+	result["topic"] = done[0]
+	result["groups"] = done[1:]
+	a.report(result, "%s", strings.Join(text, "\n"))
 	if f.given("order") && len(groups) == 0 {
 		a.warn("--order has had no effect, because an order belongs to a group, and no GROUP is given")
 	}

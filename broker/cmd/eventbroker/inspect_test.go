@@ -164,9 +164,10 @@ func TestUsersTextStaysText(t *testing.T) {
 	const text = "<\x1b[2J\r\n\u009b\u202e\x7f>"
 	f := newFixture(t, 1, "billing", "mail")
 	_, err := f.Send(t.Context(), "orders", text,
-		event.SendOptions{Key: text, Headers: []event.Header{{Name: "h", Value: text}}})
+		event.SendOptions{ID: text, Key: text, Headers: []event.Header{{Name: "h", Value: text}}})
 	require.NoError(t, err)
 	f.send("", "\xff\x1b")
+	f.delay(time.Now().Add(time.Hour), text+"later")
 	f.settle("billing", event.Reject, text)
 	for range 3 {
 		f.settle("mail", event.Retry, text)
@@ -175,6 +176,7 @@ func TestUsersTextStaysText(t *testing.T) {
 		{"status"}, {"status", text}, {"peek", "orders"}, {"peek", "orders", "mail", "--pending"},
 		{"dead-letters", "orders", "billing"}, {"dead-letters", "orders", "billing", "--count"},
 		{"discard", "orders", "billing", "--reason", text},
+		{"delayed", "orders"}, {"cancel", "orders", text}, {"cancel", "orders", text, "--yes"},
 	} {
 		for _, format := range []string{"--json=false", "--json"} {
 			r := run(t, append([]string{args[0], f.home, format}, args[1:]...)...)
@@ -219,8 +221,9 @@ func TestRecordsOutsideThePartitionsAreShown(t *testing.T) {
 		ok(t, "create", f.home, "orders", "billing", "--order", string(order))
 		ok(t, "send", f.home, "orders", "later", "--delay", "150m")
 		ok(t, "status", f.home, "--check")
-		assert.Equal(t, "No records.\nNot listed: 1 delayed record (next in 2 h).\n",
-			run(t, "peek", f.home, "orders").err)
+		delayed := "Not listed: 1 delayed record (next in 2 h). See: eventbroker delayed " + shellWord(f.home) +
+			" orders\n"
+		assert.Equal(t, "No records.\n"+delayed, run(t, "peek", f.home, "orders").err)
 
 		_, err := f.Send(t.Context(), "orders", "late", event.SendOptions{NotBefore: f.then.Add(-time.Minute)})
 		require.NoError(t, err)
@@ -232,8 +235,8 @@ func TestRecordsOutsideThePartitionsAreShown(t *testing.T) {
 		f.settle("billing", event.Reject, "")
 		f.send("", "waits")
 		ok(t, "redeliver", f.home, "orders", "billing")
-		assert.Equal(t, "Not listed: 1 dead letter that the group gets again.\n"+
-			"Not listed: 1 delayed record (next in 2 h).\n", run(t, "peek", f.home, "orders", "billing").err)
+		assert.Equal(t, "Not listed: 1 dead letter that the group gets again.\n"+delayed,
+			run(t, "peek", f.home, "orders", "billing").err)
 	}
 }
 

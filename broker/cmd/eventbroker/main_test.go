@@ -138,6 +138,20 @@ func TestWrongCommandLines(t *testing.T) {
 		"create DB orders --capacity 5":                     "needs --new-broker",
 		"create DB.typo orders --partitions 1":              "add --new-broker",
 		"create DB.typo orders --partitions 0 --new-broker": "partitions",
+		"delayed DB orders --after 17":                      "must look like",
+		"delayed DB orders billing":                         "too many arguments",
+		"cancel DB orders -y":                               "ID is missing",
+		"send DB orders x --id=":                            "--id is empty",
+		"send DB orders x --id-field=":                      "--id-field is empty",
+		"send DB orders x y --id a":                         "--id names one record",
+		"send DB orders --id a":                             "--id names one record",
+		"send DB orders x --id a --id b":                    "is a second value",
+		"send DB orders x --id a --id-field b":              "--id excludes --id-field",
+		"send DB orders x --id a --replace":                 "--replace needs",
+		"send DB orders x --delay 1h --replace":             "--replace needs",
+		"create DB orders mail --id-window -1s":             "from 0 through 3650d",
+		"create DB orders mail --id-window 3651d":           "from 0 through 3650d",
+		"create DB orders mail --id-window 1us":             "whole milliseconds",
 		"metrics DB --listen 9464":                          "HOST:PORT",
 	} {
 		args := strings.Fields(line)
@@ -230,6 +244,7 @@ func TestCompletion(t *testing.T) {
 	assert.Contains(t, ok(t, "completion", "bash"), "__complete")
 	assert.Equal(t, "orders\n:4\n", ok(t, "__complete", "peek", f.home, ""))
 	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "peek", f.home, "orders", "m"))
+	assert.Equal(t, ":4\n", ok(t, "__complete", "cancel", f.home, "orders", ""))
 	assert.Equal(t, ":4\n", ok(t, "__complete", "send", f.home, "orders", ""))
 	assert.Equal(t, ":4\n", ok(t, "__complete", "peek", f.home+".typo", ""))
 }

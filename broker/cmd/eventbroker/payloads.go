@@ -58,8 +58,8 @@ func checkSplit(payloads []string) error {
 var optionWord = regexp.MustCompile(`^(payload|key|routing_key|header|partition|delay)=`)
 
 // warnOfDoubts names what send has done as it was told, but what often comes from a mistake.
-func (a *app) warnOfDoubts(f *sendFlags, payloads []string, sent int) {
-	if sent == 0 {
+func (a *app) warnOfDoubts(f *sendFlags, payloads []string, records int) {
+	if records == 0 {
 		a.warn("no PAYLOAD is given, and standard input has no record to send")
 		return
 	}

@@ -75,18 +75,14 @@ func (a *app) printUnlisted(t *target, list *listing) {
 		fmt.Fprintf(a.err, "Not listed: %s that the group gets again.\n", figure.Count(n, "dead letter"))
 	}
 	if topic := admin.NewTopic(t.topic, t.status); topic.NextDue != nil {
-		fmt.Fprintf(a.err, "Not listed: %s (%s).\n", figure.Count(topic.Delayed, "delayed record"),
-			describeDue(&topic, time.Now()))
+		fmt.Fprintf(a.err, "Not listed: %s (%s). See: %s\n", figure.Count(topic.Delayed, "delayed record"),
+			describeDue(&topic, time.Now()), a.commandLine("delayed", t.home, []string{t.topic}))
 	}
 }
 
 func (a *app) peekPartition(ctx context.Context, t *target, list *listing, partition int, offset int64) error {
-	size := event.MaxPage
 	n := 0
-	if list.limit > 0 && list.limit < size {
-		size = list.limit + 1 // the extra record shows that there are more
-	}
-	for record, err := range t.records(ctx, partition, offset, size) {
+	for record, err := range t.records(ctx, partition, offset, list.pageSize()) {
 		if err != nil {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -34,6 +35,14 @@ func (a *app) newListing(cmd *cobra.Command, limit int, limitHelp string) *listi
 		return nil
 	}
 	return l
+}
+
+// pageSize returns how many records to read in one call.
+func (l *listing) pageSize() int {
+	if l.limit > 0 && l.limit < event.MaxPage {
+		return l.limit + 1 // the extra record shows that there are more
+	}
+	return event.MaxPage
 }
 
 // cut returns the limit for [admin.NewRecord].
@@ -64,7 +73,19 @@ func position(r *admin.Record, now time.Time) string {
 	if r.Time != nil {
 		age = "sent " + admin.Age(now.Sub(*r.Time)) + " ago"
 	}
+	if r.Due != nil {
+		return fmt.Sprintf("%s, partition %d, %s", dueTime(*r.Due, now), r.Partition, age)
+	}
 	return fmt.Sprintf("partition %d, offset %d, %s", r.Partition, r.Offset, age)
+}
+
+// dueTime says when a delayed record is due.
+func dueTime(due, now time.Time) string {
+	distance := "in " + admin.Age(due.Sub(now))
+	if !due.After(now) {
+		distance = "overdue by " + admin.Age(now.Sub(due))
+	}
+	return fmt.Sprintf("due at %s (%s)", due.Format(time.RFC3339), distance)
 }
 
 // printDetails prints what a record has, apart from its position.
@@ -72,6 +93,7 @@ func (a *app) printDetails(r *admin.Record, now time.Time) {
 	a.printField("attempt", attempt(r, now))
 	a.printField("member", r.Member)
 	a.printField("reason", r.Reason)
+	a.printField("id", r.ID)
 	a.printField("key", r.Key)
 	for _, h := range r.Headers {
 		a.printField("header", h.Name+"="+h.Value)
@@ -81,8 +103,12 @@ func (a *app) printDetails(r *admin.Record, now time.Time) {
 		a.printField("encoding", "the key, the values of headers and the payload are in base64")
 	}
 	if r.Cut {
+		commands := "peek and dead-letters show"
+		if r.Due != nil {
+			commands = "delayed shows"
+		}
 		a.printField("cut", "the whole payload has "+figure.Count(r.Size, "byte")+
-			"; peek and dead-letters show all with --full")
+			"; "+commands+" all with --full")
 	}
 }
 

@@ -27,6 +27,8 @@ var otherNames = map[string]string{
 	"status":       "topics groups ls list info describe lag",
 	"peek":         "consume read get tail cat",
 	"dead-letters": "dlq failed",
+	"delayed":      "scheduled",
+	"cancel":       "unschedule revoke",
 	"redeliver":    "requeue retry redrive",
 	"send":         "produce publish pub put",
 	"seek":         "purge reset reset-offsets skip",
@@ -78,9 +80,10 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 		&cobra.Group{ID: groupRepair, Title: "Repair:"},
 		&cobra.Group{ID: groupMove, Title: "Keep and move:"},
 	)
-	root.AddCommand(a.statusCommand(), a.peekCommand(), a.deadLettersCommand(), a.checkCommand(), a.metricsCommand())
-	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.seekCommand(), a.createCommand(),
-		a.deleteCommand(), a.salvageCommand())
+	root.AddCommand(a.statusCommand(), a.peekCommand(), a.delayedCommand(), a.deadLettersCommand(), a.checkCommand(),
+		a.metricsCommand())
+	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.cancelCommand(), a.seekCommand(),
+		a.createCommand(), a.deleteCommand(), a.salvageCommand())
 	root.AddCommand(a.versionCommand())
 
 	root.AddCommand(a.backupCommand(), a.restoreCommand(), a.copyCommand())
@@ -90,7 +93,7 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	cmdline.UseReaders(flags)
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
-		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key")
+		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "id", "id-field")
 		cmd.SuggestFor = strings.Fields(otherNames[cmd.Name()])
 	}
 	root.SetFlagErrorFunc(explainFlag)
@@ -180,7 +183,7 @@ func arguments(cmd *cobra.Command, args []string) error {
 	usage := strings.Join(append([]string{cmd.CommandPath()}, names...), " ")
 	switch {
 	case len(args) < len(names) && !strings.HasPrefix(names[len(args)], "["):
-		return fmt.Errorf("%s is missing in: %s", names[len(args)], usage)
+		return fmt.Errorf("%s is missing in: %s", strings.TrimSuffix(names[len(args)], "..."), usage)
 	case len(args) > len(names) && !strings.Contains(cmd.Use, "..."):
 		return fmt.Errorf("too many arguments for: %s%s", usage, listFlags(cmd))
 	}

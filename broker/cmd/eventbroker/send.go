@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,18 +22,9 @@ type sendFlags struct {
 	partition int
 	fromLine  int
 	whole     bool
+	idField   string
 
 	hasEmptyKey bool
-}
-
-// A sendResult says how far send got.
-type sendResult struct {
-	Sent       int    `json:"sent"`
-	EmptyLines int    `json:"empty_lines"`
-	Partition  *int   `json:"partition"`  // the partition of the last record
-	Offset     *int64 `json:"offset"`     // the offset of the last record; nil if it is delayed
-	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
-	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
 }
 
 func (a *app) sendCommand() *cobra.Command {
@@ -44,16 +36,20 @@ func (a *app) sendCommand() *cobra.Command {
 line of standard input, and skips blank lines. The input is UTF-8, or UTF-16 with
 a byte order mark. At the first record that fails, send stops and says how many it
 has sent and where to continue. Put -- before a PAYLOAD that begins with -, or that
-is the name of a file or a group.`,
+is the name of a file or a group.
+
+A record whose id the topic remembers is a duplicate: send skips and counts it.
+So with --id or --id-field, you can repeat the command after a failure.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
   eventbroker send orders.db orders --header source=import < orders.jsonl
-  eventbroker send orders.db reminders 'call back' --delay 2h
+  eventbroker send orders.db orders --id-field id < orders.jsonl
+  eventbroker send orders.db reminders 'call back' --delay 2h --id call-17 --replace
   eventbroker send orders.db orders --whole < order.json`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := f.check(cmd, len(args) > 2); err != nil {
+			if err := cmp.Or(f.check(cmd, len(args) > 2), f.checkIDs(cmd, len(args)-2)); err != nil {
 				return err
 			}
 			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
@@ -70,6 +66,9 @@ is the name of a file or a group.`,
 	flags.StringVar(&f.options.Key, "key", "", "the `KEY` of the records, which chooses their partition")
 	flags.StringArrayVar(&f.headers, "header", nil, "a header as `NAME=VALUE`; may be repeated")
 	flags.DurationVar(&f.options.Delay, "delay", 0, "deliver the records after this `TIME`, such as 90s or 2h")
+	flags.StringVar(&f.options.ID, "id", "", "the `ID` of the one record")
+	flags.StringVar(&f.idField, "id-field", "", "take each record's id from the field `NAME` of its JSON payload")
+	flags.BoolVar(&f.options.Replace, "replace", false, "replace a delayed record with the same id; needs --delay")
 	flags.IntVar(&f.partition, "partition", 0, "send to the partition `P` (default: by key, or in turn)")
 	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room in a full partition; not with --delay")
 	flags.IntVar(&f.fromLine, "from-line", 1, "begin at line `N` of standard input")
@@ -103,6 +102,37 @@ func (f *sendFlags) check(cmd *cobra.Command, hasPayloads bool) error {
 	return nil
 }
 
+// checkIDs validates the flags for ids. An empty value is perhaps a variable of the shell that is not set.
+func (f *sendFlags) checkIDs(cmd *cobra.Command, payloads int) error {
+	given := cmd.Flags().Changed
+	switch {
+	case given("id") && given("id-field"):
+		return usagef("--id excludes --id-field")
+	case given("id") && f.options.ID == "":
+		return usagef("--id is empty; leave it out to send without an id")
+	case given("id-field") && f.idField == "":
+		return usagef("--id-field is empty; leave it out to send without ids")
+	case given("id") && payloads != 1 && !f.whole:
+		return usagef("--id names one record, so it needs one PAYLOAD or --whole; for more records, see --id-field")
+	case f.options.Replace && (!f.hasIDs() || f.options.Delay == 0):
+		return usagef("--replace needs --delay, and --id or --id-field")
+	}
+	return nil
+}
+
+func (f *sendFlags) hasIDs() bool { return f.options.ID != "" || f.idField != "" }
+
+// sendOne sends a record with the options of the flags.
+func (f *sendFlags) sendOne(ctx context.Context, t *target, payload string) (receipt event.Receipt, err error) {
+	options := f.options
+	if f.idField != "" {
+		if options.ID, err = idOf(payload, f.idField); err != nil {
+			return receipt, err
+		}
+	}
+	return t.SendWithReceipt(ctx, t.topic, payload, options)
+}
+
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) error {
 	var payloads iter.Seq2[string, error]
 	unit := "payload"
@@ -126,6 +156,9 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		fmt.Fprintln(a.err, "Reading standard input; end it with "+endOfInput+".")
 	}
 	var result sendResult
+	if f.hasIDs() {
+		result.Duplicates = new(0)
+	}
 	n := 0
 	for payload, err := range interruptible(ctx, payloads) {
 		n++
@@ -137,11 +170,11 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 			continue
 		}
 		if err == nil && len(args) == 0 {
-			err = checkInput(payload, unit == "line" && result.Sent == 0 && f.fromLine == 1, t.Options().Binary)
+			err = checkInput(payload, unit == "line" && result.accepted == 0 && f.fromLine == 1, t.Options().Binary)
 		}
-		var at event.Position
+		var receipt event.Receipt
 		if err == nil {
-			at, err = t.Send(ctx, t.topic, payload, f.options)
+			receipt, err = f.sendOne(ctx, t, payload)
 		}
 		if err != nil {
 			mayWait := errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && f.options.Timeout == 0
@@ -150,51 +183,13 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 			}
 			return err
 		}
-		result.Sent++
-		result.Partition = &at.Partition
-		if at.Offset != event.Delayed {
-			result.Offset = &at.Offset
-		}
+		result.add(receipt)
 	}
 	if n < f.fromLine-1 {
 		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.fromLine,
 			figure.Count(n, "line"))
 	}
-	text := fmt.Sprintf("Sent %s to %s", figure.Count(result.Sent, "record"), t.topic)
-	if result.Sent > 0 && f.options.Delay > 0 {
-		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
-	} else if result.Sent == 1 {
-		text += fmt.Sprintf(": partition %d, offset %d", *result.Partition, *result.Offset)
-	}
-	if len(args) > 1 {
-		text += ", one for each argument"
-	}
-	if result.EmptyLines > 0 {
-		text += "; skipped " + figure.Count(result.EmptyLines, "empty line")
-	}
-	a.report(result, "%s.", text)
-	a.warnOfDoubts(f, args, result.Sent)
+	a.report(result, "%s", result.describe(t.topic, f, len(args)))
+	a.warnOfDoubts(f, args, result.accepted)
 	return nil
-}
-
-// sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.
-func (a *app) sendFailed(result sendResult, unit string, n, next int, cause error) error {
-	result.StoppedAt = &next
-	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)
-	if a.json {
-		_ = a.printJSON(result) // the cause is more important
-	}
-	progress := fmt.Sprintf("Sent %s, and nothing from %s %d on.", figure.Count(result.Sent, "record"), unit, next)
-	if result.Uncertain {
-		progress = fmt.Sprintf(
-			"Sent %s. Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
-			figure.Count(result.Sent, "record"), unit, n)
-	}
-	if unit == "line" && next > 1 {
-		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
-		if result.Uncertain {
-			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
-		}
-	}
-	return fmt.Errorf("%s %d: %w\n%s", unit, n, cause, progress)
 }

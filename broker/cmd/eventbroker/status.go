@@ -44,6 +44,7 @@ or fix it. The topics and groups follow; with a TOPIC, so do the members' names.
 
   KEPT       records in the topic; each stays until every group has settled it
   DELAYED    records that have not entered their partition, and when the first is due
+  IDS        ids that the topic remembers for its id window, and that window
   MEMBERS    workers that run the group; by default they are named HOST-PID-RANDOM
   LAG        records that the group has not settled (acknowledged or given up)
   OLDEST     longest wait of a record, since it was sent or due; unknown after publish
@@ -233,15 +234,21 @@ func (a *app) printWrapped(text string) {
 
 func (a *app) printTables(shown []admin.Topic, now time.Time) {
 	topics := []string{"TOPIC\tPARTITIONS\tKEPT\tDELAYED\tSENT"}
+	showsIDs := slices.ContainsFunc(shown, func(t admin.Topic) bool { return t.IDWindow != nil })
+	if showsIDs {
+		topics[0] += "\tIDS"
+	}
 	groups := []string{"TOPIC\tGROUP\tMEMBERS\tLAG\tOLDEST\tIN FLIGHT\tRETRYING\tDEAD\tACKED\tFAILED"}
 	for _, t := range shown {
 		delayed := figure.Number(t.Delayed)
 		if t.NextDue != nil {
 			delayed += " (" + describeDue(&t, now) + ")"
 		}
-		topics = append(topics, strings.Join([]string{
-			t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent),
-		}, "\t"))
+		row := []string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent)}
+		if showsIDs {
+			row = append(row, describeWindow(&t))
+		}
+		topics = append(topics, strings.Join(row, "\t"))
 		for _, g := range t.Groups {
 			oldest := "-"
 			inFlight := figure.Number(g.InFlight)
@@ -275,6 +282,14 @@ func describeDue(t *admin.Topic, now time.Time) string {
 		return "first overdue by " + admin.Age(late)
 	}
 	return "next in " + admin.Age(t.NextDue.Sub(now))
+}
+
+// describeWindow counts the ids in the topic's id window, and names the window if it matters.
+func describeWindow(t *admin.Topic) string {
+	if t.IDWindow == nil {
+		return "0"
+	}
+	return fmt.Sprintf("%s (for %s)", figure.Number(t.IDs), time.Duration(*t.IDWindow)*time.Millisecond)
 }
 
 func (a *app) printMembers(t admin.Topic) {

@@ -1,0 +1,91 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
+)
+
+// A sendResult says how far send got.
+type sendResult struct {
+	Sent       int    `json:"sent"`
+	Duplicates *int   `json:"duplicates,omitempty"` // nil if the records have no ids
+	EmptyLines int    `json:"empty_lines"`
+	Partition  *int   `json:"partition"`  // the partition of the last record; for a duplicate, of its first send
+	Offset     *int64 `json:"offset"`     // the offset of that record; nil if it was delayed
+	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
+	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
+
+	accepted int // the records that were sent or are duplicates
+}
+
+func (r *sendResult) add(receipt event.Receipt) {
+	r.accepted++
+	if receipt.Duplicate {
+		*r.Duplicates++
+	} else {
+		r.Sent++
+	}
+	r.Partition = &receipt.Partition
+	r.Offset = nil
+	if receipt.Offset != event.Delayed {
+		r.Offset = &receipt.Offset
+	}
+}
+
+// describe returns the result of a send that has succeeded, for this number of arguments.
+func (r *sendResult) describe(topic string, f *sendFlags, payloads int) string {
+	text := fmt.Sprintf("Sent %s to %s", figure.Count(r.Sent, "record"), topic)
+	if r.Sent > 0 && f.options.Delay > 0 {
+		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
+	} else if r.Sent == 1 && r.accepted == 1 {
+		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
+	}
+	if payloads > 1 && r.Sent == payloads {
+		text += ", one for each argument"
+	}
+	if r.accepted > r.Sent {
+		text += "; skipped " + figure.Count(*r.Duplicates, "duplicate")
+		if r.accepted == 1 && r.Offset != nil {
+			text += fmt.Sprintf(" of partition %d, offset %d", *r.Partition, *r.Offset)
+		}
+	}
+	if r.EmptyLines > 0 {
+		text += "; skipped " + figure.Count(r.EmptyLines, "empty line")
+	}
+	return text + "."
+}
+
+// sendFailed returns the error for line or payload n. next is the first line or payload that is still to be sent.
+func (a *app) sendFailed(result sendResult, unit string, n, next int, cause error) error {
+	result.StoppedAt = &next
+	result.Uncertain = errors.Is(cause, broker.ErrUnknownOutcome)
+	if a.json {
+		_ = a.printJSON(result) // the cause is more important
+	}
+	hasIDs := result.Duplicates != nil
+	progress := "Sent " + figure.Count(result.Sent, "record")
+	if result.accepted > result.Sent {
+		progress += " (skipped " + figure.Count(*result.Duplicates, "duplicate") + ")"
+	}
+	switch {
+	case result.Uncertain && hasIDs:
+		progress += fmt.Sprintf(". Whether %s %d was sent is unknown, but its id makes it safe to send again "+
+			"within the id window; nothing after it was sent.", unit, n)
+	case result.Uncertain:
+		progress += fmt.Sprintf(". Whether %s %d was sent is unknown, so check with peek; nothing after it was sent.",
+			unit, n)
+	default:
+		progress += fmt.Sprintf(", and nothing from %s %d on.", unit, next)
+	}
+	if unit == "line" && next > 1 {
+		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
+		if result.Uncertain && !hasIDs {
+			progress += fmt.Sprintf(", or %d if that line was sent", next+1)
+		}
+	}
+	return fmt.Errorf("%s %d: %w\n%s", unit, n, cause, progress)
+}
