@@ -1,5 +1,5 @@
-// Package web serves a live page that shows what is stuck in an event broker, and that redelivers and
-// discards dead letters. It works with every broker: in memory, in a file or in a cluster.
+// Package web serves a live page that shows what is stuck in an event broker. It also redelivers and discards dead
+// letters, and cancels delayed records. It works with every broker: in memory, in a file or in a cluster.
 //
 //	page, err := web.NewHandler(b, web.Options{Title: "shop"})
 //	if err != nil {
@@ -106,10 +106,12 @@ var endpoints = map[string]endpoint{
 	"overview":  {false, (*Handler).overview},
 	"pending":   {false, bounded((*Handler).pending)},
 	"waiting":   {false, bounded((*Handler).waiting)},
+	"delayed":   {false, bounded((*Handler).delayed)},
 	"letters":   {false, bounded((*Handler).deadLetters)},
 	"count":     {true, bounded((*Handler).count)},
 	"redeliver": {true, bounded((*Handler).redeliver)},
 	"discard":   {true, bounded((*Handler).discard)},
+	"cancel":    {true, bounded((*Handler).cancel)},
 }
 
 // ServeHTTP serves the page, or the data that the page asks for.

@@ -126,6 +126,17 @@ func (s site) deadLetters() []string {
 	return payloads
 }
 
+// delay sends a delayed record with the id as its payload.
+func (s site) delay(id string, delay time.Duration) {
+	_, err := s.b.Send(s.t.Context(), "orders", id, event.SendOptions{ID: id, Delay: delay})
+	require.NoError(s.t, err)
+}
+
+func (s site) delayed() []string {
+	payloads, _ := s.pages("delayed&topic=orders")
+	return payloads
+}
+
 func TestNewHandler(t *testing.T) {
 	b := newSite(t, 1, web.Options{}).b
 	link := func() string {
@@ -167,17 +178,20 @@ func TestDocument_IsAtAnyPathAndHasNoSecret(t *testing.T) {
 func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 	s := newSite(t, 1, web.Options{})
 	s.reject(s.take(0, "secret"), "")
+	s.delay("secret", time.Hour)
 	for api, method := range map[string]string{
 		"overview":  "GET",
 		"pending":   "GET",
 		"waiting":   "GET",
 		"letters":   "GET",
+		"delayed":   "GET",
+		"cancel":    "POST",
 		"count":     "POST",
 		"redeliver": "POST",
 		"discard":   "POST",
 	} {
 		for _, wrong := range []string{"", token[1:], token + "0", strings.ToUpper(token)} {
-			w := s.do(method, "/?delivery=1&token="+token+"&api="+api+billing, "Eventbroker-Token", wrong)
+			w := s.do(method, "/?id=secret&delivery=1&token="+token+"&api="+api+billing, "Eventbroker-Token", wrong)
 			assert.Equal(t, http.StatusUnauthorized, w.Code, api)
 			assert.Equal(t, "Eventbroker-Token", w.Header().Get("WWW-Authenticate"))
 			assert.NotRegexp(t, "secret|orders|"+token, w.Body.String())
@@ -188,6 +202,7 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 	}
 	assert.Equal(t, "GET, HEAD", s.do("POST", "/").Header().Get("Allow"))
 	assert.Len(t, s.deadLetters(), 1)
+	assert.Len(t, s.delayed(), 1)
 }
 
 func TestGuard(t *testing.T) {
@@ -234,9 +249,11 @@ func TestGuard(t *testing.T) {
 func TestReadOnly(t *testing.T) {
 	s := newSite(t, 1, web.Options{ReadOnly: true})
 	s.reject(s.take(0, "a"), "")
-	for _, api := range []string{"count", "redeliver", "discard"} {
-		assert.Equal(t, http.StatusForbidden, s.do("POST", "/?delivery=1&api="+api+billing).Code)
+	s.delay("a", time.Hour)
+	for _, api := range []string{"count", "redeliver", "discard", "cancel"} {
+		assert.Equal(t, http.StatusForbidden, s.do("POST", "/?id=a&delivery=1&api="+api+billing).Code)
 	}
+	assert.Len(t, s.delayed(), 1)
 	assert.Len(t, s.deadLetters(), 1)
 }
 
@@ -254,6 +271,11 @@ func TestBadRequests(t *testing.T) {
 		"GET /?api=pending&topic=gone&group=g":   "400 .*gone",
 		"GET /?api=waiting&from=64" + billing:    "400 .*partition must",
 		"GET /?api=waiting&from=0-x" + billing:   "400 .*offset must",
+		"GET /?api=delayed&from=17" + billing:    "400 .*from must",
+		"GET /?api=delayed&topic=gone":           "400 .*gone",
+		"GET /?api=cancel&id=a" + billing:        "405 .*POST",
+		"POST /?api=cancel" + billing:            "400 .*: id",
+		"POST /?api=cancel&id=%ff" + billing:     "400 .*: id",
 		"POST /?api=discard" + billing:           "400 .*a ticket or a delivery",
 		"POST /?api=discard&ticket=" + billing:   "410 .*nothing was changed",
 		"GET /?" + strings.Repeat("x", 4097):     "414 .*4096",
@@ -310,6 +332,10 @@ func TestLists_ComeInPages(t *testing.T) {
 		s.publish(63, all[i])
 	}
 	check("waiting", all, 25, 25, 10)
+	for i := range 60 {
+		s.delay(all[(i+30)%60], time.Duration(2-i/30)*time.Hour)
+	}
+	check("delayed", all, 25, 25, 10)
 }
 
 // The broker ends an answer at 4 MiB, which is not the end of the partition.
@@ -336,6 +362,17 @@ func TestDiscard_AffectsOnlyWhatWasCounted(t *testing.T) {
 	assert.Equal(t, 1, s.ask("POST", "discard&ticket="+counted.Ticket).Count)
 	assert.ElementsMatch(t, []string{"has a lower number", "other reason", "later"}, s.deadLetters())
 	assert.Equal(t, http.StatusGone, s.do("POST", "/?api=discard&ticket="+counted.Ticket).Code)
+}
+
+func TestCancel(t *testing.T) {
+	s := newSite(t, 1, web.Options{})
+	s.delay("a", time.Hour)
+	s.delay("b", time.Hour)
+	assert.Equal(t, 2, s.ask("GET", "overview").Topics[0].Delayed)
+	assert.Equal(t, 1, s.ask("POST", "cancel&topic=orders&id=a").Count)
+	assert.Equal(t, 1, s.ask("GET", "overview").Topics[0].Delayed)
+	assert.Zero(t, s.ask("POST", "cancel&topic=orders&id=a").Count)
+	assert.Equal(t, []string{"b"}, s.delayed())
 }
 
 func TestCount_KeepsFewTickets(t *testing.T) {

@@ -96,6 +96,27 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	return page, ctx.Err()
 }
 
+// delayed lists the delayed records of a topic by the time at which they are due. "from" is an [admin.Cursor].
+func (h *Handler) delayed(ctx context.Context, query url.Values) (any, error) {
+	after, err := admin.ParseCursor(query.Get("from"))
+	if err != nil {
+		return nil, invalid("from %v", err)
+	}
+	page := newList()
+	for record, err := range admin.DelayedRecords(ctx, h.broker, query.Get("topic"), after, pageSize+1) {
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Records) == pageSize {
+			page.Next = after.String()
+			break
+		}
+		page.Records = append(page.Records, admin.NewDelayed(record, maxText))
+		after = admin.CursorAfter(record)
+	}
+	return page, nil
+}
+
 // deadLetters lists the dead letters whose reason contains the parameter "reason".
 // "from" is the delivery number after which the page begins.
 func (h *Handler) deadLetters(ctx context.Context, query url.Values) (any, error) {

@@ -77,6 +77,16 @@ func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
 	return h.repair(ctx, query, admin.Discard)
 }
 
+// cancel cancels the delayed record with the parameter "id", and counts 1 if it has found the record.
+func (h *Handler) cancel(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	found, err := h.broker.Cancel(query.Get("topic"), query.Get("id"))
+	if !found {
+		return counted{}, err
+	}
+	return counted{Count: 1}, nil
+}
+
 // repair applies the change to the dead letters that the query selects, and returns how many it has found.
 func (h *Handler) repair(
 	ctx context.Context, query url.Values,

@@ -6,6 +6,7 @@
  * @property {number} offset
  * @property {string} payload
  * @property {number} size
+ * @property {string} [id]
  * @property {string} [key]
  * @property {{name: string, value: string}[]} [headers]
  * @property {boolean} [cut]
@@ -18,6 +19,8 @@
  * @property {string?} [rests_until]
  * @property {string} [reason]
  * @property {string?} [failed_at]
+ * @property {string} [due]
+ * @property {number} [sequence]
  */
 
 /**
@@ -49,6 +52,7 @@
  * @property {number} sent
  * @property {number} delayed
  * @property {string?} next_due
+ * @property {number} [ids]
  * @property {Group[]} groups
  */
 

@@ -3,11 +3,10 @@
 const MEMBERS = 50; // on one page
 
 /**
- * tabOf returns the list that the route shows. By default this is the list of the group's worst problem.
+ * tabOf returns the list that the route of a group shows. By default this is the list of the group's worst problem.
  * @type {(overview: Overview, route: Query) => string}
  */
 function tabOf({ problems }, { topic, group, tab = "" }) {
-  if (!group) return "waiting";
   if (["pending", "waiting", "letters", "members"].includes(tab)) return tab;
   const worst = problems.find((problem) => problem.topic === topic && problem.group === group);
   return (worst && kindOf(worst).tab) ?? "pending";
@@ -31,6 +30,16 @@ function letterRow({ topic, group }, record) {
 }
 
 /** @type {(topic: Topic, route: Query) => Child} */
+function delayedList(topic, route) {
+  const row = (/** @type {BrokerRecord} */ record) => {
+    const late = age(record.due ?? "");
+    const status = late >= 0 ? chip("warning", `overdue by ${duration(late)}`) : `due in ${duration(-late)}`;
+    return recordRow(record, status, cancelButton(topic.name, record));
+  };
+  return recordList(route, row, emptyState("No delayed records", "A record that is sent with a delay waits here until it enters its partition."));
+}
+
+/** @type {(topic: Topic, route: Query) => Child} */
 function waitingList(topic, route) {
   const link = (/** @type {number} */ partition) =>
     html(
@@ -40,7 +49,9 @@ function waitingList(topic, route) {
     );
   const partitions = Array.from({ length: topic.partitions }, (_, partition) => link(partition));
   const again = topic.groups.find(({ name }) => name === route.group)?.redeliveries ?? 0;
-  const unlisted = [delayedOf(topic), again > 0 && `${plural(again, "dead letter")} to be delivered again`].filter(Boolean).join(" · ");
+  const delayed = topic.delayed > 0 && html("a", { href: address({ topic: topic.name, tab: "delayed" }) }, delayedOf(topic));
+  const redelivered = again > 0 && `${plural(again, "dead letter")} to be delivered again`;
+  const unlisted = delayed || redelivered;
   const empty = Number(route.partition) || unlisted
     ? emptyState(Number(route.partition) ? `No records from partition ${route.partition} on` : "No records to list")
     : route.group
@@ -48,7 +59,7 @@ function waitingList(topic, route) {
       : emptyState("The topic retains no records", "A topic deletes a record when all its groups have acknowledged it.");
   return [
     topic.partitions > 1 && html("nav", { class: "partitions", "aria-label": "Partitions" }, html("span", { class: "faint" }, "From partition"), partitions),
-    unlisted && html("p", { class: "totals unlisted" }, `Not listed: ${unlisted}`),
+    unlisted && html("p", { class: "totals unlisted" }, "Not listed: ", delayed, delayed && redelivered && " · ", redelivered),
     recordList(route, waitingRow, empty),
   ];
 }
@@ -88,23 +99,33 @@ function figures(topic, group) {
   return html("div", { class: "figures" }, figure("Lag", lag, lagChart(list)), figure("Rate", rate, rateChart(list)));
 }
 
+/**
+ * tabbed shows the list of the current tab, below the links to all tabs. A tab has a name, a count and a list.
+ * @type {(route: Query, current: string, tabs: Record<string, [string, string, () => Child]>) => Child}
+ */
+function tabbed({ topic, group }, current, tabs) {
+  const links = Object.entries(tabs).map(([tab, [name, count]]) =>
+    html("a", { href: address({ topic, group, tab }), "aria-current": tab === current && "page" }, name, " ", chip("plain", count)),
+  );
+  return [html("nav", { class: "tabs", "aria-label": "Lists" }, links), html("section", { class: "list", "data-key": current }, tabs[current][2]())];
+}
+
+/** @type {(topic: Topic, route: Query) => Child} */
+const topicLists = (topic, route) =>
+  tabbed(route, route.tab === "delayed" ? "delayed" : "waiting", {
+    waiting: ["Retained", number(topic.retained), () => waitingList(topic, route)],
+    delayed: ["Delayed", number(topic.delayed), () => delayedList(topic, route)],
+  });
+
 /** @type {(topic: Topic, group: Group, route: Query) => Child} */
 function groupLists(topic, group, route) {
   const idle = emptyState("No record is in flight", "Records appear here while a worker has them, or while they wait for another attempt.");
-  /** @type {Record<string, [string, string, () => Child]>} */
-  const tabs = {
+  return tabbed(route, route.tab ?? "pending", {
     pending: ["In flight", number(group.in_flight) + (group.retrying > 0 ? ` · ${number(group.retrying)} retrying` : ""), () => recordList(route, pendingRow, idle)],
     waiting: ["Waiting", number(group.lag), () => waitingList(topic, route)],
     letters: ["Dead letters", number(group.dead_letters), () => letterList(group, route)],
     members: ["Members", number(group.members.length), () => memberList(group, route)],
-  };
-  const links = Object.entries(tabs).map(([tab, [name, count]]) =>
-    html("a", { href: address({ topic: topic.name, group: group.name, tab }), "aria-current": tab === route.tab && "page" }, name, " ", chip("plain", count)),
-  );
-  return [
-    html("nav", { class: "tabs", "aria-label": "Lists" }, links),
-    html("section", { class: "list", "data-key": route.tab }, tabs[route.tab ?? "pending"][2]()),
-  ];
+  });
 }
 
 /** @type {(overview: Overview, route: Query) => Child} */
@@ -129,8 +150,7 @@ function detailPage(overview, route) {
       html("p", { class: "totals" }, topicSummary(topic), ` · room for ${number(topic.capacity)} in each partition`),
       problemCards(problems, true),
       html("p", { class: "groups" }, html("a", { href: address({ search: topic.name }) }, `Show ${plural(topic.groups.length, "group")}`)),
-      html("h2", {}, "Retained records"),
-      html("section", { class: "list" }, waitingList(topic, route)),
+      topicLists(topic, route),
     ];
   }
   return [

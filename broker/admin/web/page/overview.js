@@ -95,6 +95,7 @@ const topicSummary = (topic) =>
     `${number(topic.retained)} retained`,
     delayedOf(topic),
     `${number(topic.sent)} sent`,
+    topic.ids && `${plural(topic.ids, "id")} remembered`,
   ]
     .filter(Boolean)
     .join(" · ");

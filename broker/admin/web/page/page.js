@@ -30,7 +30,7 @@ const currentRoute = () => Object.fromEntries(new URLSearchParams(location.hash.
  */
 function listQuery() {
   const { topic, group, tab, reason, pages, partition } = currentRoute();
-  const api = group ? tab : "waiting";
+  const api = group || tab === "delayed" ? tab : "waiting";
   if (!topic || !api || api === "members") return null;
   return { api, topic, group, reason, from: pages?.split(",").at(-1) ?? partition };
 }

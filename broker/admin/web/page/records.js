@@ -1,7 +1,7 @@
 // Shows records, and lists of them.
 
 /** @param {BrokerRecord} record */
-const placeOf = ({ partition, offset }) => `partition ${partition}, offset ${offset}`;
+const placeOf = ({ partition, offset, due }) => `partition ${partition}, ${due ? "delayed" : `offset ${offset}`}`;
 
 /** @param {BrokerRecord} record */
 function payloadOf({ payload, encoding, cut, size }) {
@@ -34,6 +34,8 @@ const recordFacts = (record, reason = record.reason) => ({
   Attempt: record.attempt ? number(record.attempt) : null,
   "Next attempt": record.rests_until && (age(record.rests_until) < 0 ? moment(record.rests_until) : "when a worker takes it"),
   Sent: record.time ? moment(record.time) : "unknown",
+  Due: record.due && moment(record.due),
+  Id: code(record.id),
   Key: code(record.key),
   Headers: code(record.headers?.map(({ name, value }) => `${name}: ${value}`).join("\n")),
   Payload: payloadOf(record),
@@ -50,12 +52,12 @@ function recordRow(record, status, buttons) {
   const summary = html(
     "summary",
     {},
-    html("span", { class: "place", title: placeOf(record) }, `${record.partition}:${record.offset}`),
+    html("span", { class: "place", title: placeOf(record) }, record.due ? visible(record.id ?? "no id") : `${record.partition}:${record.offset}`),
     html("span", { class: "gist" }, record.key && html("b", {}, visible(record.key.slice(0, 100)), " "), gist),
     html("span", { class: "status" }, status),
   );
   // A record can be a dead letter twice, after a seek.
-  const key = `${placeOf(record)} ${record.failed_at ? record.delivery : ""}`;
+  const key = record.due ? `${record.due} ${record.sequence}` : `${placeOf(record)} ${record.failed_at ? record.delivery : ""}`;
   const details = html("details", {}, summary, facts({ Record: placeOf(record), ...recordFacts(record) }));
   return html("li", { "data-key": key }, details, buttons);
 }

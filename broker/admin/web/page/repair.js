@@ -1,4 +1,4 @@
-// Redelivers and discards dead letters.
+// Redelivers and discards dead letters, and cancels delayed records.
 
 const VERBS = {
   redeliver: { word: "Redeliver", done: "Redelivered", effect: "The group's workers get them again, with new attempts." },
@@ -22,12 +22,12 @@ function toast(tone, text) {
 
 /**
  * ask shows a question, and reports whether the reader has agreed. Enter and Escape say no.
- * @type {(question: string, details: Child, answer: string, danger: boolean) => Promise<boolean>}
+ * @type {(question: string, details: Child, answer: string, danger: boolean, refusal?: string) => Promise<boolean>}
  */
-function ask(question, details, answer, danger) {
+function ask(question, details, answer, danger, refusal = "Cancel") {
   const dialog = /** @type {HTMLDialogElement} */ (byId("dialog"));
   const buttons = [
-    button("Cancel", () => dialog.close(), { autofocus: true }),
+    button(refusal, () => dialog.close(), { autofocus: true }),
     button(answer, () => dialog.close("yes"), { class: "primary", "data-tone": danger ? "bad" : "accent" }),
   ];
   show(dialog, html("h2", { id: "question" }, question), details, html("div", { class: "buttons" }, buttons));
@@ -63,17 +63,20 @@ async function choose(verb, scope, record) {
   return agreed ? (one ?? { ticket }) : null;
 }
 
-/** @type {(verb: keyof typeof VERBS, scope: Query, record?: BrokerRecord) => Promise<void>} */
-async function repair(verb, scope, record) {
+/**
+ * change asks for the parameters of a request, makes it, and reports its count in the words of describe.
+ * @type {(verb: string, parameters: () => Promise<Query | null>, describe: (count: number) => [tone: string, text: string]) => Promise<void>}
+ */
+async function change(verb, parameters, describe) {
   if (repairing) return;
   repairing = true;
   let chosen = null;
   try {
-    chosen = await choose(verb, scope, record);
+    chosen = await parameters();
     if (!chosen) return;
     toast("plain", "Working…");
     const { count } = await request("POST", { api: verb, ...chosen });
-    toast("good", count > 0 ? `${VERBS[verb].done} ${plural(count, "dead letter")}.` : "Nothing was changed: the dead letters were already gone.");
+    toast(...describe(count));
   } catch (error) {
     const { status, message } = asRequestError(error);
     const unsure = chosen && (status === 0 || status >= 500);
@@ -83,6 +86,35 @@ async function repair(verb, scope, record) {
   }
   await refresh();
   if (document.activeElement === document.body) byId("main").focus({ preventScroll: true }); // the button is gone
+}
+
+/** @type {(verb: keyof typeof VERBS, scope: Query, record?: BrokerRecord) => Promise<void>} */
+const repair = (verb, scope, record) =>
+  change(
+    verb,
+    () => choose(verb, scope, record),
+    (count) => ["good", count > 0 ? `${VERBS[verb].done} ${plural(count, "dead letter")}.` : "Nothing was changed: the dead letters were already gone."],
+  );
+
+/** @type {(topic: string, record: BrokerRecord) => Promise<void>} */
+function cancel(topic, record) {
+  const { id, due } = record;
+  const details = [facts({ Topic: topic, Id: code(id), Due: due && moment(due), Payload: payloadOf(record) }), html("p", {}, "No group gets the record. This cannot be undone.")];
+  return change(
+    "cancel",
+    async () => ((await ask("Cancel this delayed record?", details, "Cancel the record", true, "Keep it")) ? { topic, id } : null),
+    (count) => (count > 0 ? ["good", "Cancelled 1 delayed record."] : ["bad", "Nothing was changed: the record was published or cancelled already."]),
+  );
+}
+
+/**
+ * cancelButton returns the button for a delayed record. Only a record with an id can be cancelled.
+ * @type {(topic: string, record: BrokerRecord) => Child}
+ */
+function cancelButton(topic, record) {
+  if (state.overview?.read_only || !record.id) return null;
+  const attributes = { class: "discard", "aria-label": `Cancel ${visible(record.id)}` };
+  return html("div", { class: "buttons" }, button("Cancel…", () => cancel(topic, record), attributes));
 }
 
 /**

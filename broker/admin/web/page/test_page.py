@@ -23,6 +23,7 @@ OFFLINE = [
     "--no-first-run",
 ]
 LEDGER = "&topic=payments&group=ledger"
+DELAYED = "&topic=reminders&tab=delayed"
 
 expect.set_options(timeout=TIMEOUT)
 
@@ -128,6 +129,42 @@ def test_an_overdue_record_is_a_problem(page: Page, shop: Shop) -> None:
     expect(page.locator(".unlisted")).to_contain_text("1 delayed (first overdue by 30 min)")
 
 
+def test_delayed_records_come_in_pages(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("reminders").link + "&topic=reminders&group=sender&tab=waiting")
+    page.locator(".unlisted a").click()
+    rows = page.locator(".records li")
+    expect(rows.locator(".place")).to_have_text(["no id", *(f"call-{i}" for i in range(1, 25))])
+    expect(rows.locator(".status")).to_contain_text(["overdue by 30 min", "due in 1 h"])
+    expect(rows.first.get_by_role("button")).to_have_count(0)
+    click(page, "Next", "link")
+    expect(rows).to_have_count(5)
+    expect(rows.last.locator("code")).to_contain_text("<img src=x onerror=alert(1)>")
+    rows.last.get_by_role("button").click()
+    expect(page.locator("dialog code")).to_contain_text(r"\u202etxet +&#%\r")
+    expect(page.locator("img")).to_have_count(0)
+    click(page, "Cancel the record")
+    expect(rows).to_have_count(4)
+    click(page, "Retained 0", "link")
+    expect(page.locator(".empty b")).to_have_text("No records to list")
+
+
+def test_cancel_asks_and_tells_the_truth(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("reminders").link + DELAYED)
+    click(page, "Cancel call-3")
+    expect(page.get_by_role("button", name="Keep it")).to_be_focused()
+    page.keyboard.press("Enter")
+    click(page, "Cancel call-1")
+    expect(page.locator("dialog")).to_contain_text(re.compile("call-1.*in 1 h.*customer-1"))
+    click(page, "Cancel the record")
+    expect(page.get_by_role("status")).to_have_text("Cancelled 1 delayed record.")
+    expect(page.get_by_role("link", name="Delayed 29")).to_be_visible()
+    click(page, "Cancel call-2")
+    shop.do("cancel")
+    click(page, "Cancel the record")
+    expect(page.get_by_role("status")).to_contain_text("Nothing was changed")
+    expect(page.locator(".place").nth(1)).to_have_text("call-3")
+
+
 def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     page.get_by_label("Filter by reason").press_sequentially("declined")
@@ -204,7 +241,8 @@ def test_users_text_stays_text(page: Page, shop: Shop) -> None:
     text = r"<img src=x onerror=alert(1)></script>\u001b[2J\u202etxet"
     page.goto(shop.do("hostile").link + "&topic=inbox&group=reader")
     rows = page.locator(".records li")
-    expect(rows.first.locator("code, pre")).to_contain_text([text, text, f"{text}: {text}", text])
+    reason_id_key_header_payload = [text, text, text, f"{text}: {text}", text]
+    expect(rows.first.locator("code, pre")).to_contain_text(reason_id_key_header_payload)
     expect(rows.first).not_to_contain_text("not UTF-8")
     expect(rows.nth(1)).to_contain_text("//4=not UTF-8, shown as base64")
     expect(rows.nth(2)).to_contain_text("100,000 bytes")
@@ -215,6 +253,9 @@ def test_users_text_stays_text(page: Page, shop: Shop) -> None:
 def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     expect(page.locator(".records li")).to_have_count(25)
+    expect(page.get_by_role("button")).to_have_text(["Pause"])
+    page.goto(shop.do("reminders").link + DELAYED)
+    expect(page.locator(".place").nth(1)).to_have_text("call-1")
     expect(page.get_by_role("button")).to_have_text(["Pause"])
 
 
@@ -305,3 +346,9 @@ def test_screens(page: Page, shop: Shop) -> None:
     click(page, "Discard matching…")
     expect(page.locator("dialog")).to_be_visible()
     shoot("question")
+    page.keyboard.press("Escape")
+    page.goto(shop.do("reminders").link + DELAYED)
+    page.get_by_text("call-2", exact=True).first.click()
+    shoot("delayed")
+    click(page, "Cancel call-2")
+    shoot("cancel")

@@ -31,7 +31,7 @@ var commands = map[string]func(){
 	"reject":  func() { reject("payments", "ledger", 1, "card declined", event.SendOptions{}, "late") },
 	"delete":  func() { must(b.DeleteTopic("payments")) },
 	"hostile": func() {
-		options := event.SendOptions{Key: hostile, Headers: []event.Header{{Name: hostile, Value: hostile}}}
+		options := event.SendOptions{ID: hostile, Key: hostile, Headers: []event.Header{{Name: hostile, Value: hostile}}}
 		reject("inbox", "reader", 1, hostile, options, hostile)
 		reject("inbox", "reader", 1, "binary", event.SendOptions{}, "\xff\xfe")
 		reject("inbox", "reader", 1, "long", event.SendOptions{}, fmt.Sprintf("%0100000d", 0))
@@ -40,6 +40,8 @@ var commands = map[string]func(){
 		group("reminders", "sender", 1)
 		send("reminders", "call back", event.SendOptions{Time: ago(90), NotBefore: ago(30)})
 	},
+	"reminders": reminders,
+	"cancel":    func() { must(b.Cancel("reminders", "call-2")) },
 	"many": func() {
 		for i := range 600 {
 			topic := fmt.Sprintf("topic-%02d", i/20)
@@ -136,6 +138,17 @@ func trouble() {
 		}
 		reject("payments", "ledger", 1, reason, options, fmt.Sprintf(`{"payment": %d, "cents": %d}`, 500+i, 990+i*250))
 	}
+}
+
+// reminders delays 30 records. The first is overdue and has no id, and the last has a hostile id.
+func reminders() {
+	group("reminders", "sender", 2)
+	send("reminders", "water the plants", event.SendOptions{Time: ago(90), NotBefore: ago(30)})
+	for i := 1; i < 29; i++ {
+		o := event.SendOptions{ID: fmt.Sprint("call-", i), Time: ago(20), Delay: time.Duration(2*i+1) * time.Hour / 2}
+		send("reminders", fmt.Sprintf(`{"call": "customer-%d", "about": "the yacht"}`, i), o)
+	}
+	send("reminders", "last", event.SendOptions{ID: hostile + " +&#%\r\n", Delay: 100 * time.Hour})
 }
 
 // traffic sends records in waves, to a fast and a slow group.
