@@ -222,6 +222,30 @@ tables:
       - {what: "ten million: longest call of the publisher", ours: backlog 10000000 -> publisher-longest, unit: ms}
       - {what: "ten million: longest call of the worker", ours: backlog 10000000 -> worker-longest, unit: ms}
 
+  # The first rows send to a service. In the others, the records are handled, and a file only remembers their ids.
+  - name: ids
+    group: files
+    rounds: 3
+    rows:
+      - {what: "Go, CPU with ids, in memory", ours: serve go memory+ids 3 -> cpu, peer: serve go memory 3 -> cpu, against: without ids, at_most: 1.5}
+      - {what: "Go, CPU with ids, in a file", ours: serve go file+ids 3 -> cpu, peer: serve go file 3 -> cpu, against: without ids, at_most: 1.5}
+      - {what: "a million ids: extra memory of their sender", ours: ids 1000000 -> filler-more, unit: MB, at_most: 40}
+      - {what: "a million ids: extra memory of a later sender", ours: ids 1000000 -> sender-more, unit: MB, at_most: 40}
+      - {what: "a million ids: time to open", ours: ids 1000000 -> open, peer: ids 1000000 -> open-empty, against: an empty file, at_most: 2}
+      - {what: "a million ids: CPU of a send", ours: ids 1000000 -> send, peer: ids 1000000 -> send-empty, against: an empty file}
+      - {what: "a million ids: size of the file", ours: ids 1000000 -> file, unit: MB}
+
+  - name: many-ids
+    group: files
+    rounds: 1
+    rows:
+      - {what: "ten million ids: extra memory of their sender", ours: ids 10000000 -> filler-more, unit: MB}
+      - {what: "ten million ids: extra memory of a later sender", ours: ids 10000000 -> sender-more, unit: MB}
+      - {what: "ten million ids: time to open", ours: ids 10000000 -> open, peer: ids 10000000 -> open-empty, against: an empty file}
+      - {what: "ten million ids: CPU of a send", ours: ids 10000000 -> send, peer: ids 10000000 -> send-empty, against: an empty file}
+      - {what: "ten million ids: longest call of their sender", ours: ids 10000000 -> filler-longest, unit: ms}
+      - {what: "ten million ids: size of the file", ours: ids 10000000 -> file, unit: MB}
+
   # The groups are ordered by key. First, 100 workers handle 2,000 records with different keys, and a handler takes
   # 100 ms; the formula is workers ÷ handler time. Then 3 workers run handlers of 12 µs in memory, while a sender keeps
   # the partitions full with 10,000 keys. A bad record fails 5 times.

@@ -55,6 +55,8 @@ var roles = map[string]func(b *event.Broker, records int) (time.Duration, error)
 	"publisher": fill,
 	"reader":    describe,
 	"worker":    drain,
+	"filler":    fillIDs,
+	"sender":    sendMoreIDs,
 }
 
 // useBacklog is a process of backlog. It first uses an empty file. Then it prints its peak of memory with

@@ -7,6 +7,7 @@
 //	syncs FILE PROCESSES           syncs for these three calls
 //	wake                           wake, and idle CPU in percent
 //	backlog RECORDS                memory and file size in MB, and the longest calls in ms
+//	ids RECORDS                    what so many ids cost in a file; see ids.go
 //	replica RECORDS                memory in MB
 //	slow HOME                      time and ideal for a record; see keys.go
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
@@ -89,6 +90,8 @@ func experiment(path string, args []string) (figures, error) {
 			return syncs(path, args[1], n)
 		case len(args) == 2 && args[0] == "backlog":
 			return backlog(path, scaled(n))
+		case len(args) == 2 && args[0] == "ids":
+			return ids(path, scaled(n))
 		case len(args) == 2 && args[0] == "replica":
 			return replica(scaled(n))
 		case len(args) == 3 && (args[0] == "hot" || args[0] == "delayed"):

@@ -24,6 +24,7 @@ import (
 //	synced                  a file that waits for the disk; only in Go
 //	HOME+keys, HOME+bykey   with 1,000 keys, for a group in order of partitions or of keys
 //	HOME+many               with send_many, a step at a time; only in Go
+//	HOME+ids                with a new id for each record; only in Go
 //	HOME+async              with asend and aserve; only in Python
 //	calls, handles          publish, poll and ack in memory, without workers
 //	plain                   the queue of the standard library, for 6,000 records
@@ -42,7 +43,7 @@ const (
 
 // ways has what each language knows behind the + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "prefetch"},
+	"go":     {"keys", "bykey", "many", "ids", "prefetch"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
 	"python": {"keys", "bykey", "async"},

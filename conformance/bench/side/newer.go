@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"strings"
+	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
@@ -34,6 +35,8 @@ func openNewer(queue string, workers int, place string) sender {
 		return withKeys(b)
 	case "many":
 		return inBatches(b)
+	case "ids":
+		return withIDs(b)
 	}
 	return send
 }
@@ -59,6 +62,22 @@ func withKeys(b *event.Broker) sender {
 		for range count {
 			sent++
 			must(b.Send(ctx, topic, payload, event.SendOptions{Key: keys[sent%len(keys)], Timeout: event.Forever}))
+		}
+	}
+}
+
+// withIDs reuses its buffer, so that making the ids costs little. The broker copies them.
+func withIDs(b *event.Broker) sender {
+	id := []byte("order-000000000000")
+	return func(payload string, count int) {
+		for range count {
+			i := len(id) - 1
+			for ; id[i] == '9'; i-- {
+				id[i] = '0'
+			}
+			id[i]++
+			o := event.SendOptions{ID: unsafe.String(&id[0], len(id)), Timeout: event.Forever}
+			must(b.Send(ctx, topic, payload, o))
 		}
 	}
 }

@@ -1,0 +1,132 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
+)
+
+const (
+	idTopic     = "payments" // its group has no lag, so the file has only the ids
+	singleSends = 50_000
+	opens       = 41
+)
+
+// ids makes a file remember this many ids of handled records. Its figures are:
+//
+//	filler-more, filler-longest   as in backlog, for the process that sends and handles these records
+//	sender-more, sender-longest   the same for a later process that sends more, one at a time
+//	file                          the size of the file in MB
+//	open, open-empty              the median time to open this file, and one without ids
+//	send, send-empty              the CPU time of a send with an id, in these two files
+func ids(path string, records int) (figures, error) {
+	result := figures{}
+	for _, role := range []string{"filler", "sender"} {
+		var empty, peak, longest float64
+		c, err := start(childCommand(role, "file", path, records), &empty, &peak, &longest)
+		if err == nil {
+			err = c.stop()
+		}
+		if err != nil {
+			return nil, err
+		}
+		result[role+"-more"], result[role+"-longest"] = peak-empty, longest/1e6
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return nil, err
+	}
+	result["file"] = float64(info.Size()) / megabyte
+	paths := map[string]string{"": path, "-empty": path + "-sender"}
+	if err := timeOpens(paths, result); err != nil {
+		return nil, err
+	}
+	for suffix, path := range paths {
+		if result["send"+suffix], err = timeSends(path); err != nil {
+			return nil, err
+		}
+	}
+	return result, nil
+}
+
+// timeOpens opens the files in turn. paths has them by the suffix of their figure.
+func timeOpens(paths map[string]string, result figures) error {
+	times := map[string][]time.Duration{}
+	for range opens {
+		for suffix, path := range paths {
+			began := time.Now()
+			b, err := file.Open(path, file.Options{})
+			if err != nil {
+				return err
+			}
+			times[suffix] = append(times[suffix], time.Since(began))
+			if err := b.Close(); err != nil {
+				return err
+			}
+		}
+	}
+	for suffix, list := range times {
+		slices.Sort(list)
+		result["open"+suffix] = float64(list[opens/2])
+	}
+	return nil
+}
+
+func timeSends(path string) (float64, error) {
+	b, err := file.Open(path, file.Options{})
+	if err != nil {
+		return 0, err
+	}
+	before := cpuTime(os.Getpid())
+	_, err = sendWithIDs(b, "timed-", scaled(singleSends), 1)
+	return float64(cpuTime(os.Getpid())-before) / float64(scaled(singleSends)), errors.Join(err, b.Close())
+}
+
+func fillIDs(b *event.Broker, records int) (time.Duration, error) {
+	return sendWithIDs(b, "order-", records, batch)
+}
+
+// sendMoreIDs fails unless the file remembers the first id of fillIDs.
+func sendMoreIDs(b *event.Broker, records int) (time.Duration, error) {
+	longest, err := sendWithIDs(b, "later-", min(records, singleSends), 1)
+	if err != nil || records == 0 {
+		return longest, err
+	}
+	receipt, err := b.SendWithReceipt(context.Background(), idTopic, payload, event.SendOptions{ID: "order-0"})
+	if err == nil && !receipt.Duplicate {
+		err = errors.New("the first id is forgotten")
+	}
+	return longest, err
+}
+
+// sendWithIDs sends records with new ids, this many in a call. The group skips them.
+func sendWithIDs(b *event.Broker, prefix string, records, step int) (longest time.Duration, _ error) {
+	_, err := b.Create(idTopic, 1)
+	if err == nil {
+		_, err = b.CreateGroup(idTopic, group)
+	}
+	list := make([]event.ProducerRecord, step)
+	for sent := 0; err == nil && sent < records; sent += step {
+		for i := range list {
+			list[i] = event.ProducerRecord{Payload: payload, ID: prefix + strconv.Itoa(sent+i)}
+		}
+		began := time.Now()
+		var receipts []event.Receipt
+		receipts, err = b.SendManyWithReceipts(context.Background(), idTopic, list, event.SendManyOptions{})
+		longest = max(longest, time.Since(began))
+		switch {
+		case err != nil:
+		case slices.ContainsFunc(receipts, func(r event.Receipt) bool { return r.Duplicate }):
+			err = errors.New("a new id counts as a duplicate")
+		case (sent+step)%batch == 0 || sent+step >= records:
+			_, err = b.Seek(idTopic, group, 0, receipts[step-1].Offset+1)
+		}
+	}
+	return longest, err
+}
