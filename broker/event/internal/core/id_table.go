@@ -1,61 +1,108 @@
 package core
 
 import (
-	"maps"
+	"math/bits"
+	"math/rand/v2"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// An idTable has ids in memory. It is split into shards, so that a sweep holds the topic's lock only briefly. Its maps
-// have no pointers, so the garbage collector skips them.
+// An idTable has ids in memory. It is split into shards, so that a rebuild holds the topic's lock only briefly.
+//
+// Go's map would take three times as long for a new id: it hashes the hash again, and reads a slot before it writes it.
 type idTable [64]idShard
 
-// An idShard has the ids whose hashes begin with the same bits.
+// An idShard is a hash table with linear probing. Only a rebuild removes ids.
 type idShard struct {
-	places map[stored.IDHash]stored.IDPlace
-	swept  int // the number of ids after the last sweep
+	tags  []byte // by slot: 0 if it is empty, or else some bits of its hash, so that a search rarely reads a slot
+	slots []stored.ID
+	used  int
 }
 
-// leastSweep is the number of new ids that a shard gets at least between two sweeps.
-const leastSweep = 32
+// slotSeed keeps senders from choosing ids that all get the same slot.
+var slotSeed = rand.Uint64() | 1
 
 func (t *idTable) shard(id stored.IDHash) *idShard { return &t[id.High>>58] }
 
-func (t *idTable) get(id stored.IDHash) (stored.IDPlace, bool) {
-	place, found := t.shard(id).places[id]
-	return place, found
-}
+func tagOf(id stored.IDHash) byte { return max(byte(id.High), 1) }
 
-// put returns the shard of the id.
-func (t *idTable) put(id stored.IDHash, place stored.IDPlace) *idShard {
-	s := t.shard(id)
-	if s.places == nil {
-		s.places = map[stored.IDHash]stored.IDPlace{}
+// find returns the slot of the id, or else the empty slot for it. The shard must have slots.
+func (s *idShard) find(id stored.IDHash) (slot int, found bool) {
+	first, _ := bits.Mul64(id.Low*slotSeed, uint64(len(s.tags)))
+	tag := tagOf(id)
+	for slot = int(first); s.tags[slot] != 0; {
+		if s.tags[slot] == tag && s.slots[slot].Hash == id {
+			return slot, true
+		}
+		if slot++; slot == len(s.tags) {
+			slot = 0
+		}
 	}
-	s.places[id] = place
-	return s
+	return slot, false
 }
 
-// all yields the ids in no order.
-func (t *idTable) all(yield func(stored.IDHash, stored.IDPlace) bool) {
-	for i := range t {
-		for id, place := range t[i].places {
-			if !yield(id, place) {
-				return
-			}
+func (t *idTable) get(id stored.IDHash) (stored.IDPlace, bool) {
+	if s := t.shard(id); s.used > 0 {
+		if slot, found := s.find(id); found {
+			return s.slots[slot].Place, true
+		}
+	}
+	return stored.IDPlace{}, false
+}
+
+// put adds or replaces an id. It may remove the ids for which keeps is false.
+func (t *idTable) put(id stored.ID, keeps func(stored.IDPlace) bool) {
+	s := t.shard(id.Hash)
+	if 5*s.used >= 4*len(s.tags) {
+		s.rebuild(keeps)
+	}
+	s.put(&id)
+}
+
+func (s *idShard) put(id *stored.ID) {
+	slot, found := s.find(id.Hash)
+	if !found {
+		s.tags[slot] = tagOf(id.Hash)
+		s.used++
+	}
+	s.slots[slot] = *id
+}
+
+// rebuild removes the ids for which keeps is false, and leaves room for as many new ids as it keeps.
+func (s *idShard) rebuild(keeps func(stored.IDPlace) bool) {
+	const leastSlots = 16
+	old := *s
+	for i, tag := range old.tags {
+		if tag != 0 && !keeps(old.slots[i].Place) {
+			old.tags[i] = 0
+			old.used--
+		}
+	}
+	size := max(old.used*5/2, leastSlots)
+	*s = idShard{tags: make([]byte, size), slots: make([]stored.ID, size)}
+	for i, tag := range old.tags {
+		if tag != 0 {
+			s.put(&old.slots[i])
 		}
 	}
 }
 
-// needsSweep reports whether the shard has grown by half, so that sweeps take constant time for each id.
-func (s *idShard) needsSweep() bool { return len(s.places) >= s.swept+s.swept/2+leastSweep }
+// sweep removes all ids for which keeps is false.
+func (t *idTable) sweep(keeps func(stored.IDPlace) bool) {
+	for i := range t {
+		if t[i].used > 0 {
+			t[i].rebuild(keeps)
+		}
+	}
+}
 
-// sweep removes the ids that are forgotten.
-func (s *idShard) sweep(isRemembered func(stored.IDPlace) bool) {
-	before := len(s.places)
-	maps.DeleteFunc(s.places, func(_ stored.IDHash, place stored.IDPlace) bool { return !isRemembered(place) })
-	s.swept = len(s.places)
-	if before > 2*leastSweep && s.swept < before/4 { // a map never shrinks
-		s.places = maps.Collect(maps.All(s.places))
+// all yields the ids in no order.
+func (t *idTable) all(yield func(stored.ID) bool) {
+	for i := range t {
+		for slot, tag := range t[i].tags {
+			if tag != 0 && !yield(t[i].slots[slot]) {
+				return
+			}
+		}
 	}
 }

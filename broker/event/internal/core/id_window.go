@@ -93,10 +93,8 @@ func (t *topicState) endPeriods(now int64) bool {
 	switch {
 	case t.replicated.isFile():
 		t.dropEndedRuns()
-	case len(ids.Periods) == 0: // the topic gets no ids that would cause a sweep
-		for i := range ids.recent {
-			ids.recent[i].sweep(t.isRemembered)
-		}
+	case len(ids.Periods) == 0: // the topic gets no ids that would cause a rebuild
+		ids.recent.sweep(t.isRemembered)
 	}
 	return true
 }

@@ -122,9 +122,12 @@ func (t *topicState) holdsBack(e *entry, offset int64) bool {
 // rememberID begins the window of an id whose record has entered the log at this place.
 func (t *topicState) rememberID(id stored.IDHash, place stored.IDPlace) {
 	place.Number = t.joinPeriod()
-	if shard := t.ids.recent.put(id, place); shard.needsSweep() && !t.replicated.isFile() {
-		shard.sweep(t.isRemembered) // in a file, the next checkpoint does that
-	}
+	t.ids.recent.put(stored.ID{Hash: id, Place: place}, t.mayBeRemembered)
+}
+
+// mayBeRemembered is isRemembered, but reads no block. A file removes its forgotten ids at a checkpoint.
+func (t *topicState) mayBeRemembered(place stored.IDPlace) bool {
+	return t.replicated.isFile() || t.isRemembered(place)
 }
 
 // checkIDRoom returns an error if the ids alone fill the budget (EX-38). Otherwise they could grow without limit,

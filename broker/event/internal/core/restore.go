@@ -127,7 +127,7 @@ func (t *topicState) restoreIDs(saved *stored.IDs) {
 	t.ids.IDs = *saved
 	t.ids.Recent = nil
 	for _, id := range saved.Recent {
-		t.ids.recent.put(id.Hash, id.Place)
+		t.ids.recent.put(id, func(stored.IDPlace) bool { return true })
 	}
 	t.countIDs(saved.Count())
 	t.schedulePeriodEnd()

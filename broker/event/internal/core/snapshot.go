@@ -69,17 +69,16 @@ func (t *topicState) snapshot() stored.Topic {
 	return copied
 }
 
-// snapshotIDs leaves out the forgotten ids, so that all replicas have the same snapshot. A file leaves that to package
-// snapshot, because it would have to read blocks.
+// snapshotIDs leaves out the forgotten ids, so that all replicas have the same snapshot.
 func (t *topicState) snapshotIDs() *stored.IDs {
 	if t.ids == nil {
 		return nil
 	}
 	copied := t.ids.IDs
 	copied.Periods = slices.Clone(copied.Periods)
-	for id, place := range t.ids.recent.all {
-		if t.replicated.isFile() || t.isRemembered(place) {
-			copied.Recent = append(copied.Recent, stored.ID{Hash: id, Place: place})
+	for id := range t.ids.recent.all {
+		if t.mayBeRemembered(id.Place) {
+			copied.Recent = append(copied.Recent, id)
 		}
 	}
 	slices.SortFunc(copied.Recent, stored.CompareIDs)

@@ -28,7 +28,7 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64) {
 	if isIntact {
 		return
 	}
-	s.readIDs(firstKept, func(b *stored.IDBlock) bool { return s.isDamaged(b.Block) })
+	s.readIDs(firstKept, func(b stored.IDBlock) bool { return s.isDamaged(b.Block) })
 	lost, restored := s.relocateIDs(func(p stored.IDPlace) bool {
 		return !p.Gone && hasLostRecords[p.Partition] && p.Offset >= firstKept[p.Partition]
 	})
@@ -43,8 +43,8 @@ func (s *salvager) checkIDs() (inDamaged int64, isIntact bool) {
 	for _, node := range slices.Sorted(maps.Keys(runs)) {
 		for _, run := range runs[node] {
 			isIntact = !s.isDamaged(run.Filter) && isIntact
-			for i := range run.Blocks {
-				if b := &run.Blocks[i]; s.isDamaged(b.Block) {
+			for b := range run.AllBlocks {
+				if s.isDamaged(b.Block) {
 					inDamaged += int64(b.Len())
 				}
 			}

@@ -49,7 +49,7 @@ func (r *topicReader) firstKept() []int64 {
 }
 
 // readIDs puts the ids of the published records into the topic, and leaves out the blocks for which skips is true.
-func (r *topicReader) readIDs(firstKept []int64, skips func(*stored.IDBlock) bool) {
+func (r *topicReader) readIDs(firstKept []int64, skips func(stored.IDBlock) bool) {
 	ids := r.topic.IDs
 	if ids == nil {
 		return
@@ -57,8 +57,8 @@ func (r *topicReader) readIDs(firstKept []int64, skips func(*stored.IDBlock) boo
 	all := ids.Recent
 	for _, node := range slices.Sorted(maps.Keys(ids.Runs)) { // so the newest place of an id comes first
 		for _, run := range slices.Backward(ids.Runs[node]) {
-			for i := range run.Blocks {
-				if b := &run.Blocks[i]; skips == nil || !skips(b) {
+			for b := range run.AllBlocks {
+				if skips == nil || !skips(b) {
 					all = b.AppendIDs(all, r.from)
 				}
 			}

@@ -64,22 +64,30 @@ type idTree struct {
 	unsaved      map[int64][]stored.ID     // by node: the ids of its new run, sorted
 	isDone       map[int64]bool            // the nodes that another rewrite would not help
 	nodeCapacity int                       // the ids that a node may have before it hands them down
+	scratch      []stored.ID               // is reused for the ids of a run
 }
 
-// merge merges two sorted lists, and leaves out what is forgotten. Of two places of an id, it takes the newer one.
+// merge merges two sorted lists into the memory of the first, and leaves out what is forgotten. Of two places of an id,
+// it takes the newer one.
 func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
-	merged := make([]stored.ID, 0, len(newer)+len(older))
+	merged := slices.Grow(newer, len(older))[:len(newer)+len(older)]
+	copy(merged[len(older):], newer)
+	newer = merged[len(older):]
+	merged = merged[:0] // it never catches up with newer
 	for len(newer) > 0 || len(older) > 0 {
-		from := &newer
+		var id stored.ID
 		if len(newer) == 0 || len(older) > 0 && older[0].Hash.Compare(newer[0].Hash) < 0 {
-			from = &older
-		} else if len(older) > 0 && older[0].Hash == newer[0].Hash {
+			id = older[0]
+		} else {
+			id = newer[0]
+			newer = newer[1:]
+		}
+		if len(older) > 0 && older[0].Hash == id.Hash {
 			older = older[1:]
 		}
-		if id := &(*from)[0]; t.mayBeNeeded(id.Place) {
-			merged = append(merged, *id)
+		if t.mayBeNeeded(id.Place) {
+			merged = append(merged, id)
 		}
-		*from = (*from)[1:]
 	}
 	return merged
 }
@@ -89,23 +97,32 @@ func (t *idTree) merge(newer, older []stored.ID) []stored.ID {
 func (t *idTree) absorb(node int64) bool {
 	last := len(t.runs[node]) - 1
 	run := &t.runs[node][last]
-	ids := make([]stored.ID, 0, run.Len())
-	for i := range run.Blocks {
-		if _, err := t.w.From.Get(run.Blocks[i].Block); err != nil {
+	t.scratch = slices.Grow(t.scratch[:0], run.Len)
+	for b := range run.AllBlocks {
+		if _, err := t.w.From.Get(b.Block); err != nil {
 			return false
 		}
-		ids = run.Blocks[i].AppendIDs(ids, t.w.From)
+		t.scratch = b.AppendIDs(t.scratch, t.w.From)
 	}
-	t.unsaved[node] = t.merge(t.unsaved[node], ids)
+	t.unsaved[node] = t.merge(t.unsaved[node], t.scratch)
 	t.runs[node] = t.runs[node][:last]
 	return true
+}
+
+// size returns the number of the node's ids.
+func (t *idTree) size(node int64) int {
+	size := len(t.unsaved[node])
+	for _, run := range t.runs[node] {
+		size += run.Len
+	}
+	return size
 }
 
 // mergeShortRuns merges the root's runs that are not much longer into its new run, so that the root has few runs.
 func (t *idTree) mergeShortRuns() {
 	for runs := t.runs[stored.RootNode]; len(runs) > 0; runs = t.runs[stored.RootNode] {
 		size := len(t.unsaved[stored.RootNode])
-		if runs[len(runs)-1].Len() > size+size/2 || !t.absorb(stored.RootNode) {
+		if runs[len(runs)-1].Len > size+size/2 || !t.absorb(stored.RootNode) {
 			return
 		}
 	}
@@ -115,13 +132,10 @@ func (t *idTree) mergeShortRuns() {
 func (t *idTree) neediestNode() (neediest int64) {
 	most := 0
 	consider := func(node int64) {
-		size := len(t.unsaved[node])
-		hasEnded := false
-		for i := range t.runs[node] {
-			run := &t.runs[node][i]
-			size += run.Len()
-			hasEnded = hasEnded || run.Newest != 0 && run.Newest <= t.ended
-		}
+		size := t.size(node)
+		hasEnded := slices.ContainsFunc(t.runs[node], func(r stored.IDRun) bool {
+			return r.Newest != 0 && r.Newest <= t.ended
+		})
 		isNeedy := (size > t.nodeCapacity || hasEnded) && !t.isDone[node]
 		if isNeedy && (size > most || size == most && node < neediest) {
 			neediest = node
@@ -140,8 +154,9 @@ func (t *idTree) neediestNode() (neediest int64) {
 // rewrite merges all runs of the node, and hands the ids down if many are left. It returns how many it has read.
 func (t *idTree) rewrite(node int64) (read int) {
 	depth := stored.NodeDepth(node)
-	for runs := t.runs[node]; len(runs) > 0; runs = t.runs[node] {
-		read += runs[len(runs)-1].Len()
+	read = t.size(node) - len(t.unsaved[node])
+	t.unsaved[node] = slices.Grow(t.unsaved[node], read)
+	for len(t.runs[node]) > 0 {
 		if !t.absorb(node) {
 			t.isDone[node] = true
 			return read
@@ -159,7 +174,7 @@ func (t *idTree) rewrite(node int64) (read int) {
 		for n < len(ids) && ids[n].Hash.Node(depth+1) == child {
 			n++
 		}
-		t.unsaved[child] = t.merge(ids[:n], t.unsaved[child])
+		t.unsaved[child] = t.merge(ids[:n:n], t.unsaved[child])
 		ids = ids[n:]
 	}
 	return read
@@ -184,11 +199,11 @@ func (t *idTree) write() (runs map[int64][]stored.IDRun, depth int) {
 	return runs, depth
 }
 
-func (t *idTree) keep(run stored.IDRun) stored.IDRun {
-	run.Filter = t.w.Keep(run.Filter)
-	run.Blocks = slices.Clone(run.Blocks)
-	for i := range run.Blocks {
-		run.Blocks[i].Block = t.w.Keep(run.Blocks[i].Block)
+func (t *idTree) keep(old stored.IDRun) stored.IDRun {
+	run := stored.IDRun{Blocks: make([]byte, 0, len(old.Blocks)), Filter: t.w.Keep(old.Filter), Newest: old.Newest}
+	for b := range old.AllBlocks {
+		b.Block = t.w.Keep(b.Block)
+		run.AddBlock(b)
 	}
 	return run
 }
@@ -205,7 +220,7 @@ func (t *idTree) newRun(ids []stored.ID) stored.IDRun {
 				run.Newest = max(run.Newest, p.Number)
 			}
 		}
-		run.Blocks = append(run.Blocks, stored.IDBlock{Block: block.Must(t.w.To.Put(data)), First: part[0].Hash})
+		run.AddBlock(stored.IDBlock{Block: block.Must(t.w.To.Put(data)), First: part[0].Hash})
 	}
 	return run
 }

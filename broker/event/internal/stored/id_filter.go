@@ -15,21 +15,21 @@ func NewFilter(ids []ID) []byte {
 		hash := ids[i].Hash
 		line := filter[hash.line(len(filter)):][:lineBytes]
 		for word := range lineWords {
-			at, mask := hash.bit(word)
-			line[at] |= mask
+			n := hash.bit(word)
+			line[word*numberBytes+n/8] |= 1 << (n % 8)
 		}
 	}
 	return filter
 }
 
+// filterMayHave has no branch that depends on the filter, so the processor can load the next filter meanwhile.
 func filterMayHave(filter string, hash IDHash) bool {
 	line := filter[hash.line(len(filter)):][:lineBytes]
+	all := int64(1)
 	for word := range lineWords {
-		if at, mask := hash.bit(word); line[at]&mask == 0 {
-			return false
-		}
+		all &= decodeNumber(line[word*numberBytes:]) >> hash.bit(word)
 	}
-	return true
+	return all != 0
 }
 
 // line returns where the hash's line begins. It avoids the highest bits, because the ids of a node share them.
@@ -37,8 +37,5 @@ func (h IDHash) line(filterBytes int) int {
 	return int(uint64(uint32(h.High))*uint64(filterBytes/lineBytes)>>32) * lineBytes
 }
 
-// bit returns the byte of the line and the bit in it that the hash has in this word.
-func (h IDHash) bit(word int) (at int, mask byte) {
-	n := int(h.Low>>(6*word)) & 63
-	return word*numberBytes + n/8, 1 << (n % 8)
-}
+// bit returns which bit of this word of its line the hash sets.
+func (h IDHash) bit(word int) int { return int(h.Low>>(6*word)) & 63 }

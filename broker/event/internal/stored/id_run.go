@@ -32,7 +32,8 @@ func NodeDepth(node int64) (depth int) {
 
 // An IDRun has ids in blocks, sorted.
 type IDRun struct {
-	Blocks []IDBlock
+	Len    int          // number of ids
+	Blocks []byte       // its [IDBlock] values as five numbers of 64 bits each; a list would make opening a file slow
 	Filter remote.Block // tells of almost every other id that the run lacks it
 	Newest int64        // the last period of its ids; 0 if no window was left when the run was written
 }
@@ -44,25 +45,43 @@ type IDBlock struct {
 	First IDHash // of its first item
 }
 
-// IDItemBytes is the size of an [ID] in a block.
-const IDItemBytes = 4*numberBytes + 2
+const (
+	// IDItemBytes is the size of an [ID] in a block.
+	IDItemBytes  = 4*numberBytes + 2
+	idBlockBytes = 5 * numberBytes
+)
 
 // Len returns the number of the block's ids.
-func (b *IDBlock) Len() int { return int(b.Size / IDItemBytes) }
+func (b IDBlock) Len() int { return int(b.Size / IDItemBytes) }
 
-// Len returns the number of the run's ids.
-func (r *IDRun) Len() (n int) {
-	for i := range r.Blocks {
-		n += r.Blocks[i].Len()
+// AddBlock appends a block to the run.
+func (r *IDRun) AddBlock(b IDBlock) {
+	r.Len += b.Len()
+	for _, n := range [...]uint64{uint64(b.Offset), uint64(b.Size), b.Sum, b.First.High, b.First.Low} {
+		r.Blocks = binary.LittleEndian.AppendUint64(r.Blocks, n)
 	}
-	return n
+}
+
+func (r *IDRun) block(i int) IDBlock {
+	number := func(k int) uint64 { return binary.LittleEndian.Uint64(r.Blocks[i*idBlockBytes+k*numberBytes:]) }
+	b := remote.Block{Offset: int64(number(0)), Size: int64(number(1)), Sum: number(2)}
+	return IDBlock{b, IDHash{number(3), number(4)}}
+}
+
+// AllBlocks yields the blocks of the ids in their order.
+func (r *IDRun) AllBlocks(yield func(IDBlock) bool) {
+	for i := range len(r.Blocks) / idBlockBytes {
+		if !yield(r.block(i)) {
+			return
+		}
+	}
 }
 
 // BlockBytes returns the size of the blocks of all runs.
 func (ids *IDs) BlockBytes() (size int64) {
 	for _, runs := range ids.Runs {
 		for i := range runs {
-			size += runs[i].Filter.Size + int64(runs[i].Len()*IDItemBytes)
+			size += runs[i].Filter.Size + int64(runs[i].Len*IDItemBytes)
 		}
 	}
 	return size
@@ -85,11 +104,11 @@ func (ids *IDs) FindInRuns(from remote.BlockReader, hash IDHash) (IDPlace, bool)
 }
 
 func (r *IDRun) find(from remote.BlockReader, hash IDHash) (IDPlace, bool) {
-	after := sort.Search(len(r.Blocks), func(i int) bool { return r.Blocks[i].First.Compare(hash) > 0 })
+	after := sort.Search(len(r.Blocks)/idBlockBytes, func(i int) bool { return r.block(i).First.Compare(hash) > 0 })
 	if after == 0 {
 		return IDPlace{}, false
 	}
-	b := &r.Blocks[after-1]
+	b := r.block(after - 1)
 	content := mustHaveIDs(from.Get(b.Block))
 	i, found := sort.Find(b.Len(), func(i int) int { return hash.Compare(decodeID(content[i*IDItemBytes:]).Hash) })
 	if !found {
@@ -106,7 +125,7 @@ func mustHaveIDs(content string, err error) string {
 }
 
 // AppendIDs appends the ids of the block. It fails like [block.Must].
-func (b *IDBlock) AppendIDs(dst []ID, from remote.BlockReader) []ID {
+func (b IDBlock) AppendIDs(dst []ID, from remote.BlockReader) []ID {
 	for content := mustHaveIDs(from.Get(b.Block)); content != ""; content = content[IDItemBytes:] {
 		dst = append(dst, decodeID(content))
 	}
