@@ -83,6 +83,15 @@ func (t *Topic) StartSendManyWithin(records []ProducerRecord, timeout time.Durat
 	return new(s), nil
 }
 
+// StartSendManyWithin is [Topic.StartSendManyWithin] without a handle, like [Broker.StartSendWithin].
+func (b *Broker) StartSendManyWithin(topic string, records []ProducerRecord, timeout time.Duration) (*Sender, error) {
+	t, err := b.topicForCall(topic)
+	if err != nil {
+		return nil, err
+	}
+	return t.StartSendManyWithin(records, timeout)
+}
+
 // startSendMany starts a sender. If the timeout is 0, it fails unless there is room.
 func (t *Topic) startSendMany(ctx context.Context, records []ProducerRecord, timeout time.Duration) (Sender, error) {
 	if t.remote != nil {

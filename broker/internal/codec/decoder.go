@@ -35,6 +35,9 @@ func (l Level) Read(r Reader, pointer any) error {
 	return d.err
 }
 
+// trustedLength is the most elements of a list that are allocated before they are read.
+const trustedLength = 1024
+
 type decoder struct {
 	level Level
 	r     Reader // nil to read data
@@ -124,6 +127,9 @@ func (d *decoder) decodeSlice(p *plan, at unsafe.Pointer) {
 		return
 	}
 	v := reflect.NewAt(p.typ, at).Elem()
+	if d.r == nil {
+		v.Grow(int(min(left, int64(len(d.data)), trustedLength)))
+	}
 	for ; left > 0 && d.err == nil; left-- {
 		v.Grow(1)
 		v.SetLen(v.Len() + 1)
