@@ -73,12 +73,8 @@ func shim_go_event_sender_record(
 	handle C.uint64_t, topic, record string, timeout C.int64_t, out *C.uint64_t,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		t, err := b.Topic(topic)
-		if err != nil {
-			return 0, err
-		}
 		return C.EB_OK, withRecord(e, record, 0, func(payload string, o event.SendOptions) error {
-			s, err := t.StartSendWithin(payload, o, readTimeout(timeout))
+			s, err := b.StartSendWithin(topic, payload, o, readTimeout(timeout))
 			return putSender(out, e, s, err)
 		})
 	})

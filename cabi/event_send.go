@@ -62,16 +62,12 @@ func startSender(
 	delay, notBefore, timeout C.int64_t, out *C.uint64_t,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		t, err := b.Topic(topic)
-		if err != nil {
-			return 0, err
-		}
 		r, err := copyRecord(e, partition, payload, attributes)
 		if err != nil {
 			return 0, err
 		}
 		r.setTimes(delay, notBefore, 0)
-		s, err := t.StartSendWithin(r.payload, r.options, readTimeout(timeout))
+		s, err := b.StartSendWithin(topic, r.payload, r.options, readTimeout(timeout))
 		r.release(e)
 		return C.EB_OK, putSender(out, e, s, err)
 	})

@@ -53,12 +53,8 @@ func startBatch(
 	handle C.uint64_t, topic string, form recordForm, records string, count, timeout C.int64_t, out *C.uint64_t,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		t, err := b.Topic(topic)
-		if err != nil {
-			return 0, err
-		}
 		return C.EB_OK, withRecords(e, form, records, count, func(copies []event.ProducerRecord) error {
-			s, err := t.StartSendManyWithin(copies, readTimeout(timeout))
+			s, err := b.StartSendManyWithin(topic, copies, readTimeout(timeout))
 			return putSender(out, e, s, err)
 		})
 	})
