@@ -340,6 +340,35 @@ func TestCopy_ToOtherPartitionsKeepsADelayOutOfTheWait(t *testing.T) {
 	}
 }
 
+func TestCopy_ToOtherPartitionsKeepsIDs(t *testing.T) {
+	groups := map[string]event.Order{"g": event.ByKey}
+	source, b := withTopic(t, file.Options{}, 3, groups)
+	send := func(id string, delay time.Duration) event.Receipt {
+		return must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: id, Key: "b", Delay: delay}))
+	}
+	handled := send("handled", 0)
+	settleNext(b, "g", event.Ack, 0)
+	kept := []string{"in a back-off", "held back", "in the log"}
+	send(kept[0], 0)
+	send(kept[1], 0)
+	settleNext(b, "g", event.Retry, time.Hour)
+	must(b.NextAt("t", "g", "m", nil, 1, sceneTime))
+	send(kept[2], 0)
+	send("delayed", time.Hour)
+
+	b = withPartitions(t, source, 1, groups)
+	handled.Duplicate = true
+	assert.Equal(t, handled, send("handled", 0))
+	must(b.SetIDWindow("t", 0))
+	records := must(b.Peek("t", "g", 0, 0, 10))
+	require.Len(t, records, len(kept))
+	for i, r := range records {
+		assert.Equal(t, event.Receipt{Offset: r.Offset, Duplicate: true}, send(kept[i], 0))
+	}
+	assert.False(t, send("handled", 0).Duplicate)
+	assert.True(t, must(b.Cancel("t", "delayed")))
+}
+
 func TestCopy_ToFewerPartitionsPutsAFailingRecordFirst(t *testing.T) {
 	groups := map[string]event.Order{"g": event.ByPartition}
 	source, b := withTopic(t, file.Options{}, 2, groups)

@@ -132,7 +132,14 @@ func (w *workload) step(group string) {
 		if n < 12 {
 			o.NotBefore = w.now.Add(time.Duration(w.IntN(1000)) * time.Millisecond)
 		}
-		w.note(w.Send(context.Background(), "t", payload, o))
+		if n%2 == 0 {
+			o.ID = fmt.Sprint(w.IntN(60))
+			o.Replace = n < 6
+		}
+		w.note(w.SendWithReceipt(context.Background(), "t", payload, o))
+	case n < 40:
+		w.note(w.Cancel("t", fmt.Sprint(w.IntN(60))))
+		w.note(w.SetIDWindow("t", []time.Duration{0, time.Hour, time.Hour, 2 * time.Hour}[w.IntN(4)]))
 	case n < 63:
 		for _, r := range must(w.NextAt("t", group, "m", nil, 1+w.IntN(3), w.now)).Records {
 			w.held[group] = append(w.held[group], r)

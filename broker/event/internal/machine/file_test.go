@@ -49,6 +49,9 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 	g, exists := state.Topics["t"].Groups[c.Group]
 	payload := fmt.Sprint(step, strings.Repeat("x", r.IntN(120)))
 	timeout := time.Duration(r.IntN(20)) * time.Second
+	id := func() string {
+		return oneOf(r, "", fmt.Sprint(r.IntN(20)), fmt.Sprint(r.IntN(step+1)), fmt.Sprint(step))
+	}
 	switch n := r.IntN(100); {
 	case step == 0:
 		return protocol.Call{Op: "create", Topic: "t", Count: 3}
@@ -66,12 +69,23 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 	case n < 12:
 		c = protocol.Call{Op: oneOf(r, "send_many", "start_send_many"), Topic: "t", Timeout: timeout}
 		for range r.IntN(12) {
-			c.Records = append(c.Records, base.ProducerRecord{Payload: payload, Key: oneOf(r, "", "a", "b", "c")})
+			record := base.ProducerRecord{Payload: payload, Key: oneOf(r, "", "a", "b", "c"), ID: id()}
+			record.Delay = time.Duration(step%2*r.IntN(60)) * time.Second
+			record.Replace = record.ID != "" && record.Delay != 0 && r.IntN(4) == 0
+			c.Records = append(c.Records, record)
 		}
+	case n > 96:
+		c = protocol.Call{Op: oneOf(r, "cancel", "cancel", "delayed"), Topic: "t", ID: id(), Count: 1 + r.IntN(40)}
+		c.ID = oneOf(r, c.ID, fmt.Sprint(step-r.IntN(100)))
+		c.Now = time.UnixMilli(1e12 + int64(step)*150 + r.Int64N(60_000))
+	case n == 96 && step%10 == 0:
+		c = protocol.Call{Op: "set_id_window", Topic: "t", Window: oneOf(r, 0, 5*time.Second, time.Minute, time.Hour)}
 	case n < 18 || n > 70:
 		c = protocol.Call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload, Timeout: timeout}
 		c.Send = &base.SendOptions{Key: oneOf(r, "", "a", "a", "a", "b", "c")}
 		c.Send.Delay = time.Duration(r.IntN(2)*r.IntN(60)) * time.Second
+		c.Send.ID = id()
+		c.Send.Replace = c.Send.ID != "" && c.Send.Delay != 0 && r.IntN(2) == 0
 	case n < 20:
 		c.Op = oneOf(r, "redeliver", "redeliver", "discard")
 		for i := 0; i < len(g.Dead) && step%500 > 350; i += 1 + r.IntN(3) {

@@ -40,6 +40,7 @@ func TestReleasedLayout(t *testing.T) {
 		"send":         base.Sent{},
 		"stop_send":    base.Position{},
 
+		"delayed":       base.DelayedRecord{},
 		"repair_delete": remote.DeleteResult{},
 		"repair_seek":   remote.SeekResult{},
 	})

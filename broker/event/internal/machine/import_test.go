@@ -31,9 +31,10 @@ func richSnapshot(t *testing.T) []byte {
 	for i := range 8 {
 		o := event.SendOptions{Key: []string{"a", "a", "a", "b"}[i%4], Partition: new(i / 6), Time: now}
 		o.Headers = []event.Header{{Name: "h", Value: "v"}}
+		o.ID = map[int]string{1: "first", 7: "last"}[i]
 		block.Must(b.Send(t.Context(), "t", "x", o))
 	}
-	block.Must(b.Send(t.Context(), "t", "later", event.SendOptions{NotBefore: now.Add(time.Hour), Time: now}))
+	block.Must(b.Send(t.Context(), "t", "later", event.SendOptions{NotBefore: now.Add(time.Hour), Time: now, ID: "later"}))
 	for _, group := range []string{"p", "k"} {
 		for _, outcome := range []event.Outcome{event.Reject, event.Reject, event.Reject, event.Retry} {
 			r := block.Must(b.NextAt("t", group, "m", nil, 1, now)).Records[0]
@@ -102,6 +103,10 @@ func eachFault(v reflect.Value, path string, try func(path string)) {
 // useUp reads and acknowledges everything.
 func useUp(t *testing.T, b *event.Broker, m remote.Machine) {
 	for topic, status := range block.Must(b.InspectAll()) {
+		block.Must(b.SetIDWindow(topic, 0))
+		for _, id := range []string{"first", "last", "later"} {
+			_, _ = b.Send(t.Context(), topic, "", event.SendOptions{ID: id}) // the topic may be full
+		}
 		for _, g := range status.Groups {
 			block.Must(b.Pending(topic, g.Name, event.MaxPage))
 			block.Must(b.JoinWith(topic, g.Name, "m", event.Rules{Order: g.Order}))
@@ -109,7 +114,7 @@ func useUp(t *testing.T, b *event.Broker, m remote.Machine) {
 			for taken := (event.Taken{Records: []event.ConsumerRecord{{}}}); len(taken.Records) > 0; {
 				taken = block.Must(b.NextAt(topic, g.Name, "m", nil, event.MaxRecords, time.Unix(base.MaxSeconds, 0)))
 				for _, r := range taken.Records {
-					r.Header(r.Key())
+					r.Header(r.Key() + r.ID())
 					result := block.Must(b.SettleWith(topic, g.Name, "m", r.Settle(event.Ack), "", time.Time{}))
 					require.Equal(t, event.Settled, result)
 				}

@@ -1,0 +1,145 @@
+package event
+
+import (
+	"strconv"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+func (l line) sendID(id string) Receipt {
+	return must(l.SendWithReceipt(l.t.Context(), "", SendOptions{ID: id, Partition: new(0)}))
+}
+
+func (l line) startIDs(ids ...string) *Sender {
+	records := make([]ProducerRecord, len(ids))
+	for i, id := range ids {
+		records[i] = ProducerRecord{ID: id, Partition: new(0)}
+	}
+	return must(l.StartSendMany(records))
+}
+
+// EX-37. The ids come at all phases of a period, and there are enough of them for rebuilds of the table.
+func TestID_IsRememberedForItsWindow(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const step, steps = time.Second, 3600
+		l := newLine(t, newBroker(t, 10), "t", 1)
+		for i := range 3 * steps {
+			require.False(t, l.sendID(strconv.Itoa(i)).Duplicate)
+			l.ack(0)
+			if first := i - steps; first >= 0 {
+				require.True(t, l.sendID(strconv.Itoa(first)).Duplicate, "at the end of its window")
+			}
+			if old := i - steps - steps/16 - 1; old >= 0 && old%2 == 0 {
+				require.False(t, l.sendID(strconv.Itoa(old)).Duplicate, "a sixteenth later")
+				l.ack(0)
+			}
+			time.Sleep(step)
+		}
+		time.Sleep(DefaultIDWindow)
+		synctest.Wait()
+		assert.Zero(t, must(l.b.Inspect("t")).IDs, "without a call")
+	})
+}
+
+// EX-36
+func TestID_OutlastsItsWindowWhileItsRecordIsKept(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		l := newLine(t, newBroker(t, 10), "t", 1)
+		must(l.Send(t.Context(), "", SendOptions{ID: "delayed", Delay: 3 * DefaultIDWindow}))
+		l.sendID("retained")
+		time.Sleep(2 * DefaultIDWindow)
+		assert.True(t, l.sendID("retained").Duplicate)
+		l.ack(0)
+		assert.False(t, l.sendID("retained").Duplicate)
+		l.ack(0)
+
+		time.Sleep(2 * DefaultIDWindow)
+		l.ack(0)
+		time.Sleep(DefaultIDWindow)
+		assert.Equal(t, Receipt{Offset: Delayed, Duplicate: true}, l.sendID("delayed"), "its window began in the log")
+	})
+}
+
+// EX-38
+func TestID_TheEndOfItsWindowMakesRoom(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := must(New(10, Options{MaxBytes: 128}))
+		defer b.Close() //nolint:errcheck // always nil
+		l := newLine(t, b, "t", 1)
+		other := newLine(t, b, "other", 1, 0)
+		for _, id := range []string{"a", "b"} {
+			l.sendID(id)
+			l.ack(0)
+		}
+		_, err := l.Send(t.Context(), "", SendOptions{ID: "c", Timeout: Forever})
+		require.ErrorIs(t, err, broker.ErrFull)
+		began := time.Now()
+		must(other.Send(t.Context(), "", SendOptions{Timeout: Forever}))
+		assert.Equal(t, DefaultIDWindow+time.Millisecond, time.Since(began))
+	})
+}
+
+// EX-35, EX-40
+func TestID_EndsTheWaitOfItsDuplicates(t *testing.T) {
+	l := newLine(t, newBroker(t, 2), "t", 2, 0, 0)
+	first := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
+	second := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
+	whole := l.startIDs("a", "a")
+	part := l.startIDs("a", "b")
+	stopped := l.startIDs("b")
+	_, err := stopped.Stop()
+	require.ErrorIs(t, err, broker.ErrFull)
+
+	l.ack(0)
+	duplicate := Receipt{Offset: 2, Duplicate: true}
+	assert.Equal(t, []Receipt{{Offset: 2}}, must(first.StopWithReceipts()))
+	assert.Equal(t, []Receipt{duplicate}, must(second.StopWithReceipts()))
+	assert.Equal(t, []Receipt{duplicate, duplicate}, must(whole.StopWithReceipts()))
+	require.True(t, waits(part))
+
+	must(l.Send(t.Context(), "", SendOptions{ID: "b", Partition: new(1), Delay: time.Hour}))
+	delayed := Receipt{Partition: 1, Offset: Delayed, Duplicate: true}
+	assert.Equal(t, []Receipt{duplicate, delayed}, must(part.StopWithReceipts()))
+}
+
+// EX-40
+func TestID_ADuplicateFreesTheRoomThatItHasReserved(t *testing.T) {
+	for name, use := range map[string]func(line){
+		"send":      func(l line) { must(l.Send(t.Context(), "", SendOptions{ID: "a", Partition: new(1)})) },
+		"send_many": func(l line) { must(l.StartSendMany([]ProducerRecord{{ID: "a", Partition: new(1)}})) },
+	} {
+		l := newLine(t, newBroker(t, 2), "t", 2, 0)
+		batch := l.startIDs("a", "b")
+		require.True(t, waits(batch), name)
+		use(l)
+		requirePublished(t, batch, Position{Partition: 1}, Position{Offset: 1})
+	}
+}
+
+// EX-39
+func TestCancel_WakesTheCallsThatWait(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := must(New(10, Options{MaxBytes: 100}))
+		defer b.Close() //nolint:errcheck // always nil
+		l := newLine(t, b, "t", 1)
+		other := newLine(t, b, "other", 1, 0)
+		must(l.Send(t.Context(), "", SendOptions{ID: "a", Delay: time.Hour}))
+		sender := other.startOne(0)
+		require.True(t, waits(sender))
+		idle := make(chan error, 1)
+		go func() { idle <- b.WaitIdle(t.Context(), "t", "g") }()
+		synctest.Wait()
+		require.True(t, must(b.Cancel("t", "a")))
+		assert.False(t, waits(sender))
+		synctest.Wait()
+		require.Len(t, idle, 1)
+		assert.NoError(t, <-idle)
+	})
+}

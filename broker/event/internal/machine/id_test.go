@@ -1,0 +1,106 @@
+package machine_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+func withIDs(prefix string, delay time.Duration) func(int) base.SendOptions {
+	return func(i int) base.SendOptions { return base.SendOptions{ID: fmt.Sprint(prefix, i), Delay: delay} }
+}
+
+func (f *savedFile) isDuplicate(id string) bool {
+	var sent base.Sent
+	f.call(protocol.Call{Op: "send", Send: &base.SendOptions{ID: id}}, &sent)
+	return sent.Position.Duplicate
+}
+
+func (f *savedFile) cancel(id string) (cancelled bool) {
+	f.call(protocol.Call{Op: "cancel", ID: id}, &cancelled)
+	return cancelled
+}
+
+// FI-06
+func TestFileMachine_EstimatesIDs(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	f.send(40, withIDs("now", 0))
+	f.send(40, withIDs("later", time.Second))
+	f.checkpoint()
+	require.True(t, f.cancel("later7"))
+	f.checkpoint()
+	f.now += 2000
+	f.take()
+	f.checkpoint()
+}
+
+// Otherwise reminders that are mostly cancelled would keep their disk until they are due.
+func TestFileMachine_DropsCancelledRecords(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	f.send(40, withIDs("", time.Hour))
+	f.checkpoint()
+	before := f.saved.Stored()
+	for i := 1; i <= 30; i++ {
+		require.True(t, f.cancel(fmt.Sprint(i)))
+	}
+	f.blocks.small = 128
+	f.blocks.next = map[int64]string{}
+	f.state = block.Must(f.saved.Save(codec.Latest, f.blocks))
+	f.blocks.blocks = f.blocks.next
+	f.saved = f.load()
+	assert.Less(t, f.saved.Stored(), before/2)
+	assert.False(t, f.cancel("30"))
+	assert.True(t, f.cancel("31"))
+}
+
+// EX-37
+func TestMoveWaits_IDs(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	f.send(1, withIDs("handled", 0))
+	f.send(3, withIDs("delayed", 2*time.Hour))
+	f.settle(f.take(), base.Ack)
+	f.checkpoint()
+	f.now -= 5 * time.Hour.Milliseconds()
+	f.whole.MoveWaits(-5 * time.Hour)
+	f.saved.MoveWaits(-5 * time.Hour)
+	assert.True(t, f.cancel("delayed1"))
+	f.now += time.Hour.Milliseconds()
+	assert.True(t, f.isDuplicate("handled0"))
+	f.now++
+	assert.False(t, f.isDuplicate("handled0"))
+}
+
+// CL-04. The Java of a release reads the next record where the id is.
+func TestMachine_HidesIDsFromAnEarlierClient(t *testing.T) {
+	const earlier codec.Level = 4
+	b, d, _ := connectDirectly(2, broker.Options{})
+	block.Must(b.Create("t", 1))
+	block.Must(b.JoinWith("t", "g", "m", event.Rules{}))
+	for _, id := range []string{"the-dead-letter", "the-next-record"} {
+		block.Must(b.Send(t.Context(), "t", "", event.SendOptions{ID: id, Key: "the-key"}))
+	}
+	first := block.Must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+	block.Must(b.SettleWith("t", "g", "m", first.Settle(event.Reject), "", time.Now()))
+	for _, op := range []string{"next", "dead_letters", "failures", "pending", "peek", "failures_after"} {
+		call := earlier.Append(nil, protocol.Call{Op: op, Topic: "t", Group: "g", Member: "m", Count: 1})
+		answers := []string{string(d.machine.Apply(1, time.Now(), earlier, call).Value)}
+		if protocol.Find(op, earlier).Kind == protocol.Queries {
+			answers = append(answers, string(d.machine.Query(earlier, call).Value))
+		}
+		for _, answer := range answers {
+			assert.Contains(t, answer, "the-key", op)
+			assert.NotRegexp(t, "the-(dead|next)", answer, op)
+		}
+	}
+	assert.Equal(t, "the-dead-letter", block.Must(b.DeadLetters("t", "g"))[0].ID())
+}

@@ -1,0 +1,148 @@
+package file
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
+
+// sendIDs sends the records "0/000" and so on with their payloads as ids, and returns the numbers of the new ones.
+func sendIDs(b *event.Broker, count int, o event.SendOptions) (added []int) {
+	for i := range count {
+		o.ID = fmt.Sprintf("0/%03d", i)
+		if !must(b.SendWithReceipt(context.Background(), "t", o.ID, o)).Duplicate {
+			added = append(added, i)
+		}
+	}
+	return added
+}
+
+func skipAll(b *event.Broker) { must(b.Seek("t", "g", 0, must(b.Describe("t")).Partitions[0].Next)) }
+
+func TestIDs_LeaveTheFileAfterTheirWindow(t *testing.T) {
+	for _, keepsARecord := range []bool{false, true} {
+		b, c := connect(t, tempPath(t), Options{}, small(&fakeDisk{}))
+		must(b.Create("t", 2))
+		must(b.CreateGroup("t", "g"))
+		sendIDs(b, 2000, event.SendOptions{Partition: new(0)})
+		skipAll(b)
+		if keepsARecord {
+			must(b.Send(t.Context(), "t", "", event.SendOptions{Partition: new(1), ID: "kept"}))
+		}
+		stored := func() (size int64) {
+			require.NoError(t, c.lockedUntil(t.Context())(func() error {
+				size = c.local.machine.Stored()
+				return nil
+			}))
+			return size
+		}
+		require.Greater(t, stored(), int64(60_000))
+		must(b.SetIDWindow("t", 0))
+		for i := 0; keepsARecord && i < 200; i++ { // each checkpoint cleans a node
+			must(b.Publish("t", 0, fmt.Sprintf("%100d", i)))
+			skipAll(b)
+		}
+		assert.Less(t, stored(), int64(1000))
+		again := must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: "kept"}))
+		assert.Equal(t, keepsARecord, again.Duplicate)
+	}
+}
+
+// EX-38. No other call comes that would end the window.
+func TestIDs_ASenderGetsTheirRoom(t *testing.T) {
+	b := openTuned(t, tempPath(t), Options{MaxBytes: 128}, ledgerTuning())
+	must(b.Create("t", 1))
+	must(b.Publish("t", 0, ""))
+	must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "a"}))
+	must(b.CreateGroup("t", "g"))
+	must(b.Seek("t", "g", 0, 1))
+	sender := must(b.StartSendWithin("t", "", event.SendOptions{}, event.Forever))
+	must(b.SetIDWindow("t", 300*time.Millisecond))
+	require.NoError(t, sender.Wait(t.Context()))
+	assert.Equal(t, event.Position{Offset: 2}, must(sender.Stop()))
+}
+
+func lostOf(d remote.Damage, kind remote.LossKind) (count int64) {
+	for _, loss := range d.Losses {
+		if loss.Kind == kind {
+			count += loss.Count
+		}
+	}
+	return count
+}
+
+// MV-06
+func TestSalvage_ForgetsTheIDsOfLostRecords(t *testing.T) {
+	for _, delay := range []time.Duration{0, time.Hour} {
+		o := event.SendOptions{Delay: delay}
+		cancelled := []int{}
+		path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+			sendIDs(b, 60, o)
+			for i := 1; delay > 0 && i < 60; i += 6 {
+				require.True(t, must(b.Cancel("t", fmt.Sprintf("0/%03d", i))))
+				cancelled = append(cancelled, i)
+			}
+		})
+		d := must(salvageTo(path, path+".new"))
+		b := openQuietly(t, path+".new")
+		must(b.SetIDWindow("t", 0)) // the ids must have followed their records to the new offsets
+		added := sendIDs(b, 60, o)
+		assert.Contains(t, added, 20)
+		assert.Subset(t, added, cancelled)
+		assert.Len(t, added, len(cancelled)+int(lostOf(d, remote.LostRecords)+lostOf(d, remote.LostDelayed)))
+		status := must(b.Inspect("t"))
+		assert.Equal(t, 60, status.Retained+status.Delayed)
+	}
+}
+
+// MV-06
+func TestSalvage_OfADamagedBlockOfIDs(t *testing.T) {
+	path := damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		sendIDs(b, 19, event.SendOptions{})
+		must(b.Seek("t", "g", 0, 10))
+	})
+	sum := sha256.Sum256([]byte("0/005"))
+	hash := binary.LittleEndian.AppendUint64(nil, binary.BigEndian.Uint64(sum[:]))
+	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), hash, make([]byte, 8)), 0o600))
+
+	b := openQuietly(t, path)
+	_, err := b.Send(t.Context(), "t", "", event.SendOptions{ID: "0/005"})
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	require.NoError(t, b.Close())
+
+	d := must(salvageTo(path, path+".new"))
+	added := sendIDs(openQuietly(t, path+".new"), 19, event.SendOptions{})
+	assert.Contains(t, added, 5)
+	assert.Less(t, slices.Max(added), 10, "the records that are kept tell their ids")
+	assert.EqualValues(t, len(added), lostOf(d, remote.LostIDs))
+}
+
+// MV-06. A lost call may have freed the id.
+func TestSalvage_AfterAGapKeepsARecordWhoseIDCameAgain(t *testing.T) {
+	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
+		must(b.SetIDWindow("t", 0))
+		must(b.Send(t.Context(), "t", "first", event.SendOptions{ID: "a"}))
+		must(b.Send(t.Context(), "t", "cancelled", event.SendOptions{ID: "b", Delay: time.Hour}))
+		must(b.Publish("t", 0, "needle"))
+		skipAll(b)
+		must(b.Send(t.Context(), "t", "second", event.SendOptions{ID: "a"}))
+		must(b.Cancel("t", "b"))
+		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+	}, "needle", "noodle")
+	must(salvageTo(path, path+".new"))
+	assert.Equal(t, []string{"first", "second"}, payloadsOf(t, path+".new"))
+	assert.Zero(t, must(openQuietly(t, path+".new").Details("t")).Delayed)
+}
