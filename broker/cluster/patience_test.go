@@ -97,3 +97,34 @@ func TestPatience_EndsWhenTheFailureBecomesCertain(t *testing.T) {
 		assert.Zero(t, published(b))
 	})
 }
+
+// The record is published, so the outcome would be unknown although the stop reaches no replica.
+func TestPatience_HoldsForAStopThatCannotLeave(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		must(b.CreateGroup("t", "g"))
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		s := must(must(b.Topic("t")).StartSend("", event.SendOptions{ID: "a", Partition: new(0)}))
+		must(b.Seek("t", "g", 0, 1))
+		require.NoError(t, s.Wait(t.Context()))
+		c.cut.Store(true)
+		time.AfterFunc(10*time.Minute, func() { c.cut.Store(false) })
+		position, err := s.Stop()
+		require.NoError(t, err)
+		assert.EqualValues(t, 2, position.Offset)
+	})
+}
+
+// A delayed record never waits for room, so its timeout is only for the answer.
+func TestPatience_HoldsForADelayedRecord(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, c := w.connect(Options{})
+		c.dropsAnswers.Store(true)
+		time.AfterFunc(10*time.Minute, func() { c.dropsAnswers.Store(false) })
+		o := event.SendOptions{ID: "a", Delay: time.Hour, Timeout: time.Hour}
+		receipt, err := b.SendWithReceipt(t.Context(), "t", "", o)
+		require.NoError(t, err)
+		assert.False(t, receipt.Duplicate)
+		assert.Equal(t, 1, must(b.Inspect("t")).Delayed)
+	})
+}
