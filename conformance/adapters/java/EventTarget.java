@@ -10,6 +10,7 @@ import io.github.eventbroker.Topic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,32 +39,32 @@ final class EventTarget extends ServiceTarget {
         return super.call(operation, arguments);
     }
 
-    public EventBroker.Position send(JsonElement topic, String payload, JsonObject fields) throws Exception {
+    /** Asks for a receipt only if the record has an id, so that the cases reach both kinds of methods. */
+    public Object send(JsonElement topic, String payload, JsonObject fields) throws Exception {
         SendOptions options = set(new SendOptions(), fields, "timeout");
-        Duration timeout = timeout(fields);
-        if (handles) {
-            return timeout == null
-                    ? topic(topic).send(payload, options)
-                    : topic(topic).send(payload, options, timeout);
-        }
-        String name = Arguments.string(topic);
-        return timeout == null ? broker.send(name, payload, options) : broker.send(name, payload, options, timeout);
+        return sendBy(fields.has("id") ? "sendWithReceipt" : "send", topic, fields, payload, options);
     }
 
-    public List<EventBroker.Position> sendMany(JsonElement topic, List<JsonObject> items, JsonObject options)
-            throws Exception {
+    public Object sendMany(JsonElement topic, List<JsonObject> items, JsonObject options) throws Exception {
         var records = new ArrayList<ProducerRecord>();
         for (JsonObject fields : items) {
             records.add(set(new ProducerRecord(Arguments.string(fields.get("payload"))), fields, "payload"));
         }
-        Duration timeout = timeout(options);
-        if (handles) {
-            return timeout == null
-                    ? topic(topic).sendMany(records)
-                    : topic(topic).sendMany(records, timeout);
+        boolean hasIds = items.stream().anyMatch(fields -> fields.has("id"));
+        return sendBy(hasIds ? "sendManyWithReceipts" : "sendMany", topic, options, records);
+    }
+
+    /** Calls the method of the topic or the broker, with the timeout if the options have one. */
+    private Object sendBy(String method, JsonElement topic, JsonObject options, Object... values) throws Exception {
+        var arguments = new ArrayList<>(Arrays.asList(values));
+        if (options.has("timeout")) {
+            arguments.add(Duration.ofMillis(options.get("timeout").getAsLong()));
         }
-        String name = Arguments.string(topic);
-        return timeout == null ? broker.sendMany(name, records) : broker.sendMany(name, records, timeout);
+        if (handles) {
+            return Reflection.invoke(topic(topic), method, arguments);
+        }
+        arguments.addFirst(Arguments.string(topic));
+        return Reflection.invoke(broker, method, arguments);
     }
 
     /** Calls the setters of the target for all fields except one, and returns the target. */
@@ -78,10 +79,6 @@ final class EventTarget extends ServiceTarget {
             }
         }
         return target;
-    }
-
-    private static Duration timeout(JsonObject options) {
-        return options.has("timeout") ? Duration.ofMillis(options.get("timeout").getAsLong()) : null;
     }
 
     public int settleWith(

@@ -34,7 +34,8 @@ record Main(boolean handles, boolean virtual) {
             ("null_strings raw_bytes send delete_group batch next wait_idle seek delete_topic describe redeliver "
                             + "status binary kafka_limits block_timeout join_with services close_warning "
                             + "create_group failures settle_with max_bytes cancellation whole_records "
-                            + "order delay not_before details batches inspect pending peek failures_after send_many")
+                            + "order delay not_before details batches inspect pending peek failures_after send_many "
+                            + "id replace batch_options cancel set_id_window delayed")
                     .split(" "));
 
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();

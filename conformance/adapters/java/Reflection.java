@@ -44,11 +44,22 @@ final class Reflection {
 
     private static Object call(Class<?> type, Object receiver, String operation, List<JsonElement> arguments)
             throws Exception {
-        Method method = METHODS.get(type).get(new Signature(operation, arguments.size()));
-        if (method == null) {
-            throw new NoSuchMethodException(operation + " with " + arguments.size() + " arguments");
-        }
+        Method method = find(type, operation, arguments.size());
         return unwrap(() -> method.invoke(receiver, Arguments.read(method, arguments)));
+    }
+
+    /** Calls the method with this Java name, with arguments that are converted already. */
+    static Object invoke(Object receiver, String name, List<Object> arguments) throws Exception {
+        Method method = find(receiver.getClass(), snakeCase(name), arguments.size());
+        return unwrap(() -> method.invoke(receiver, arguments.toArray()));
+    }
+
+    private static Method find(Class<?> type, String operation, int parameters) throws NoSuchMethodException {
+        Method method = METHODS.get(type).get(new Signature(operation, parameters));
+        if (method == null) {
+            throw new NoSuchMethodException(operation + " with " + parameters + " arguments");
+        }
+        return method;
     }
 
     static <T> T construct(Class<T> type, List<JsonElement> arguments) throws Exception {

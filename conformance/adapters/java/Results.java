@@ -6,9 +6,11 @@ import io.github.eventbroker.Attributes;
 import io.github.eventbroker.Bytes;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.HeldRecord;
+import io.github.eventbroker.Receipt;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,14 +36,25 @@ final class Results {
                 convert(ByteBuffer.allocate(buffer.remaining()).put(buffer).array());
             case EventBroker.Order order -> order.name().toLowerCase(Locale.ROOT);
             case Instant time -> time.toEpochMilli();
+            case Duration duration -> duration.toMillis();
             case Collection<?> elements ->
                 elements.stream().map(Results::convert).toList();
             case Attributes.Header(String name, String text) -> convert(List.of(name, text));
             case HeldRecord r ->
                 fields(new Held(r.topic(), r.partition(), r.offset(), r.payload(), r.attempt(), r.attributes()));
+            case Attributes attributes -> attributes(attributes);
+            case Receipt r -> fields(r.duplicate() ? r : new EventBroker.Position(r.partition(), r.offset()));
             case Record record -> fields(record);
             case null, default -> value;
         };
+    }
+
+    private static Map<String, Object> attributes(Attributes attributes) {
+        var fields = fields(attributes);
+        if (attributes.id() != null) {
+            fields.put("id", attributes.id());
+        }
+        return fields;
     }
 
     private static Map<String, Object> fields(Record record) {

@@ -1,10 +1,13 @@
 package io.github.eventbroker;
 
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.RandomAccess;
 
 /**
- * The data that {@link EventBroker#send} adds to a record.
+ * The data that {@link EventBroker#send} adds to a record. The {@link #id} is no component, so {@code equals} ignores
+ * it.
  *
  * @param time null if the record was added with {@code publish}
  * @param key null if the record has no key
@@ -28,9 +31,35 @@ public record Attributes(Instant time, String key, List<Header> headers) {
         }
     }
 
-    /** Copies the list. */
+    /** An unmodifiable list that also carries the id, because a new component would break record patterns. */
+    private static final class HeadersWithId extends AbstractList<Header> implements RandomAccess {
+        private final List<Header> headers;
+        private final String id;
+
+        HeadersWithId(List<Header> headers, String id) {
+            this.headers = headers;
+            this.id = id;
+        }
+
+        @Override
+        public Header get(int index) {
+            return headers.get(index);
+        }
+
+        @Override
+        public int size() {
+            return headers.size();
+        }
+    }
+
+    /** Copies the list. With the {@link #headers} of other attributes, the new attributes also have their id. */
     public Attributes {
-        headers = Check.list("headers", headers);
+        headers = headers instanceof HeadersWithId ? headers : Check.list("headers", headers);
+    }
+
+    /** Returns the id that the record was sent with, or null; see {@link SendOptions#id}. */
+    public String id() {
+        return headers instanceof HeadersWithId list ? list.id : null;
     }
 
     /** Returns the value of the first header with this name, or null. */
@@ -45,12 +74,22 @@ public record Attributes(Instant time, String key, List<Header> headers) {
 
     @Override
     public final String toString() {
-        return "Attributes[time=" + time + ", key=" + Bytes.shorten(key) + ", headers=" + headers + "]";
+        return "Attributes[time=" + time + ", key=" + Bytes.shorten(key) + ", headers=" + headers
+                + (id() == null ? "" : ", id=" + id()) + "]";
     }
 
-    static Attributes read(FrameReader in) {
+    /** Reads the frame "attributes". Only its length tells whether it ends with an id. */
+    static Attributes read(FrameReader in, int length) {
+        if (length == 0) {
+            return NONE;
+        }
+        long end = in.address() + length;
         Instant time = Instant.ofEpochMilli(in.int64());
         String key = in.string();
-        return new Attributes(time, key.isEmpty() ? null : key, in.list(() -> new Header(in.string(), in.string())));
+        List<Header> headers = in.list(() -> new Header(in.string(), in.string()));
+        if (in.address() < end) {
+            headers = new HeadersWithId(headers, in.string());
+        }
+        return new Attributes(time, key.isEmpty() ? null : key, headers);
     }
 }

@@ -57,9 +57,9 @@ final class Check {
         return millis(argument, duration, LONGEST, "24 hours");
     }
 
-    /** Returns the delay of a record in milliseconds, rounded up. */
-    static long delayMillis(Duration delay) {
-        return millis("delay", delay, LONGEST_DELAY, "3650 days");
+    /** Returns the delay of a record, or an id window, in milliseconds, rounded up. */
+    static long delayMillis(String argument, Duration delay) {
+        return millis(argument, delay, LONGEST_DELAY, "3650 days");
     }
 
     private static long millis(String argument, Duration duration, Duration longest, String inWords) {
@@ -94,6 +94,11 @@ final class Check {
             throw invalid(argument, time + " is outside the years 1970 through 9999");
         }
         return time.toEpochMilli();
+    }
+
+    /** Returns the milliseconds since 1970, rounded up, so that no record is due early. */
+    static long notBeforeMillis(Instant notBefore) {
+        return millis("not_before", notBefore) + (notBefore.getNano() % 1_000_000 == 0 ? 0 : 1);
     }
 
     /** Returns the exact bytes of the absolute path, as a string of {@link Bytes}. */

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param attempt 1 plus the number of failed attempts
  * @param delivery the number of this delivery; the broker never uses it again
- * @param attributes the key, the headers and the time
+ * @param attributes the key, the headers, the time and the id
  */
 public record ConsumerRecord(
         String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes)
@@ -34,7 +34,7 @@ public record ConsumerRecord(
         int partition = headers.int32();
         int attempt = headers.int32();
         String payload = texts.text(headers.int32());
-        Attributes attributes = headers.int32() == 0 ? Attributes.NONE : Attributes.read(texts);
+        Attributes attributes = Attributes.read(texts, headers.int32());
         return new ConsumerRecord(topic, partition, offset, payload, attempt, delivery, attributes);
     }
 }

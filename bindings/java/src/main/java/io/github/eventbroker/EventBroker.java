@@ -1,6 +1,5 @@
 package io.github.eventbroker;
 
-import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,12 +74,7 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /** The position of a record in its topic. The offset of a delayed record is {@link EventBroker#DELAYED}. */
-    public record Position(int partition, long offset) {
-        /** Reads the result of a function like eb_event_send. */
-        static Position read(long partition, Call c) {
-            return new Position((int) partition, c.read().int64());
-        }
-    }
+    public record Position(int partition, long offset) {}
 
     /** An element of {@link #deadLetters} or {@link #failures}, for {@link #redeliver} and {@link #discard}. */
     public sealed interface Delivered permits ConsumerRecord, Failure {
@@ -390,93 +384,78 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Publishes a record with a key, headers, a time or a delay.
+     * Publishes a record with a key, headers, a time, a delay or an id. For a duplicate of an id, it returns the
+     * position of the first record.
      *
      * @throws FullException if there is no room
      */
     public Position send(String topic, String payload, SendOptions options) {
-        return handle.call(c -> trySend(c, topic, payload, options));
+        return Sending.POSITION.send(handle, topic, payload, options);
     }
 
     /**
      * Publishes a record, and waits for room if there is none. Calls get room in the order in which they came. A
-     * delayed record does not wait for room.
+     * delayed record does not wait for room. On a cluster, a record with an id waits this long for a late answer,
+     * even after an interrupt.
      *
      * @throws FullException if there is no room after the timeout
-     * @throws InterruptedException if the thread is interrupted; then the record is not published
+     * @throws InterruptedException if the thread is interrupted; then the record is not published. If it is published
+     *     already, the method returns, and the thread stays interrupted.
      */
     public Position send(String topic, String payload, SendOptions options, Duration timeout)
             throws InterruptedException {
-        handle.checkOpen();
-        long millis = Check.millis("timeout", timeout);
-        Wait.checkInterrupt();
-        if (millis == 0 || Check.notNull("options", options).isDelayed()) { // a sender cannot delay
-            return send(topic, payload, options);
-        }
-        Deadline deadline = handle.isConnected() ? Deadline.after(millis) : null; // memory answers at once
-        Position position = handle.call(c -> trySend(c.allowFull(), topic, payload, options));
-        if (position != null) {
-            return position;
-        }
-        long sender = handle.call(Handle.numberFrom(
-                c -> c.eventSenderWithin(topic, options.partition, payload, options.attributes(), millis, c.output())));
-        try {
-            Call.Body<Position> stop = c -> Position.read(c.eventSenderStop(c.output()), c);
-            return awaitRoom(sender, deadline == null ? Deadline.after(millis) : deadline, stop);
-        } finally {
-            Reference.reachabilityFence(this);
-        }
+        return Sending.POSITION.send(handle, topic, payload, options, timeout);
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions)}, and also reports a duplicate of an id. */
+    public Receipt sendWithReceipt(String topic, String payload, SendOptions options) {
+        return Sending.RECEIPT.send(handle, topic, payload, options);
+    }
+
+    /** Does the same as {@link #send(String, String, SendOptions, Duration)}, and also reports a duplicate of an id. */
+    public Receipt sendWithReceipt(String topic, String payload, SendOptions options, Duration timeout)
+            throws InterruptedException {
+        return Sending.RECEIPT.send(handle, topic, payload, options, timeout);
     }
 
     /**
-     * Publishes up to 1,024 records, all or none, and returns their positions.
+     * Publishes up to 1,024 records, all or none, and returns their positions. A record is also a duplicate if an
+     * earlier record of the batch has its id.
      *
      * @throws FullException if there is no room for all records
      * @throws IllegalArgumentException also if the batch can never fit, because it exceeds the capacity or maxBytes
      */
     public List<Position> sendMany(String topic, List<ProducerRecord> records) {
-        ProducerRecord.Frame frame = encode(records);
-        return handle.call(c -> trySendMany(c, topic, frame));
+        return Sending.POSITION.sendMany(handle, topic, encode(records));
     }
 
     /**
-     * Publishes up to 1,024 records, all or none, and waits until there is room for all of them. A batch that has to
-     * wait is transferred to a file or a cluster a second time.
+     * Publishes up to 1,024 records, all or none, and waits until there is room for all of them. A batch with a delayed
+     * record does not wait. A batch that has to wait may be transferred to a file or a cluster a second time.
      *
      * @throws FullException if there is no room after the timeout
-     * @throws InterruptedException if the thread is interrupted; then no record is published
+     * @throws InterruptedException if the thread is interrupted; then no record is published. If they are published
+     *     already, the method returns, and the thread stays interrupted.
      */
     public List<Position> sendMany(String topic, List<ProducerRecord> records, Duration timeout)
             throws InterruptedException {
-        ProducerRecord.Frame frame = encode(records);
-        long millis = Check.millis("timeout", timeout);
-        Deadline deadline = Deadline.after(millis);
-        Wait.checkInterrupt();
-        List<Position> positions = handle.call(c -> trySendMany(millis == 0 ? c : c.allowFull(), topic, frame));
-        if (positions != null) {
-            return positions;
-        }
-        long sender = handle.call(Handle.numberFrom(
-                c -> c.eventSenderManyWithin(topic, frame.bytes(), frame.count(), millis, c.output())));
-        try {
-            return awaitRoom(sender, deadline, c -> {
-                c.eventSenderStopMany(c.output(), frame.count());
-                return frame.positions(c);
-            });
-        } finally {
-            Reference.reachabilityFence(this);
-        }
+        return Sending.POSITION.sendMany(handle, topic, encode(records), timeout);
+    }
+
+    /** Does the same as {@link #sendMany(String, List)}, and also reports duplicates. */
+    public List<Receipt> sendManyWithReceipts(String topic, List<ProducerRecord> records) {
+        return Sending.RECEIPT.sendMany(handle, topic, encode(records));
+    }
+
+    /** Does the same as {@link #sendMany(String, List, Duration)}, and also reports duplicates. */
+    public List<Receipt> sendManyWithReceipts(String topic, List<ProducerRecord> records, Duration timeout)
+            throws InterruptedException {
+        return Sending.RECEIPT.sendMany(handle, topic, encode(records), timeout);
     }
 
     private ProducerRecord.Frame encode(List<ProducerRecord> records) {
         handle.checkOpen();
         return ProducerRecord.Frame.of(records, maxPayload);
-    }
-
-    /** Does the same as trySend for a batch. */
-    private static List<Position> trySendMany(Call c, String topic, ProducerRecord.Frame frame) throws Throwable {
-        long status = c.eventSendMany(topic, frame.bytes(), frame.count(), 0, c.output());
-        return status == Abi.FULL ? null : frame.positions(c);
     }
 
     /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
@@ -500,30 +479,20 @@ public final class EventBroker implements AutoCloseable {
         return send(topic, Bytes.payload(payload), options, timeout);
     }
 
-    /** Sends without waiting for room. Returns null if there is none and the call allows that. */
-    private static Position trySend(Call c, String topic, String payload, SendOptions options) throws Throwable {
-        byte[] attributes = Check.notNull("options", options).attributes();
-        long partition = c.eventSendLater(
-                topic, options.partition, payload, attributes, options.delay, options.notBefore, 0, c.output());
-        return partition == Abi.FULL ? null : Position.read(partition, c);
+    /**
+     * Removes the delayed record with this id, and makes the topic forget the id. Returns false, and changes nothing,
+     * if no delayed record has the id, for example because the record is published already.
+     */
+    public boolean cancel(String topic, String id) {
+        return handle.call(c -> c.eventCancel(topic, id) == 1);
     }
 
-    /** Stops the sender however the wait ends, because only that tells whether the record was published. */
-    private static <T> T awaitRoom(long sender, Deadline deadline, Call.Body<T> stop) throws InterruptedException {
-        Throwable failure = null;
-        try {
-            Wait.forRoom(sender, deadline);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException | Error e) {
-            failure = e;
-        }
-        try {
-            return Call.run(sender, stop);
-        } catch (FullException e) {
-            Wait.checkInterrupt();
-            throw failure == null ? e : BrokerException.unchecked(failure);
-        }
+    /**
+     * Sets how long the topic remembers an id after its record is published, from 0 through 3,650 days, and returns the
+     * earlier window. The default is one hour. The new window also holds for the ids whose window is not over.
+     */
+    public Duration setIdWindow(String topic, Duration window) {
+        return Duration.ofMillis(handle.call(c -> c.eventSetIdWindow(topic, Check.delayMillis("window", window))));
     }
 
     /** Adds a new member to the group, and returns its records for a {@code for} loop; see {@link Records}. */
@@ -663,9 +632,9 @@ public final class EventBroker implements AutoCloseable {
     /**
      * Returns the totals of the topic and of each group.
      *
-     * <p>This method, {@link #pending}, {@link #peek} and {@link #failuresAfter} change nothing and add no group. On a
-     * cluster they may miss the latest calls of other connections. {@code maxRecords} is from 1 through 1,000. A list
-     * also ends when its records reach 4 MiB. A group that does not exist has no records.
+     * <p>This method, {@link #pending}, {@link #peek}, {@link #delayed} and {@link #failuresAfter} change nothing and
+     * add no group. On a cluster they may miss the latest calls of other connections. {@code maxRecords} is from 1
+     * through 1,000. A list also ends when its records reach 4 MiB. A group that does not exist has no records.
      */
     public TopicStatus inspect(String topic) {
         return handle.call(c -> {
@@ -693,6 +662,22 @@ public final class EventBroker implements AutoCloseable {
     public List<ConsumerRecord> peek(String topic, String group, int partition, long offset, int maxRecords) {
         return handle.call(
                 c -> ConsumerRecord.read(topic, c.eventPeek(topic, group, partition, offset, maxRecords), c));
+    }
+
+    /** Returns the first page of the delayed records, by the time at which they are due. */
+    public List<DelayedRecord> delayed(String topic, int maxRecords) {
+        return delayed(topic, Instant.EPOCH, 0, maxRecords);
+    }
+
+    /**
+     * Returns the page of delayed records after the record with this {@link DelayedRecord#due} and {@link
+     * DelayedRecord#sequence}. An empty page is the end. See {@link #inspect} for the limits.
+     */
+    public List<DelayedRecord> delayed(String topic, Instant afterDue, long afterSequence, int maxRecords) {
+        return handle.call(c -> {
+            long count = c.eventDelayed(topic, Check.millis("after_due", afterDue), afterSequence, maxRecords);
+            return Watching.readDelayed(topic, count, c);
+        });
     }
 
     /**

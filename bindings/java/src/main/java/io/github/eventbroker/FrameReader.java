@@ -23,6 +23,10 @@ final class FrameReader {
         return new FrameReader(address + bytes);
     }
 
+    long address() {
+        return address;
+    }
+
     FrameReader skip(long bytes) {
         address += bytes;
         return this;

@@ -45,7 +45,7 @@ public final class HeldRecord implements Bytes.Payload {
         return record.attempt();
     }
 
-    /** Returns the key, the headers and the time. */
+    /** Returns the key, the headers, the time and the id. */
     public Attributes attributes() {
         return record.attributes();
     }

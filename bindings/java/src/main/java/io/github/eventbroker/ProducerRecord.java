@@ -1,6 +1,6 @@
 package io.github.eventbroker;
 
-import io.github.eventbroker.EventBroker.Position;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,18 +11,29 @@ import java.util.List;
  * name the record.
  */
 public final class ProducerRecord {
-    /** The arguments {@code records} and {@code count} of eb_event_send_many. */
-    record Frame(byte[] bytes, int count) {
+    /**
+     * The arguments {@code records} and {@code count} of eb_event_send_many, or of eb_event_send_records if the frame
+     * is extended. An extended frame has four more fields in each record, so it costs more.
+     */
+    record Frame(byte[] bytes, int count, boolean isExtended) {
         /** At most this many bytes of a record in the frame do not count for the option maxPayload. */
-        private static final int UNCOUNTED = 16 + 7 + Abi.EVENT_MIN_ATTRIBUTES;
+        private static final int UNCOUNTED = 16 + 7 + Abi.EVENT_MIN_ATTRIBUTES + 32;
 
         static Frame of(List<ProducerRecord> records, int maxPayload) {
+            List<ProducerRecord> batch = Check.batch("records", records, Abi.EVENT_MAX_BATCH);
+            boolean isExtended = false;
+            for (ProducerRecord record : batch) {
+                isExtended |= record.needsExtension();
+            }
             var frame = new FrameWriter();
             int count = 0;
-            for (ProducerRecord record : Check.batch("records", records, Abi.EVENT_MAX_BATCH)) {
+            for (ProducerRecord record : batch) {
                 long limit = (long) frame.size() + maxPayload + UNCOUNTED;
                 try {
                     record.write(frame);
+                    if (isExtended) {
+                        record.writeExtension(frame);
+                    }
                 } catch (IllegalArgumentException e) {
                     String[] parts = e.getMessage().split(": ", 3); // as Check.invalid has joined them
                     throw Check.invalid("records", parts[1] + " of record " + count + ": " + parts[2]);
@@ -32,13 +43,7 @@ public final class ProducerRecord {
                     break; // the library refuses the batch, so it needs no copy of the rest
                 }
             }
-            return new Frame(frame.toBytes(), count);
-        }
-
-        /** Reads an eb_event_position for each record. */
-        List<Position> positions(Call c) {
-            FrameReader in = c.read();
-            return FrameReader.repeat(count, () -> new Position((int) in.int64(), in.int64()));
+            return new Frame(frame.toBytes(), count, isExtended);
         }
     }
 
@@ -47,6 +52,10 @@ public final class ProducerRecord {
     private List<String> headers = List.of(); // names and values in turns
     private Integer partition;
     private Instant time;
+    private String id = "";
+    private Duration delay;
+    private Instant notBefore;
+    private boolean replace;
 
     /** Creates a record without a key and headers. */
     public ProducerRecord(String payload) {
@@ -86,6 +95,30 @@ public final class ProducerRecord {
         return this;
     }
 
+    /** Sets the id. Null and "" mean that the record has none. */
+    public ProducerRecord id(String id) {
+        this.id = id == null ? "" : id;
+        return this;
+    }
+
+    /** Delays the record. Zero and the default, null, mean no delay. */
+    public ProducerRecord delay(Duration delay) {
+        this.delay = delay;
+        return this;
+    }
+
+    /** Delays the record until this time. The default, null, means no delay. */
+    public ProducerRecord notBefore(Instant notBefore) {
+        this.notBefore = notBefore;
+        return this;
+    }
+
+    /** Makes the record replace the delayed record with its id. The default is false. */
+    public ProducerRecord replace(boolean replace) {
+        this.replace = replace;
+        return this;
+    }
+
     @Override
     public String toString() {
         return "ProducerRecord[key=" + Bytes.shorten(key) + ", payload=" + Bytes.shorten(payload) + "]";
@@ -107,6 +140,17 @@ public final class ProducerRecord {
         for (int i = 0; i < count; i++) {
             frame.string("headers", headers.get(i));
         }
+    }
+
+    private boolean needsExtension() {
+        return !id.isEmpty() || delay != null || notBefore != null || replace;
+    }
+
+    private void writeExtension(FrameWriter frame) {
+        frame.string("id", id)
+                .number(delay == null ? 0 : Check.delayMillis("delay", delay))
+                .number(notBefore == null ? 0 : Check.notBeforeMillis(notBefore))
+                .number(replace ? 1 : 0);
     }
 
     private static int length(String text) {

@@ -15,6 +15,8 @@ public final class SendOptions {
     long notBefore;
     private long time = NOW;
     private String key = "";
+    private String id = "";
+    private boolean replace;
     private final List<Attributes.Header> headers = new ArrayList<>();
 
     /** Creates the default options. */
@@ -55,7 +57,7 @@ public final class SendOptions {
      * {@code capacityPerPartition} delayed records. The default, zero, means no delay.
      */
     public SendOptions delay(Duration delay) {
-        this.delay = Check.delayMillis(delay);
+        this.delay = Check.delayMillis("delay", delay);
         return this;
     }
 
@@ -64,32 +66,69 @@ public final class SendOptions {
      * together are an invalid argument. The default, {@link Instant#EPOCH}, means no delay.
      */
     public SendOptions notBefore(Instant notBefore) {
-        this.notBefore = Check.millis("not_before", notBefore) + (notBefore.getNano() % 1_000_000 == 0 ? 0 : 1);
+        this.notBefore = Check.notBeforeMillis(notBefore);
         return this;
     }
 
-    boolean isDelayed() {
-        return delay != 0 || notBefore != 0;
+    /**
+     * Sets the id, of at most 256 bytes in UTF-8. While the topic remembers it, another send with this id publishes
+     * nothing; so you can repeat a send whose outcome is unknown. A topic remembers an id while it keeps the record,
+     * and for its {@linkplain EventBroker#setIdWindow id window}. Null and "" mean that the record has none.
+     */
+    public SendOptions id(String id) {
+        this.id = id == null ? "" : id;
+        return this;
     }
 
-    /** Returns the frame "attributes". It ends after the header with which every broker refuses it. */
+    /**
+     * Makes the record replace the delayed record with its id. It needs an {@link #id}, and {@link #delay} or {@link
+     * #notBefore}. If the old record is published already, the new record is a duplicate. The default is false.
+     */
+    public SendOptions replace(boolean replace) {
+        this.replace = replace;
+        return this;
+    }
+
+    boolean hasId() {
+        return !id.isEmpty();
+    }
+
+    /** Returns whether only the frame "record" can carry these options. The frame "attributes" costs less. */
+    boolean needsRecord() {
+        return hasId() || replace;
+    }
+
+    /** Returns the frame "record". */
+    byte[] record(String payload) {
+        return writeAttributes(new FrameWriter().number(partition).string("payload", payload))
+                .string("id", id)
+                .number(delay)
+                .number(notBefore)
+                .number(replace ? 1 : 0)
+                .toBytes();
+    }
+
+    /** Returns the frame "attributes". */
     byte[] attributes() {
         if (time == NOW && key.isEmpty() && headers.isEmpty()) {
             return NO_ATTRIBUTES;
         }
+        return writeAttributes(new FrameWriter()).toBytes();
+    }
+
+    /** Leaves out the headers after the one with which every broker refuses the record. */
+    private FrameWriter writeAttributes(FrameWriter out) {
         int count = 0;
         for (long size = 0; count < headers.size() && size <= Abi.EVENT_MAX_PAYLOAD; count++) {
             size += 16L
                     + headers.get(count).name().length()
                     + headers.get(count).value().length();
         }
-        return new FrameWriter()
-                .number(time)
+        return out.number(time)
                 .string("key", key)
                 .list(
                         headers.subList(0, count),
                         (frame, header) ->
-                                frame.string("headers", header.name()).string("headers", header.value()))
-                .toBytes();
+                                frame.string("headers", header.name()).string("headers", header.value()));
     }
 }

@@ -33,18 +33,24 @@ public final class Topic implements AutoCloseable {
 
     /** Publishes a record, like {@link EventBroker#send(String, String, SendOptions)}. */
     public Position send(String payload, SendOptions options) {
-        return handle.call(c -> {
-            byte[] attributes = Check.notNull("options", options).attributes();
-            long partition = c.eventTopicSendLater(
-                    options.partition, payload, attributes, options.delay, options.notBefore, 0, c.output());
-            return Position.read(partition, c);
-        });
+        return Sending.POSITION.sendToTopic(handle, payload, options);
     }
 
     /** Publishes a record and waits for room, like {@link EventBroker#send(String, String, SendOptions, Duration)}. */
     public Position send(String payload, SendOptions options, Duration timeout) throws InterruptedException {
         handle.checkOpen();
         return broker.send(name, payload, options, timeout);
+    }
+
+    /** Publishes a record, like {@link EventBroker#sendWithReceipt(String, String, SendOptions)}. */
+    public Receipt sendWithReceipt(String payload, SendOptions options) {
+        return Sending.RECEIPT.sendToTopic(handle, payload, options);
+    }
+
+    /** Waits for room, like {@link EventBroker#sendWithReceipt(String, String, SendOptions, Duration)}. */
+    public Receipt sendWithReceipt(String payload, SendOptions options, Duration timeout) throws InterruptedException {
+        handle.checkOpen();
+        return broker.sendWithReceipt(name, payload, options, timeout);
     }
 
     /** Publishes all records or none, like {@link EventBroker#sendMany(String, List)}. */
@@ -57,6 +63,19 @@ public final class Topic implements AutoCloseable {
     public List<Position> sendMany(List<ProducerRecord> records, Duration timeout) throws InterruptedException {
         handle.checkOpen();
         return broker.sendMany(name, records, timeout);
+    }
+
+    /** Publishes all records or none, like {@link EventBroker#sendManyWithReceipts(String, List)}. */
+    public List<Receipt> sendManyWithReceipts(List<ProducerRecord> records) {
+        handle.checkOpen();
+        return broker.sendManyWithReceipts(name, records);
+    }
+
+    /** Waits for room, like {@link EventBroker#sendManyWithReceipts(String, List, Duration)}. */
+    public List<Receipt> sendManyWithReceipts(List<ProducerRecord> records, Duration timeout)
+            throws InterruptedException {
+        handle.checkOpen();
+        return broker.sendManyWithReceipts(name, records, timeout);
     }
 
     /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */

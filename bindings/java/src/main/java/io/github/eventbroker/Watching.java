@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Implements the results of {@link EventBroker#inspect} and {@link EventBroker#pending}. The records are hidden,
- * because a public record cannot get more components. They have the names of their interfaces, which {@code toString}
- * shows.
+ * Implements the results of {@link EventBroker#inspect}, {@link EventBroker#pending} and {@link EventBroker#delayed}.
+ * The records are hidden, because a public record cannot get more components. They have the names of their interfaces,
+ * which {@code toString} shows.
  */
 final class Watching {
     record TopicStatus(
@@ -38,6 +38,9 @@ final class Watching {
 
     record PendingRecord(ConsumerRecord record, String member, Instant since, Instant restsUntil)
             implements io.github.eventbroker.PendingRecord {}
+
+    record DelayedRecord(ConsumerRecord record, Instant due, long sequence)
+            implements io.github.eventbroker.DelayedRecord {}
 
     private Watching() {}
 
@@ -80,6 +83,16 @@ final class Watching {
             Instant since = headers.timeOrNull();
             Instant restsUntil = headers.timeOrNull();
             return new PendingRecord(record, texts.text(headers.int64()), since, restsUntil);
+        });
+    }
+
+    /** Reads eb_event_delayed_record. */
+    static List<io.github.eventbroker.DelayedRecord> readDelayed(String topic, long count, Call c) {
+        FrameReader headers = c.read();
+        FrameReader texts = headers.after((ConsumerRecord.HEADER_SIZE + 16) * count);
+        return FrameReader.repeat(count, () -> {
+            ConsumerRecord delayed = ConsumerRecord.read(topic, headers, texts);
+            return new DelayedRecord(delayed, Instant.ofEpochMilli(headers.int64()), headers.int64());
         });
     }
 }

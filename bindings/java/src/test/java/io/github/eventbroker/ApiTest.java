@@ -84,7 +84,7 @@ class ApiTest {
             for (Method method : methodsOf(target)) {
                 for (int i = 0; i < method.getParameterCount(); i++) {
                     if (!method.getParameterTypes()[i].isPrimitive()
-                            && !method.getName().equals("key")) {
+                            && !method.getName().matches("key|id")) {
                         Throwable thrown = thrownBy(target, method, i);
                         assertInstanceOf(IllegalArgumentException.class, thrown, method.toString());
                         assertTrue(

@@ -207,6 +207,26 @@ class ClusterTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
+    void aSendWithAnIdOutlastsAnOutage() throws Throwable {
+        broker.create("u", 2);
+        try (var hasty = retrying(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(300))))) {
+            var one = new SendOptions().partition(0).id("one");
+            var many = List.of(new ProducerRecord("b").partition(1).id("many"));
+            var sends = new ArrayList<Threads.Task<?>>();
+            whileSilent(() -> {
+                sends.add(start(true, () -> hasty.sendWithReceipt("u", "a", one, HANG_LIMIT)).parked());
+                sends.add(start(true, () -> hasty.sendManyWithReceipts("u", many, HANG_LIMIT)).parked());
+                for (int i = 0; i < 2; i++) { // meanwhile, the timeout of the connection passes for the sends, too
+                    assertThrows(BrokerException.class, () -> hasty.leave("t", "g", "nobody"));
+                }
+            });
+            assertEquals(new Receipt(0, 0, false), sends.get(0).result());
+            assertEquals(List.of(new Receipt(1, 0, false)), sends.get(1).result());
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
     void anIdleServiceAndLoopLogAnOutage() throws Throwable {
         try (var warnings = new Warnings();
                 var _ = broker.serve("t", "service", _ -> {});

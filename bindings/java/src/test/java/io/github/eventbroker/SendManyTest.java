@@ -94,6 +94,9 @@ class SendManyTest {
         assertRefused("a header's value of record 1: is null", new ProducerRecord("x").header("n", null));
         assertRefused("partition of record 1: -1 is negative", new ProducerRecord("x").partition(-1));
         assertRefused("time of record 1: ", new ProducerRecord("x").time(Instant.MAX));
+        assertRefused("id of record 1: has half of a surrogate", new ProducerRecord("x").id("\ud83d"));
+        assertRefused("delay of record 1: ", new ProducerRecord("x").delay(Duration.ofNanos(-1)));
+        assertRefused("not_before of record 1: ", new ProducerRecord("x").notBefore(Instant.MAX));
     }
 
     @Test

@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The topic "empty" has no record, and the topic "full" has no room. */
@@ -65,6 +67,45 @@ class WaitTest {
         }
         broker.seek("full", "g", 0, 1);
         assertEquals(1, broker.publish("full", 0, "c"), "the interrupted record must have left the queue");
+    }
+
+    /** Room and an interrupt come at almost the same time, in either order. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void anInterruptedSendThrowsOnlyIfNothingIsPublished(boolean virtual, boolean batch) throws Exception {
+        Callable<Position> send = batch
+                ? () -> broker.sendMany("full", List.of(new ProducerRecord("b")), HANG_LIMIT)
+                        .getFirst()
+                : () -> broker.send("full", "b", new SendOptions(), HANG_LIMIT);
+        for (int offset = 1; offset <= 30; offset++) {
+            var bothDone = new CompletableFuture<Void>();
+            var task = start(virtual, () -> {
+                Position position;
+                try {
+                    position = send.call();
+                } catch (InterruptedException _) {
+                    position = null;
+                }
+                bothDone.join();
+                assertEquals(position != null, Thread.interrupted(), "only the exception may clear the interrupt");
+                return position;
+            });
+            task.parked();
+            if (offset % 2 == 0) {
+                task.interrupt();
+                broker.seek("full", "g", 0, offset);
+            } else {
+                broker.seek("full", "g", 0, offset);
+                task.interrupt();
+            }
+            bothDone.complete(null);
+            if (task.result() == null) {
+                assertEquals(offset, broker.publish("full", 0, "c"), "the call has thrown, so its room must be free");
+            } else {
+                assertEquals(new Position(0, offset), task.result());
+            }
+            assertEquals(offset + 1, broker.inspect("full").sent());
+        }
     }
 
     @Test

@@ -1,0 +1,10 @@
+package io.github.eventbroker;
+
+/**
+ * The result of {@link EventBroker#sendWithReceipt}.
+ *
+ * @param offset {@link EventBroker#DELAYED} if the record was delayed
+ * @param duplicate whether the topic remembered the id; the call has then published nothing, and the partition and the
+ *     offset are those of the first send
+ */
+public record Receipt(int partition, long offset, boolean duplicate) {}

@@ -1,0 +1,79 @@
+package io.github.eventbroker;
+
+import static io.github.eventbroker.Threads.HANG_LIMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.eventbroker.EventBroker.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The forms of ids that only Java has. The cases test the rules. */
+class IdTest {
+    @AutoClose
+    final EventBroker broker = new EventBroker(10);
+
+    @BeforeEach
+    void createTopic() {
+        broker.create("t", 1);
+    }
+
+    @Test
+    void everyMethodReturnsTheFirstResultForADuplicate() throws Exception {
+        Topic topic = broker.topic("t");
+        var options = new SendOptions().id("i");
+        var batch = List.of(new ProducerRecord("b").id("i"));
+        assertEquals(new Receipt(0, 0, false), broker.sendWithReceipt("t", "a", new SendOptions()));
+        var first = new Position(0, 1);
+        assertEquals(first, broker.send("t", "b", options));
+        assertEquals(first, topic.send("b", options));
+        assertEquals(first, topic.send("b", options, HANG_LIMIT));
+        assertEquals(List.of(first), topic.sendMany(batch));
+        var duplicate = new Receipt(0, 1, true);
+        assertEquals(duplicate, topic.sendWithReceipt("b", options));
+        assertEquals(List.of(duplicate), topic.sendManyWithReceipts(batch));
+        assertEquals(List.of(new Receipt(0, 2, false)), topic.sendManyWithReceipts(List.of(new ProducerRecord("c"))));
+    }
+
+    @Test
+    void nullIsNoId() {
+        broker.send("t", "a", new SendOptions().id("i").id(null));
+        broker.sendMany("t", List.of(new ProducerRecord("b").id("i").id(null)));
+        assertNull(attributesAt(0).id());
+        assertNull(attributesAt(1).id());
+    }
+
+    @Test
+    void theIdLeavesTheComponentsOfAttributesAsTheyAre() {
+        broker.send("t", "a", new SendOptions().id("i").time(Instant.EPOCH).header("n", "v"));
+        Attributes got = attributesAt(0);
+        var withoutId = new Attributes(Instant.EPOCH, null, List.of(new Attributes.Header("n", "v")));
+        assertEquals(withoutId, got);
+        assertEquals(got, withoutId);
+        assertEquals(withoutId.hashCode(), got.hashCode());
+        assertThrows(UnsupportedOperationException.class, got.headers()::clear);
+        assertEquals("i", new Attributes(got.time(), "k", got.headers()).id());
+        assertTrue(got.toString().endsWith("value=v]], id=i]"), got.toString());
+    }
+
+    @Test
+    void timesAreRoundedUp() {
+        Instant time = Instant.parse("9000-01-01T00:00:00Z");
+        var late = new ProducerRecord("a").notBefore(time.plusNanos(1));
+        var soon = new ProducerRecord("b").delay(Duration.ofNanos(1));
+        broker.sendMany("t", List.of(late, soon));
+        assertEquals(time.plusMillis(1), broker.delayed("t", 2).get(1).due());
+        broker.setIdWindow("t", Duration.ofNanos(1));
+        assertEquals(Duration.ofMillis(1), broker.setIdWindow("t", Duration.ZERO));
+    }
+
+    Attributes attributesAt(long offset) {
+        return broker.peek("t", "", 0, offset, 1).getFirst().attributes();
+    }
+}
