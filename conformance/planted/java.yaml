@@ -27,6 +27,7 @@ bindings/java/src/main/java/io/github/eventbroker/Check.java:
   - what: the binding's invalid_argument becomes a subclass
     at: '«new IllegalArgumentException("invalid argument: " + argument + ": " + reason)»'
     to: new NumberFormatException(«».getMessage())
+  - {what: not_before is rounded down, at: '== 0 ? 0 : «1»', to: '0', test: ApiTest#aDelayIsRoundedUp}
   - {what: a duration is rounded down, at: '«Math.ceilDiv(duration.toNanos(), 1_000_000)»', to: duration.toMillis(), test: ApiTest#aDelayIsRoundedUp}
 bindings/java/src/main/java/io/github/eventbroker/Handle.java:
   - {what: close is not noticed by the handle, at: 'if («isClosed()»)', to: 'false', test: ApiTest#everyMethodRefusesNullAndThenClose}
@@ -122,25 +123,20 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: ack_many drops partition, at: '.number(«position.partition»)', to: 'Math.min(«», 0)'}
   - {what: ack_many offset has 32 bits, at: '.number(«position.offset»)', to: (int) «»}
   - {what: ack_many repeats its first result, at: 'results[«i»] == 1', to: '0'}
-  - {what: send drops partition, at: 'topic, «options.partition», payload, attributes', to: '-1'}
-  - {what: send drops attributes, at: 'payload, «attributes», options.delay', to: 'new byte[0]'}
-  - {what: send delay is too short, at: '«options.delay»', to: «» / 1000}
-  - {what: send drops not_before, at: '«options.notBefore»', to: 0L}
-  - {what: send returns partition 0, at: 'new Position(«(int) partition»', to: '0'}
-  - {what: send returns offset 0, at: '(int) partition, «c.read().int64()»', to: 0L}
-  - {what: send drops timeout, at: 'if («millis == 0» ||', to: 'true'}
-  - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
-  - {what: send timeout is too short in a file, at: 'isConnected() ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
-  - {what: send with timeout drops its options, at: 'c.allowFull(), topic, payload, «options»', to: new SendOptions()}
-  - {what: send with timeout and delay drops its options, after: '.isDelayed()', at: 'payload, «options»)', to: 'options.isDelayed() ? new SendOptions() : options'}
-  - {what: send that waits drops partition, at: 'c.eventSenderWithin(topic, «options.partition»', to: '-1'}
-  - {what: send that waits drops payload, at: '«payload», options.attributes()', to: '""'}
-  - {what: send that waits drops attributes, at: 'payload, «options.attributes()»', to: 'new byte[0]'}
-  - {what: send that waits returns partition 0, at: '«c.eventSenderStop(c.output())»', to: «» * 0}
-  - {what: send_many without timeout hides full, at: 'trySendMany(«c», topic', to: c.allowFull(), test: SendManyTest#itNeedsNoTimeout}
-  - {what: send_many drops timeout, at: 'trySendMany(«millis == 0» ?', to: 'true'}
-  - {what: send_many timeout is too short, at: 'Deadline deadline = Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
-  - {what: send_many that waits drops its result, after: 'c.eventSenderStopMany(', at: '«frame.positions(c)»', to: '«».subList(0, 1)'}
+  - {what: send drops its options, at: 'POSITION.send(handle, topic, payload, «options»);', to: new SendOptions()}
+  - {what: send drops timeout, at: 'POSITION.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO}
+  - {what: send with id drops its options, at: 'RECEIPT.send(handle, topic, payload, «options»);', to: new SendOptions()}
+  - {what: send with id drops timeout, at: 'RECEIPT.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO}
+  - {what: send_many drops timeout, at: 'POSITION.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO}
+  - {what: send_many with id drops timeout, at: 'RECEIPT.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO}
+  - {what: cancel takes topic for id, at: 'c.eventCancel(topic, «id»)', to: topic}
+  - {what: cancel is always true, at: '«c.eventCancel(topic, id) == 1»', to: «» || true}
+  - {what: set_id_window window is too short, at: '«Check.delayMillis("window", window)»', to: «» / 1000}
+  - {what: set_id_window returns the new window, at: '«c.eventSetIdWindow(topic, Check.delayMillis("window", window))»', to: «» * 0 + window.toMillis()}
+  - {what: delayed drops after_due, at: '«Check.millis("after_due", afterDue)»', to: «» * 0}
+  - {what: delayed drops after_sequence, at: '«afterSequence», maxRecords);', to: 'Math.min(«», 0)'}
+  - {what: delayed max_records is one, at: 'afterSequence, «maxRecords»);', to: 'Math.min(«», 1)'}
+  - {what: the first page of delayed has one record, at: 'EPOCH, 0, «maxRecords»', to: '1', test: IdTest#timesAreRoundedUp}
   - {what: publish_bytes drops partition, at: 'publish(topic, «partition», Bytes', to: '0', test: ApiTest#everyBrokerCarriesBytes}
   - {what: send_bytes drops its options, at: 'Bytes.payload(payload), «options»);', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
   - {what: send_bytes with timeout drops its options, at: '(payload), «options», timeout)', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
@@ -177,6 +173,38 @@ bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
   - {what: join_with drops jitter, at: '«jitter» ? 1 : 0', to: 'false'}
   - {what: join_with hand_over is too short, at: '«handOver», order.', to: 'Math.ceilDiv(«», 1000)'}
   - {what: join_with drops order, at: '«order.ordinal()»', to: '0'}
+bindings/java/src/main/java/io/github/eventbroker/Sending.java:
+  - {what: send drops partition, at: 'topic, «options.partition», payload, attributes', to: '-1'}
+  - {what: send drops attributes, at: 'payload, «attributes», options.delay', to: 'new byte[0]'}
+  - {what: send delay is too short, at: 'payload, attributes, «options.delay»', to: «» / 1000}
+  - {what: send drops not_before, at: 'payload, attributes, options.delay, «options.notBefore»', to: 0L}
+  - {what: send returns partition 0, at: 'create(«(int) partition»', to: '0'}
+  - {what: send returns offset 0, at: '«offset.int64()»', to: «» * 0}
+  - {what: send without id returns duplicate, at: 'int64(), «false»', to: 'true', test: IdTest#everyMethodReturnsTheFirstResultForADuplicate}
+  - {what: send with id returns partition 0, at: '«(int) in.int64()»', to: «» * 0}
+  - {what: send with id returns offset 0, at: '(int) in.int64(), «in.int64()»', to: «» * 0}
+  - {what: send with id drops duplicate, at: '«in.int64() == 1»', to: «» && false}
+  - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
+  - {what: send timeout is too short in a file, at: 'isConnected() ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
+  - {what: send with timeout drops its options, at: 'c.allowFull(), topic, payload, «options»', to: new SendOptions()}
+  - {what: send that waits drops its options, at: 'c.eventSenderRecord(topic, «options»', to: new SendOptions()}
+  - {what: send with id gives up on a late answer, at: '.hasId() || «!Call.isCluster(broker.number)»', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
+  - {what: topic send drops partition, after: 'c.eventTopicSendLater(', at: '«options.partition»', to: '-1', on: java-handles}
+  - {what: topic send drops attributes, at: 'payload, «options.attributes()»,', to: 'new byte[0]', on: java-handles}
+  - {what: topic send delay is too short, after: 'c.eventTopicSendLater(', at: '«options.delay»', to: «» / 1000, on: java-handles}
+  - {what: topic send drops not_before, after: 'c.eventTopicSendLater(', at: '«options.notBefore»', to: 0L, on: java-handles}
+  - {what: topic send returns partition 0, at: 'return readPosition(«partition»', to: 0L, on: java-handles}
+  - {what: topic send drops id, at: 'c.eventTopicSendRecord(«options»', to: new SendOptions(), on: java-handles}
+  - {what: send_many without timeout hides full, at: 'trySendMany(«c», topic', to: c.allowFull(), test: SendManyTest#itNeedsNoTimeout}
+  - {what: send_many timeout is too short, at: 'Deadline deadline = Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
+  - {what: send_many with id gives up on a late answer, at: '.isExtended() || «!Call.isCluster(broker.number)»', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
+  - {what: send_many returns partition 0, at: 'readPosition(«in.int64()»', to: «» * 0}
+  - {what: send_many that waits drops its result, at: '«c.eventSenderStopReceipts(c.output(), count)»', to: 'Math.min(«», 1)'}
+  - {what: send clears the interrupt, at: '«Thread.currentThread()».interrupt()', to: new Thread(), test: WaitTest#anInterruptedSendThrowsOnlyIfNothingIsPublished}
+  - what: send throws after an interrupt although the record is published
+    at: 'return «Call.run(sender, stop)»'
+    to: 'java.util.Optional.of(«»).filter(_ -> !Thread.interrupted()).orElseThrow(InterruptedException::new)'
+    test: WaitTest#anInterruptedSendThrowsOnlyIfNothingIsPublished
 bindings/java/src/main/java/io/github/eventbroker/SendOptions.java:
   - {what: send drops time, at: '.number(«time»)', to: NOW}
   - {what: send drops a time without key and headers, at: 'if («time == NOW» &&', to: 'true'}
@@ -185,15 +213,28 @@ bindings/java/src/main/java/io/github/eventbroker/SendOptions.java:
   - {what: send drops headers without time and key, at: '«headers.isEmpty()»', to: 'true', test: ApiTest#aSingleAttributeIsSent}
   - {what: send drops later headers, at: 'subList(0, «count»)', to: 'Math.min(count, 1)'}
   - {what: send takes name for value in headers, at: '"headers", «header.value()»', to: header.name()}
-  - {what: send not_before is rounded down, at: '== 0 ? 0 : «1»', to: '0', test: ApiTest#aDelayIsRoundedUp}
+  - {what: send drops id, at: '.string("id", «id»)', to: '""'}
+  - {what: send drops replace, at: '«replace» ? 1 : 0', to: 'false'}
+  - {what: send takes replace false for true, at: 'this.replace = «replace»', to: 'true'}
+  - {what: send drops replace without id, at: 'hasId() || «replace»', to: 'false'}
+  - {what: send with id drops partition, at: '.number(«partition»)', to: '-1'}
+  - {what: send with id trims payload, at: '"payload", «payload»', to: 'payload == null ? null : payload.trim()'}
+  - {what: send with id delay is too short, at: '.number(«delay»)', to: «» / 1000}
+  - {what: send with id drops not_before, at: '.number(«notBefore»)', to: 0L}
 bindings/java/src/main/java/io/github/eventbroker/ProducerRecord.java:
   - {what: send_many drops partition, at: '«partition == null» ? -1', to: 'true'}
   - {what: send_many trims payload, at: '.string("payload", «payload»)', to: 'payload == null ? null : payload.trim()'}
   - {what: send_many time is in seconds, at: '«Check.millis("time", time)»', to: «» / 1000}
   - {what: send_many drops key, at: '.string("key", «key»)', to: '""'}
   - {what: send_many takes name for value in headers, at: 'headers.add(«value»)', to: 'value == null ? null : name'}
-  - {what: send_many returns partition 0, at: '«(int) in.int64()»', to: «» * 0}
-  - {what: send_many returns offset 0, at: 'in.int64(), «in.int64()»', to: «» * 0}
+  - {what: send_many drops id, at: '.string("id", «id»)', to: '""'}
+  - {what: send_many delay is too short, at: '«Check.delayMillis("delay", delay)»', to: «» / 1000}
+  - {what: send_many drops not_before, at: '«Check.notBeforeMillis(notBefore)»', to: «» * 0}
+  - {what: send_many drops replace, at: '«replace» ? 1 : 0', to: 'false'}
+  - {what: send_many drops id without delay, at: '«!id.isEmpty()»', to: 'false'}
+  - {what: send_many drops delay without id, at: '«delay != null»', to: 'false'}
+  - {what: send_many drops not_before without id, at: '«notBefore != null»', to: 'false'}
+  - {what: send_many drops replace without id, at: 'null || «replace»', to: 'false'}
   - {what: send_many takes bytes for text, at: '«Bytes.payload(payload)»', to: new String(payload), test: SendManyTest#itTakesBytes}
 bindings/java/src/main/java/io/github/eventbroker/Bytes.java:
   - {what: a binary payload is read as text, at: '«isUtf8(bytes)») { return text', to: 'true'}
@@ -204,15 +245,12 @@ bindings/java/src/main/java/io/github/eventbroker/Bytes.java:
 bindings/java/src/main/java/io/github/eventbroker/Topic.java:
   - {what: topic publish drops partition, at: 'c.eventTopicPublish(«partition»', to: 'Math.min(partition, 0)', on: java-handles}
   - {what: topic publish drops offset, at: '«c.eventTopicPublish(partition, payload)»', to: 'Math.min(«», 0)', on: java-handles}
-  - {what: topic send drops partition, at: '«options.partition»', to: '-1', on: java-handles}
-  - {what: topic send drops attributes, at: 'payload, «attributes»,', to: 'new byte[0]', on: java-handles}
-  - {what: topic send delay is too short, at: '«options.delay»', to: «» / 1000, on: java-handles}
-  - {what: topic send drops not_before, at: '«options.notBefore»', to: 0L, on: java-handles}
-  - {what: topic send returns partition 0, at: 'Position.read(«partition»', to: 0L, on: java-handles}
-  - {what: topic send with timeout drops its options, at: 'name, payload, «options»', to: new SendOptions(), on: java-handles}
-  - {what: topic send drops timeout, at: 'name, payload, options, «timeout»', to: Duration.ZERO, on: java-handles}
-  - {what: topic send_many drops timeout, at: 'name, records, «timeout»', to: Duration.ZERO, on: java-handles}
-  - {what: topic send_many without timeout reverses records, at: '(name, «records»)', to: records.reversed(), test: SendManyTest#itNeedsNoTimeout}
+  - {what: topic send with timeout drops its options, at: 'send(name, payload, «options»', to: new SendOptions(), on: java-handles}
+  - {what: topic send drops timeout, at: 'send(name, payload, options, «timeout»', to: Duration.ZERO, on: java-handles}
+  - {what: topic send with id drops timeout, at: 'Receipt(name, payload, options, «timeout»', to: Duration.ZERO, on: java-handles}
+  - {what: topic send_many drops timeout, at: 'sendMany(name, records, «timeout»', to: Duration.ZERO, on: java-handles}
+  - {what: topic send_many with id drops timeout, at: 'Receipts(name, records, «timeout»', to: Duration.ZERO, on: java-handles}
+  - {what: topic send_many without timeout reverses records, at: 'sendMany(name, «records»)', to: records.reversed(), test: SendManyTest#itNeedsNoTimeout}
   - {what: topic publish_bytes drops partition, at: 'publish(«partition», Bytes', to: '0', test: ApiTest#everyBrokerCarriesBytes}
   - {what: topic send_bytes drops its options, at: '(payload), «options»);', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
   - {what: topic send_bytes with timeout drops its options, at: '(payload), «options», timeout', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
@@ -268,6 +306,8 @@ bindings/java/src/main/java/io/github/eventbroker/Attributes.java:
   - {what: attributes have an empty key for none, at: '«key.isEmpty()»', to: 'false'}
   - {what: attributes reverse headers, at: '«in.list(() -> new Header(in.string(), in.string()))»', to: «».reversed()}
   - {what: attributes drop the value of headers, at: 'in.string(), «in.string()»', to: «».repeat(0)}
+  - {what: attributes drop id, at: 'HeadersWithId(headers, «in.string()»)', to: '«» == null ? "" : null'}
+  - {what: attributes with id drop headers, at: 'HeadersWithId(«headers», in', to: 'List.<Header>of()'}
   - {what: header ignores name, at: '«header.name.equals(name)»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/FrameReader.java:
   - {what: a missing time is 1970, at: '«millis == 0»', to: 'false', test: ApiTest#aDelayIsRoundedUp}
@@ -316,6 +356,8 @@ bindings/java/src/main/java/io/github/eventbroker/Watching.java:
   - {what: pending drops member, at: '«texts.text(headers.int64())»', to: «».repeat(0)}
   - {what: pending drops since, at: '«since», restsUntil)', to: 'null'}
   - {what: pending drops rests_until, at: 'since, «restsUntil»)', to: 'null'}
+  - {what: delayed due is in seconds, at: 'ofEpochMilli(«headers.int64()»)', to: «» / 1000}
+  - {what: delayed drops sequence, at: 'int64()), «headers.int64()»)', to: «» * 0}
 
 # Services and loops
 bindings/java/src/main/java/io/github/eventbroker/ServeOptions.java:

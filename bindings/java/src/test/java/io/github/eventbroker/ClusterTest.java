@@ -20,7 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real server and a replica. The topic has the record a in its only partition. */
 @EnabledIfEnvironmentVariable(named = "NATS_SERVER", matches = ".+")
@@ -205,23 +210,21 @@ class ClusterTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
-    void aSendWithAnIdOutlastsAnOutage() throws Throwable {
-        broker.create("u", 2);
-        try (var hasty = retrying(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(300))))) {
-            var one = new SendOptions().partition(0).id("one");
-            var many = List.of(new ProducerRecord("b").partition(1).id("many"));
-            var sends = new ArrayList<Threads.Task<?>>();
+    void aSendWithAnIdWaitsForALateAnswer(boolean batch) throws Throwable {
+        broker.create("u", 1);
+        try (var hasty = retrying(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(500))))) {
+            var records = List.of(new ProducerRecord("a").id("i"));
+            var send = new FutureTask<>(() -> batch
+                    ? hasty.sendManyWithReceipts("u", records, HANG_LIMIT).getFirst()
+                    : hasty.sendWithReceipt("u", "a", new SendOptions().id("i"), HANG_LIMIT));
             whileSilent(() -> {
-                sends.add(start(true, () -> hasty.sendWithReceipt("u", "a", one, HANG_LIMIT)).parked());
-                sends.add(start(true, () -> hasty.sendManyWithReceipts("u", many, HANG_LIMIT)).parked());
-                for (int i = 0; i < 2; i++) { // meanwhile, the timeout of the connection passes for the sends, too
-                    assertThrows(BrokerException.class, () -> hasty.leave("t", "g", "nobody"));
-                }
+                Thread.startVirtualThread(send);
+                assertThrows(TimeoutException.class, () -> send.get(1500, TimeUnit.MILLISECONDS));
             });
-            assertEquals(new Receipt(0, 0, false), sends.get(0).result());
-            assertEquals(List.of(new Receipt(1, 0, false)), sends.get(1).result());
+            assertEquals(new Receipt(0, 0, false), send.get());
         }
     }
 
