@@ -87,6 +87,9 @@ func startClient(opened *requestSender, timeout time.Duration, logger *slog.Logg
 // Logger is for the warnings of package event.
 func (c *client) Logger() *slog.Logger { return c.logger }
 
+// Timeout implements [remote.Patient].
+func (c *client) Timeout() time.Duration { return c.timeout }
+
 func (c *client) Call(ctx context.Context, data []byte, keepTrying bool) ([]byte, error) {
 	made := &call{data: data, keepTrying: keepTrying, done: make(chan struct{})}
 	c.mu.Lock()

@@ -164,3 +164,54 @@ func TestSend_RepeatedByManyClientsHappensOnce(t *testing.T) {
 		assert.EqualValues(t, ids, published(worker))
 	})
 }
+
+// The wait for the late answer uses up a part of the timeout, and the wait for room gets the rest.
+func TestSend_HasOneTimeoutForTheAnswerAndForRoom(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		w.down.Store(true)
+		time.AfterFunc(9*time.Minute, func() { w.down.Store(false) })
+		began := time.Now()
+		_, err := b.Send(t.Context(), "t", "", event.SendOptions{ID: "a", Partition: new(0), Timeout: 10 * time.Minute})
+		assert.ErrorIs(t, err, broker.ErrFull)
+		assert.Equal(t, 10*time.Minute, time.Since(began))
+	})
+}
+
+// A binding stops a sender when its caller is interrupted, so that must not wait for the rest of the timeout.
+func TestSender_StoppedEarlyDoesNotWaitLonger(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		s := must(must(b.Topic("t")).StartSendWithin("", event.SendOptions{ID: "a", Partition: new(0)}, time.Hour))
+		w.down.Store(true)
+		began := time.Now()
+		assert.ErrorIs(t, errorOf(s.Stop()), broker.ErrUnknownOutcome)
+		assert.Equal(t, defaultTimeout, time.Since(began))
+	})
+}
+
+// Otherwise a thread of a binding could not be interrupted in an outage.
+func TestSender_WaitsForALateAnswerInPlaceOfItsStart(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		start := func(id string) *event.Sender {
+			began := time.Now()
+			s := must(b.StartSendWithin("t", "", event.SendOptions{ID: id}, event.Forever))
+			assert.Equal(t, defaultTimeout, time.Since(began))
+			return s
+		}
+		w.down.Store(true)
+		answered := start("a")
+		w.down.Store(false)
+		require.NoError(t, answered.Wait(t.Context()))
+		assert.Equal(t, []event.Receipt{{}}, must(answered.StopWithReceipts()))
+
+		w.down.Store(true)
+		stopped := start("b")
+		began := time.Now()
+		assert.ErrorIs(t, errorOf(stopped.Stop()), broker.ErrUnknownOutcome)
+		assert.Zero(t, time.Since(began))
+	})
+}

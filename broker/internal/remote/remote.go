@@ -31,6 +31,12 @@ type Client interface {
 	Close(ctx context.Context)
 }
 
+// A Patient is a [Client] that obeys [WithPatience].
+type Patient interface {
+	// Timeout returns how long a call without patience waits for its answer.
+	Timeout() time.Duration
+}
+
 type patienceKey struct{}
 
 // WithPatience returns a context for calls that would rather be late than have an unknown outcome. If such a call
@@ -73,15 +79,16 @@ const (
 
 // Call encodes a call, makes it, and decodes its value.
 func Call[Value any](ctx context.Context, c Client, call any, keepTrying bool) (Value, error) {
-	return decode[Value](c.Call(ctx, codec.Latest.Append(make([]byte, 0, usualCall), call), keepTrying))
+	return Decode[Value](c.Call(ctx, codec.Latest.Append(make([]byte, 0, usualCall), call), keepTrying))
 }
 
 // Query is [Call] for a [Querier].
 func Query[Value any](ctx context.Context, q Querier, call any) (Value, error) {
-	return decode[Value](q.Query(ctx, codec.Latest.Append(nil, call)))
+	return Decode[Value](q.Query(ctx, codec.Latest.Append(nil, call)))
 }
 
-func decode[Value any](data []byte, err error) (Value, error) {
+// Decode decodes the result of [Client.Call].
+func Decode[Value any](data []byte, err error) (Value, error) {
 	var value Value
 	if err != nil {
 		return value, err

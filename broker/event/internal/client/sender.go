@@ -27,7 +27,7 @@ func (s *Sender) Done() <-chan struct{} { return s.done }
 // Stop ends the wait. It returns the receipts of the records, or an error if they were not published.
 func (s *Sender) Stop() ([]base.Receipt, error) { return s.stop() }
 
-// StartSend returns the receipt of the record, or a sender if the record waits for room. If the timeout is 0, it
+// StartSend returns the receipt of the record, or else a sender, which may wait for room. If the timeout is 0, it
 // fails unless there is room. It replaces the timeout of the options.
 func (n *Connection) StartSend(
 	ctx context.Context, topic, payload string, o base.SendOptions, timeout time.Duration,
@@ -36,16 +36,14 @@ func (n *Connection) StartSend(
 	if timeout != 0 {
 		op = protocol.StartSend
 	}
-	if o.ID != "" {
-		ctx = withPatience(ctx, timeout)
-	}
 	c := protocol.Call{Topic: topic, Payload: payload, Send: &o, Timeout: timeout}
-	sent, err := AskUntil[base.Sent](ctx, n, op, c)
-	if err != nil {
-		return base.Receipt{}, nil, err
+	if o.ID != "" && n.outlastsConnection(timeout) {
+		s, err := n.startPatiently(ctx, op, c)
+		return base.Receipt{}, s, err
 	}
-	if sent.Waiting == 0 {
-		return sent.Position, nil, nil
+	sent, err := AskUntil[base.Sent](ctx, n, op, c)
+	if err != nil || sent.Waiting == 0 {
+		return sent.Position, nil, err
 	}
 	return base.Receipt{}, n.newSender(ctx, sent, false), nil
 }
@@ -61,38 +59,39 @@ func (n *Connection) StartSendMany(
 	if timeout != 0 {
 		op = protocol.StartSendMany
 	}
-	if !slices.ContainsFunc(records, func(r base.ProducerRecord) bool { return r.ID == "" }) {
-		ctx = withPatience(ctx, timeout)
-	}
 	c := protocol.Call{Topic: topic, Records: onHeap(records), Timeout: timeout}
+	lacksID := func(r base.ProducerRecord) bool { return r.ID == "" }
+	if n.outlastsConnection(timeout) && !slices.ContainsFunc(records, lacksID) {
+		return n.startPatiently(ctx, op, c)
+	}
 	sent, err := AskUntil[base.Sent](ctx, n, op, c)
 	if err != nil {
 		return nil, err
 	}
-	if sent.Waiting == 0 {
-		return &Sender{stop: func() ([]base.Receipt, error) { return sent.Positions, nil }}, nil
-	}
 	return n.newSender(ctx, sent, true), nil
 }
 
-// withPatience lets a cluster wait for a late answer until the timeout of the send is over (CL-02).
-func withPatience(ctx context.Context, timeout time.Duration) context.Context {
-	switch timeout {
-	case 0:
-		return ctx
-	case base.Forever:
-		return remote.WithPatience(ctx, time.Time{})
-	}
-	return remote.WithPatience(ctx, time.Now().Add(timeout))
-}
-
-// newSender returns the sender that has begun to wait in the call with this result.
+// newSender returns the sender of the call with this result.
 func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool) *Sender {
+	if sent.Waiting == 0 {
+		if !isBatch {
+			sent.Positions = []base.Receipt{sent.Position}
+		}
+		return &Sender{stop: func() ([]base.Receipt, error) { return sent.Positions, nil }}
+	}
 	s := &Sender{done: make(chan struct{})}
 	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
 	watching, cancel := context.WithCancel(context.Background())
+	if until, _ := remote.Patience(ctx); !until.IsZero() { // a late answer has used up a part of the timeout
+		watching, cancel = context.WithDeadline(context.Background(), until)
+	}
 	s.stop = sync.OnceValues(func() ([]base.Receipt, error) {
 		defer n.senders.Delete(s)
+		select {
+		case <-s.done:
+		default: // the caller gives up, so the stop does not wait for a late answer
+			ctx = remote.WithPatience(ctx, time.Now())
+		}
 		cancel()
 		<-s.done
 		receipts, err := n.stopSend(ctx, &stop, isBatch)
