@@ -56,14 +56,27 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: send drops partition, after: 'def send(', at: 'time, «partition», delay', to: None}
   - {what: send drops delay, after: 'def send(', at: 'partition, «delay», not_before', to: None}
   - {what: send drops not_before, after: 'def send(', at: 'delay, «not_before»)', to: None}
-  - {what: send drops timeout, at: '(*record).send(«timeout»)', to: '0'}
+  - {what: send drops timeout, at: 'replace).send(«timeout»)', to: '0'}
+  - {what: send drops id, at: '«id», replace).send', to: None}
+  - {what: send drops replace, at: '«replace»).send', to: 'False'}
+  - {what: send ignores replace without an id, at: 'id is None and «replace is False»', to: 'True'}
+  - {what: async send drops id, after: 'if position :=', at: '«id», replace', to: None, on: python-async}
+  - {what: async send drops replace, after: 'if position :=', at: '«replace»', to: 'False', on: python-async}
+  - {what: async send to a file drops id, at: '«id», replace).asend', to: None, on: python-async-file}
+  - {what: async send to a file drops replace, at: '«replace»).asend', to: 'False', on: python-async-file}
+  - {what: cancel cuts id, at: 'text, «len(text)») == 1', to: 'min(«», 8)'}
+  - {what: cancel returns true always, at: '«call(abi.event_cancel, *names, text, len(text)) == 1»', to: «» or True}
+  - {what: set_id_window window is too short, at: '«round_up("window", window, MAX_DELAY)»', to: '-(-«» // 1000)'}
+  - {what: set_id_window returns too much, at: 'MAX_DELAY)) / «1000»', to: '1'}
+  - {what: delayed max_records is one more, at: 'encode_after(after), «check_int("max_records", max_records)»', to: «» + (0 < max_records < 1000)}
+  - {what: delayed returns a binary payload as text, at: 'read_delayed, name, «self._binary»', to: 'False'}
   - {what: async send drops key, after: 'if position :=', at: '«key»', to: None, on: python-async}
   - {what: async send drops headers, after: 'if position :=', at: '«headers»', to: None, on: python-async}
   - {what: async send drops time, after: 'if position :=', at: '«time»', to: None, on: python-async}
   - {what: async send drops partition, after: 'if position :=', at: '«partition»', to: None, on: python-async}
   - {what: async send drops delay, after: 'if position :=', at: '«delay»', to: None, on: python-async}
   - {what: async send drops not_before, after: 'if position :=', at: '«not_before»', to: None, on: python-async}
-  - {what: async send drops timeout, at: '(*record).asend(«timeout»)', to: '0', on: python-async}
+  - {what: async send drops timeout, at: 'replace).asend(«timeout»)', to: '0', on: python-async}
   - {what: async send to a file drops key, after: 'if position :=', at: 'record = (topic, payload, «key»', to: None, on: python-async-file}
   - {what: async send to a file drops headers, after: 'if position :=', at: 'record = (topic, payload, key, «headers»', to: None, on: python-async-file}
   - {what: async send to a file drops time, after: 'if position :=', at: '«time», partition, delay', to: None, on: python-async-file}
@@ -103,7 +116,7 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: peek drops max_records, at: 'offset, "max_records": «max_records»', to: '100 if 1 <= «» <= 1000 else «»'}
   - {what: peek skips a record by default, at: 'offset: int = «0»', to: '1', test: tests/test_options.py::test_pages}
   - {what: peek has few max_records by default, after: 'def peek(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: dead_letters returns the group as topic, at: '«names[1]».decode()', to: 'names[3]'}
+  - {what: dead_letters returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
   - {what: redeliver does discard, at: '«abi.event_redeliver»', to: abi.event_discard}
   - {what: discard does redeliver, at: '«abi.event_discard»', to: abi.event_redeliver}
   - {what: redeliver takes only one of the deliveries, at: 'numbers, «len(numbers)»)', to: 'min(«», 1)'}
@@ -155,8 +168,8 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: async serve has jitter by default, after: 'def aserve(', at: 'jitter: bool = «False»', to: 'True', on: python-async}
 
 bindings/python/src/eventbroker/_event/send.py:
-  - {what: send delay is too short, at: '«_round_up("delay", delay, _MAX_DELAY)»', to: '-(-«» // 1000)'}
-  - {what: send not_before is too early, at: '«_round_up("not_before", not_before, MAX_TIME)»', to: '-(-«» // 1000)'}
+  - {what: send delay is too short, at: '«round_up("delay", delay, MAX_DELAY)»', to: '-(-«» // 1000)'}
+  - {what: send not_before is too early, at: '«round_up("not_before", not_before, MAX_TIME)»', to: '-(-«» // 1000)'}
   - {what: send rounds not_before down, at: '(«milliseconds / 1000 < seconds»)', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
   - {what: send time is too early, at: '«to_milliseconds("time", at, 0, MAX_TIME)»', to: «» // 1000}
   - {what: send time is 0 by default, at: 'words.count(«EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
@@ -164,7 +177,9 @@ bindings/python/src/eventbroker/_event/send.py:
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
   - {what: send drops headers in a mapping, at: '«headers.items()»', to: '()', test: tests/test_values.py::test_headers}
   - {what: send swaps partition and offset, at: '«Position(check(status), self._offset.value)»', to: 'Position(*«»[::-1])'}
-  - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], _NO_ATTRIBUTES, 24)'}
+  - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], NO_ATTRIBUTES, 24)'}
+
+bindings/python/src/eventbroker/_event/sending.py:
   - {what: send timeout is too short, at: 'self._enqueue(-1) wait_for_room(self._sender.value, «timeout»)', to: «» and «» / 1000}
   - {what: send to a file timeout is too short, after: 'def _send_or_cancel(', at: 'self._sender.value, «timeout»)', to: «» and «» / 1000, on: python-file}
   - {what: async send timeout is too short, at: '«end - monotonic()», withdraw)', to: '(«») / 1000', on: python-async}
@@ -189,18 +204,44 @@ bindings/python/src/eventbroker/_event/send_many.py:
   - {what: send_many gives a bare payload partition 0, at: 'return «ANY_PARTITION»,', to: '0', test: tests/test_values.py::test_bare_payloads}
   - {what: send_many reverses positions, at: '«EVENT_POSITION_LAYOUT.iter_unpack(self._positions)»', to: '[*«»][::-1]'}
   - {what: send_many that waits loses positions, at: 'stop_many, «self._positions»', to: type(«»)()}
+  - {what: send_many drops id and delay, at: '«record._options is NO_OPTIONS»', to: 'True'}
+  - {what: send_many gives each record the first id, at: 'options.get(«index»', to: '0'}
+
+bindings/python/src/eventbroker/_event/send_id.py:
+  - {what: send_many with ids reverses positions, at: '«EVENT_RECEIPT_LAYOUT.iter_unpack(self._receipts)»', to: '[*«»][::-1]'}
+  - {what: send with an id that waits loses its position, at: 'stop_receipts, «self._receipts»', to: type(«»)()}
+  - {what: send with an id drops key, at: '(binary, «key», headers, at)', to: None}
+  - {what: send with an id drops headers, at: '(binary, key, «headers», at)', to: None}
+  - {what: send with an id drops time, at: '(binary, key, headers, «at»)', to: None}
+  - {what: send with an id drops partition, at: 'number = encode_partition(«partition»)', to: None}
+  - {what: send with an id drops delay, at: 'encode_due(«delay», not_before)', to: None}
+  - {what: send with an id drops not_before, at: 'encode_due(delay, «not_before»)', to: None}
+  - {what: send with an id cuts the id, at: '«encode("id", id)»', to: '«»[:8]'}
+  - {what: send with an id loses duplicate, at: 'Duplicate if «duplicate»', to: 'False'}
+
+bindings/python/src/eventbroker/_event/producer_record.py:
+  - {what: a record of send_many drops id, at: '= («id», delay, not_before, replace)', to: None}
+  - {what: a record of send_many drops delay, at: '= (id, «delay», not_before, replace)', to: None}
+  - {what: a record of send_many drops not_before, at: '= (id, delay, «not_before», replace)', to: None}
+  - {what: a record of send_many drops replace, at: '= (id, delay, not_before, «replace»)', to: 'False'}
+  - {what: a record of send_many drops delay without an id, at: '«delay is not None»', to: 'False'}
+  - {what: a record of send_many drops not_before without an id, at: '«not_before is not None»', to: 'False'}
 
 bindings/python/src/eventbroker/_event/topic.py:
   - {what: publish by handle drops partition, at: 'handle, «p», data', to: 'min(p, 0)', on: python-handles}
   - {what: publish by handle cuts payload, at: 'p, data, «len(data)»)', to: 'len(data.partition(b"\0")[0])', on: python-handles}
   - {what: publish by handle returns 0 if full, at: '«call(abi.event_topic_publish, handle, p, data, len(data))»', to: 'max(«», 0)', on: python-handles}
-  - {what: send by handle drops key, at: 'self._sending(payload, «key»', to: None, on: python-handles}
-  - {what: send by handle drops headers, after: 'self._sending(payload,', at: '«headers»', to: None, on: python-handles}
-  - {what: send by handle drops time, after: 'self._sending(payload,', at: '«time»', to: None, on: python-handles}
-  - {what: send by handle drops partition, after: 'self._sending(payload,', at: '«partition»', to: None, on: python-handles}
-  - {what: send by handle drops delay, after: 'self._sending(payload,', at: '«delay»', to: None, on: python-handles}
-  - {what: send by handle drops not_before, after: 'self._sending(payload,', at: '«not_before»', to: None, on: python-handles}
-  - {what: send by handle drops timeout, after: 'self._sending(payload,', at: '«timeout»', to: '0', on: python-handles}
+  - {what: send by handle drops key, at: 'record = (self._name, payload, «key»', to: None, on: python-handles}
+  - {what: send by handle drops headers, after: 'record = (self._name,', at: '«headers»', to: None, on: python-handles}
+  - {what: send by handle drops time, after: 'record = (self._name,', at: '«time»', to: None, on: python-handles}
+  - {what: send by handle drops partition, after: 'record = (self._name,', at: '«partition»', to: None, on: python-handles}
+  - {what: send by handle drops delay, after: 'record = (self._name,', at: '«delay»', to: None, on: python-handles}
+  - {what: send by handle drops not_before, after: 'record = (self._name,', at: '«not_before»', to: None, on: python-handles}
+  - {what: send by handle drops timeout, after: 'record = (self._name,', at: '«timeout»', to: '0', on: python-handles}
+  - {what: send by handle drops id, at: '(record, «id»', to: None, on: python-handles}
+  - {what: send by handle drops replace, at: 'id, «replace»).send', to: 'False', on: python-handles}
+  - {what: async send by handle drops id, at: 'id=«id»', to: None, on: python-async-handles}
+  - {what: async send by handle drops replace, at: 'replace=«replace»', to: 'False', on: python-async-handles}
   - {what: async send by handle drops key, at: 'key=«key»', to: None, on: python-async-handles}
   - {what: async send by handle drops headers, at: 'headers=«headers»', to: None, on: python-async-handles}
   - {what: async send by handle drops time, at: 'time=«time»', to: None, on: python-async-handles}
@@ -271,11 +312,16 @@ bindings/python/src/eventbroker/_values/argument.py:
 bindings/python/src/eventbroker/_values/attributes.py:
   - {what: a record's time is too late, at: '[0] / «1000»', to: '1'}
   - {what: a record's key is cut, at: '_HEAD.size + «length»]', to: 'min(«», 8)'}
+  - {what: a record's id is missing, at: '«words.is_at_end()»', to: 'True'}
+  - {what: a record's id is a header, at: 'range(«2» * words.number())', to: '0'}
   - {what: a record's binary key is text, at: 'key if «binary»', to: 'False'}
   - {what: a record's headers are reversed, at: 'tuple(«[(words.text(), read()) for _ in range(words.number())]»)', to: '«»[::-1]'}
   - {what: a record's binary headers are text, at: 'words.octets if «binary»', to: 'False'}
 
 bindings/python/src/eventbroker/_values/batch.py:
+  - {what: delayed drops after_due, at: '«to_milliseconds("after_due", due, 0, MAX_TIME)»', to: «» * 0}
+  - {what: delayed drops after_sequence, at: '«check_int("after_sequence", sequence)»', to: 'min(«», 0)'}
+  - {what: delayed drops an element as after, at: '«after[1:]»', to: '(0, 0)', test: tests/test_id.py::test_a_page_begins_after_an_element}
   - {what: publish_many drops partition, at: '«check_int(f"messages: partition of message {i}:", partition)»', to: 'min(«», 0)'}
   - {what: ack_many drops partition, at: '«check_int(f"positions: partition of position {i}:", partition)»', to: 'min(«», 0)'}
   - {what: ack_many drops offset, at: '«check_int(f"positions: offset of position {i}:", offset)»', to: 'min(«», 0)'}
@@ -294,6 +340,7 @@ bindings/python/src/eventbroker/_values/batch.py:
 bindings/python/src/eventbroker/_values/consumer_record.py:
   - {what: a record has no key, at: '«read_key(self._attributes, self._is_binary())»', to: None}
   - {what: a record has no headers, at: '«read_headers(self._attributes, self._is_binary())»', to: '()'}
+  - {what: a record has no id, at: '«read_id(self._attributes)»', to: None}
   - {what: a record has no time, at: '«read_time(self._attributes)»', to: None}
   - {what: a record's header is the last with its name, at: 'in «self.headers» if', to: '«»[::-1]', test: tests/test_values.py::test_headers}
   - {what: a settlement is a retry by default, at: 'outcome: str = «"ack"»', to: '"retry"', test: tests/test_values.py::test_settlements}
@@ -369,6 +416,8 @@ bindings/python/src/eventbroker/_calls/buffer.py:
   - {what: next returns a binary payload as text, at: 'buffer[start:end] if «binary»', to: 'False'}
   - {what: poll returns a binary payload as text, at: 'payload if «binary» else', to: 'False'}
   - {what: poll returns binary payloads as text, at: 'heads[2::3], «binary»)', to: 'False'}
+  - {what: delayed due is too late, at: '«due / 1000»', to: due}
+  - {what: delayed loses sequence, at: '1000, «sequence»)', to: '1'}
   - {what: failures swaps reason and member, at: '*«texts»,', to: '«»[::-1]'}
   - {what: failures time is too late, at: '«time / 1000»', to: time}
   - {what: pending loses member, at: '«buffer[member:start].decode()», *times', to: '""'}
@@ -448,6 +497,7 @@ bindings/python/src/eventbroker/_service/held_record.py:
   - {what: a handler gets a binary key as text, at: 'read_key(self._attributes, «self._member._binary»)', to: 'False'}
   - {what: a handler gets no headers, at: '«read_headers(self._attributes, self._member._binary)»', to: '()'}
   - {what: a handler gets binary headers as text, at: 'read_headers(self._attributes, «self._member._binary»)', to: 'False'}
+  - {what: a handler gets no id, at: '«read_id(self._attributes)»', to: None}
   - {what: a handler gets no time, at: '«read_time(self._attributes)»', to: None}
   - {what: a handler gets the last header with a name, at: 'in «self.headers» if', to: '«»[::-1]'}
   - {what: revoked is false always, at: '«not self._settle("keep")»', to: 'False'}
@@ -628,7 +678,7 @@ bindings/python/src/eventbroker/assign.py:
   - {what: range_assign drops instance_id, at: '«member.instance_id»', to: None}
   - {what: range_assign reverses partitions, at: 'list(«reader.int32s()»)', to: '«»[::-1]'}
 
-bindings/python/accel/send.c:
+bindings/python/accel/record.c:
   - {what: fast send drops key, at: 'add_text(frame, «&key»)', to: '&(Text){"", 0}', on: python-c}
   - {what: fast send drops headers, at: 'self, «given[HEADERS]»);', to: 'NULL', on: python-c}
   - {what: fast send swaps name and value in a mapping, at: '«add_header(frame, self, name, value)»', to: 'add_header(frame, self, value, name)',
@@ -637,25 +687,40 @@ bindings/python/accel/send.c:
   - {what: fast send time is 0 by default, at: '? «EB_EVENT_NOW»', to: INT64_C(0), test: tests/test_send.py::test_a_published_record_has_no_attributes}
   - {what: fast send drops partition, at: 'get_partition(«given[PARTITION]»', to: 'NULL', on: python-c}
   - {what: fast send partition is 0 by default, at: '*partition = «-1»', to: '0', on: python-c}
-  - {what: fast send delay is too short, at: '«record->delay», record->not_before, 0, offset));', to: '(«» + 999) / 1000', on: python-c}
-  - {what: fast send not_before is too early, at: '«record->not_before», 0, offset));', to: '(«» + 999) / 1000', on: python-c}
+  - {what: fast send rounds not_before down, at: '+= «(double)*milliseconds / 1000 < seconds»', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
+  - {what: fast send drops id, at: '«is_absent(given[ID])»', to: '1', on: python-c}
+  - {what: fast send drops replace, at: '«given[REPLACE] == Py_True»', to: '0', on: python-c}
+  - {what: fast send with an id delay is too short, at: '{«record->delay»', to: '(«» + 999) / 1000', on: python-c}
+  - {what: fast send with an id not_before is too early, at: '«record->not_before», record->replace', to: '(«» + 999) / 1000', on: python-c}
+
+bindings/python/accel/send.c:
+  - {what: fast send delay is too short, after: 'eb_event_send_later(', at: '«record->delay»', to: '(«» + 999) / 1000', on: python-c}
+  - {what: fast send not_before is too early, after: 'eb_event_send_later(', at: '«record->not_before»', to: '(«» + 999) / 1000', on: python-c}
   - {what: fast send by handle delay is too short, after: 'topic_send_later(', at: '«record->delay»', to: '(«» + 999) / 1000', on: python-c-handles}
   - {what: fast send by handle not_before is too early, after: 'topic_send_later(', at: '«record->not_before»', to: '(«» + 999) / 1000', on: python-c-handles}
-  - {what: fast send rounds not_before down, at: '+= «(double)*milliseconds / 1000 < seconds»', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
-  - {what: fast send loses partition, at: 'PyLong_FromLongLong(«partition»)', to: '0', on: python-c}
-  - {what: fast send loses offset, at: 'PyLong_FromLongLong(«offset»)', to: '0', on: python-c}
+  - {what: fast send ignores replace without an id, at: '«!record->replace»', to: '1', on: python-c}
+  - {what: fast send loses partition, at: 'PyLong_FromLongLong(«receipt->partition»)', to: '0', on: python-c}
+  - {what: fast send loses offset, at: 'PyLong_FromLongLong(«receipt->offset»)', to: '0', on: python-c}
+  - {what: fast send with an id loses duplicate, at: '«receipt->duplicate» ? 2', to: '0', on: python-c}
   - {what: fast send timeout is too short, at: 'sender, «timeout»);', to: '«» == Py_None ? «» : PyFloat_FromDouble(PyFloat_AsDouble(«») / 1000)', on: python-c}
-  - {what: fast send that waits loses partition, at: '(self, «status», offset)', to: '0', on: python-c}
-  - {what: fast send that waits loses offset, at: '(self, status, «offset»)', to: '0', on: python-c}
+  - {what: fast send that waits loses its position, after: '"_check"', at: '«&receipt»', to: '&(eb_event_receipt){0}', on: python-c}
+  - {what: fast send that waits drops id, after: 'int64_t start_sender(', at: '«send->frame.data != NULL»', to: '0', on: python-c}
   - {what: fast send that waits raises timed_out for full, at: '(long long)«status»', to: 'status == EB_FULL ? EB_TIMED_OUT : status', on: python-c}
 
 bindings/python/accel/send_many.c:
-  - {what: fast send_many drops key, at: '= «PyTuple_GetItem(item, i)»', to: 'i == 1 ? NULL : «»', on: python-c}
-  - {what: fast send_many drops headers, at: '= «PyTuple_GetItem(item, i)»', to: 'i == 2 ? NULL : «»', on: python-c}
-  - {what: fast send_many drops time, at: '= «PyTuple_GetItem(item, i)»', to: 'i == 3 ? NULL : «»', on: python-c}
-  - {what: fast send_many drops partition, at: '«fields[4]»', to: 'NULL', on: python-c}
-  - {what: fast send_many loses partition, at: '«positions[i].partition»', to: '0', on: python-c}
-  - {what: fast send_many loses offset, at: '«positions[i].offset»', to: 'positions[0].offset', on: python-c}
+  - {what: fast send_many drops key, at: '«PyTuple_GetItem(item, 1 + i)»', to: 'i == KEY ? NULL : «»', on: python-c}
+  - {what: fast send_many drops headers, at: '«PyTuple_GetItem(item, 1 + i)»', to: 'i == HEADERS ? NULL : «»', on: python-c}
+  - {what: fast send_many drops time, at: '«PyTuple_GetItem(item, 1 + i)»', to: 'i == TIME ? NULL : «»', on: python-c}
+  - {what: fast send_many drops partition, at: '«PyTuple_GetItem(item, 1 + i)»', to: 'i == PARTITION ? NULL : «»', on: python-c}
+  - {what: fast send_many drops id, at: '«PyTuple_GetItem(options, 0)»', to: 'NULL', on: python-c}
+  - {what: fast send_many drops delay, at: '«PyTuple_GetItem(options, 1)»', to: 'NULL', on: python-c}
+  - {what: fast send_many drops not_before, at: '«PyTuple_GetItem(options, 2)»', to: 'NULL', on: python-c}
+  - {what: fast send_many drops replace, at: '«PyTuple_GetItem(options, 3)»', to: 'NULL', on: python-c}
+  - {what: fast send_many overlooks an id, at: '(«record.id.size» ||', to: '0', on: python-c}
+  - {what: fast send_many overlooks a delay, at: '«record.delay» ||', to: '0', on: python-c}
+  - {what: fast send_many overlooks not_before, at: '«record.not_before» ||', to: '0', on: python-c}
+  - {what: fast send_many overlooks replace, at: '|| «record.replace»', to: '0', on: python-c}
+  - {what: fast send_many repeats the first position, at: 'has_options, «i»)', to: '0', on: python-c}
 
 bindings/python/accel/event.c:
   - {what: fast publish drops partition, at: 'STRING(topic), «partition»', to: 'partition < 0 ? partition : 0', on: python-c}

@@ -58,29 +58,33 @@ typedef struct {
 #define STRING(text) (text).data, (text).size
 
 /* The functions of the library that are called from here. */
-#define FUNCTIONS(X)             \
-    X(eb_needed)                 \
-    X(eb_event_publish)          \
-    X(eb_event_publish_many)     \
-    X(eb_event_send_later)       \
-    X(eb_event_topic_send_later) \
-    X(eb_event_send_many)        \
-    X(eb_event_sender)           \
-    X(eb_event_sender_stop)      \
-    X(eb_event_poll)             \
-    X(eb_event_ack)              \
-    X(eb_event_ack_many)         \
-    X(eb_event_retry)            \
-    X(eb_event_topic_publish)    \
-    X(eb_event_consumer_poll)    \
-    X(eb_event_consumer_ack)     \
-    X(eb_event_consumer_retry)   \
-    X(eb_event_consumer_next)    \
-    X(eb_event_service_next)     \
-    X(eb_event_service_finish)   \
-    X(eb_message_publish)        \
-    X(eb_message_poll)           \
-    X(eb_message_ack)            \
+#define FUNCTIONS(X)                 \
+    X(eb_needed)                     \
+    X(eb_event_publish)              \
+    X(eb_event_publish_many)         \
+    X(eb_event_send_later)           \
+    X(eb_event_topic_send_later)     \
+    X(eb_event_send_record)          \
+    X(eb_event_topic_send_record)    \
+    X(eb_event_send_many)            \
+    X(eb_event_send_records)         \
+    X(eb_event_sender)               \
+    X(eb_event_sender_record)        \
+    X(eb_event_sender_stop_receipts) \
+    X(eb_event_poll)                 \
+    X(eb_event_ack)                  \
+    X(eb_event_ack_many)             \
+    X(eb_event_retry)                \
+    X(eb_event_topic_publish)        \
+    X(eb_event_consumer_poll)        \
+    X(eb_event_consumer_ack)         \
+    X(eb_event_consumer_retry)       \
+    X(eb_event_consumer_next)        \
+    X(eb_event_service_next)         \
+    X(eb_event_service_finish)       \
+    X(eb_message_publish)            \
+    X(eb_message_poll)               \
+    X(eb_message_ack)                \
     X(eb_message_nack)
 
 typedef struct {
@@ -143,17 +147,36 @@ PyObject *batch_make_offsets(const Batch *batch);
 PyObject *batch_make_acked(const Batch *batch);
 void batch_free(Batch *batch);
 
-/* send.c: send of EventBroker and of Topic. */
+/* record.c: the arguments of send, and the frames made from them. */
+enum { KEY, HEADERS, TIME, PARTITION, TIMEOUT, DELAY, NOT_BEFORE, ID, REPLACE, OPTIONS };
+
 typedef struct {
     char data[1024]; /* Python handles longer ones */
     size_t size;
 } Frame;
 
+typedef struct {
+    int64_t partition; /* or -1 */
+    Text payload, id;
+    int64_t delay, not_before; /* milliseconds */
+    int64_t replace;
+    Frame attributes;
+} Record;
+
+/* A frame of records. Free data with PyMem_Free. */
+typedef struct {
+    char *data;
+    size_t size, capacity;
+    int has_options; /* whether the frame is for eb_event_send_records, and not for eb_event_send_many */
+} Records;
+
+int get_record(PyObject *self, PyObject *payload, PyObject *const *given, Record *record);
+int add_record(Records *records, PyObject *self, const Record *record);
+
+/* send.c: send of EventBroker and of Topic. */
 PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names);
 PyObject *try_send_record(PyObject *self, const Call *call);
-int get_attributes(PyObject *self, PyObject *const *given, Frame *frame);
-int get_partition(PyObject *object, int64_t *partition);
-PyObject *make_position(PyObject *self, int64_t partition, int64_t offset);
+PyObject *make_position(PyObject *self, const eb_event_receipt *receipt);
 
 /* send_many.c: parts of EventBroker.send_many. */
 PyObject *encode_records(PyObject *self, const Call *call);

@@ -1,94 +1,105 @@
 /* send_many.c - encodes the records of send_many, and sends them if there is room. Python waits for room. */
-#include <string.h>
-
 #include "accel.h"
 
-#define RECORD_TYPE(self) RESULT_TYPE(self, 2)
+#define RECORD_TYPE(self) RESULT_TYPE(self, 3)
 
-/* The frame "records" of eventbroker.h. */
-typedef struct {
-    char *data;
-    size_t size, capacity;
-} Records;
-
-/* Returns the address of size more bytes, or NULL without memory. */
-static char *extend(Records *records, size_t size) {
-    if (size > records->capacity - records->size) {
-        const size_t capacity = 2 * records->size + size + BUFFER;
-        char *data = PyMem_Realloc(records->data, capacity);
-        if (data == NULL)
-            return NULL;
-        records->data = data;
-        records->capacity = capacity;
+/* Puts the fields and the options of a ProducerRecord into given. The record keeps them alive. */
+static int get_options(PyObject *item, PyObject *name, PyObject **given) {
+    PyObject *options = PyObject_GetAttr(item, name);
+    const int found = options != NULL && PyTuple_CheckExact(options) && PyTuple_Size(options) == 4;
+    if (found) {
+        for (int i = KEY; i <= PARTITION; i++)
+            given[i] = PyTuple_GetItem(item, 1 + i);
+        given[ID] = PyTuple_GetItem(options, 0);
+        given[DELAY] = PyTuple_GetItem(options, 1);
+        given[NOT_BEFORE] = PyTuple_GetItem(options, 2);
+        given[REPLACE] = PyTuple_GetItem(options, 3);
+    } else {
+        PyErr_Clear();
     }
-    records->size += size;
-    return records->data + records->size - size;
+    Py_XDECREF(options);
+    return found;
 }
 
-/* Adds a payload or a ProducerRecord. Refuses a payload above max_payload, so that it is not copied. */
-static int add_record(Records *records, PyObject *self, PyObject *item) {
-    static const int64_t no_attributes[] = {EB_EVENT_NOW, 0, 0};
-    const int64_t limit = ((Owner *)self)->max_payload;
-    PyObject *fields[5] = {item}; /* payload, key, headers, time and partition */
-    if (Py_IS_TYPE(item, RECORD_TYPE(self)) && PyTuple_Size(item) == 5)
-        for (int i = 0; i < 5; i++)
-            fields[i] = PyTuple_GetItem(item, i);
-    Text payload;
-    Frame frame;
-    int64_t partition;
-    if (!get_payload(self, fields[0], &payload) || payload.size > (limit ? limit : EB_EVENT_MAX_PAYLOAD) ||
-        !get_attributes(self, fields + 1, &frame) || !get_partition(fields[4], &partition))
-        return 0;
-    const int64_t head[] = {partition, payload.size};
-    const size_t size = (size_t)payload.size;
-    const size_t padded = (size + 7) / 8 * 8;
-    const size_t attributes = frame.size ? frame.size : sizeof no_attributes;
-    char *at = extend(records, sizeof head + padded + attributes);
-    if (at == NULL)
-        return 0;
-    memcpy(at, head, sizeof head);
-    at += sizeof head;
-    memcpy(at, payload.data, size);
-    memset(at + size, 0, padded - size);
-    memcpy(at + padded, frame.size ? frame.data : (const char *)no_attributes, attributes);
-    return 1;
+enum { REFUSED, ADDED, NEEDS_OPTIONS };
+
+/* Adds a payload or a ProducerRecord. name is the str "_options". */
+static int add_item(Records *records, PyObject *self, PyObject *item, PyObject *name) {
+    PyObject *given[OPTIONS] = {NULL};
+    Record record;
+    const int is_record = Py_IS_TYPE(item, RECORD_TYPE(self)) && PyTuple_Size(item) == 5;
+    if ((is_record && !get_options(item, name, given)) ||
+        !get_record(self, is_record ? PyTuple_GetItem(item, 0) : item, given, &record))
+        return REFUSED;
+    if (!records->has_options && (record.id.size || record.delay || record.not_before || record.replace))
+        return NEEDS_OPTIONS;
+    return add_record(records, self, &record) ? ADDED : REFUSED;
+}
+
+static int add_items(Records *records, PyObject *self, PyObject *items, Py_ssize_t count, PyObject *name) {
+    int result = ADDED;
+    records->size = 0;
+    for (Py_ssize_t i = 0; result == ADDED && i < count; i++)
+        result = add_item(records, self, get_item(items, i), name);
+    return result;
 }
 
 /* Does the work of _encode_records. No Python code runs while it reads the list, so the list cannot change. */
 PyObject *encode_records(PyObject *self, const Call *call) {
     Records records = {0};
+    PyObject *name = PyUnicode_InternFromString("_options");
+    if (name == NULL)
+        return NULL;
     const Py_ssize_t count = has_positional(call, 1) ? get_length(call->args[0]) : -1;
-    int added = count > 0 && count <= EB_EVENT_MAX_BATCH;
-    for (Py_ssize_t i = 0; added && i < count; i++)
-        added = add_record(&records, self, get_item(call->args[0], i));
+    int result =
+        count > 0 && count <= EB_EVENT_MAX_BATCH ? add_items(&records, self, call->args[0], count, name) : REFUSED;
+    if (result == NEEDS_OPTIONS) {
+        records.has_options = 1;
+        result = add_items(&records, self, call->args[0], count, name);
+    }
+    Py_DECREF(name);
+    const int added = result == ADDED;
     PyObject *frame = added ? PyBytes_FromStringAndSize(records.data, (Py_ssize_t)records.size) : NULL;
     PyMem_Free(records.data);
     if (!added)
         return call_python(self, call, "_encode_records");
-    return frame ? Py_BuildValue("Nn", frame, count) : NULL;
+    return frame ? Py_BuildValue("NnO", frame, count, records.has_options ? Py_True : Py_False) : NULL;
 }
 
-/* Takes the topic, the frame, its number of records and the timeout. Returns None if it has not sent the records. */
+/* Returns the receipt of a record, from an array of receipts or of positions. */
+static eb_event_receipt read_receipt(const void *results, int has_options, Py_ssize_t i) {
+    if (has_options)
+        return ((const eb_event_receipt *)results)[i];
+    const eb_event_position *position = (const eb_event_position *)results + i;
+    return (eb_event_receipt){position->partition, position->offset, 0};
+}
+
+/* Takes the topic, the results of _encode_records and the timeout. Returns None if it has not sent the records. */
 PyObject *try_send_records(PyObject *self, const Call *call) {
     Text topic, frame;
     int64_t count, status;
-    if (!has_positional(call, 4) || !get_text(call->args[0], &topic) || !PyBytes_CheckExact(call->args[1]) ||
-        !get_integer(call->args[2], &count) || count < 0 || count > EB_EVENT_MAX_BATCH || !is_timeout(call->args[3]))
+    if (!has_positional(call, 5) || !get_text(call->args[0], &topic) || !PyBytes_CheckExact(call->args[1]) ||
+        !get_integer(call->args[2], &count) || count < 0 || count > EB_EVENT_MAX_BATCH || !is_timeout(call->args[4]))
         return Py_NewRef(Py_None);
     PyBytes_AsStringAndSize(call->args[1], (char **)&frame.data, &frame.size);
-    eb_event_position *positions = PyMem_Malloc((size_t)count * sizeof *positions);
-    if (positions == NULL)
+    const int has_options = call->args[3] == Py_True;
+    void *results = PyMem_Malloc((size_t)count * sizeof(eb_event_receipt));
+    if (results == NULL)
         return PyErr_NoMemory();
     UNLOCKED_IF(frame.size > LARGE_COPY,
-                status = library.eb_event_send_many(HANDLE(self), STRING(topic), STRING(frame), count, 0, positions));
+                status =
+                    has_options
+                        ? library.eb_event_send_records(HANDLE(self), STRING(topic), STRING(frame), count, 0, results)
+                        : library.eb_event_send_many(HANDLE(self), STRING(topic), STRING(frame), count, 0, results));
     PyObject *list = status == EB_OK ? PyList_New((Py_ssize_t)count) : Py_NewRef(Py_None);
     for (Py_ssize_t i = 0; status == EB_OK && list != NULL && i < count; i++) {
-        PyObject *position = make_position(self, positions[i].partition, positions[i].offset);
+        const eb_event_receipt receipt = read_receipt(results, has_options, i);
+        PyObject *position = make_position(self, &receipt);
         if (position == NULL)
             Py_CLEAR(list);
         else
             PyList_SetItem(list, i, position);
     }
-    PyMem_Free(positions);
+    PyMem_Free(results);
     return list;
 }

@@ -17,6 +17,8 @@ GOOD: dict[str, Any] = {
     "member": "m",
     "name": "t",
     "payload": "x",
+    "id": "x",
+    "window": 1,
     "partition_count": 1,
     "partition": 0,
     "offset": 0,

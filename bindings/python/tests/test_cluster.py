@@ -34,6 +34,7 @@ from eventbroker import (
     FullError,
     HeldRecord,
     MessageBroker,
+    ProducerRecord,
     UnknownOutcomeError,
     UnreachableError,
 )
@@ -400,6 +401,27 @@ def test_sends_wait_for_room(broker: EventBroker) -> None:
 
     asyncio.run(send())
     assert consumer.poll(1)[0].payload == "c"
+
+
+@pytest.mark.parametrize("is_batch", [False, True])
+def test_a_send_with_an_id_waits_for_a_late_answer(
+    cluster: Cluster, broker: EventBroker, hasty: EventBroker, is_batch: bool
+) -> None:
+    async def send() -> object:
+        if is_batch:
+            return (await hasty.asend_many("t", [ProducerRecord("b", id="b")], timeout=NEVER))[0]
+        return await hasty.asend("t", "b", id="b", timeout=NEVER)
+
+    async def main() -> None:
+        with insist(lambda: cluster.connect(SOON)) as other, cluster.silent():
+            sending = asyncio.create_task(send())
+            for _ in range(3):  # each lasts for the timeout of both connections
+                with pytest.raises(OUTAGE):
+                    await other.acreate("u", 1)
+        assert await sending == (0, 1)
+
+    asyncio.run(main())
+    assert broker.send("t", "b", id="b", timeout=NEVER).duplicate
 
 
 def test_every_waiting_task_gets_its_turn(broker: EventBroker) -> None:

@@ -10,7 +10,7 @@ from calls import make
 from handlers import Collector
 from systems import resident
 
-from eventbroker import EventBroker, FullError, MessageBroker, PubSub
+from eventbroker import EventBroker, FullError, MessageBroker, ProducerRecord, PubSub
 from eventbroker.assign import Member, Subscription, TopicPartitions, range_assign
 
 if TYPE_CHECKING:
@@ -73,6 +73,14 @@ def send(broker: EventBroker) -> None:
             broker.send("t", "x" * 100, partition=0)
 
 
+def send_with_id(broker: EventBroker) -> None:
+    for _ in range(2):
+        broker.send("t", "x" * 500, id="a" * 200, delay=60, replace=True)
+        broker.send_many("t", [ProducerRecord("x" * 500, id="a" * 200)])
+    assert broker.delayed("t")[0].record.id
+    assert broker.cancel("t", "a" * 200)
+
+
 def fail(broker: EventBroker) -> None:
     with contextlib.suppress(ValueError):
         broker.publish("t", 99, "x")
@@ -88,6 +96,7 @@ def fail(broker: EventBroker) -> None:
         (look_up, 10_000),
         (settle, 10_000),
         (send, 10_000),
+        (send_with_id, 10_000),
         (fail, 50_000),
     ],
 )

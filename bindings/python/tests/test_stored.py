@@ -36,8 +36,8 @@ def test_create_topic_logs_another_retain(tmp_path: Path, caplog: pytest.LogCapt
 # Says when its call waits for room, and then hangs, so that it cannot stop its sender.
 HANGING_SENDER = """
 import time
-from eventbroker._event import send
-send.wait_for_room = lambda *_: print(flush=True) or time.sleep(3600)
+from eventbroker._event import sending
+sending.wait_for_room = lambda *_: print(flush=True) or time.sleep(3600)
 """
 
 

@@ -57,6 +57,7 @@ __all__ = [
     "ConsumerRecord",
     "DamagedError",
     "DeadLetter",
+    "DelayedRecord",
     "Delivery",
     "DiskFullError",
     "EventBroker",

@@ -3,8 +3,7 @@
 from . import _exit  # noqa: F401 - importing _exit registers it
 from ._event.deprecated import Letter
 from ._event.event_broker import EventBroker
-from ._event.send import Position
-from ._event.send_many import ProducerRecord
+from ._event.producer_record import ProducerRecord
 from ._event.topic import Consumer, Topic
 from ._message_broker import Delivery, MessageBroker
 from ._pubsub.handlers import Message
@@ -16,6 +15,7 @@ from ._service.records import Batches, Records
 from ._service.service import Service
 from ._values.consumer_record import (
     ConsumerRecord,
+    DelayedRecord,
     Failure,
     PendingRecord,
     Rebalance,
@@ -30,6 +30,7 @@ from ._values.description import (
 )
 from ._values.details import GroupDetails, TopicDetails
 from ._values.payload import Payload  # typing.get_type_hints looks for it in the package
+from ._values.position import Position
 from ._values.record import BrokerRecord, DeadLetter
 from ._values.topic_status import GroupStatus, TopicStatus
 
@@ -41,6 +42,7 @@ __all__ = [
     "Consumer",
     "ConsumerRecord",
     "DeadLetter",
+    "DelayedRecord",
     "Delivery",
     "EventBroker",
     "Failure",

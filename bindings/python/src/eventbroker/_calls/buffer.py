@@ -22,6 +22,7 @@ from eventbroker._native.constants import (
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import (
     EVENT_CONSUMER_RECORD_LAYOUT,
+    EVENT_DELAYED_RECORD_LAYOUT,
     EVENT_FAILURE_LAYOUT,
     EVENT_PENDING_RECORD_LAYOUT,
     EVENT_RECORD_LAYOUT,
@@ -29,7 +30,12 @@ from eventbroker._native.structs import (
     PUBSUB_SUBSCRIPTION_STATUS_LAYOUT,
 )
 from eventbroker._native.system import system
-from eventbroker._values.consumer_record import ConsumerRecord, Failure, PendingRecord
+from eventbroker._values.consumer_record import (
+    ConsumerRecord,
+    DelayedRecord,
+    Failure,
+    PendingRecord,
+)
 
 from .background_call import needs_helper, run
 
@@ -156,6 +162,16 @@ def read_pending(buffer: Buffer, count: int, topic: str, binary: bool) -> list[P
         start = member + member_len
         times = since / 1000 or None, rests_until / 1000 or None
         found.append(PendingRecord(record, buffer[member:start].decode(), *times))
+    return found
+
+
+def read_delayed(buffer: Buffer, count: int, topic: str, binary: bool) -> list[DelayedRecord[Any]]:
+    """Return delayed records with their due times."""
+    found = []
+    start = count * EVENT_DELAYED_RECORD_LAYOUT.size
+    for *head, due, sequence in EVENT_DELAYED_RECORD_LAYOUT.iter_unpack(buffer[:start]):
+        record, start = _read_record(head, buffer, start, topic, binary)
+        found.append(DelayedRecord(record, due / 1000, sequence))
     return found
 
 

@@ -16,6 +16,7 @@ from eventbroker._calls.buffer import (
     call_with_buffer,
     read_bytes,
     read_consumer_records,
+    read_delayed,
     read_failures,
     read_pending,
     read_records,
@@ -50,6 +51,7 @@ from eventbroker._values.argument import (
     to_milliseconds,
 )
 from eventbroker._values.batch import (
+    encode_after,
     encode_deliveries,
     encode_messages,
     encode_positions,
@@ -60,12 +62,16 @@ from eventbroker._values.details import read_details
 from eventbroker._values.file import encode_file_options, encode_file_path
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
+from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 from eventbroker._values.rules import encode_order, encode_rules
 from eventbroker._values.topic_status import read_topic_status
 
-from .send import Position, RecordSending, wait_for_room
-from .send_many import BatchSending, ProducerRecord, encode_records
+from .producer_record import ProducerRecord
+from .send import MAX_DELAY, RecordSending, round_up
+from .send_id import IdBatchSending, IdSending
+from .send_many import BatchSending, encode_records
+from .sending import wait_for_room
 from .topic import Topic, give_back
 
 if TYPE_CHECKING:
@@ -78,6 +84,7 @@ if TYPE_CHECKING:
     from eventbroker._values.batch import Deliveries
     from eventbroker._values.consumer_record import (
         ConsumerRecord,
+        DelayedRecord,
         Failure,
         PendingRecord,
         Settlement,
@@ -88,8 +95,9 @@ if TYPE_CHECKING:
     from eventbroker._values.rules import Order
     from eventbroker._values.topic_status import TopicStatus
 
+    from .producer_record import ProducerRecords
     from .send import Headers
-    from .send_many import ProducerRecords
+    from .sending import Sending
     from .topic import Child
 
 _FOREIGN_LOOP = (
@@ -98,7 +106,7 @@ _FOREIGN_LOOP = (
 )
 
 
-@accelerate(BrokerRecord, Position, ProducerRecord)
+@accelerate(BrokerRecord, Position, Duplicate, ProducerRecord)
 class EventBroker(Broker[Payload]):
     """An event broker in this process. For a broker that processes share, see open and connect.
 
@@ -635,6 +643,8 @@ class EventBroker(Broker[Payload]):
         timeout: float | None = 0,
         delay: float | None = None,
         not_before: float | None = None,
+        id: str | None = None,
+        replace: bool = False,
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
 
@@ -649,8 +659,17 @@ class EventBroker(Broker[Payload]):
         Position(partition=2, offset=0)
         paid order 7 (('currency', 'EUR'),)
 
-        The key, the headers and the payload share the limit max_payload. poll does not return
-        keys, headers and times; everything else that returns records does.
+        The key, the headers, the id and the payload share the limit max_payload. poll returns only
+        the payload; everything else that returns records has them all, and the time.
+
+        Ctrl-C takes a waiting record out of the queue. But like any exception of a signal handler,
+        it can also come after the record was published. Only a call with an id is safe to repeat:
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     [broker.send("orders", "paid", id="payment 7").duplicate for _ in range(2)]
+        True
+        [False, True]
 
         Args:
             topic: name of the topic.
@@ -667,6 +686,12 @@ class EventBroker(Broker[Payload]):
                 holds back no other record, and has no offset: the position has the offset DELAYED.
                 None or 0 means no delay.
             not_before: the same with a time, in seconds since 1970. Pass at most one of the two.
+            id: up to 256 bytes of text that identify the record. If the topic remembers this id,
+                the call needs no room, publishes nothing, and returns the first position, whose
+                property duplicate is True; see set_id_window. An empty id is the same as None. On a
+                cluster, a call with an id waits for a late answer until its timeout is over.
+            replace: if a delayed record has this id, cancel it and send this record, in one step.
+                It needs an id, and delay or not_before.
 
         Raises:
             FullError: there is no room. The message says which group is behind.
@@ -674,7 +699,7 @@ class EventBroker(Broker[Payload]):
                 or out of range.
         """
         record = (topic, payload, key, headers, time, partition, delay, not_before)
-        return self._sending(*record).send(timeout)
+        return self._sending(record, id, replace).send(timeout)
 
     async def asend(
         self,
@@ -688,6 +713,8 @@ class EventBroker(Broker[Payload]):
         timeout: float | None = 0,
         delay: float | None = None,
         not_before: float | None = None,
+        id: str | None = None,
+        replace: bool = False,
     ) -> Position:
         """Do the same as send for asyncio: other tasks run while this one waits for room.
 
@@ -695,7 +722,7 @@ class EventBroker(Broker[Payload]):
         has no effect. If the record is already published, asend returns its position, and the task
         is cancelled at its next await. So asyncio.timeout and asyncio.wait_for then return it, too.
 
-        In these cases, a published record still gives CancelledError:
+        In these cases, a published record still gives CancelledError, so repeat it only with an id:
 
         - A file or a cluster has not answered one second after the cancellation, or the task is
           cancelled a second time meanwhile.
@@ -707,11 +734,11 @@ class EventBroker(Broker[Payload]):
         if monotonic() > budget.end or budget.callers:
             await budget.before_call()
         if position := self._try_send(
-            topic, payload, key, headers, time, partition, timeout, delay, not_before
+            topic, payload, key, headers, time, partition, timeout, delay, not_before, id, replace
         ):
             return position
         record = (topic, payload, key, headers, time, partition, delay, not_before)
-        return await self._sending(*record).asend(timeout)
+        return await self._sending(record, id, replace).asend(timeout)
 
     def _try_send(self, *_: object) -> Position | None:
         """Publish a usual record if there is room, or return None. Only the accelerator does it."""
@@ -719,8 +746,11 @@ class EventBroker(Broker[Payload]):
 
     _wait_for_room = staticmethod(wait_for_room)  # for the accelerator
 
-    def _sending(self, *record: Any) -> RecordSending:
-        return RecordSending(self._handle or raise_closed(), self._binary, *record)
+    def _sending(self, record: tuple[Any, ...], id: str | None, replace: bool) -> Sending[Position]:
+        handle = self._handle or raise_closed()
+        if id is None and replace is False:
+            return RecordSending(handle, self._binary, *record)
+        return IdSending(handle, self._binary, *record, id, replace)  # type: ignore[call-arg]
 
     def send_many(
         self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
@@ -734,12 +764,15 @@ class EventBroker(Broker[Payload]):
         [Position(partition=0, offset=0), Position(partition=0, offset=1)]
 
         In a file, a batch is one write, and with sync one sync. On a cluster, it takes one entry
-        of the log for each 256 KiB, and takes effect with the last entry. In both, a batch that
-        has to wait is transferred a second time, and one more call gets its result.
+        of the log for each 256 KiB, and takes effect with the last entry. A batch that has to wait
+        needs one more call for its result, and in a file it is transferred a second time.
+
+        A record is a duplicate as in send, or if an earlier record of the batch has its id. A batch
+        with a delayed record never waits for room.
 
         Args:
             topic: name of the topic.
-            records: payloads, or ProducerRecords for keys, headers, times and partitions.
+            records: payloads, or ProducerRecords for the other arguments of send.
             timeout: how many seconds to wait until there is room for all records, as in send.
 
         Raises:
@@ -747,10 +780,11 @@ class EventBroker(Broker[Payload]):
             ValueError: the topic does not exist, a record is wrong, or the batch can never fit,
                 because it exceeds the capacity or max_bytes. The error names the wrong record.
         """
-        frame, count = self._encode_records(records)
-        if positions := self._try_send_many(topic, frame, count, timeout):
+        frame, count, has_options = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, has_options, timeout):
             return positions
-        return BatchSending(self._handle or raise_closed(), topic, frame, count).send(timeout)
+        kind = IdBatchSending if has_options else BatchSending
+        return kind(self._handle or raise_closed(), topic, frame, count).send(timeout)
 
     async def asend_many(
         self, topic: str, records: ProducerRecords[Payload], *, timeout: float | None = 0
@@ -760,13 +794,14 @@ class EventBroker(Broker[Payload]):
         A cancellation has the same effect as in asend, for all records alike.
         """
         await this_thread.budget.before_call()
-        frame, count = self._encode_records(records)
-        if positions := self._try_send_many(topic, frame, count, timeout):
+        frame, count, has_options = self._encode_records(records)
+        if positions := self._try_send_many(topic, frame, count, has_options, timeout):
             return positions
-        sending = BatchSending(self._handle or raise_closed(), topic, frame, count)
+        kind = IdBatchSending if has_options else BatchSending
+        sending = kind(self._handle or raise_closed(), topic, frame, count)
         return await sending.asend(timeout)
 
-    def _encode_records(self, records: ProducerRecords[Payload]) -> tuple[bytes, int]:
+    def _encode_records(self, records: ProducerRecords[Payload]) -> tuple[bytes, int, bool]:
         if not self._handle:
             raise_closed()
         return encode_records(records, self._binary, self._max_payload or EVENT_MAX_PAYLOAD)
@@ -774,6 +809,38 @@ class EventBroker(Broker[Payload]):
     def _try_send_many(self, *_: object) -> list[Position] | None:
         """Do the same as _try_send for a batch."""
         return None
+
+    def cancel(self, topic: str, id: str) -> bool:
+        """Remove the delayed record with this id. The topic then does not remember the id.
+
+        Returns:
+            True, or False if no delayed record has the id; it may be published already.
+
+        Raises:
+            ValueError: the topic does not exist, or the id is empty or too long.
+        """
+        names = self._encode(topic)
+        text = encode("id", id)
+        return call(abi.event_cancel, *names, text, len(text)) == 1
+
+    def set_id_window(self, topic: str, window: float) -> float:
+        """Set how long a topic remembers an id after publishing its record. The default is an hour.
+
+        A topic also remembers an id while the record is delayed, or is kept for a group.
+
+        Args:
+            topic: the topic.
+            window: seconds, from 0 through 3,650 days. It also holds for the ids whose window is
+                not over.
+
+        Returns:
+            The earlier window in seconds.
+
+        Raises:
+            ValueError: the topic does not exist, or window is out of range.
+        """
+        names = self._encode(topic)
+        return call(abi.event_set_id_window, *names, round_up("window", window, MAX_DELAY)) / 1000
 
     def publish_many(self, topic: str, messages: Iterable[tuple[int, Payload]]) -> list[int]:
         """Publish up to 1,024 payloads atomically.
@@ -1332,8 +1399,8 @@ class EventBroker(Broker[Payload]):
     def inspect(self, topic: str) -> TopicStatus:
         """Return the totals of a topic and of each group, at one instant. Raises like groups().
 
-        Like pending, peek and failures_after, it changes nothing and adds no group. On a cluster,
-        these calls add nothing to the log, so they may miss the latest calls of other connections.
+        Like pending, peek, delayed and failures_after, it changes nothing and adds no group. On a
+        cluster, these add nothing to the log, so they may miss the latest calls of other clients.
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
@@ -1408,6 +1475,35 @@ class EventBroker(Broker[Payload]):
         numbers = {"partition": partition, "offset": offset, "max_records": max_records}
         return self._call_for_list(abi.event_peek, read_consumer_records, topic, group, **numbers)
 
+    def delayed(
+        self,
+        topic: str,
+        after: DelayedRecord[Payload] | tuple[float, int] | None = None,
+        max_records: int = 100,
+    ) -> list[DelayedRecord[Payload]]:
+        """Return one page of the delayed records, in the order in which they are due.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("mails", 1)
+        ...     position = broker.send("mails", "remind", id="order 7", not_before=4_000_000_000)
+        ...     page = broker.delayed("mails")
+        ...     [(one.record.id, one.due) for one in page], broker.delayed("mails", after=page[-1])
+        True
+        ([('order 7', 4000000000.0)], [])
+
+        Args:
+            topic: the topic.
+            after: the last element of the previous page, or the pair of its due and its sequence.
+            max_records: see peek.
+
+        Raises:
+            ValueError: the topic does not exist, or after or max_records is out of range.
+        """
+        names = self._encode(topic)
+        arguments = (*names, *encode_after(after), check_int("max_records", max_records))
+        name = names[1].decode()
+        return call_with_buffer(abi.event_delayed, arguments, read_delayed, name, self._binary)
+
     def backup(self, path: FilePath) -> None:
         """Write the state of a broker in a file to another file, which open can open.
 
@@ -1445,6 +1541,8 @@ class EventBroker(Broker[Payload]):
     adelete_group = awaitable(delete_group)
     adelete_topic = awaitable(delete_topic)
     apublish = awaitable(publish)
+    acancel = awaitable(cancel)
+    aset_id_window = awaitable(set_id_window)
     apublish_many = awaitable(publish_many)
     aack = awaitable(ack)
     aack_many = awaitable(ack_many)
@@ -1463,6 +1561,7 @@ class EventBroker(Broker[Payload]):
     ainspect = awaitable(inspect)
     apending = awaitable(pending)
     apeek = awaitable(peek)
+    adelayed = awaitable(delayed)
     abackup = awaitable(backup)
 
     def _children(self) -> WeakValueDictionary[int, Child[Any]]:

@@ -1,246 +1,43 @@
-"""Sending: a call of send or send_many, which may wait for room.
-
-An interrupted call must take its record out of the queue, even if more signals are pending. Their
-handlers can raise at the start of a Python function and after a C function has returned. Python
-3.10 also runs them at the start of `except` and `finally`, unless a `try` comes first. So the last
-step of a wait is a `finally` that begins with `try` and calls one C function.
-"""
+"""RecordSending: a call of send without an id, and the encoding of the arguments of send."""
 
 from __future__ import annotations
 
-from _thread import allocate_lock, start_new_thread
 from collections.abc import Mapping
-from ctypes import byref, c_int64, c_uint64
-from functools import partial
-from math import ceil
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar, cast
+from ctypes import byref, c_int64
+from typing import TYPE_CHECKING, TypeAlias
 
-from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
-from eventbroker._calls.cancellation import Cancellation
-from eventbroker._calls.poller import Poller
-from eventbroker._calls.shield import shield_after
-from eventbroker._calls.wait import call_and_wait, find_deadline
 from eventbroker._native import abi
-from eventbroker._native.constants import CONNECTED, EVENT_MAX_PAYLOAD, EVENT_NOW, FULL
+from eventbroker._native.constants import EVENT_MAX_PAYLOAD, EVENT_NOW
 from eventbroker._native.ffi import check
-from eventbroker._native.lazy import asyncio
-from eventbroker._native.system import monotonic
 from eventbroker._values.argument import (
     MAX_TIME,
     check_int,
     check_iterable,
-    check_timeout,
     encode,
     to_milliseconds,
     value_error,
 )
 from eventbroker._values.batch import copy_pair
+from eventbroker._values.position import Position
 from eventbroker._values.words import WordWriter
 
+from .sending import Sending
+
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Iterable
 
     from eventbroker._values.payload import Payload
 
 Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | None"
 
-_T = TypeVar("_T")
-
 ANY_PARTITION = -1
-_NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
-_MAX_DELAY = 3650 * 86_400  # seconds
+NO_ATTRIBUTES = EVENT_NOW.to_bytes(8, "little", signed=True) + bytes(16)  # no time, key or headers
+MAX_DELAY = 3650 * 86_400  # seconds
 _HEADER = 16  # bytes that a header counts besides its name and value
 
 
-class Position(NamedTuple):
-    """Where a record is, returned by EventBroker.send: a named tuple."""
-
-    partition: int
-    offset: int
-    """The offset in the partition, or DELAYED."""
-
-
-class _Helpers:
-    """Puts the steps that helper threads make for one asend in order, and ends them."""
-
-    def __init__(self) -> None:
-        self._turn = allocate_lock()  # held during a step
-        self._has_begun = False
-        self._is_finished = False
-
-    def step(self, work: Callable[..., _T], *arguments: object) -> _T | None:
-        """Return the result of the work, or skip it after finish."""
-        with self._turn:
-            self._has_begun = True  # before the test, so that finish cannot miss this step
-            return None if self._is_finished else work(*arguments)
-
-    def finish(self, work: Callable[[], None]) -> BackgroundCall[None] | None:
-        """Start the work after the running step. Return None if no step has begun or will begin."""
-
-        def in_turn() -> None:
-            with self._turn:
-                work()
-
-        self._is_finished = True
-        return BackgroundCall(in_turn).start() if self._has_begun else None
-
-
-class Sending(Generic[_T]):
-    """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
-
-    _is_delayed = False
-    _is_stopping = False  # whether _stop has run, or a helper will run it
-    _published: _T | None = None  # the result, as soon as any thread knows it
-
-    def __init__(
-        self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
-    ) -> None:
-        """Publish nothing yet. arguments begin with the broker; stop gets the sender and output."""
-        self._arguments = arguments
-        self._sender = c_uint64()
-        self._stop = partial(stop, self._sender, *output)  # a C function, unlike a method
-
-    def send(self, timeout: float | None) -> _T:
-        """Publish the record, and wait for room if there is none."""
-        check_timeout(timeout)
-        if self._arguments[0] >= CONNECTED:
-            return self._send_connected(timeout)
-        status = self._try()
-        if self._must_wait(status, timeout):
-            try:
-                self._enqueue(-1)
-                wait_for_room(self._sender.value, timeout)
-            finally:
-                try:
-                    status = self._stop()
-                finally:
-                    pass  # for Python 3.10; see the top of the file
-        return self._result(status)
-
-    async def asend(self, timeout: float | None) -> _T:
-        """Do the same as send for asyncio. A published record postpones a cancellation."""
-        if self._arguments[0] >= CONNECTED:
-            return await self._asend_connected(timeout)
-        end = find_deadline(timeout)
-        status = self._try()
-        if not self._must_wait(status, timeout):
-            return self._result(status)
-        poller = Poller.of_running_loop()
-        cancellation = Cancellation()
-
-        def withdraw() -> None:
-            if (stopped := self._stop()) >= 0:
-                self._published = self._result(stopped)
-            cancellation.note()
-
-        try:
-            self._enqueue(-1)
-            await poller.wait(self._sender.value, end - monotonic(), withdraw)
-        except asyncio.CancelledError as error:
-            if self._published is None or not cancellation.postpone(error):
-                raise
-            return self._published
-        finally:
-            try:
-                status = self._stop()
-            finally:
-                pass  # for Python 3.10; see the top of the file
-        return self._result(status)
-
-    def _send_connected(self, timeout: float | None) -> _T:
-        """Do the work of send in a cluster or in a file, where each step may wait."""
-        is_direct = not needs_helper(self._arguments[0])
-        stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
-        try:
-            return self._send_or_cancel(timeout, is_direct)
-        finally:
-            try:
-                if self._sender and not self._is_stopping:  # a signal has prevented it
-                    stop()
-            finally:
-                pass  # for Python 3.10; see the top of the file
-
-    def _send_or_cancel(self, timeout: float | None, is_direct: bool) -> _T:
-        begin = partial(self._begin, timeout)
-        try:
-            result = begin() if is_direct else run(begin, lambda _: self._stop())
-            if result is not None:
-                return result
-            wait_for_room(self._sender.value, timeout)
-            if is_direct:
-                return self._end()
-        except BaseException:
-            if self._sender or not is_direct:
-                self._cancel()
-            raise
-        return run(self._end)
-
-    async def _asend_connected(self, timeout: float | None) -> _T:
-        """Do the same as _send_connected for asyncio."""
-        end = find_deadline(timeout)
-        poller = Poller.of_running_loop()
-        cancellation = Cancellation()
-        helpers = _Helpers()
-        in_helper = partial(arun, limit=poller.calls, on_cancel=cancellation.note)
-        try:
-            if await in_helper(partial(helpers.step, self._begin, timeout)) is None:
-                await poller.wait(self._sender.value, end - monotonic(), cancellation.note)
-                await in_helper(partial(helpers.step, self._end))
-        except asyncio.CancelledError as error:
-            if withdrawal := helpers.finish(self._withdraw):
-                with shield_after(asyncio.CancelledError):
-                    await arun(withdrawal.wait_briefly)
-            if self._published is None or not cancellation.postpone(error):
-                raise
-        except BaseException:  # such as Ctrl-C in this task
-            helpers.finish(self._withdraw)
-            raise
-        return cast("_T", self._published)
-
-    def _begin(self, timeout: float | None) -> _T | None:
-        """Publish the record, or put it into the queue and return None."""
-        status = self._try()
-        if not self._must_wait(status, timeout):
-            self._published = self._result(status)
-            return self._published
-        self._enqueue(-1 if timeout is None else ceil(1000 * timeout))
-        return None
-
-    def _end(self) -> _T:
-        status = self._stop()
-        self._is_stopping = True
-        self._published = self._result(status)
-        return self._published
-
-    def _withdraw(self) -> None:
-        """Take the record out of the queue, or learn that it is published."""
-        if self._sender and not self._is_stopping:
-            self._end()
-
-    def _cancel(self) -> None:
-        stopping = BackgroundCall(self._stop).start()
-        self._is_stopping = True
-        stopping.wait_briefly()
-
-    def _must_wait(self, status: int, timeout: float | None) -> bool:
-        """Return whether the result of _try leads to a wait. A delayed record never waits."""
-        return status == FULL and timeout != 0 and not self._is_delayed
-
-    def _try(self) -> int:
-        """Publish without waiting for room, and return the result of the library."""
-        raise NotImplementedError
-
-    def _enqueue(self, milliseconds: int) -> None:
-        """Start the sender. A file or a cluster ends its wait after this time, unless it is -1."""
-        raise NotImplementedError
-
-    def _result(self, status: int) -> _T:
-        """Convert the result of _try or _stop, or raise its error."""
-        raise NotImplementedError
-
-
 class RecordSending(Sending[Position]):
-    """A record with the arguments of send, checked and converted for the library."""
+    """A record without an id. It needs no frame, which would be another copy of its payload."""
 
     def __init__(
         self,
@@ -260,10 +57,7 @@ class RecordSending(Sending[Position]):
         number = encode_partition(partition)
         data = encode("payload", payload, binary)
         attributes = encode_attributes(binary, key, headers, at)
-        self._due = (
-            _round_up("delay", delay, _MAX_DELAY),
-            _round_up("not_before", not_before, MAX_TIME),
-        )
+        self._due = encode_due(delay, not_before)
         self._is_delayed = any(self._due)
         self._offset = c_int64()
         super().__init__(
@@ -282,17 +76,18 @@ class RecordSending(Sending[Position]):
         return Position(check(status), self._offset.value)
 
 
-def wait_for_room(sender: int, timeout: float | None) -> None:
-    """Wait until the record of a sender is published or refused, or the time is over."""
-    call_and_wait(abi.event_sender_wait, (sender,), timeout, 0)
-
-
-def _round_up(name: str, seconds: float | None, high: float) -> int:
-    """Return milliseconds, rounded up, so that no record comes early. None is 0."""
-    if seconds is None:
-        return 0
+def round_up(name: str, seconds: float, high: float) -> int:
+    """Return milliseconds, rounded up, so that nothing happens early."""
     milliseconds = to_milliseconds(name, seconds, 0, high)
     return milliseconds + (milliseconds / 1000 < seconds)
+
+
+def encode_due(delay: float | None, not_before: float | None) -> tuple[int, int]:
+    """Return the arguments delay_ms and not_before_ms of the library."""
+    return (
+        0 if delay is None else round_up("delay", delay, MAX_DELAY),
+        0 if not_before is None else round_up("not_before", not_before, MAX_TIME),
+    )
 
 
 def encode_partition(partition: int | None) -> int:
@@ -309,7 +104,7 @@ def encode_attributes(
 ) -> bytes:
     """Return the frame "attributes" of eventbroker.h."""
     if key is None and headers is None and at is None:
-        return _NO_ATTRIBUTES
+        return NO_ATTRIBUTES
     words = WordWriter("headers")
     words.count(EVENT_NOW if at is None else to_milliseconds("time", at, 0, MAX_TIME))
     words.octets(b"" if key is None else encode("key", key, binary))

@@ -1,54 +1,34 @@
-"""ProducerRecord and BatchSending: the records of send_many, and a call of it."""
+"""BatchSending: a call of send_many, and the encoding of its records."""
 
 from __future__ import annotations
 
 from ctypes import byref, c_int64
 from functools import partial
-from struct import Struct
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native import abi
-from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_NOW
+from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_MAX_ID
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import EVENT_POSITION_LAYOUT
 from eventbroker._values.argument import encode, take_items, type_error
-from eventbroker._values.payload import Generic, NamedTuple, Payload
-from eventbroker._values.record import format_record
+from eventbroker._values.position import Position
 
-from .send import ANY_PARTITION, Headers, Position, Sending, encode_attributes, encode_partition
+from .producer_record import NO_OPTIONS, ProducerRecord
+from .send import ANY_PARTITION, NO_ATTRIBUTES, encode_attributes, encode_partition
+from .send_id import PADDING, encode_options, pack_head
+from .sending import Sending
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from .producer_record import ProducerRecords
 
-_HEAD = Struct("<2q")  # of a record in a frame: the partition and the length of the payload
-_NO_ATTRIBUTES = Struct("<3q").pack(EVENT_NOW, 0, 0)
-_PADDING = [bytes(-length % 8) for length in range(8)]
-_ATTRIBUTES_OVERHEAD = 24  # bytes of the attributes that do not count for max_payload
+_ATTRIBUTES_OVERHEAD = len(NO_ATTRIBUTES)  # bytes that do not count for max_payload
+_NO_OPTIONS = encode_options(*NO_OPTIONS)
+_MAX_OPTIONS = len(_NO_OPTIONS) + EVENT_MAX_ID  # bytes
 _to_position = partial(tuple.__new__, Position)
 
 
-class ProducerRecord(NamedTuple, Generic[Payload]):
-    """A record for EventBroker.send_many: a named tuple with arguments of EventBroker.send.
-
-    >>> ProducerRecord("paid", key="order 7", headers={"currency": "EUR"}).key
-    'order 7'
-    """
-
-    payload: Payload
-    key: Payload | None = None
-    headers: Headers[Payload] = None
-    time: float | None = None
-    partition: int | None = None
-
-    def __repr__(self) -> str:
-        return format_record(self)
-
-
-ProducerRecords: TypeAlias = "Iterable[Payload | ProducerRecord[Payload]]"
-
-
 class BatchSending(Sending[list[Position]]):
-    """A call of send_many."""
+    """A call of send_many without ids and delays."""
 
     def __init__(self, broker: int, topic: str, frame: bytes, count: int) -> None:
         """Publish nothing yet. frame and count are the result of encode_records."""
@@ -74,34 +54,45 @@ class BatchSending(Sending[list[Position]]):
 
 def encode_records(
     records: ProducerRecords[Any], binary: bool, max_payload: int
-) -> tuple[bytes, int]:
-    """Return the frame "records" of eventbroker.h, and the number of records in it."""
+) -> tuple[bytes, int, bool]:
+    """Return a frame, the number of records in it, and whether any record has options.
+
+    With options, the frame is for eb_event_send_records, and otherwise for eb_event_send_many.
+    """
     if isinstance(records, ProducerRecord):  # named tuples are iterable
         raise type_error("records", records, "a list or another iterable")
-    parts: list[bytes] = []
+    parts: list[bytes] = []  # four for each record
+    options: dict[int, bytes] = {}  # by the index of the record
     count = 0
     for count, record in enumerate(take_items("records", records, EVENT_MAX_BATCH)[:], 1):
         try:
-            partition, payload, attributes = _encode_record(record, binary)
+            partition, payload, attributes, more = _encode_record(record, binary)
         except (TypeError, ValueError) as error:
             raise _name_record(error, count - 1) from None
         size = len(payload)
-        parts += (_HEAD.pack(partition, size), payload, _PADDING[size % 8], attributes)
+        parts += (pack_head(partition, size), payload, PADDING[size % 8], attributes)
+        if more:
+            options[count - 1] = more
+            if len(more) > _MAX_OPTIONS:
+                break  # as below
         if size + len(attributes) - _ATTRIBUTES_OVERHEAD > max_payload:
             break  # the library will refuse it; do not copy the rest
-    return b"".join(parts), count
+    for index in range(count if options else 0):
+        parts[4 * index + 3] += options.get(index, _NO_OPTIONS)
+    return b"".join(parts), count, bool(options)
 
 
-def _encode_record(record: Any, binary: bool) -> tuple[int, bytes, bytes]:
+def _encode_record(record: Any, binary: bool) -> tuple[int, bytes, bytes, bytes | None]:
     if type(record) is (bytes if binary else str) or not issubclass(type(record), tuple):
-        return ANY_PARTITION, encode("payload", record, binary), _NO_ATTRIBUTES
+        return ANY_PARTITION, encode("payload", record, binary), NO_ATTRIBUTES, None
     if not issubclass(type(record), ProducerRecord):
         raise type_error("payload", record, f"{'bytes' if binary else 'str'} or ProducerRecord")
     payload, key, headers, at, partition = record
     return (
         encode_partition(partition),
         encode("payload", payload, binary),
-        encode_attributes(binary, key, headers, at) or _NO_ATTRIBUTES,
+        encode_attributes(binary, key, headers, at),
+        None if record._options is NO_OPTIONS else encode_options(*record._options),
     )
 
 

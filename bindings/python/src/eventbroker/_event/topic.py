@@ -46,10 +46,10 @@ from eventbroker._values.batch import encode_settlements
 from eventbroker._values.consumer_record import ConsumerRecord, Rebalance, Taken
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
-from .send import Position, RecordSending
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -59,8 +59,8 @@ if TYPE_CHECKING:
     from eventbroker._values.consumer_record import Settlement
 
     from .event_broker import EventBroker
+    from .producer_record import ProducerRecords
     from .send import Headers
-    from .send_many import ProducerRecords
 
 # Errors that end a wait without an exception, because the next call raises them.
 _PERSISTENT_ERRORS = (ClosedError, DamagedError, DiskFullError, StorageError, ValueError)
@@ -104,7 +104,7 @@ class Child(Owner, Generic[Payload]):
         return f"<{type(self).__name__} {self._name if self._handle else 'closed'}>"
 
 
-@accelerate(BrokerRecord, Position)
+@accelerate(BrokerRecord, Position, Duplicate)
 class Topic(Child[Payload], DeprecatedTopic[Payload]):
     """A handle to a topic, returned by EventBroker.topic.
 
@@ -158,14 +158,17 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         timeout: float | None = 0,
         delay: float | None = None,
         not_before: float | None = None,
+        id: str | None = None,
+        replace: bool = False,
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
 
         See EventBroker.send.
         """
-        return self._sending(payload, key, headers, time, partition, delay, not_before).send(
-            timeout
-        )
+        if not self._handle:
+            self._raise_closed()
+        record = (self._name, payload, key, headers, time, partition, delay, not_before)
+        return self._broker._sending(record, id, replace).send(timeout)
 
     async def asend(
         self,
@@ -178,6 +181,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         timeout: float | None = 0,
         delay: float | None = None,
         not_before: float | None = None,
+        id: str | None = None,
+        replace: bool = False,
     ) -> Position:
         """Do the same as send for asyncio. See EventBroker.asend."""
         if not self._handle:
@@ -192,6 +197,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             timeout=timeout,
             delay=delay,
             not_before=not_before,
+            id=id,
+            replace=replace,
         )
 
     def send_many(
@@ -209,11 +216,6 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         if not self._handle:
             self._raise_closed()
         return await self._broker.asend_many(self._name, records, timeout=timeout)
-
-    def _sending(self, *record: Any) -> RecordSending:
-        if not self._handle:
-            self._raise_closed()
-        return self._broker._sending(self._name, *record)
 
     def consumer(self, group: str, member: str) -> Consumer[Payload]:
         """Return a handle to a member of a consumer group, without joining the group.

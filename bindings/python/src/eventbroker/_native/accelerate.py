@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     _T = TypeVar("_T")
 
-_VERSION = 3  # as in accel/module.c
+_VERSION = 4  # as in accel/module.c
 
 
 def _load() -> ModuleType | None:
@@ -52,8 +52,8 @@ def accelerate(*result_types: type) -> Callable[[type[_T]], type[_T]]:
     """Decorate a class that has fast methods.
 
     result_types are the named tuples that these methods create: first the items that poll
-    returns; then the result of send and the items of send_many, or for a Consumer the items and the
-    result of next. A Member creates only a HeldRecord.
+    returns; then the two results of send and the items of send_many, or for a Consumer the items
+    and the result of next. A Member creates only a HeldRecord.
     """
 
     def decorate(kind: type[_T]) -> type[_T]:

@@ -329,7 +329,7 @@ class PubSub(Broker[Payload]):
         handler: Handler[Payload],
         *,
         group: str | None = None,
-        filter: Filter[Payload] | None = None,  # noqa: A002 - the name in every language
+        filter: Filter[Payload] | None = None,
         policy: Policy = "drop",
     ) -> None:
         """Add a subscription: the handler gets every message that is published from now on.
@@ -402,7 +402,7 @@ class PubSub(Broker[Payload]):
         name: str,
         *,
         group: str | None = None,
-        filter: Filter[Payload] | None = None,  # noqa: A002 - the name in every language
+        filter: Filter[Payload] | None = None,
         policy: Policy = "drop",
     ) -> Callable[[_AnyHandler], _AnyHandler]:
         """Return a decorator that subscribes a function and returns it unchanged.

@@ -9,7 +9,7 @@ from eventbroker._native import abi
 from eventbroker._native.accelerate import replace
 from eventbroker._native.constants import OUTCOME_NAMES
 from eventbroker._values.argument import encode_reason, to_milliseconds
-from eventbroker._values.attributes import read_headers, read_key, read_time
+from eventbroker._values.attributes import read_headers, read_id, read_key, read_time
 from eventbroker._values.consumer_record import ConsumerRecord
 from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.record import format_record
@@ -113,6 +113,11 @@ class HeldRecord(Held, Generic[Payload]):
     def header(self, name: str) -> Payload | None:
         """Return the value of the first header with this name, or None."""
         return next((value for known, value in self.headers if known == name), None)
+
+    @property
+    def id(self) -> str | None:
+        """The id that EventBroker.send got, or None."""
+        return read_id(self._attributes)
 
     @property
     def time(self) -> float | None:

@@ -23,6 +23,18 @@ def read_key(frame: bytes, binary: bool) -> Any:
     return key if binary else key.decode()
 
 
+def read_id(frame: bytes) -> str | None:
+    """Return the id, or None. Only a record with an id has more after its headers."""
+    if not frame:
+        return None
+    words = WordReader(frame)
+    words.number()  # the time
+    words.octets()  # the key
+    for _ in range(2 * words.number()):  # the headers
+        words.octets()
+    return None if words.is_at_end() else words.text()
+
+
 def read_headers(frame: bytes, binary: bool) -> tuple[tuple[str, Any], ...]:
     """Return the pairs of name and value."""
     if not frame:

@@ -1,4 +1,4 @@
-"""Encodes lists of messages, positions, settlements and deliveries."""
+"""Encodes lists of messages, positions, settlements and deliveries, and where a page begins."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
 
 from .argument import (
+    MAX_TIME,
     check_int,
     encode,
     take_items,
@@ -18,7 +19,7 @@ from .argument import (
     type_error,
     value_error,
 )
-from .consumer_record import ConsumerRecord, Failure, Settlement
+from .consumer_record import ConsumerRecord, DelayedRecord, Failure, Settlement
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -98,6 +99,17 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
         number = record.delivery if isinstance(record, ConsumerRecord) else record
         numbers.append(check_int(f"deliveries: delivery {i}:", number))
     return (c_int64 * len(numbers))(*numbers)
+
+
+def encode_after(after: DelayedRecord[Any] | tuple[float, int] | None) -> tuple[int, int]:
+    """Return the arguments after_due_ms and after_sequence of eb_event_delayed."""
+    if after is None:
+        return 0, 0
+    place = after[1:] if isinstance(after, DelayedRecord) else after
+    if not isinstance(place, (tuple, list)) or len(place) != 2:  # noqa: PLR2004 - a pair has two
+        raise type_error("after", after, "DelayedRecord or a pair of its due and sequence")
+    due, sequence = place
+    return to_milliseconds("after_due", due, 0, MAX_TIME), check_int("after_sequence", sequence)
 
 
 def _copy_pairs(name: str, element: str, value: Iterable[Any]) -> list[tuple[Any, ...]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from .attributes import read_headers, read_key, read_time
+from .attributes import read_headers, read_id, read_key, read_time
 from .payload import Generic, NamedTuple, Payload
 from .record import format_record
 
@@ -45,11 +45,11 @@ class ConsumerRecord(_Fields[Payload]):
     >>> record.retry(rest=2.5)
     Settlement(partition=0, delivery=12, outcome='retry', rest=2.5)
 
-    A record that was published with send also has a time, and may have a key and headers. They
-    are not fields of the tuple.
+    A record that was published with send also has a time, and may have a key, headers and an id.
+    They are not fields of the tuple.
     """
 
-    _attributes = b""  # frame with the time, the key and the headers; empty without send
+    _attributes = b""  # frame with time, key, headers and id; empty without send
     _binary: bool | None = None  # set by _replace, because the new payload may have another type
 
     @property
@@ -66,6 +66,11 @@ class ConsumerRecord(_Fields[Payload]):
     def header(self, name: str) -> Payload | None:
         """Return the value of the first header with this name, or None."""
         return next((value for known, value in self.headers if known == name), None)
+
+    @property
+    def id(self) -> str | None:
+        """The id, or None if the record has none."""
+        return read_id(self._attributes)
 
     @property
     def time(self) -> float | None:
@@ -139,6 +144,17 @@ class PendingRecord(NamedTuple, Generic[Payload]):
     it."""
     rests_until: float | None
     """When its last rest ends or has ended. None if it is in flight, or if it got no rest."""
+
+
+class DelayedRecord(NamedTuple, Generic[Payload]):
+    """A record that is not published yet, returned by EventBroker.delayed: a named tuple."""
+
+    record: ConsumerRecord[Payload]
+    """Its offset is DELAYED, and its attempt and delivery are 0."""
+    due: float
+    """When it is due, like time.time()."""
+    sequence: int
+    """Orders the records that are due at the same time."""
 
 
 class Rebalance(NamedTuple):

@@ -94,6 +94,10 @@ class WordReader:
         self._frame = frame
         self._at = 0
 
+    def is_at_end(self) -> bool:
+        """Return whether the whole frame was read."""
+        return self._at >= len(self._frame)
+
     def number(self) -> int:
         """Read an integer, which may be the number of elements that follow."""
         number: int

@@ -1,0 +1,121 @@
+"""ProducerRecord: a record of send_many."""
+
+from __future__ import annotations
+
+from operator import is_not
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from eventbroker._values.payload import Generic, NamedTuple, Payload
+from eventbroker._values.record import format_record
+
+from .send import Headers  # noqa: TC001 - for typing.get_type_hints
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from typing_extensions import Self
+
+_DEFAULTS = {"id": None, "delay": None, "not_before": None, "replace": False}
+NO_OPTIONS: tuple[Any, ...] = (*_DEFAULTS.values(),)
+_new_tuple: Any = tuple.__new__
+
+
+class _Fields(NamedTuple, Generic[Payload]):
+    payload: Payload
+    key: Payload | None = None
+    headers: Headers[Payload] = None
+    time: float | None = None
+    partition: int | None = None
+
+
+class ProducerRecord(_Fields[Payload]):
+    """A record for EventBroker.send_many: a named tuple with arguments of EventBroker.send.
+
+    >>> ProducerRecord("paid", key="order 7", headers={"currency": "EUR"}).key
+    'order 7'
+
+    id, delay, not_before and replace are not fields of the tuple, so unpacking leaves them out.
+    Comparisons, copies, _replace and _asdict include them.
+
+    >>> ProducerRecord("remind", id="order 7", delay=60)._replace(delay=90).id
+    'order 7'
+    """
+
+    _options = NO_OPTIONS  # in the order of _DEFAULTS; the accelerator reads them
+
+    def __new__(
+        cls,
+        payload: Payload,
+        key: Payload | None = None,
+        headers: Headers[Payload] = None,
+        time: float | None = None,
+        partition: int | None = None,
+        *,
+        id: str | None = None,
+        delay: float | None = None,
+        not_before: float | None = None,
+        replace: bool = False,
+    ) -> Self:
+        """Return a record. send_many checks the arguments."""
+        record: Self = _new_tuple(cls, (payload, key, headers, time, partition))
+        if id is not None or delay is not None or not_before is not None or replace is not False:
+            record.__dict__["_options"] = (id, delay, not_before, replace)
+        return record
+
+    @property
+    def id(self) -> str | None:
+        """The id, or None."""
+        return self._options[0]  # type: ignore[no-any-return]
+
+    @property
+    def delay(self) -> float | None:
+        """After how many seconds to deliver the record, or None."""
+        return self._options[1]  # type: ignore[no-any-return]
+
+    @property
+    def not_before(self) -> float | None:
+        """When to deliver the record, like time.time(), or None."""
+        return self._options[2]  # type: ignore[no-any-return]
+
+    @property
+    def replace(self) -> bool:
+        """Whether the record replaces the delayed record with its id."""
+        return self._options[3]  # type: ignore[no-any-return]
+
+    def _find_options(self) -> dict[str, Any]:
+        """Return the options that differ from their defaults."""
+        options = zip(_DEFAULTS, self._options, strict=True)
+        return {name: value for name, value in options if value is not _DEFAULTS[name]}
+
+    def _asdict(self) -> dict[str, Any]:
+        return super()._asdict() | self._find_options()
+
+    def _replace(self, **changes: Any) -> Self:
+        options = tuple(map(changes.pop, _DEFAULTS, self._options))
+        changed = super()._replace(**changes)
+        if any(map(is_not, options, NO_OPTIONS)):
+            changed.__dict__["_options"] = options
+        return changed
+
+    __replace__ = _replace  # for copy.replace
+
+    def __eq__(self, other: object) -> bool:
+        equal = super().__eq__(other)
+        return self._options == getattr(other, "_options", NO_OPTIONS) if equal is True else equal
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    __hash__ = tuple.__hash__
+
+    def __setattr__(self, name: str, value: object) -> None:
+        if type(self) is ProducerRecord:  # a subclass may have attributes
+            raise AttributeError("a ProducerRecord cannot be changed")
+        super().__setattr__(name, value)
+
+    def __repr__(self) -> str:
+        options = "".join(f", {name}={value!r}" for name, value in self._find_options().items())
+        return f"{format_record(self)[:-1]}{options})"
+
+
+ProducerRecords: TypeAlias = "Iterable[Payload | ProducerRecord[Payload]]"

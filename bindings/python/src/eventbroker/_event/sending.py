@@ -1,0 +1,216 @@
+"""Sending: a call of send or send_many, which may wait for room.
+
+An interrupted call must take its record out of the queue, even if more signals are pending. Their
+handlers can raise at the start of a Python function and after a C function has returned. Python
+3.10 also runs them at the start of `except` and `finally`, unless a `try` comes first. So the last
+step of a wait is a `finally` that begins with `try` and calls one C function.
+"""
+
+from __future__ import annotations
+
+from _thread import allocate_lock, start_new_thread
+from ctypes import c_uint64
+from functools import partial
+from math import ceil
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
+
+from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
+from eventbroker._calls.cancellation import Cancellation
+from eventbroker._calls.poller import Poller
+from eventbroker._calls.shield import shield_after
+from eventbroker._calls.wait import call_and_wait, find_deadline
+from eventbroker._native import abi
+from eventbroker._native.constants import CONNECTED, FULL
+from eventbroker._native.lazy import asyncio
+from eventbroker._native.system import monotonic
+from eventbroker._values.argument import check_timeout
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+_T = TypeVar("_T")
+
+
+class _Helpers:
+    """Puts the steps that helper threads make for one asend in order, and ends them."""
+
+    def __init__(self) -> None:
+        self._turn = allocate_lock()  # held during a step
+        self._has_begun = False
+        self._is_finished = False
+
+    def step(self, work: Callable[..., _T], *arguments: object) -> _T | None:
+        """Return the result of the work, or skip it after finish."""
+        with self._turn:
+            self._has_begun = True  # before the test, so that finish cannot miss this step
+            return None if self._is_finished else work(*arguments)
+
+    def finish(self, work: Callable[[], None]) -> BackgroundCall[None] | None:
+        """Start the work after the running step. Return None if no step has begun or will begin."""
+
+        def in_turn() -> None:
+            with self._turn:
+                work()
+
+        self._is_finished = True
+        return BackgroundCall(in_turn).start() if self._has_begun else None
+
+
+class Sending(Generic[_T]):
+    """Sends a record or a batch, and waits for room. Subclasses make the calls of the library."""
+
+    _is_delayed = False
+    _tries_first = True  # whether a call with a timeout begins with a call that has none
+    _is_stopping = False  # whether _stop has run, or a helper will run it
+    _published: _T | None = None  # the result, as soon as any thread knows it
+
+    def __init__(
+        self, arguments: tuple[Any, ...], stop: Callable[..., int], *output: object
+    ) -> None:
+        """Publish nothing yet. arguments begin with the broker; stop gets the sender and output."""
+        self._arguments = arguments
+        self._sender = c_uint64()
+        self._stop = partial(stop, self._sender, *output)  # a C function, unlike a method
+
+    def send(self, timeout: float | None) -> _T:
+        """Publish the record, and wait for room if there is none."""
+        check_timeout(timeout)
+        if self._arguments[0] >= CONNECTED:
+            return self._send_connected(timeout)
+        status = self._try()
+        if self._must_wait(status, timeout):
+            try:
+                self._enqueue(-1)
+                wait_for_room(self._sender.value, timeout)
+            finally:
+                try:
+                    status = self._stop()
+                finally:
+                    pass  # for Python 3.10; see the top of the file
+        return self._result(status)
+
+    async def asend(self, timeout: float | None) -> _T:
+        """Do the same as send for asyncio. A published record postpones a cancellation."""
+        if self._arguments[0] >= CONNECTED:
+            return await self._asend_connected(timeout)
+        end = find_deadline(timeout)
+        status = self._try()
+        if not self._must_wait(status, timeout):
+            return self._result(status)
+        poller = Poller.of_running_loop()
+        cancellation = Cancellation()
+
+        def withdraw() -> None:
+            if (stopped := self._stop()) >= 0:
+                self._published = self._result(stopped)
+            cancellation.note()
+
+        try:
+            self._enqueue(-1)
+            await poller.wait(self._sender.value, end - monotonic(), withdraw)
+        except asyncio.CancelledError as error:
+            if self._published is None or not cancellation.postpone(error):
+                raise
+            return self._published
+        finally:
+            try:
+                status = self._stop()
+            finally:
+                pass  # for Python 3.10; see the top of the file
+        return self._result(status)
+
+    def _send_connected(self, timeout: float | None) -> _T:
+        """Do the work of send in a cluster or in a file, where each step may wait."""
+        is_direct = not needs_helper(self._arguments[0])
+        stop = self._stop if is_direct else partial(start_new_thread, self._stop, ())
+        try:
+            return self._send_or_cancel(timeout, is_direct)
+        finally:
+            try:
+                if self._sender and not self._is_stopping:  # a signal has prevented it
+                    stop()
+            finally:
+                pass  # for Python 3.10; see the top of the file
+
+    def _send_or_cancel(self, timeout: float | None, is_direct: bool) -> _T:
+        begin = partial(self._begin, timeout)
+        try:
+            result = begin() if is_direct else run(begin, lambda _: self._stop())
+            if result is not None:
+                return result
+            wait_for_room(self._sender.value, timeout)
+            if is_direct:
+                return self._end()
+        except BaseException:
+            if self._sender or not is_direct:
+                self._cancel()
+            raise
+        return run(self._end)
+
+    async def _asend_connected(self, timeout: float | None) -> _T:
+        """Do the same as _send_connected for asyncio."""
+        end = find_deadline(timeout)
+        poller = Poller.of_running_loop()
+        cancellation = Cancellation()
+        helpers = _Helpers()
+        in_helper = partial(arun, limit=poller.calls, on_cancel=cancellation.note)
+        try:
+            if await in_helper(partial(helpers.step, self._begin, timeout)) is None:
+                await poller.wait(self._sender.value, end - monotonic(), cancellation.note)
+                await in_helper(partial(helpers.step, self._end))
+        except asyncio.CancelledError as error:
+            if withdrawal := helpers.finish(self._withdraw):
+                with shield_after(asyncio.CancelledError):
+                    await arun(withdrawal.wait_briefly)
+            if self._published is None or not cancellation.postpone(error):
+                raise
+        except BaseException:  # such as Ctrl-C in this task
+            helpers.finish(self._withdraw)
+            raise
+        return cast("_T", self._published)
+
+    def _begin(self, timeout: float | None) -> _T | None:
+        """Publish the record, or put it into the queue and return None."""
+        tries = self._tries_first or timeout == 0
+        if tries and not self._must_wait(status := self._try(), timeout):
+            self._published = self._result(status)
+            return self._published
+        self._enqueue(-1 if timeout is None else ceil(1000 * timeout))
+        return None if tries or abi.event_sender_wait(self._sender, 0) == 0 else self._end()
+
+    def _end(self) -> _T:
+        status = self._stop()
+        self._is_stopping = True
+        self._published = self._result(status)
+        return self._published
+
+    def _withdraw(self) -> None:
+        """Take the record out of the queue, or learn that it is published."""
+        if self._sender and not self._is_stopping:
+            self._end()
+
+    def _cancel(self) -> None:
+        stopping = BackgroundCall(self._stop).start()
+        self._is_stopping = True
+        stopping.wait_briefly()
+
+    def _must_wait(self, status: int, timeout: float | None) -> bool:
+        """Return whether the result of _try leads to a wait. A delayed record never waits."""
+        return status == FULL and timeout != 0 and not self._is_delayed
+
+    def _try(self) -> int:
+        """Publish without waiting for room, and return the result of the library."""
+        raise NotImplementedError
+
+    def _enqueue(self, milliseconds: int) -> None:
+        """Start the sender. A file or a cluster ends its wait after this time, unless it is -1."""
+        raise NotImplementedError
+
+    def _result(self, status: int) -> _T:
+        """Convert the result of _try or _stop, or raise its error."""
+        raise NotImplementedError
+
+
+def wait_for_room(sender: int, timeout: float | None) -> None:
+    """Wait until the record of a sender is published or refused, or the time is over."""
+    call_and_wait(abi.event_sender_wait, (sender,), timeout, 0)
