@@ -63,42 +63,81 @@ func (r recipe) evaluate(file, expression string) string {
 
 const waitingOrders = "[o.payload for p in range(6) for o in b.peek('orders', '', p)]"
 
-func TestRecipes_OutboxSurvivesAKill(t *testing.T) {
+func TestRecipes_OutboxSendsOnceAfterAKill(t *testing.T) {
 	t.Parallel()
+	sentAfterKill := func(r recipe, line string) string {
+		r.killAfter(line)
+		r.with(`db.execute("INSERT INTO outbox VALUES (?, 'a book')", [str(uuid.uuid4())])`, "pass").run()
+		return r.evaluate("orders.db", waitingOrders)
+	}
 	for line, want := range map[string]string{
 		"INSERT INTO":    "[]",
 		"broker.create(": "['a book']",
-		"broker.send(":   "['a book', 'a book']",
-		"DELETE FROM":    "['a book', 'a book']", // before its commit
+		"broker.send(":   "['a book']",
+		"DELETE FROM":    "['a book']", // before its commit
 		"db.close()":     "['a book']",
 	} {
-		r := findRecipe(t, "outbox")
-		r.killAfter(line)
-		r.with(`db.execute("INSERT INTO outbox (item) VALUES ('a book')")`, "pass").run()
-		assert.Equal(t, want, r.evaluate("orders.db", waitingOrders), "killed after %s", line)
+		assert.Equal(t, want, sentAfterKill(findRecipe(t, "outbox"), line), "killed after %s", line)
 	}
+	withoutID := findRecipe(t, "outbox").with(", id=row_id", "")
+	assert.Equal(t, "['a book', 'a book']", sentAfterKill(withoutID, "broker.send("))
+}
+
+func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
+	t.Parallel()
+	const invoices = "b.inspect('invoices').sent"
+	for line, want := range map[string]string{`id="order-17"`: "False\n", "source =": "False\n", "sent =": "True\n"} {
+		r := findRecipe(t, "invoices")
+		r.killAfter(line)
+		assert.Equal(t, want, r.run(), "killed after %s", line)
+		assert.Equal(t, "1", r.evaluate("pipeline.db", invoices), "killed after %s", line)
+	}
+
+	many := findRecipe(t, "invoices").with(`send("orders", "a book", id="order-17")`, `send_many("orders", ["a"] * 12)`)
+	many.run()
+	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "two records of each partition")
+
+	withoutID := findRecipe(t, "invoices").with(", id=source", "")
+	withoutID.killAfter("sent =")
+	withoutID.run()
+	assert.Equal(t, "2", withoutID.evaluate("pipeline.db", invoices))
+}
+
+// scheduleIn2001 lets three processes schedule a tick that is long overdue, and returns the periodic job.
+func scheduleIn2001(r recipe) recipe {
+	for range 3 {
+		r.with("4_000_000_000.0", "1_000_000_000.0").killAfter("in every process")
+	}
+	return r
+}
+
+const dueTicks = "[tick.due for tick in b.delayed('hourly')]"
+
+func TestRecipes_PeriodicJobRunsOnceForAllProcessesAndMissedHours(t *testing.T) {
+	t.Parallel()
+	r := scheduleIn2001(findRecipe(t, "hourly"))
+	assert.Equal(t, 1, strings.Count(r.run()+r.run(), "the job runs"))
+	assert.Equal(t, "[4000003200.0]", r.evaluate("jobs.db", dueTicks))
+
+	withoutID := scheduleIn2001(findRecipe(t, "hourly").with(`id=f"hour-{hour}", `, ""))
+	assert.Equal(t, 3, strings.Count(withoutID.run(), "the job runs"))
 }
 
 func TestRecipes_PeriodicJobKeepsOneChain(t *testing.T) {
 	t.Parallel()
-	for line, want := range map[string]string{
-		"the first start": "the job runs\n",
-		"print(":          "the job runs\n",
-		"not_before":      "",
-	} {
-		r := findRecipe(t, "hourly")
+	for _, line := range []string{"schedule(int(", "the job runs"} {
+		r := scheduleIn2001(findRecipe(t, "hourly")).with("schedule()  #", "#") // only the handler schedules
 		r.killAfter(line)
-		assert.Equal(t, want, r.run()+r.run(), "killed after %s", line)
-		assert.Equal(t, "1", r.evaluate("jobs.db", "b.details('hourly').delayed"), "killed after %s", line)
+		assert.Equal(t, 1, strings.Count(r.run()+r.run(), "the job runs"), "killed after %s", line)
+		assert.Equal(t, "[4000003200.0]", r.evaluate("jobs.db", dueTicks), "killed after %s", line)
 	}
 }
 
-func TestRecipes_PeriodicJobRunsOnceForMissedHours(t *testing.T) {
+func TestRecipes_PeriodicJobOutlivesASlowClock(t *testing.T) {
 	t.Parallel()
-	r := findRecipe(t, "hourly")
-	r.with("4_000_000_000.0", "1_000_000_000.0").killAfter("not_before") // the next run was due in 2001
-	assert.Equal(t, "the job runs\n", r.run())
-	assert.Equal(t, "4000003200.0", r.evaluate("jobs.db", "b.details('hourly').next_due"))
+	r := findRecipe(t, "hourly").with("4_000_000_000.0", "1_000_000_000.0")
+	r.killAfter("the job runs") // the tick for 1,000,000,800 is due, but not by the clock of the process
+	assert.Equal(t, "[1000004400.0]", r.evaluate("jobs.db", dueTicks))
 }
 
 // signalledWorker returns the worker with two orders. Its handler sends SIGTERM, and then runs the code.

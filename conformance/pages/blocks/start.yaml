@@ -7,10 +7,12 @@ README.md:
 # ../recipe_test.go also runs the recipes under the faults that they must survive.
 broker/docs/recipes.md:
   - starts: import sqlite3
-    prints: sent 1 a book
+    prints: sent a book
+  - starts: from eventbroker
+    prints: "False"
   - starts: import time
     wrap: clock.py
-    prints: the job runs
+    prints: 1 waiting
   - starts: import time
     prints: a new code
   - starts: import time
