@@ -5,6 +5,9 @@
 // Java. They report each record to a ledger, which finds lost, changed, reordered and repeated records. Only
 // the programs in Go delay records, and work in a group that is ordered by key.
 //
+// The tests of ids have programs of their own, the tasks in task_test.go. In pipeline_test.go they repeat their sends,
+// in a file and on a cluster. In reminder_test.go they send, replace and cancel delayed records.
+//
 // `go test` runs everything in Go, and `ci/test 'Event file: kills'` adds the other languages.
 // EVENTBROKER_ROUNDS=n selects the long form with n rounds of 100 kills, which also fails where the
 // short form skips: without Java, or if the system refuses a user namespace.

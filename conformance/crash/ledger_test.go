@@ -20,6 +20,9 @@ type ledger struct {
 	letters  map[letter]bool // rejected, and not discarded
 	repeated int             // records that came again after a kill
 	problems []string
+
+	// verbs has the further lines that a test expects. Each function gets the words after its verb, with mu held.
+	verbs map[string]func(words []string)
 }
 
 // An account is what the ledger knows about a process.
@@ -78,6 +81,9 @@ func (l *ledger) enter(line string) {
 	case a != nil && verb == "settled":
 		a.records++
 		l.settled(name, stream{a.role, key}, n)
+	case a != nil && l.verbs[verb] != nil:
+		a.records++
+		l.verbs[verb](words[2:])
 	default:
 		l.complain("%s", line)
 	}

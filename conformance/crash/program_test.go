@@ -40,7 +40,12 @@ const (
 //	NAME settled KEY N       an acknowledgement or a rejection has returned true
 //
 // Any other output fails the test. A worker in Go also ends at the end of its input, when its handlers have finished.
+//
+// With the arguments "task JSON", the test program runs a [task].
 func TestMain(m *testing.M) {
+	if len(os.Args) == 3 && os.Args[1] == "task" {
+		log.Fatal(runTask(os.Args[2]))
+	}
 	if len(os.Args) != 7 || os.Args[1] != "program" {
 		os.Exit(m.Run())
 	}
@@ -55,6 +60,13 @@ func TestMain(m *testing.M) {
 	if err := work(b, name, role, os.Args[6]); err != nil {
 		log.Fatal(name, ": ", err)
 	}
+}
+
+// killSelf kills this process, and never returns.
+func killSelf() {
+	self, _ := os.FindProcess(os.Getpid())
+	kill(self)
+	select {}
 }
 
 func orderOf(group string) event.Order {
@@ -122,9 +134,7 @@ func work(b *event.Broker, name, group, maxAttempts string) error {
 	s, err := b.Serve(topic, group, func(_ context.Context, r *event.HeldRecord) error {
 		key, n, settle := r.Key(), number(r.Payload), r.Ack
 		if key == killer {
-			self, _ := os.FindProcess(os.Getpid())
-			kill(self)
-			select {}
+			killSelf()
 		}
 		if r.Payload != payload(key, n) {
 			return fmt.Errorf("%s got a wrong payload", name)

@@ -36,10 +36,10 @@ func rounds(t *testing.T) int {
 	return n
 }
 
-// A rig is a file and its processes. It keeps no connection, so that a process can be the only one.
+// A rig is a broker and its processes. It keeps no connection, so that a process can be the only one.
 type rig struct {
 	t       *testing.T
-	path    string
+	path    string // of the file, or the URLs of a cluster
 	groups  []string
 	delays  bool // send delays its records
 	ledger  *ledger
@@ -68,10 +68,25 @@ type process struct {
 
 // newRig creates a file with the topic and its groups in folder. It must be called by the goroutine of the test.
 func newRig(t *testing.T, folder string, capacity int, groups ...string) *rig {
+	r := newEmptyRig(t, filepath.Join(folder, "broker"))
+	r.groups = groups
+	b := r.open(file.Options{Capacity: capacity})
+	_, err := b.Create(topic, partitions)
+	require.NoError(t, err)
+	for _, group := range groups {
+		_, err = b.CreateGroup(topic, group, orderOf(group))
+		require.NoError(t, err)
+	}
+	require.NoError(t, b.Close())
+	return r
+}
+
+// newEmptyRig is like newRig, but creates no broker.
+func newEmptyRig(t *testing.T, path string) *rig {
 	runtime.LockOSThread() // Linux kills a child when the thread that started it ends
 	lines, output, err := pipe()
 	require.NoError(t, err)
-	r := &rig{t: t, path: filepath.Join(folder, "broker"), groups: groups, ledger: newLedger(), output: output, flushed: make(chan struct{})}
+	r := &rig{t: t, path: path, ledger: newLedger(), output: output, flushed: make(chan struct{})}
 	go func() {
 		defer func() { _ = lines.Close() }()
 		for scanner := bufio.NewScanner(lines); scanner.Scan(); {
@@ -91,14 +106,6 @@ func newRig(t *testing.T, folder string, capacity int, groups ...string) *rig {
 			t.Error(problems)
 		}
 	})
-	b := r.open(file.Options{Capacity: capacity})
-	_, err = b.Create(topic, partitions)
-	require.NoError(t, err)
-	for _, group := range groups {
-		_, err = b.CreateGroup(topic, group, orderOf(group))
-		require.NoError(t, err)
-	}
-	require.NoError(t, b.Close())
 	return r
 }
 
@@ -115,13 +122,20 @@ func (r *rig) start(with program) *process {
 	if with.language.name == "" {
 		with.language = golang
 	}
-	p := &process{program: with, name: fmt.Sprint(with.language.name, r.started), exited: make(chan struct{})}
-	r.ledger.locked(func() { r.ledger.accounts[p.name] = &account{role: p.role} })
+	p := &process{program: with, name: fmt.Sprint(with.language.name, r.started)}
 	p.cmd = exec.Command(p.language.command[0], slices.Concat(p.language.command[1:],
 		[]string{r.path, p.name, p.role, fmt.Sprint(p.sync), fmt.Sprint(cmp.Or(p.maxAttempts, event.NoLimit))})...)
 	if p.small {
 		p.cmd.Env = append(os.Environ(), switches+"="+strings.TrimSuffix("small,"+os.Getenv(switches), ","))
 	}
+	r.launch(p)
+	return p
+}
+
+// launch opens an account for the process, and starts its command.
+func (r *rig) launch(p *process) {
+	r.ledger.locked(func() { r.ledger.accounts[p.name] = &account{role: p.role} })
+	p.exited = make(chan struct{})
 	p.cmd.Stdout, p.cmd.Stderr = r.output, r.output
 	var err error
 	p.input, err = p.cmd.StdinPipe()
@@ -132,7 +146,6 @@ func (r *rig) start(with program) *process {
 		_ = p.cmd.Wait()
 	}()
 	r.running = append(r.running, p)
-	return p
 }
 
 func (p *process) hasExited() bool {
