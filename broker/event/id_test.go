@@ -143,3 +143,40 @@ func TestCancel_WakesTheCallsThatWait(t *testing.T) {
 		assert.NoError(t, <-idle)
 	})
 }
+
+// EX-36. The other ids cause rebuilds of the table, which must keep the ids of a window.
+func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
+	b := newBroker(t, 10)
+	must(b.Create("t", 1))
+	must(b.SetIDWindow("t", 0))
+	must(b.JoinWith("t", "g", "m", Rules{Order: ByKey}))
+	isDuplicate := func(id, key string) bool {
+		return must(b.SendWithReceipt(t.Context(), "t", "", SendOptions{ID: id, Key: key})).Duplicate
+	}
+	now := time.Now()
+	settleNext := func(outcome Outcome) {
+		r := must(b.NextAt("t", "g", "m", nil, 1, now)).Records[0]
+		must(b.SettleWith("t", "g", "m", r.Settle(outcome), "", now))
+	}
+	sendOthers := func() {
+		for i := range 3000 {
+			require.False(t, isDuplicate(strconv.Itoa(i), ""))
+			settleNext(Ack)
+		}
+	}
+	isDuplicate("dead letter", "a")
+	settleNext(Reject)
+	isDuplicate("in flight", "a")
+	inFlight := must(b.NextAt("t", "g", "m", nil, 1, now)).Records[0]
+	isDuplicate("held back", "a")
+	must(b.Redeliver("t", "g", Deliveries(must(b.DeadLetters("t", "g")))))
+	sendOthers()
+	assert.True(t, isDuplicate("in flight", "a"))
+
+	must(b.SettleWith("t", "g", "m", inFlight.Settle(Ack), "", now))
+	require.Equal(t, "dead letter", must(b.NextAt("t", "g", "m", nil, 1, now)).Records[0].ID())
+	sendOthers()
+	assert.True(t, isDuplicate("held back", "a"), "behind the dead letter")
+	assert.False(t, isDuplicate("in flight", "a"))
+	assert.False(t, isDuplicate("dead letter", "a"))
+}

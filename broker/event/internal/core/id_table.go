@@ -19,6 +19,11 @@ type idShard struct {
 	used  int
 }
 
+// An idFilter reports whether a table must keep the id with this place.
+type idFilter func(stored.IDPlace) bool
+
+func keepAll(stored.IDPlace) bool { return true }
+
 // slotSeed keeps senders from choosing ids that all get the same slot.
 var slotSeed = rand.Uint64() | 1
 
@@ -50,11 +55,11 @@ func (t *idTable) get(id stored.IDHash) (stored.IDPlace, bool) {
 	return stored.IDPlace{}, false
 }
 
-// put adds or replaces an id. It may remove the ids for which keeps is false.
-func (t *idTable) put(id stored.ID, keeps func(stored.IDPlace) bool) {
+// put adds or replaces an id. It calls newFilter only if it must rebuild the shard.
+func (t *idTable) put(id stored.ID, newFilter func() idFilter) {
 	s := t.shard(id.Hash)
 	if 5*s.used >= 4*len(s.tags) {
-		s.rebuild(keeps)
+		s.rebuild(newFilter())
 	}
 	s.put(&id)
 }
@@ -69,7 +74,7 @@ func (s *idShard) put(id *stored.ID) {
 }
 
 // rebuild removes the ids for which keeps is false, and leaves room for as many new ids as it keeps.
-func (s *idShard) rebuild(keeps func(stored.IDPlace) bool) {
+func (s *idShard) rebuild(keeps idFilter) {
 	const leastSlots = 16
 	old := *s
 	for i, tag := range old.tags {
@@ -88,7 +93,7 @@ func (s *idShard) rebuild(keeps func(stored.IDPlace) bool) {
 }
 
 // sweep removes all ids for which keeps is false.
-func (t *idTable) sweep(keeps func(stored.IDPlace) bool) {
+func (t *idTable) sweep(keeps idFilter) {
 	for i := range t {
 		if t[i].used > 0 {
 			t[i].rebuild(keeps)

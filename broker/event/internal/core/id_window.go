@@ -94,7 +94,7 @@ func (t *topicState) endPeriods(now int64) bool {
 	case t.replicated.isFile():
 		t.dropEndedRuns()
 	case len(ids.Periods) == 0: // the topic gets no ids that would cause a rebuild
-		ids.recent.sweep(t.isRemembered)
+		ids.recent.sweep(t.newIDFilter())
 	}
 	return true
 }

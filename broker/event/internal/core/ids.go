@@ -122,12 +122,46 @@ func (t *topicState) holdsBack(e *entry, offset int64) bool {
 // rememberID begins the window of an id whose record has entered the log at this place.
 func (t *topicState) rememberID(id stored.IDHash, place stored.IDPlace) {
 	place.Number = t.joinPeriod()
-	t.ids.recent.put(stored.ID{Hash: id, Place: place}, t.mayBeRemembered)
+	t.ids.recent.put(stored.ID{Hash: id, Place: place}, t.newIDFilter)
 }
 
-// mayBeRemembered is isRemembered, but reads no block. A file removes its forgotten ids at a checkpoint.
-func (t *topicState) mayBeRemembered(place stored.IDPlace) bool {
-	return t.replicated.isFile() || t.isRemembered(place)
+// newIDFilter returns isRemembered for many ids, until the topic changes. In a file, the filter keeps every id, because
+// it would have to read blocks, and the next checkpoint removes the forgotten ones.
+func (t *topicState) newIDFilter() idFilter {
+	if t.replicated.isFile() {
+		return keepAll
+	}
+	var firstKept [base.MaxPartitions]int64
+	var known uint64 // set of the partitions that firstKept has
+	return func(place stored.IDPlace) bool {
+		if place.Number > t.ids.Ended || place.Gone {
+			return place.Number > t.ids.Ended
+		}
+		i := int(place.Partition)
+		if known&base.Bit(i) == 0 {
+			known |= base.Bit(i)
+			firstKept[i] = t.firstKept(i)
+		}
+		return place.Offset >= firstKept[i] && t.isKept(i, place.Offset) // most ids need no search of the windows
+	}
+}
+
+// firstKept returns the lowest offset for which isKept is true.
+func (t *topicState) firstKept(partition int) int64 {
+	first := t.earliest(partition)
+	for _, g := range t.groups {
+		if g.keys == nil {
+			continue
+		}
+		for _, e := range g.keys.windows[partition].entries {
+			if !e.Letter {
+				first = min(first, e.Offset)
+			} else if e.backlog.len() > 0 {
+				first = min(first, t.heldBackAt(e, 0).Number)
+			}
+		}
+	}
+	return first
 }
 
 // checkIDRoom returns an error if the ids alone fill the budget (EX-38). Otherwise they could grow without limit,

@@ -127,7 +127,7 @@ func (t *topicState) restoreIDs(saved *stored.IDs) {
 	t.ids.IDs = *saved
 	t.ids.Recent = nil
 	for _, id := range saved.Recent {
-		t.ids.recent.put(id, func(stored.IDPlace) bool { return true })
+		t.ids.recent.put(id, func() idFilter { return keepAll })
 	}
 	t.countIDs(saved.Count())
 	t.schedulePeriodEnd()

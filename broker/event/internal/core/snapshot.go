@@ -76,8 +76,9 @@ func (t *topicState) snapshotIDs() *stored.IDs {
 	}
 	copied := t.ids.IDs
 	copied.Periods = slices.Clone(copied.Periods)
+	keeps := t.newIDFilter()
 	for id := range t.ids.recent.all {
-		if t.mayBeRemembered(id.Place) {
+		if keeps(id.Place) {
 			copied.Recent = append(copied.Recent, id)
 		}
 	}
