@@ -79,9 +79,11 @@ func (r *wordReader) failFrame(format string, values ...any) {
 	r.fail(cmp.Or(r.name, "frame"), format, values...)
 }
 
+func (r *wordReader) failAtEnd() { r.failFrame("ends at byte %d inside a value", r.read+len(r.left)) }
+
 func (r *wordReader) take(n int) []byte {
 	if n > len(r.left) {
-		r.failFrame("ends at byte %d inside a value", r.read+len(r.left))
+		r.failAtEnd()
 		return nil
 	}
 	taken := r.left[:n]
@@ -90,11 +92,16 @@ func (r *wordReader) take(n int) []byte {
 	return taken
 }
 
+// readNumber does not call take, because a send reads many numbers and the compiler does not inline that call.
 func (r *wordReader) readNumber() int64 {
-	if word := r.take(wordSize); word != nil {
-		return int64(binary.LittleEndian.Uint64(word))
+	if len(r.left) < wordSize {
+		r.failAtEnd()
+		return 0
 	}
-	return 0
+	n := binary.LittleEndian.Uint64(r.left)
+	r.left = r.left[wordSize:]
+	r.read += wordSize
+	return int64(n)
 }
 
 // readNarrow reads a number that must fit in the type T.
@@ -123,6 +130,8 @@ func (r *wordReader) readBytes() (bytes []byte, ok bool) {
 	switch {
 	case n == -1 || r.err != nil:
 		return nil, false
+	case n == 0:
+		return r.left[:0], true
 	case n < -1 || n > int64(len(r.left)):
 		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, r.read-wordSize, len(r.left))
 		return nil, false
