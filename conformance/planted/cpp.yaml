@@ -99,9 +99,22 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: start_send drops partition, after: eb_event_sender_later(, at: '«partition»,', to: '-1', test: Stub.StartSend}
   - {what: start_send drops payload, after: eb_event_sender_later(, at: '«payload.size()»', to: '0', test: Stub.StartSend}
   - {what: start_send delay is too short, at: '«options.delay.count()»', to: «» / 1000, test: Stub.StartSendDelays}
-  - {what: start_send drops not_before, at: '«detail::not_before_ms(options)»', to: '0', test: Stub.StartSendDelays}
-  - {what: send_many drops timeout, at: 'send_many(records, «timeout»', to: 'std::chrono::milliseconds(0)'}
-  - {what: send_many waits by default, at: 'timeout = std::chrono::milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
+  - {what: start_send drops not_before, at: '«detail::not_before_ms(options.not_before)»', to: '0', test: Stub.StartSendDelays}
+  - {what: send_many drops timeout, at: 'send_many( records, «timeout»', to: 'std::chrono::milliseconds(0)'}
+  - {what: send_many waits by default, after: 'send_many(Text topic, const std::vector<ProducerRecord> &records, std::optional', at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
+  - {what: send_many with an id drops timeout, at: 'receipts(topic, records, «timeout»)', to: 'std::chrono::milliseconds(0)', test: Stub.SendManyKeepsEachOption}
+  - {what: send with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
+  - {what: send with an id waits by default, after: Receipt send_with_receipt(, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
+  - {what: receipts of a batch with an id drop timeout, at: 'with_receipts(records, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
+  - {what: receipts of a batch with an id wait by default, after: send_many_with_receipts(Text, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
+  - {what: a sender with an id has a timeout, at: '«-1», &sender', to: '1000', test: Stub.TimeoutsWithReceipts}
+  - {what: cancel is always true, at: '«detail::check(eb_event_cancel(handle(), topic.data(), topic.size(), id.data(), id.size())) == 1»', to: «» || true}
+  - {what: cancel shortens the id, at: '«id.size()»', to: '«» > 1 ? «» - 1 : «»'}
+  - {what: set_id_window is too short, at: '«window.count()»', to: «» / 1000}
+  - {what: set_id_window returns 0, at: '«detail::check(eb_event_set_id_window(handle(), topic.data(), topic.size(), window.count()))»', to: «» * 0}
+  - {what: delayed drops after_due, at: '«after_due->since_1970().count()»', to: '0'}
+  - {what: delayed drops after_sequence, at: '«after_sequence.value("after_sequence")»', to: '0'}
+  - {what: delayed drops max_records, after: eb_event_delayed(, at: '«max_records.value("max_records")»', to: EB_EVENT_MAX_PAGE}
   - {what: start_send_many has one position, at: 'sender, «records.size()»', to: '1', test: Stub.StartSendMany}
   - {what: poll drops max_records, at: 'limit = «max_records.value("max_records")»', to: EB_EVENT_MAX_RECORDS}
   - {what: ack drops partition, after: eb_event_ack(, at: '«partition.value("partition")»', to: '0'}
@@ -157,7 +170,7 @@ bindings/cpp/include/eventbroker/send_options.hpp:
   - {what: send drops the names of headers, at: '«header.name»', to: 'std::string()'}
   - {what: send drops the values of headers, at: '«header.value»', to: 'std::string()'}
   - {what: send delay is too short, at: '«options.delay.count()»', to: «» / 1000}
-  - {what: send not_before is in seconds, at: '«options.not_before->since_1970().count()»', to: «» / 1000}
+  - {what: send not_before is in seconds, at: '«not_before->since_1970().count()»', to: «» / 1000}
   - {what: send timeout is too short, at: '«check_time("timeout", *options.timeout).count()»', to: «» / 1000}
   - {what: no limit for send becomes 0, at: 'timeout).count() : «-1»', to: '0', test: Stub.Timeouts}
   - {what: send waits by default, at: 'timeout = std::chrono::milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
@@ -167,7 +180,21 @@ bindings/cpp/include/eventbroker/send_options.hpp:
 bindings/cpp/include/eventbroker/producer_record.hpp:
   - {what: ProducerRecord drops key, at: ' key(«std::move(its_key)»)', to: Key(), test: Stub.StartSendMany}
   - {what: ProducerRecord drops headers, at: ' headers(«std::move(its_headers)»)', to: 'std::vector<Header>()', test: Stub.StartSendMany}
-  - {what: send_many drops partition, at: '«partition_of(record, i)»', to: '-1'}
+  - {what: set_id drops the id, at: 'id_ = «text.string()»', to: 'std::string()'}
+  - {what: set_delay in a batch with an id is too short, at: 'delay_ = «duration»', to: «» / 1000}
+  - {what: set_not_before in a batch with an id has no effect, at: 'not_before_ = «due»', to: 'std::optional<Time>()'}
+  - {what: set_replace with an id has no effect, at: 'replace_ = «on»', to: 'false'}
+
+bindings/cpp/include/eventbroker/send_records.hpp:
+  - {what: send with an id drops partition, at: '«check_partition(record.partition)»', to: '-1'}
+  - {what: send with an id always replaces, at: '«record.replace()» ? 1', to: '«» || record.delay().count() > 0'}
+  - {what: send_many drops an id, at: '«!record.id().empty()»', to: 'false', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many without an id drops delay, at: '«record.delay().count() != 0»', to: 'false', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many without an id drops not_before, at: '«record.not_before()» ||', to: 'std::optional<Time>()', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many without an id drops replace, at: '|| «record.replace()»', to: 'false', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many with an id returns no partition, at: '«receipt.partition»', to: '0', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many with an id returns no offset, at: '«receipt.offset»', to: '0', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many drops partition, at: '«partition_of(records[i], i)»', to: '-1'}
   - {what: send_many takes a negative partition for any, at: '«partition < 0»', to: 'false'}
   - {what: send_many drops payload, at: '«record.payload»', to: 'std::string()'}
   - {what: send_many time is in seconds, at: '«record.time->since_1970().count()»', to: «» / 1000}
@@ -175,7 +202,17 @@ bindings/cpp/include/eventbroker/producer_record.hpp:
   - {what: send_many drops key, at: '«record.key».text()', to: Key()}
   - {what: send_many drops the names of headers, at: '«header.name»', to: 'std::string()'}
   - {what: send_many drops the values of headers, at: '«header.value»', to: 'std::string()'}
-  - {what: send_many timeout is too short, at: '«check_timeout(timeout)»', to: «» / 1000}
+  - {what: send_many timeout is too short, at: 'timeout_ms = «check_timeout(timeout)»', to: «» / 1000}
+
+bindings/cpp/include/eventbroker/receipt.hpp:
+  - {what: the receipt of an id has no partition, at: '«written.partition»', to: '0'}
+  - {what: the receipt of an id has no offset, at: '«written.offset»', to: '0'}
+  - {what: the receipt of an id is never a duplicate, at: '«written.duplicate == 1»', to: 'false'}
+  - {what: each id of a batch gets the first receipt, at: 'written.data()[«i»]', to: '0'}
+
+bindings/cpp/include/eventbroker/delayed_record.hpp:
+  - {what: delayed due is in seconds, at: '«header.due_ms»', to: «» / 1000}
+  - {what: delayed has no sequence, at: '«header.sequence»', to: '0'}
 
 bindings/cpp/include/eventbroker/sender.hpp:
   - {what: Sender timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.SenderWaits}
@@ -189,8 +226,13 @@ bindings/cpp/include/eventbroker/topic.hpp:
   - {what: publish by handle drops payload, after: eb_event_topic_publish(, at: '«payload.size()»', to: '0', on: cpp-handles}
   - {what: send by handle drops partition, at: 'handle(), «partition», payload', to: '-1', on: cpp-handles}
   - {what: send by handle drops payload, after: eb_event_topic_send_later(, at: '«payload.size()»', to: '0', on: cpp-handles}
-  - {what: send_many by handle drops timeout, at: 'send_many(records, «timeout»', to: 'std::chrono::milliseconds(0)', on: cpp-handles}
-  - {what: send_many by handle waits by default, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
+  - {what: send_many by handle drops timeout, at: 'send_many( records, «timeout»', to: 'std::chrono::milliseconds(0)', on: cpp-handles}
+  - {what: send_many by handle waits by default, after: send_many(const, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
+  - {what: send_many by handle with an id drops timeout, at: 'receipts(records, «timeout»);', to: 'std::chrono::milliseconds(0)', test: Stub.SendManyKeepsEachOption}
+  - {what: send by handle with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
+  - {what: send by handle with an id waits by default, after: Receipt send_with_receipt(, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
+  - {what: receipts by handle of a batch with an id drop timeout, after: 'detail::send_many_with_receipts(', at: '«timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
+  - {what: receipts by handle of a batch with an id wait by default, after: send_many_with_receipts(const, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
   - {what: poll by handle drops topic, at: 'topic = «name_»', to: 'std::string()', on: cpp-handles}
   - {what: Topic join takes group for member, at: 'consumer(group, «member»)', to: group, test: Stub.TopicJoins}
 
@@ -250,6 +292,7 @@ bindings/cpp/include/eventbroker/attributes.hpp:
   - {what: attributes have no key, at: '«after_time().string()»', to: 'std::string()'}
   - {what: attributes have no headers, at: 'if («empty()»)', to: 'true'}
   - {what: attributes have headers without values, at: 'Header{frame.string(), «frame.string()»}', to: '«».substr(0, 0)'}
+  - {what: attributes have no id, at: '«frame.reached(frame_.data() + frame_.size())»', to: 'true'}
   - {what: attributes time is in seconds, at: '«frame_[0]»', to: «» / 1000}
   - {what: header ignores the name, at: '«header.name == name»', to: 'true'}
 

@@ -39,6 +39,7 @@ set(threads
     next_test.cpp
     send_test.cpp
     send_many_test.cpp
+    id_test.cpp
     records_test.cpp
     service_test.cpp
     churn_test.cpp

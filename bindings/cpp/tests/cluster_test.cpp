@@ -226,6 +226,19 @@ TEST_F(Cluster, AnIdleServiceAndLoopLogAnOutage) {
     close(file);
 }
 
+TEST_F(Cluster, AnIdResolvesTheUnknownOutcomeOfASender) {
+    broker.join("t", "g", "m");
+    broker.send("t", "b");
+    ProducerRecord record("c");
+    record.set_id("i");
+    EventBroker impatient = connect(1s);
+    Sender sender = impatient.start_send_many("t", {record});
+    ASSERT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
+    EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0)); // publishes the record
+    while_silent([&] { EXPECT_THROW(sender.stop(), unknown_outcome_error); });
+    EXPECT_EQ(broker.send_with_receipt("t", record), (Receipt{0, 2, true}));
+}
+
 TEST_F(Cluster, AServiceStopsDuringAnOutage) {
     Service service = broker.serve("t", "g", [](const HeldRecord &) {});
     service.wait_idle(hang_limit);

@@ -28,6 +28,21 @@ TEST_F(File, BatchesHaveTheLimitOfTheFile) {
     EXPECT_EQ(broker.publish_many("t", {{0, std::string(2000, 'a')}, {0, "b"}}), (std::vector<std::int64_t>{0, 1}));
 }
 
+TEST_F(File, SendersKnowTheirResultAfterClose) {
+    EventBroker broker = EventBroker::open(path, {1});
+    broker.create("t", 1);
+    broker.join("t", "g", "m");
+    broker.send("t", "first");
+    Sender published = broker.start_send("t", "published");
+    Sender waiting = broker.start_send("t", "waiting");
+    ASSERT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
+    EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0));
+    broker.close();
+    EXPECT_EQ(published.stop(), (BrokerPosition{0, 1}));
+    EXPECT_THROW(waiting.stop(), closed_error);
+    EXPECT_EQ(EventBroker::open(path).inspect("t").sent, 2);
+}
+
 TEST_F(File, OpenWarnsOfUndoneCalls) {
     EventBroker broker = EventBroker::open(path);
     broker.create("t", 1);

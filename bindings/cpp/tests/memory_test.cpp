@@ -114,6 +114,21 @@ TEST(Memory, FailedSendHasNoEffect) {
     EXPECT_EQ(taken.records.at(0).attributes.key(), options.key.text());
 }
 
+TEST(Memory, FailedCallsHideNoReceipt) {
+    EventBroker broker(100);
+    broker.create("t", 1);
+    std::vector<eventbroker::ProducerRecord> records(20, "x");
+    records[0].set_id("first");
+    EXPECT_GE(failures_until_success([&] { broker.send_many_with_receipts("t", records); }), 3);
+    records[0].set_id("second");
+    EXPECT_GE(failures_until_success([&] { broker.send_many("t", records); }), 4);
+    eventbroker::Sender sender = broker.start_send_many("t", records);
+    std::vector<eventbroker::Receipt> receipts;
+    EXPECT_EQ(failures_until_success([&] { receipts = sender.stop_with_receipts(); }), 2);
+    EXPECT_EQ(receipts.at(0), (eventbroker::Receipt{0, 20, true}));
+    EXPECT_EQ(receipts.at(1), (eventbroker::Receipt{0, 40, false}));
+}
+
 TEST(Memory, NextReturnsWhatItHasSettled) {
     EventBroker broker(2);
     broker.create("t", 1);

@@ -26,6 +26,17 @@ template <typename Record>
 struct RetriesWithZero<Record, std::void_t<decltype(std::declval<Record>().retry(0))>> : std::true_type {};
 static_assert(!RetriesWithZero<HeldRecord>::value);
 
+TEST(Released, AProducerRecordUnpacksIntoFiveMembers) {
+    ProducerRecord record("a", "k", {{"n", "v"}});
+    auto &[payload, key, headers, partition, time] = record;
+    static_assert(std::is_same_v<decltype(payload), std::string>);
+    EXPECT_TRUE(&payload == &record.payload && &key == &record.key && &headers == &record.headers);
+    EXPECT_TRUE(&partition == &record.partition && &time == &record.time);
+    const auto [copy, its_key, its_headers, its_partition, its_time] = record;
+    static_assert(std::is_same_v<decltype(copy), const std::string>);
+    EXPECT_EQ(copy, "a");
+}
+
 TEST(Released, MethodsHaveAnAddress) {
     EventBroker broker(2);
     broker.create("t", 1);

@@ -7,6 +7,7 @@
 #include <eventbroker/message.hpp>
 #include <eventbroker/pubsub.hpp>
 
+#include <algorithm>
 #include <sstream>
 
 namespace {
@@ -85,6 +86,35 @@ int64_t eb_event_send_many(uint64_t, const char *, int64_t, const void *, int64_
 
 int64_t eb_event_topic_send_many(uint64_t, const void *, int64_t, int64_t, int64_t timeout, eb_event_position *) {
     return note("topic send_many ", timeout);
+}
+
+int64_t eb_event_send_record(uint64_t, const char *, int64_t, const void *record, int64_t, int64_t timeout,
+                             eb_event_receipt *) {
+    return note("send_record ", timeout, " partition=", *static_cast<const int64_t *>(record));
+}
+
+int64_t eb_event_topic_send_record(uint64_t, const void *, int64_t, int64_t timeout, eb_event_receipt *) {
+    return note("topic send_record ", timeout);
+}
+
+int64_t eb_event_send_records(uint64_t, const char *, int64_t, const void *, int64_t, int64_t count, int64_t timeout,
+                              eb_event_receipt *receipts) {
+    std::fill_n(receipts, count, eb_event_receipt{2, 3, 0});
+    return note("send_records ", timeout);
+}
+
+int64_t eb_event_topic_send_records(uint64_t, const void *, int64_t, int64_t count, int64_t timeout,
+                                    eb_event_receipt *receipts) {
+    std::fill_n(receipts, count, eb_event_receipt{});
+    return note("topic send_records ", timeout);
+}
+
+/// Also starts a real sender.
+int64_t eb_event_sender_records(uint64_t broker, const char *topic, int64_t topic_len, const void *records,
+                                int64_t records_len, int64_t count, int64_t timeout, uint64_t *sender) {
+    note("sender_records ", timeout);
+    const auto real = reinterpret_cast<decltype(&eb_event_sender_records)>(library_function("eb_event_sender_records"));
+    return real(broker, topic, topic_len, records, records_len, count, timeout, sender);
 }
 
 int64_t eb_event_sender_wait(uint64_t, int64_t timeout) { return note("sender ", timeout); }
@@ -256,6 +286,38 @@ TEST_F(Stub, Timeouts) {
     EXPECT_NOTED(broker.serve("t", "g", [](const HeldRecord &) {}).wait_idle(), "service 10000");
     EXPECT_NOTED(PubSub().wait_idle(), "pubsub wait_idle 10000");
     EXPECT_NOTED(PubSub().wait_idle(7s), "pubsub wait_idle 7000");
+}
+
+TEST_F(Stub, TimeoutsWithReceipts) {
+    Topic topic = broker.topic("t");
+    EXPECT_NOTED(broker.send_with_receipt("t", "x"), "send_record 0 partition=-1");
+    EXPECT_NOTED(broker.send_with_receipt("t", "x", 7s), "send_record 7000 partition=-1");
+    EXPECT_NOTED(topic.send_with_receipt("x"), "topic send_record 0");
+    EXPECT_NOTED(topic.send_with_receipt("x", 7s), "topic send_record 7000");
+    EXPECT_NOTED(broker.send_many_with_receipts("t", {"x"}), "send_records 0");
+    EXPECT_NOTED(broker.send_many_with_receipts("t", {"x"}, 7s), "send_records 7000");
+    EXPECT_NOTED(topic.send_many_with_receipts({"x"}), "topic send_records 0");
+    EXPECT_NOTED(topic.send_many_with_receipts({"x"}, 7s), "topic send_records 7000");
+    EXPECT_NOTED(broker.start_send_many("t", {"x"}), "sender_records -1");
+}
+
+// The kit calls send_many_with_receipts for a batch with ids.
+TEST_F(Stub, SendManyKeepsEachOption) {
+    const ProducerRecord records[] = {ProducerRecord("x").set_id("i"), ProducerRecord("x").set_delay(1s),
+                                      ProducerRecord("x").set_not_before(system_clock::now()),
+                                      ProducerRecord("x").set_replace()};
+    for (const ProducerRecord &record : records) {
+        EXPECT_EQ(broker.send_many("t", {"plain", record}, 7s), (std::vector<BrokerPosition>{{2, 3}, {2, 3}}));
+        EXPECT_EQ(noted, "send_records 7000");
+        EXPECT_NOTED(broker.topic("t").send_many({record}, 7s), "topic send_records 7000");
+    }
+}
+
+TEST_F(Stub, StopWithReceipts) {
+    ProducerRecord record("a");
+    record.set_id("i").partition = 2;
+    EXPECT_EQ(broker.start_send_many("t", {record, record}).stop_with_receipts(),
+              (std::vector<Receipt>{{2, 0, false}, {2, 0, true}}));
 }
 
 TEST_F(Stub, SenderWaits) {

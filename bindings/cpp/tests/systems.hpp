@@ -32,6 +32,11 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { (void)broker.start_send("t", "x"); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.send_many("t", {"x"}); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.start_send_many("t", {"x"}); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.send_with_receipt("t", "x"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.send_many_with_receipts("t", {"x"}); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.cancel("t", "i"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.set_id_window("t", {}); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.delayed("t", std::nullopt, 0, 1); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.poll("t", "g", "m", 1); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.ack("t", "g", "m", 0, 0); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.retry("t", "g", "m", 0, 0); }), "");

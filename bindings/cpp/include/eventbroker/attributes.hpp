@@ -1,4 +1,4 @@
-/// attributes.hpp - Attributes: the key, the headers and the time of a record.
+/// attributes.hpp - Attributes: the key, the headers, the time and the id of a record.
 ///
 ///     broker.send("orders", "a book", {"customer-7", {{"traceparent", trace}}});
 ///     for (const eventbroker::HeldRecord &record : broker.consume("orders", "billing")) {
@@ -46,7 +46,7 @@ inline std::ostream &operator<<(std::ostream &out, const Header &header) {
     return out << "Header(" << detail::Excerpt{header.name} << ", " << detail::Excerpt{header.value} << ")";
 }
 
-/// The key, the headers and the time of a record. A record that was not published with send() has none of them.
+/// The key, the headers, the time and the id of a record. A record from publish() has none of them.
 class Attributes {
   public:
     Attributes() = default;
@@ -65,7 +65,7 @@ class Attributes {
             return {};
         }
         detail::WordReader frame = after_time();
-        frame.string(); // the key
+        frame.skip_string(); // the key
         return frame.list([&] { return Header{frame.string(), frame.string()}; });
     }
 
@@ -85,6 +85,20 @@ class Attributes {
         return std::chrono::time_point<std::chrono::system_clock, std::chrono::milliseconds>(since_1970);
     }
 
+    /// Returns the id, or "" if the record has none. See ProducerRecord::set_id.
+    [[nodiscard]] std::string id() const {
+        if (frame_.empty()) {
+            return "";
+        }
+        detail::WordReader frame = after_time();
+        frame.skip_string(); // the key
+        frame.each([&] {     // the headers
+            frame.skip_string();
+            frame.skip_string();
+        });
+        return frame.reached(frame_.data() + frame_.size()) ? std::string() : frame.string();
+    }
+
     friend bool operator==(const Attributes &a, const Attributes &b) { return a.frame_ == b.frame_; }
     friend bool operator!=(const Attributes &a, const Attributes &b) { return !(a == b); }
 
@@ -101,10 +115,13 @@ class Attributes {
     std::vector<std::int64_t> frame_;
 };
 
-/// Prints Attributes("customer-7", [Header("traceparent", "00-…")], 1700000000000).
+/// Prints Attributes("customer-7", [Header("traceparent", "00-…")], 1700000000000, id="order-17"). It leaves out a
+/// missing id.
 inline std::ostream &operator<<(std::ostream &out, const Attributes &attributes) {
-    return out << "Attributes(" << detail::Excerpt{attributes.key()} << ", " << detail::Printed{attributes.headers()}
-               << ", " << attributes.time().time_since_epoch().count() << ")";
+    out << "Attributes(" << detail::Excerpt{attributes.key()} << ", " << detail::Printed{attributes.headers()} << ", "
+        << attributes.time().time_since_epoch().count();
+    const std::string id = attributes.id();
+    return (id.empty() ? out : out << ", id=" << detail::Printed{id}) << ")";
 }
 
 namespace detail {

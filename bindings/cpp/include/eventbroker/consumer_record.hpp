@@ -24,7 +24,7 @@ struct ConsumerRecord {
     std::string payload;
     std::int32_t attempt;    ///< 1 plus the number of failed attempts
     std::int64_t delivery;   ///< number of this delivery; the broker never uses it again
-    Attributes attributes{}; ///< key, headers and time
+    Attributes attributes{}; ///< key, headers, time and id
 };
 
 [[nodiscard]] inline bool operator==(const ConsumerRecord &a, const ConsumerRecord &b) {

@@ -15,6 +15,7 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/batch.hpp>
 #include <eventbroker/consumer_record.hpp>
+#include <eventbroker/delayed_record.hpp>
 #include <eventbroker/description.hpp>
 #include <eventbroker/details.hpp>
 #include <eventbroker/error.hpp>
@@ -26,9 +27,11 @@
 #include <eventbroker/order.hpp>
 #include <eventbroker/pending_record.hpp>
 #include <eventbroker/producer_record.hpp>
+#include <eventbroker/receipt.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/records.hpp>
 #include <eventbroker/send_options.hpp>
+#include <eventbroker/send_records.hpp>
 #include <eventbroker/sender.hpp>
 #include <eventbroker/service.hpp>
 #include <eventbroker/topic.hpp>
@@ -69,8 +72,8 @@ EVENTBROKER_VISIBLE inline void close_event_broker(std::uint64_t broker) noexcep
 /// The names of topics, groups and members have 1 to 64 characters: letters A-Z and a-z, digits, _ and -.
 /// BrokerOptions::kafka_limits allows more.
 ///
-/// Any number of threads may use the same object. Each call is atomic, and only send(), send_many(), wait_idle() and
-/// the calls of Consumer that begin with next wait. But do not move or destroy the object during another call.
+/// Any number of threads may use the same object. Each call is atomic, and only wait_idle(), the calls that begin with
+/// send, and those of Consumer that begin with next wait. But do not move or destroy the object during another call.
 ///
 /// Workers that wait for records, retry them and give up use consume() or serve(). If you use the same names many
 /// times, look them up once with topic() and Topic::consumer().
@@ -285,7 +288,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
         detail::call_with(options, [&](std::int64_t partition, auto... attributes) {
             return eb_event_sender_later(handle(), topic.data(), topic.size(), partition, payload.data(),
                                          payload.size(), attributes..., options.delay.count(),
-                                         detail::not_before_ms(options), &sender);
+                                         detail::not_before_ms(options.not_before), &sender);
         });
         return Sender(sender, 1);
     }
@@ -299,19 +302,57 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     std::vector<BrokerPosition>
     send_many(Text topic, const std::vector<ProducerRecord> &records,
               std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
-        return detail::send_many(records, timeout, [&](auto... rest) {
-            return eb_event_send_many(handle(), topic.data(), topic.size(), rest...);
+        return detail::send_many(
+            records, timeout,
+            [&](auto... rest) { return eb_event_send_many(handle(), topic.data(), topic.size(), rest...); },
+            [&] { return send_many_with_receipts(topic, records, timeout); });
+    }
+
+    /// Does the same as send() for a record that may have an id, and waits like send_many():
+    ///
+    ///     broker.send_with_receipt("orders", ProducerRecord("a book", "customer-7").set_id("order-17"), 10s);
+    ///
+    /// If the topic remembers the id, nothing changes, and the receipt is that of the first send, with duplicate set.
+    /// So you can repeat a call that has thrown. On a cluster, a call whose records all have ids waits for a late
+    /// answer until its timeout is over, even if ConnectOptions::timeout is shorter.
+    Receipt send_with_receipt(Text topic, const ProducerRecord &record,
+                              std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
+        return detail::send_with_receipt(record, timeout, [&](auto... rest) {
+            return eb_event_send_record(handle(), topic.data(), topic.size(), rest...);
+        });
+    }
+
+    /// Does the same as send_many(), but also tells which records were duplicates; see send_with_receipt(). A record is
+    /// also a duplicate if an earlier record of the batch has its id.
+    std::vector<Receipt>
+    send_many_with_receipts(Text topic, const std::vector<ProducerRecord> &records,
+                            std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
+        return detail::send_many_with_receipts(records, timeout, [&](auto... rest) {
+            return eb_event_send_records(handle(), topic.data(), topic.size(), rest...);
         });
     }
 
     /// Does the same as send_many(), but returns at once. Use the Sender to wait for room or to cancel, and get the
-    /// result from Sender::stop_many.
+    /// result from Sender::stop_many or stop_with_receipts.
     [[nodiscard]] Sender start_send_many(Text topic, const std::vector<ProducerRecord> &records) {
         std::uint64_t sender = 0;
-        detail::call_with(records, [&](auto... batch) {
-            return eb_event_sender_many(handle(), topic.data(), topic.size(), batch..., &sender);
+        detail::call_with(records, true, [&](auto... batch) {
+            return eb_event_sender_records(handle(), topic.data(), topic.size(), batch..., -1, &sender);
         });
         return Sender(sender, records.size());
+    }
+
+    /// Removes the delayed record with this id, and returns true. The topic then does not remember the id. It returns
+    /// false if no delayed record has the id, for example because the record is published already.
+    bool cancel(Text topic, Text id) {
+        return detail::check(eb_event_cancel(handle(), topic.data(), topic.size(), id.data(), id.size())) == 1;
+    }
+
+    /// Sets how long the topic remembers an id after its record has entered the partition, from 0 through 3,650 days,
+    /// and returns the earlier window. The default is an hour. An id is also remembered while its record is kept.
+    std::chrono::milliseconds set_id_window(Text topic, std::chrono::milliseconds window) {
+        return std::chrono::milliseconds(
+            detail::check(eb_event_set_id_window(handle(), topic.data(), topic.size(), window.count())));
     }
 
     /// Returns the next records for the member: at most one from each partition that it owns, and at most
@@ -398,9 +439,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Returns the totals of the topic and of each group at one instant.
     ///
-    /// inspect(), pending(), peek() and failures_after() change nothing and add no group. On a cluster they may miss
-    /// the latest calls of other connections. max_records is from 1 through 1,000. A list also ends when its records
-    /// reach 4 MiB. A group that does not exist has no records.
+    /// inspect(), pending(), peek(), delayed() and failures_after() change nothing and add no group. On a cluster they
+    /// may miss the latest calls of other connections. max_records is from 1 through 1,000. A list also ends when its
+    /// records reach 4 MiB. A group that does not exist has no records.
     [[nodiscard]] TopicStatus inspect(Text topic) {
         return detail::with_buffer<std::int64_t>(
             [&](std::int64_t *frame, std::int64_t size) {
@@ -423,6 +464,20 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
                                                    Integer max_records) {
         return read_list(eb_event_peek, detail::read_records, topic, group, partition.value("partition"),
                          offset.value("offset"), max_records.value("max_records"));
+    }
+
+    /// Returns one page of the topic's delayed records, sorted by due and then by sequence. Begin with std::nullopt and
+    /// 0, and then pass these two fields of the last record, until a page is empty. See inspect() for the limits.
+    [[nodiscard]] std::vector<DelayedRecord> delayed(Text topic, std::optional<Time> after_due, Integer after_sequence,
+                                                     Integer max_records) {
+        const std::int64_t due = after_due ? after_due->since_1970().count() : 0;
+        return detail::with_buffer<eb_event_delayed_record>(
+            [&](eb_event_delayed_record *frame, std::int64_t size) {
+                return eb_event_delayed(handle(), topic.data(), topic.size(), due,
+                                        after_sequence.value("after_sequence"), max_records.value("max_records"), frame,
+                                        size);
+            },
+            [&](const auto *frame, std::int64_t count) { return detail::read_delayed(topic, frame, count); });
     }
 
     /// Returns one page of failures(): the failures whose delivery numbers are above after, in the order of these

@@ -48,7 +48,7 @@ class HeldRecord {
     std::int64_t offset = 0;    ///< in its partition, from 0
     std::string payload;
     std::int32_t attempt = 0; ///< 1 plus the number of failed attempts
-    Attributes attributes;    ///< key, headers and time
+    Attributes attributes;    ///< key, headers, time and id
 
     /// Returns whether the record is no longer yours, for example because handler_timeout is over. The result of
     /// your code then has no effect, so a long computation can stop early.

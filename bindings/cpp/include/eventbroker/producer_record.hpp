@@ -1,27 +1,27 @@
-/// producer_record.hpp - ProducerRecord: a record for EventBroker::send_many.
+/// producer_record.hpp - ProducerRecord: a record for EventBroker::send_many and send_with_receipt.
 #pragma once
 
-#include <eventbroker.h>
 #include <eventbroker/argument.hpp>
 #include <eventbroker/attributes.hpp>
-#include <eventbroker/batch.hpp>
 #include <eventbroker/error.hpp>
-#include <eventbroker/record.hpp>
 #include <eventbroker/send_options.hpp>
-#include <eventbroker/words.hpp>
 
 #include <chrono>
-#include <cstdint>
+#include <cstddef>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
 namespace eventbroker {
 
-/// A record for EventBroker::send_many: a payload, as in "a book", or also a key and headers, as in
+/// A record to send: a payload, as in "a book", or also a key and headers, as in
 /// {"a book", "customer-7", {{"traceparent", trace}}}. It owns its strings. SendOptions describes the members.
+/// The setters return the record, so you can chain them:
+///
+///     broker.send_with_receipt("mails", ProducerRecord("pay").set_id("reminder-17").set_delay(24h).set_replace());
 class ProducerRecord {
   public:
     ProducerRecord(std::string its_payload, Key its_key = {}, std::vector<Header> its_headers = {})
@@ -31,6 +31,49 @@ class ProducerRecord {
     template <typename String, typename = std::enable_if_t<std::is_convertible_v<const String &, Text>>>
     ProducerRecord(const String &its_payload, Key its_key = {}, std::vector<Header> its_headers = {})
         : ProducerRecord(copy(its_payload), std::move(its_key), std::move(its_headers)) {}
+
+    /// Sets the id: at most 256 bytes of UTF-8, or "" for none. If the topic remembers the id, the record is a
+    /// duplicate, and sending it changes nothing. Throws std::invalid_argument for a null const char *.
+    ProducerRecord &set_id(Text text) {
+        if (text.data() == nullptr) {
+            detail::refuse("id", "is null");
+        }
+        id_ = text.string();
+        return *this;
+    }
+
+    /// Delays the record, like SendOptions::delay. A batch with a delayed record never waits for room.
+    ProducerRecord &set_delay(std::chrono::milliseconds duration) noexcept {
+        delay_ = duration;
+        return *this;
+    }
+
+    /// Delays the record until this time, like SendOptions::not_before.
+    ProducerRecord &set_not_before(std::optional<Time> due) noexcept {
+        not_before_ = due;
+        return *this;
+    }
+
+    /// Makes the record replace the delayed record with the same id, in one step. It needs an id and a delay.
+    ProducerRecord &set_replace(bool on = true) noexcept {
+        replace_ = on;
+        return *this;
+    }
+
+    [[nodiscard]] const std::string &id() const noexcept { return id_; }
+    [[nodiscard]] std::chrono::milliseconds delay() const noexcept { return delay_; }
+    [[nodiscard]] std::optional<Time> not_before() const noexcept { return not_before_; }
+    [[nodiscard]] bool replace() const noexcept { return replace_; }
+
+    /// Returns a public member, for structured bindings.
+    template <std::size_t I>
+    [[nodiscard]] auto &get() noexcept {
+        return std::get<I>(std::tie(payload, key, headers, partition, time));
+    }
+    template <std::size_t I>
+    [[nodiscard]] const auto &get() const noexcept {
+        return std::get<I>(std::tie(payload, key, headers, partition, time));
+    }
 
     std::string payload;
     Key key;
@@ -45,55 +88,19 @@ class ProducerRecord {
         }
         return text.string();
     }
+
+    std::string id_;
+    std::chrono::milliseconds delay_{0};
+    std::optional<Time> not_before_;
+    bool replace_ = false;
 };
 
-namespace detail {
-
-inline std::int64_t partition_of(const ProducerRecord &record, std::size_t index) {
-    if (!record.partition) {
-        return -1;
-    }
-    const std::int64_t partition = record.partition->value("records");
-    if (partition < 0) { // the library would take -1 for any partition
-        refuse("records",
-               "partition of record " + std::to_string(index) + ": " + std::to_string(partition) + " is negative");
-    }
-    return partition;
-}
-
-/// Converts the records, and calls function(records, records_len, count).
-template <typename Function>
-void call_with(const std::vector<ProducerRecord> &records, Function function) {
-    WordWriter frame;
-    for (std::size_t i = 0; i < count_to_copy(records.size()); ++i) {
-        const ProducerRecord &record = records[i];
-        frame.number(partition_of(record, i));
-        frame.string(record.payload);
-        frame.number(record.time ? record.time->since_1970().count() : EB_EVENT_NOW);
-        frame.nullable_string(record.key.text());
-        frame.list(record.headers, [&](const Header &header) {
-            frame.string(header.name);
-            frame.string(header.value);
-        });
-    }
-    check(function(frame.data(), frame.size(), static_cast<std::int64_t>(records.size())));
-}
-
-/// Returns the positions for the C interface to write.
-inline eb_event_position *output_of(std::vector<BrokerPosition> &positions) {
-    static_assert(sizeof(BrokerPosition) == sizeof(eb_event_position));
-    return reinterpret_cast<eb_event_position *>(data_of(positions));
-}
-
-/// Returns the positions that function(records, records_len, count, timeout_ms, positions) writes.
-template <typename Function>
-std::vector<BrokerPosition> send_many(const std::vector<ProducerRecord> &records,
-                                      std::optional<std::chrono::milliseconds> timeout, Function function) {
-    const std::int64_t timeout_ms = check_timeout(timeout);
-    std::vector<BrokerPosition> positions(count_to_copy(records.size()));
-    call_with(records, [&](auto... batch) { return function(batch..., timeout_ms, output_of(positions)); });
-    return positions;
-}
-
-} // namespace detail
 } // namespace eventbroker
+
+// Programs may unpack the five public members with a structured binding. The private members would forbid that.
+template <>
+struct std::tuple_size<eventbroker::ProducerRecord> : std::integral_constant<std::size_t, 5> {};
+
+template <std::size_t I>
+struct std::tuple_element<I, eventbroker::ProducerRecord>
+    : std::remove_reference<decltype(std::declval<eventbroker::ProducerRecord &>().get<I>())> {};

@@ -35,6 +35,7 @@ class Key {
 };
 
 /// Options of EventBroker::send, for example {"customer-7"} or, in C++20, {.key = "customer-7", .timeout = 10s}.
+/// For a record with an id, use EventBroker::send_with_receipt.
 struct SendOptions {
     /// What the record is about. Records with the same key are in the same partition: the partition that Kafka's Java
     /// producer chooses. If the key is empty, the partitions take turns.
@@ -65,12 +66,15 @@ inline constexpr std::int64_t delayed_offset = EB_EVENT_DELAYED;
 
 namespace detail {
 
+/// Returns the argument partition of the C interface.
+inline std::int64_t check_partition(const std::optional<Integer> &partition) {
+    return partition ? check_range("partition", partition->value("partition"), 0, EB_EVENT_MAX_PARTITIONS - 1) : -1;
+}
+
 /// Converts the options, and returns the result of function(partition, attributes, attributes_len).
 template <typename Function>
 std::int64_t call_with(const SendOptions &options, Function function) {
-    const std::int64_t partition = options.partition ? check_range("partition", options.partition->value("partition"),
-                                                                   0, EB_EVENT_MAX_PARTITIONS - 1)
-                                                     : -1;
+    const std::int64_t partition = check_partition(options.partition);
     if (!options.time && options.key.text() && options.key.text()->empty() && options.headers.empty()) {
         return check(function(partition, "", std::int64_t{0})); // needs no memory for a frame
     }
@@ -95,8 +99,8 @@ std::int64_t call_with(const SendOptions &options, Function function) {
 }
 
 /// Returns the argument not_before_ms of the C interface.
-inline std::int64_t not_before_ms(const SendOptions &options) {
-    return options.not_before ? options.not_before->since_1970().count() : 0;
+inline std::int64_t not_before_ms(const std::optional<Time> &not_before) {
+    return not_before ? not_before->since_1970().count() : 0;
 }
 
 /// Returns the position of the record that function(partition, attributes, attributes_len, delay_ms, not_before_ms,
@@ -106,7 +110,7 @@ BrokerPosition send(const SendOptions &options, Function function) {
     const std::int64_t timeout = options.timeout ? check_time("timeout", *options.timeout).count() : -1;
     std::int64_t offset = 0;
     const std::int64_t chosen = call_with(options, [&](auto... record) {
-        return function(record..., options.delay.count(), not_before_ms(options), timeout, &offset);
+        return function(record..., options.delay.count(), not_before_ms(options.not_before), timeout, &offset);
     });
     return {chosen, offset};
 }

@@ -5,8 +5,9 @@
 #include <eventbroker/argument.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/handle.hpp>
-#include <eventbroker/producer_record.hpp>
+#include <eventbroker/receipt.hpp>
 #include <eventbroker/record.hpp>
+#include <eventbroker/send_records.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -24,12 +25,17 @@ EVENTBROKER_VISIBLE inline void cancel_sender(std::uint64_t sender) noexcept {
 } // namespace detail
 
 /// A record from EventBroker::start_send, or a batch from start_send_many. The broker publishes it as soon as there is
-/// room. If it still waits, stop(), stop_many(), close() and the destructor cancel it:
+/// room. If it still waits, stop() cancels it:
 ///
 ///     eventbroker::Sender sender = broker.start_send("orders", "a book");
 ///     while (!cancelled && !sender.wait_for(100ms)) {
 ///     }
 ///     eventbroker::BrokerPosition position = sender.stop();
+///
+/// Only stop(), stop_many() and stop_with_receipts() tell whether the record was published. close(), an assignment and
+/// the destructor also cancel a record that waits, but drop the result, although the record may be published by then.
+/// So if the result matters, call stop() on every path, also to cancel from another thread. Or give the record an id,
+/// and send it again.
 class Sender : public detail::Handle<detail::cancel_sender> {
   public:
     /// Waits until the record is published or cancelled, or its topic is deleted. Returns false if the timeout, up to
@@ -39,7 +45,8 @@ class Sender : public detail::Handle<detail::cancel_sender> {
     }
 
     /// Returns the position of the record if it was published. Otherwise it cancels the record and throws like
-    /// EventBroker::send, usually full_error. Later calls throw closed_error.
+    /// EventBroker::send, usually full_error. In a file or on a cluster, unknown_outcome_error means that the record
+    /// may be published; eb_event_sender_stop has the details. Later calls throw closed_error.
     BrokerPosition stop() {
         std::int64_t offset = 0;
         const std::int64_t partition = detail::check(eb_event_sender_stop(handle(), &offset));
@@ -52,6 +59,13 @@ class Sender : public detail::Handle<detail::cancel_sender> {
         detail::check(
             eb_event_sender_stop_many(handle(), detail::output_of(positions), static_cast<std::int64_t>(records_)));
         return positions;
+    }
+
+    /// Does the same as stop_many(), but also tells which records were duplicates.
+    std::vector<Receipt> stop_with_receipts() {
+        return detail::read_receipts(records_, [&](eb_event_receipt *receipts) {
+            return eb_event_sender_stop_receipts(handle(), receipts, static_cast<std::int64_t>(records_));
+        });
     }
 
   private:

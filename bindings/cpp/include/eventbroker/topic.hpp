@@ -11,8 +11,10 @@
 #include <eventbroker/deprecated.hpp>
 #include <eventbroker/error.hpp>
 #include <eventbroker/producer_record.hpp>
+#include <eventbroker/receipt.hpp>
 #include <eventbroker/record.hpp>
 #include <eventbroker/send_options.hpp>
+#include <eventbroker/send_records.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -53,8 +55,24 @@ class Topic : public detail::DeprecatedTopic {
     std::vector<BrokerPosition>
     send_many(const std::vector<ProducerRecord> &records,
               std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
-        return detail::send_many(records, timeout,
-                                 [&](auto... rest) { return eb_event_topic_send_many(handle(), rest...); });
+        return detail::send_many(
+            records, timeout, [&](auto... rest) { return eb_event_topic_send_many(handle(), rest...); },
+            [&] { return send_many_with_receipts(records, timeout); });
+    }
+
+    /// Sends a record that may have an id, like EventBroker::send_with_receipt.
+    Receipt send_with_receipt(const ProducerRecord &record,
+                              std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
+        return detail::send_with_receipt(record, timeout,
+                                         [&](auto... rest) { return eb_event_topic_send_record(handle(), rest...); });
+    }
+
+    /// Sends all records or none, like EventBroker::send_many_with_receipts.
+    std::vector<Receipt>
+    send_many_with_receipts(const std::vector<ProducerRecord> &records,
+                            std::optional<std::chrono::milliseconds> timeout = std::chrono::milliseconds(0)) {
+        return detail::send_many_with_receipts(
+            records, timeout, [&](auto... rest) { return eb_event_topic_send_records(handle(), rest...); });
     }
 
     /// Returns a handle for a member of a group. The member does not join.

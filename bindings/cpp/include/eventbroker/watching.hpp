@@ -1,4 +1,4 @@
-/// watching.hpp - what TopicStatus and PendingRecord have in common.
+/// watching.hpp - what TopicStatus, PendingRecord and DelayedRecord have in common.
 #pragma once
 
 #include <chrono>

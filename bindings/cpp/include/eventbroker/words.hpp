@@ -82,6 +82,11 @@ class WordReader {
         return std::string(bytes(size), size);
     }
 
+    void skip_string() noexcept { bytes(static_cast<std::size_t>(number())); }
+
+    /// Returns whether all words before end have been read.
+    [[nodiscard]] bool reached(const std::int64_t *end) const noexcept { return next_ == end; }
+
     std::optional<std::string> nullable_string() {
         if (*next_ != WordWriter::null) {
             return string();
