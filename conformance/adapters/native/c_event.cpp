@@ -172,7 +172,7 @@ void add_text(std::string &frame, const json &value) {
     frame.resize((frame.size() + 7) / 8 * 8);
 }
 
-bool is_delayed(const json &call) { return call.at(3).contains("delay") || call[3].contains("not_before"); }
+bool is_delayed(const json &fields) { return fields.contains("delay") || fields.contains("not_before"); }
 
 /// Adds the time, the key and the headers among the fields.
 void add_attributes(std::string &frame, const json &fields) {
@@ -198,56 +198,87 @@ json send_arguments(const json &call) {
     std::string attributes;
     add_attributes(attributes, options);
     json arguments = {number_or(options, "partition", -1), call.at(2), attributes, number_or(options, "timeout", 0)};
-    if (is_delayed(call)) {
+    if (is_delayed(options)) {
         arguments.insert(arguments.end() - 1, {options.value("delay", json(0)), options.value("not_before", json(0))});
     }
     return arguments;
 }
 
-json position(std::int64_t partition, Output &output) {
-    return {{"partition", partition}, {"offset", *output.read<std::int64_t>()}};
+/// Adds a record of eb_event_send_many, or with options one of eb_event_send_record.
+void add_record(std::string &frame, const json &payload, const json &fields, bool with_options) {
+    add(frame, {number_or(fields, "partition", -1)});
+    add_text(frame, payload);
+    add_attributes(frame, fields);
+    if (with_options) {
+        add_text(frame, fields.value("id", json("")));
+        add(frame, {integer(fields.value("delay", json(0))), integer(fields.value("not_before", json(0))),
+                    fields.value("replace", false) ? 1 : 0});
+    }
+}
+
+json receipt(const eb_event_receipt &r) { return sent(r.partition, r.offset, r.duplicate == 1); }
+
+/// Calls the simplest of the three functions that has the options of the call. arguments has those between the handle
+/// and the record.
+template <typename Plain, typename Later, typename Full>
+json send_with(Plain plain, Later later, Full full, std::uint64_t handle, json arguments, const json &call,
+               Span &span) {
+    const json &options = call.at(3);
+    Output output(sizeof(eb_event_receipt));
+    if (uses_ids(options)) {
+        std::string frame;
+        add_record(frame, call.at(2), options, true);
+        arguments.insert(arguments.end(), {frame, number_or(options, "timeout", 0)});
+        invoke(full, handle, arguments, 0, output, span);
+        return receipt(*output.read<eb_event_receipt>());
+    }
+    const json rest = send_arguments(call);
+    arguments.insert(arguments.end(), rest.begin(), rest.end());
+    const auto with = [&](auto function) { return invoke(function, handle, arguments, 0, output, span); };
+    const std::int64_t partition = is_delayed(options) ? with(later) : with(plain);
+    return sent(partition, *output.read<std::int64_t>());
 }
 
 json send(Broker &broker, const json &call, Span &span) {
-    json arguments = send_arguments(call);
-    arguments.insert(arguments.begin(), call.at(1));
-    Output offset(8);
-    const auto with = [&](auto function) { return invoke(function, broker.handle, arguments, 0, offset, span); };
-    return position(is_delayed(call) ? with(eb_event_send_later) : with(eb_event_send), offset);
+    return send_with(eb_event_send, eb_event_send_later, eb_event_send_record, broker.handle, json::array({call.at(1)}),
+                     call, span);
 }
 
 json topic_send(Broker &broker, const json &call, Span &span) {
-    Output offset(8);
-    const auto with = [&](auto function) {
-        return invoke(function, broker.topic(call, span), send_arguments(call), 0, offset, span);
-    };
-    return position(is_delayed(call) ? with(eb_event_topic_send_later) : with(eb_event_topic_send), offset);
+    return send_with(eb_event_topic_send, eb_event_topic_send_later, eb_event_topic_send_record,
+                     broker.topic(call, span), json::array(), call, span);
 }
 
-/// Calls eb_event_send_many or its form for a topic. arguments has those between the handle and the records.
-template <typename Function>
-json send_many_with(Function function, std::uint64_t handle, json arguments, const json &call, Span &span) {
+/// Does the same as send_with for a batch.
+template <typename Plain, typename Full>
+json send_many_with(Plain plain, Full full, std::uint64_t handle, json arguments, const json &call, Span &span) {
+    const json &batch = call.at(2);
+    const bool with_options =
+        std::any_of(batch.begin(), batch.end(), [](const json &r) { return uses_ids(r) || is_delayed(r); });
     std::string frame;
-    for (const json &record : call.at(2)) {
-        add(frame, {number_or(record, "partition", -1)});
-        add_text(frame, record.at("payload"));
-        add_attributes(frame, record);
+    for (const json &record : batch) {
+        add_record(frame, record.at("payload"), record, with_options);
     }
-    const auto count = static_cast<std::int64_t>(call[2].size());
+    const auto count = static_cast<std::int64_t>(batch.size());
     arguments.insert(arguments.end(), {frame, count, number_or(call.at(3), "timeout", 0)});
-    Output positions(count * 16);
-    invoke(function, handle, arguments, 0, positions, span);
-    return read_frame<eb_event_position>(count, positions, [](const eb_event_position &p) -> json {
-        return {{"partition", p.partition}, {"offset", p.offset}};
-    });
+    Output output(count * std::int64_t{sizeof(eb_event_receipt)});
+    if (with_options) {
+        invoke(full, handle, arguments, 0, output, span);
+        return read_frame<eb_event_receipt>(count, output, receipt);
+    }
+    invoke(plain, handle, arguments, 0, output, span);
+    return read_frame<eb_event_position>(count, output,
+                                         [](const eb_event_position &p) { return sent(p.partition, p.offset); });
 }
 
 json send_many(Broker &broker, const json &call, Span &span) {
-    return send_many_with(eb_event_send_many, broker.handle, json::array({call.at(1)}), call, span);
+    return send_many_with(eb_event_send_many, eb_event_send_records, broker.handle, json::array({call.at(1)}), call,
+                          span);
 }
 
 json topic_send_many(Broker &broker, const json &call, Span &span) {
-    return send_many_with(eb_event_topic_send_many, broker.topic(call, span), json::array(), call, span);
+    return send_many_with(eb_event_topic_send_many, eb_event_topic_send_records, broker.topic(call, span),
+                          json::array(), call, span);
 }
 
 json read_record(const eb_event_consumer_record &r, Output &output, const json &call) {
@@ -276,6 +307,12 @@ json pending(std::int64_t count, Output &output, const json &call) {
                 {"member", output.read_text(p.member_len)},
                 {"since", p.since_ms},
                 {"rests_until", p.rests_until_ms}};
+    });
+}
+
+json delayed(std::int64_t count, Output &output, const json &call) {
+    return read_frame<eb_event_delayed_record>(count, output, [&](const eb_event_delayed_record &d) -> json {
+        return {{"record", read_record(d.record, output, call)}, {"due", d.due_ms}, {"sequence", d.sequence}};
     });
 }
 
@@ -390,6 +427,8 @@ const Operations<Broker> operations = {
     {"publish_many", publish_many},
     {"send", send},
     {"send_many", send_many},
+    {"cancel", function(eb_event_cancel, truth)},
+    {"set_id_window", function(eb_event_set_id_window, number)},
     {"poll", function(eb_event_poll, records)},
     {"ack", function(eb_event_ack, truth)},
     {"ack_many", ack_many},
@@ -413,6 +452,7 @@ const Operations<Broker> operations = {
     {"inspect", function(eb_event_inspect, decoded<status>)},
     {"pending", function(eb_event_pending, pending)},
     {"peek", function(eb_event_peek, consumer_records)},
+    {"delayed", function(eb_event_delayed, delayed)},
     {"failures_after", function(eb_event_failures_after, failures)},
     {"backup", function(eb_event_backup, [](std::int64_t, Output &, const json &) { return json(); })},
     {"close", [](Broker &broker, const json &, Span &) { return close_broker(broker.handle), json(); }},

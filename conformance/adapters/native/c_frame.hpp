@@ -45,8 +45,7 @@ inline json read(Output &frame, const ordered_json &type) {
 }
 
 inline json read(const std::string &bytes, const ordered_json &type) {
-    Output frame(static_cast<std::int64_t>(bytes.size()));
-    bytes.copy(static_cast<char *>(frame.data()), bytes.size()); // aligns it
+    Output frame(bytes);
     return read(frame, type);
 }
 
@@ -54,7 +53,11 @@ inline json read(const std::string &bytes, const ordered_json &type) {
 inline json read_attributes(const std::string &bytes) {
     static const ordered_json type =
         ordered_json::parse(R"({"time": "number", "key": "text", "headers": [{"name": "text", "value": "text"}]})");
-    json attributes = read(bytes, type);
+    Output frame(bytes);
+    json attributes = read(frame, type);
+    if (!frame.ended()) {
+        attributes["id"] = read(frame, ordered_json("text"));
+    }
     for (json &header : attributes["headers"]) {
         header = json::array({header["name"], header["value"]});
     }

@@ -63,6 +63,11 @@ class Output {
   public:
     explicit Output(std::int64_t size = 0) { resize(size); }
 
+    /// Makes an aligned copy of a frame.
+    explicit Output(const std::string &frame) : Output(static_cast<std::int64_t>(frame.size())) {
+        frame.copy(static_cast<char *>(data()), frame.size());
+    }
+
     void resize(std::int64_t size) {
         words_.resize(static_cast<std::size_t>(size / 8 + 1));
         size_ = size;

@@ -4,8 +4,10 @@
 
 #include <eventbroker/event.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <deque>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <string>
@@ -20,8 +22,10 @@ static void to_json(adapter::json &value, const BrokerRecord &r) {
              {"payload", adapter::text(r.payload)}};
 }
 
-static void to_json(adapter::json &value, const BrokerPosition &p) {
-    value = {{"partition", p.partition}, {"offset", p.offset}};
+static void to_json(adapter::json &value, const BrokerPosition &p) { value = adapter::sent(p.partition, p.offset); }
+
+static void to_json(adapter::json &value, const Receipt &r) {
+    value = adapter::sent(r.partition, r.offset, r.duplicate);
 }
 
 static void to_json(adapter::json &value, const ConsumerRecord &r) {
@@ -114,6 +118,10 @@ static void to_json(adapter::json &value, const PendingRecord &p) {
              {"rests_until", since_1970(p.rests_until)}};
 }
 
+static void to_json(adapter::json &value, const DelayedRecord &d) {
+    value = {{"record", d.record}, {"due", d.due.time_since_epoch().count()}, {"sequence", d.sequence}};
+}
+
 } // namespace eventbroker
 
 namespace adapter {
@@ -174,32 +182,64 @@ static void read_attributes(const json &value, Record &record) {
     }
 }
 
-static SendOptions read(const json &value, As<SendOptions>) {
+static std::optional<Time> read(const json &value, As<std::optional<Time>>) {
+    return value.is_null() ? std::nullopt : std::optional<Time>(Instant(milliseconds(integer(value))));
+}
+
+static std::optional<Time> read_not_before(const json &fields) {
+    return read(fields.value("not_before", json()), As<std::optional<Time>>());
+}
+
+/// Returns the duration in a field, or 0 if it is missing.
+static milliseconds read_duration(const json &fields, const char *name) {
+    return milliseconds(fields.value(name, std::int64_t{0}));
+}
+
+static SendOptions read_send_options(const json &fields) {
     SendOptions options;
-    read_attributes(value, options);
-    options.delay = milliseconds(value.value("delay", std::int64_t{0}));
-    if (value.contains("not_before")) {
-        options.not_before = Instant(milliseconds(integer(value["not_before"])));
-    }
-    options.timeout = milliseconds(value.value("timeout", std::int64_t{0}));
+    read_attributes(fields, options);
+    options.delay = read_duration(fields, "delay");
+    options.not_before = read_not_before(fields);
+    options.timeout = read_duration(fields, "timeout");
     return options;
 }
 
-static std::vector<ProducerRecord> read(const json &value, As<std::vector<ProducerRecord>>) {
-    std::vector<ProducerRecord> records;
-    for (const json &fields : value) {
-        read_attributes(fields, records.emplace_back(TextArgument(fields.at("payload"))));
-    }
-    return records;
+static ProducerRecord read_producer_record(const json &payload, const json &fields) {
+    ProducerRecord record{TextArgument(payload)};
+    read_attributes(fields, record);
+    record.set_id(TextArgument(fields.value("id", json(""))));
+    record.set_delay(read_duration(fields, "delay"));
+    record.set_not_before(read_not_before(fields));
+    record.set_replace(fields.value("replace", false));
+    return record;
 }
 
-/// The options of send_many.
-struct SendManyOptions {
-    milliseconds timeout;
-};
+/// Carries out the operation send with an EventBroker and the topic's name, or with a Topic.
+template <typename Target, typename... Name>
+static json send_to(Target &target, const json &call, Span &span, const Name &...topic) {
+    const json &fields = call.at(3);
+    if (uses_ids(fields)) {
+        const ProducerRecord record = read_producer_record(call.at(2), fields);
+        const milliseconds timeout = read_duration(fields, "timeout");
+        return span.measure([&] { return target.send_with_receipt(topic..., record, timeout); });
+    }
+    const TextArgument payload(call.at(2));
+    const SendOptions options = read_send_options(fields);
+    return span.measure([&] { return target.send(topic..., payload, options); });
+}
 
-static SendManyOptions read(const json &value, As<SendManyOptions>) {
-    return {milliseconds(value.value("timeout", std::int64_t{0}))};
+/// Does the same as send_to for send_many.
+template <typename Target, typename... Name>
+static json send_many_to(Target &target, const json &call, Span &span, const Name &...topic) {
+    std::vector<ProducerRecord> records;
+    for (const json &fields : call.at(2)) {
+        records.push_back(read_producer_record(fields.at("payload"), fields));
+    }
+    const milliseconds timeout = read_duration(call.at(3), "timeout");
+    if (std::any_of(call[2].begin(), call[2].end(), uses_ids)) {
+        return span.measure([&] { return target.send_many_with_receipts(topic..., records, timeout); });
+    }
+    return span.measure([&] { return target.send_many(topic..., records, timeout); });
 }
 
 static milliseconds read(const json &value, As<milliseconds>) { return milliseconds(integer(value)); }
@@ -278,18 +318,14 @@ class Broker : public EventBroker {
         return find(topic).publish(partition, payload);
     }
 
-    BrokerPosition send(Text topic, Text payload, const SendOptions &options) {
-        return find(topic).send(payload, options);
+    json topic_send(const json &call, Span &span) { return send_to(find(TextArgument(call.at(1))), call, span); }
+
+    json topic_send_many(const json &call, Span &span) {
+        return send_many_to(find(TextArgument(call.at(1))), call, span);
     }
 
-    std::vector<BrokerPosition> send_many(Text topic, const std::vector<ProducerRecord> &records,
-                                          SendManyOptions options) {
-        return EventBroker::send_many(topic, records, options.timeout);
-    }
-
-    std::vector<BrokerPosition> topic_send_many(Text topic, const std::vector<ProducerRecord> &records,
-                                                SendManyOptions options) {
-        return find(topic).send_many(records, options.timeout);
+    std::int64_t set_id_window(Text topic, milliseconds window) {
+        return EventBroker::set_id_window(topic, window).count();
     }
 
     std::vector<std::int32_t> join(Text topic, Text group, Text member) { return find(topic, group, member).join(); }
@@ -352,6 +388,14 @@ json join_with(Broker &broker, const json &call, Span &span) {
     return span.measure([&] { return broker.join_with(topic, group, member, options); });
 }
 
+json send(EventBroker &broker, const json &call, Span &span) {
+    return send_to(broker, call, span, TextArgument(call.at(1)));
+}
+
+json send_many(EventBroker &broker, const json &call, Span &span) {
+    return send_many_to(broker, call, span, TextArgument(call.at(1)));
+}
+
 /// Selects the overload of redeliver and discard that takes delivery numbers.
 using WithNumbers = std::int64_t (EventBroker::*)(Text, Text, std::vector<std::int64_t>);
 
@@ -364,8 +408,10 @@ const Operations<Broker> operations = {
     {"delete_group", method(&EventBroker::delete_group)},
     {"publish", method(&EventBroker::publish)},
     {"publish_many", method(&EventBroker::publish_many)},
-    {"send", method(&EventBroker::send)},
-    {"send_many", method(&Broker::send_many)},
+    {"send", send},
+    {"send_many", send_many},
+    {"cancel", method(&EventBroker::cancel)},
+    {"set_id_window", method(&Broker::set_id_window)},
     {"poll", method(&EventBroker::poll)},
     {"ack", method(&EventBroker::ack)},
     {"ack_many", method(&EventBroker::ack_many)},
@@ -389,6 +435,7 @@ const Operations<Broker> operations = {
     {"inspect", method(&EventBroker::inspect)},
     {"pending", method(&EventBroker::pending)},
     {"peek", method(&EventBroker::peek)},
+    {"delayed", method(&EventBroker::delayed)},
     {"failures_after", method(&EventBroker::failures_after)},
     {"backup",
      [](Broker &broker, const json &call, Span &) { return broker.backup(TextArgument(call.at(1))), json(); }},
@@ -399,9 +446,9 @@ const Operations<Broker> operations = {
 Operations<Broker> handle_operations() {
     Operations<Broker> all = {
         {"join", method(&Broker::join)},       {"leave", method(&Broker::leave)},
-        {"publish", method(&Broker::publish)}, {"send", method(&Broker::send)},
+        {"publish", method(&Broker::publish)}, {"send", std::mem_fn(&Broker::topic_send)},
         {"poll", method(&Broker::poll)},       {"ack", method(&Broker::ack)},
-        {"retry", method(&Broker::retry)},     {"send_many", method(&Broker::topic_send_many)},
+        {"retry", method(&Broker::retry)},     {"send_many", std::mem_fn(&Broker::topic_send_many)},
     };
     all.insert(operations.begin(), operations.end());
     return all;

@@ -40,6 +40,9 @@ adapter::json record_fields(const Record &r) {
                                {"key", adapter::text(r.attributes.key())},
                                {"headers", r.attributes.headers()}};
     }
+    if (!r.attributes.id().empty()) {
+        value["attributes"]["id"] = adapter::text(r.attributes.id());
+    }
     return value;
 }
 

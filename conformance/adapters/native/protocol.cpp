@@ -36,12 +36,13 @@ json hello(const std::string &surface, const Systems &systems) {
          "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
         {"runtime", std::string("C++17, compiler ") + compiler},
         {"systems", names},
-        {"features",
-         {"null_strings", "long_integers", "raw_bytes",      "send",     "delete_group",  "batch",        "next",
-          "wait_idle",    "seek",          "delete_topic",   "describe", "redeliver",     "status",       "binary",
-          "kafka_limits", "block_timeout", "join_with",      "services", "close_warning", "create_group", "failures",
-          "settle_with",  "max_bytes",     "order",          "delay",    "not_before",    "details",      "inspect",
-          "pending",      "peek",          "failures_after", "batches",  "send_many",     "whole_records"}},
+        {"features", {"null_strings",   "long_integers", "raw_bytes",     "send",          "delete_group", "batch",
+                      "next",           "wait_idle",     "seek",          "delete_topic",  "describe",     "redeliver",
+                      "status",         "binary",        "kafka_limits",  "block_timeout", "join_with",    "services",
+                      "close_warning",  "create_group",  "failures",      "settle_with",   "max_bytes",    "order",
+                      "delay",          "not_before",    "details",       "inspect",       "pending",      "peek",
+                      "failures_after", "batches",       "send_many",     "whole_records", "id",           "replace",
+                      "batch_options",  "cancel",        "set_id_window", "delayed"}},
         {"errors", error_names}};
 }
 

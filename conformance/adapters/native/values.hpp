@@ -55,6 +55,18 @@ inline std::int64_t outcome(const json &name) {
 /// Returns the value of eb_event_order.
 inline std::int64_t order(const json &name) { return name == "" ? 0 : choose(name, {"partition", "key"}); }
 
+/// Reports whether the options of send, or a record of send_many, have a field that only ids need.
+inline bool uses_ids(const json &fields) { return fields.contains("id") || fields.contains("replace"); }
+
+/// Returns the result of send. Only a duplicate has the field "duplicate".
+inline json sent(std::int64_t partition, std::int64_t offset, bool duplicate = false) {
+    json result = {{"partition", partition}, {"offset", offset}};
+    if (duplicate) {
+        result["duplicate"] = true;
+    }
+    return result;
+}
+
 /// Returns {"hex": "ff00"}.
 inline json bytes(const std::string &bytes) {
     std::string hex;
