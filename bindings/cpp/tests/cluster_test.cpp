@@ -234,9 +234,10 @@ TEST_F(Cluster, AnIdResolvesTheUnknownOutcomeOfASender) {
     EventBroker impatient = connect(1s);
     Sender sender = impatient.start_send_many("t", {record});
     ASSERT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
-    EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0)); // publishes the record
     while_silent([&] { EXPECT_THROW(sender.stop(), unknown_outcome_error); });
-    EXPECT_EQ(broker.send_with_receipt("t", record), (Receipt{0, 2, true}));
+    EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0)); // publishes the record, unless the stop comes first
+    EXPECT_EQ(broker.send_with_receipt("t", record).offset, 2);
+    EXPECT_EQ(broker.inspect("t").sent, 3);
 }
 
 TEST_F(Cluster, AServiceStopsDuringAnOutage) {
