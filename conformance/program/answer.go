@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,11 +10,14 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
+// missing has what programs print for the fields duplicate and id if a result lacks them.
+var missing = map[surface.Type]string{surface.Extra{Of: surface.Bool}: "false", surface.Extra{Of: surface.String}: `""`}
+
 // answer returns a value as all programs print it: in ASCII, because languages print
 // other characters in different ways.
 func (p *page) answer(v any, t surface.Type) string {
 	if v == nil {
-		return "null"
+		return cmp.Or(missing[t], "null")
 	}
 	switch t := t.(type) {
 	case surface.Optional:

@@ -116,7 +116,7 @@ func cOption(p surface.Param, v any) string {
 // cCall returns the expression that makes a call and prints its result.
 func cCall(p *page, c call) string {
 	if c.Name == "send" {
-		return cSend(c)
+		return cSend(p, c)
 	}
 	args := p.literals(c)
 	switch c.Name {
@@ -160,9 +160,9 @@ func cCall(p *page, c call) string {
 	return fmt.Sprintf("%seb_%s_%s(%s, frame, sizeof frame))", before, p.Case.System, c.Name, strings.Join(args, ", "))
 }
 
-// cSend returns an expression that writes the frame of the attributes and makes the call.
-func cSend(c call) string {
-	options := map[string]any{"key": "", "headers": []any{}}
+// cSend returns an expression that writes the frame of the attributes or the record, and makes the call.
+func cSend(p *page, c call) string {
+	options := map[string]any{"key": "", "headers": []any{}, "id": "", "delay": 0, "not_before": 0, "replace": false}
 	maps.Copy(options, c.Args[2].(map[string]any))
 	// Only C gives these numbers a meaning, so a case with one of them gets its invalid neighbour.
 	option := func(name, missing string, special, invalid int64) string {
@@ -180,8 +180,17 @@ func cSend(c call) string {
 	for _, header := range headers {
 		frame += strings.Join(elements(header, surface.String, words), "")
 	}
-	return fmt.Sprintf("(begin_frame(), %ssent(eb_event_send(broker, %s, %s, %s, input, input_len, %s, offsets)))", frame,
-		cLiteral(c.Args[0], surface.Identifier), option("partition", "-1", -1, -2), cLiteral(c.Args[1], surface.Text), option("timeout", "0", -1, -2))
+	topic, payload := cLiteral(c.Args[0], surface.Identifier), cLiteral(c.Args[1], surface.Text)
+	partition, timeout := option("partition", "-1", -1, -2), option("timeout", "0", -1, -2)
+	if !p.Receipts() {
+		return fmt.Sprintf("(begin_frame(), %ssent(eb_event_send(broker, %s, %s, %s, input, input_len, %s, offsets)))",
+			frame, topic, partition, payload, timeout)
+	}
+	frame = fmt.Sprintf("number(%s), text(%s), ", partition, payload) + frame + words(options["id"], surface.String) +
+		words(options["delay"], surface.Time) + words(options["not_before"], surface.Time) +
+		words(map[any]int{false: 0, true: 1}[options["replace"]], surface.Int64)
+	return fmt.Sprintf("(begin_frame(), %sreceived(eb_event_send_record(broker, %s, input, input_len, %s, &receipt)))",
+		frame, topic, timeout)
 }
 
 // cBatch returns an expression that writes the batch into a buffer and makes the call.
@@ -196,7 +205,10 @@ func cBatch(c call, args []string) string {
 }
 
 // cScalars are the functions that print results without a buffer.
-var cScalars = map[surface.Type]string{surface.Bool: "truth", surface.Null: "nothing", surface.Int32: "integer", surface.Int64: "integer"}
+var cScalars = map[surface.Type]string{
+	surface.Bool: "truth", surface.Null: "nothing",
+	surface.Int32: "integer", surface.Int64: "integer", surface.Time: "integer",
+}
 
 func cSubscribeOptions(c call) string {
 	if c.Options == nil {

@@ -28,7 +28,9 @@ var cppTypes = map[any]string{
 	surface.Settlement: "eventbroker::Settlement", surface.Taken: "eventbroker::Taken", surface.ConsumerRecord: "eventbroker::ConsumerRecord",
 	surface.TopicDescription: "eventbroker::TopicDescription", surface.PartitionDescription: "eventbroker::PartitionDescription",
 	surface.GroupDescription: "eventbroker::GroupDescription", surface.GroupPartition: "eventbroker::GroupPartition",
-	position: "eventbroker::BrokerPosition", plainAttributes: "eventbroker::Attributes", surface.Header: "eventbroker::Header",
+	position: "eventbroker::BrokerPosition", plainAttributes: "eventbroker::Attributes",
+	surface.Header: "eventbroker::Header",
+	surface.Sent:   "eventbroker::Receipt", surface.Attributes: "eventbroker::Attributes",
 	surface.Letter: "eventbroker::DeadLetter", surface.SubscriptionStatus: "eventbroker::Status",
 	surface.TopicPartitions: "eventbroker::assign::TopicPartitions", surface.Member: "eventbroker::assign::Member",
 	surface.Subscription: "eventbroker::assign::Subscription", surface.Assignment: "eventbroker::assign::Assignment",
@@ -43,7 +45,7 @@ func cppField(name string) string {
 		return "v.attributes.empty() ? std::nullopt : std::optional(v.attributes)"
 	case "time":
 		return "v.time().time_since_epoch().count()"
-	case "key", "headers":
+	case "key", "headers", "id":
 		return "v." + name + "()"
 	case "since":
 		return "v.since.count()"
@@ -88,6 +90,10 @@ func cppCall(p *page, c call) string {
 		return fmt.Sprintf("broker->subscribe(%s); return nullptr;", strings.Join(args, ", "))
 	case name == "create_topic" && c.Options != nil:
 		args = append(args, fmt.Sprintf("eventbroker::TopicOptions{%s}", cppLiteral(c.Options["retain"], surface.Int32)))
+	case name == "set_id_window":
+		return fmt.Sprintf("return broker->set_id_window(%s).count();", strings.Join(args, ", "))
+	case name == "send" && p.Receipts():
+		return cppSendWithReceipt(args[0], args[1], c.Args[2].(map[string]any))
 	case name == "send":
 		return fmt.Sprintf("%sreturn broker->send(%s, %s, options);", cppSendOptions(c.Args[2].(map[string]any)), args[0], args[1])
 	case name == "next":
@@ -108,12 +114,34 @@ func cppCall(p *page, c call) string {
 // cppSendOptions returns statements.
 func cppSendOptions(options map[string]any) string {
 	list := given(options, surface.SendOptions.Fields, cppLiteral, func(name, value string) string {
-		if name == "time" {
-			value = "std::chrono::time_point<std::chrono::system_clock, std::chrono::milliseconds>(" + value + ")"
-		}
-		return "options." + name + " = " + value + "; "
+		return "options." + name + " = " + cppSendOption(name, value) + "; "
 	})
 	return "eventbroker::SendOptions options; " + strings.Join(list, "")
+}
+
+// cppSendOption turns the options that are points in time from durations into such.
+func cppSendOption(name, value string) string {
+	if name == "time" || name == surface.NotBefore {
+		return "std::chrono::time_point<std::chrono::system_clock, std::chrono::milliseconds>(" + value + ")"
+	}
+	return value
+}
+
+// cppSendWithReceipt returns statements that make a record and send it.
+func cppSendWithReceipt(topic, payload string, options map[string]any) string {
+	timeout := ""
+	list := given(options, surface.SendOptions.Fields, cppLiteral, func(name, value string) string {
+		switch {
+		case name == "timeout":
+			timeout = ", " + value
+			return ""
+		case surface.Param{Name: name}.IsFeature():
+			return "record.set_" + name + "(" + cppSendOption(name, value) + "); "
+		}
+		return "record." + name + " = " + cppSendOption(name, value) + "; "
+	})
+	return fmt.Sprintf("eventbroker::ProducerRecord record{eventbroker::Text(%s)}; ", payload) + strings.Join(list, "") +
+		fmt.Sprintf("return broker->send_with_receipt(%s, record%s);", topic, timeout)
 }
 
 func cppSubscribeOptions(c call, n int) string {

@@ -30,6 +30,7 @@ var goTypes = map[any]string{
 	surface.TopicDescription: "event.TopicDescription", surface.PartitionDescription: "event.PartitionDescription",
 	surface.GroupDescription: "event.GroupDescription", surface.GroupPartition: "event.GroupPartition",
 	position: "event.Position", plainAttributes: "event.Attributes", surface.Header: "event.Header",
+	surface.Sent: "event.Receipt", surface.Attributes: "event.Attributes",
 	surface.Letter: "pubsub.DeadLetter", surface.SubscriptionStatus: "pubsub.Status",
 	surface.TopicPartitions: "assign.TopicPartitions", surface.Member: "assign.Member",
 	surface.Subscription: "assign.Subscription", surface.Assignment: "assign.Assignment",
@@ -41,7 +42,7 @@ func goField(name string) string {
 		return `v.Reason != ""`
 	case "attributes":
 		return "attributes(v.Attributes)"
-	case "time", "key":
+	case "time", "key", "id":
 		return "v." + camel(name) + "()"
 	case "headers":
 		return "headers(v)"
@@ -80,6 +81,11 @@ func goCall(p *page, c call) string {
 	case name == "send":
 		args[2] = goSendOptions(c.Args[2].(map[string]any))
 		args = slices.Insert(args, 0, "context.Background()")
+		if p.Receipts() {
+			c.Name = "send_with_receipt"
+		}
+	case name == "set_id_window":
+		return "earlier, err := b.SetIDWindow(" + strings.Join(args, ", ") + "); return earlier.Milliseconds(), err"
 	case name == "wait_idle":
 		return fmt.Sprintf("ctx, cancel := context.WithTimeout(context.Background(), %d * time.Second); defer cancel(); return nil, b.WaitIdle(%s)",
 			p.patience(), strings.Join(append([]string{"ctx"}, args...), ", "))
@@ -104,7 +110,7 @@ func goCall(p *page, c call) string {
 func goSendOptions(options map[string]any) string {
 	list := given(options, surface.SendOptions.Fields, goLiteral, func(name, value string) string {
 		switch name {
-		case "time":
+		case "time", surface.NotBefore:
 			value = fmt.Sprintf("time.UnixMilli(%v)", options[name])
 		case "partition":
 			value = "new(" + value + ")"

@@ -95,9 +95,8 @@ func Write(c *corpus.Case, name string) (string, error) {
 
 // unsupported are features that no program can use.
 var unsupported = slices.Concat([]string{
-	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Delay, surface.NotBefore, surface.Details, surface.SendMany,
+	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Details, surface.SendMany,
 	surface.Binary, surface.KafkaLimits, surface.MaxBytes,
-	surface.ID, surface.Replace, surface.Cancel, surface.SetIDWindow,
 }, surface.Watching, surface.UnmodelledFeatures)
 
 // writable returns an error if the case cannot be a program.
@@ -163,6 +162,13 @@ func (p *page) Waits() bool { return slices.Contains(p.Case.Needs, "wait_idle") 
 // Sends reports whether the program calls send.
 func (p *page) Sends() bool { return slices.Contains(p.Case.Needs, "send") }
 
+// Receipts reports whether the program sends in the way that takes an id or a delay, and shows duplicates and ids.
+func (p *page) Receipts() bool {
+	return slices.ContainsFunc(surface.SendOptions.Fields, func(option surface.Param) bool {
+		return option.IsFeature() && slices.Contains(p.Case.Needs, option.Name)
+	})
+}
+
 // patience returns for how many seconds wait_idle waits: not at all if no other thread works.
 func (p *page) patience() int {
 	if d := p.Case.Options["dispatcher"]; d == nil || d == "synchronous" {
@@ -188,10 +194,10 @@ var (
 
 // shown returns the struct with the fields that the program prints.
 func (p *page) shown(s *surface.Struct) *surface.Struct {
-	switch s {
-	case surface.Sent:
+	switch {
+	case s == surface.Sent && !p.Receipts():
 		return position
-	case surface.Attributes:
+	case s == surface.Attributes && !p.Receipts():
 		return plainAttributes
 	}
 	return s

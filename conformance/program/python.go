@@ -27,7 +27,8 @@ var pythonTypes = map[any]string{
 	surface.Settlement: "eventbroker.Settlement", surface.Taken: "eventbroker.Taken", surface.ConsumerRecord: "eventbroker.ConsumerRecord",
 	surface.TopicDescription: "eventbroker.TopicDescription", surface.PartitionDescription: "eventbroker.PartitionDescription",
 	surface.GroupDescription: "eventbroker.GroupDescription", surface.GroupPartition: "eventbroker.GroupPartition",
-	position: "eventbroker.Position", surface.Letter: "eventbroker.DeadLetter", surface.SubscriptionStatus: "eventbroker.Status",
+	position: "eventbroker.Position", surface.Sent: "eventbroker.Position",
+	surface.Letter: "eventbroker.DeadLetter", surface.SubscriptionStatus: "eventbroker.Status",
 	surface.TopicPartitions: "eventbroker.assign.TopicPartitions", surface.Member: "eventbroker.assign.Member",
 	surface.Subscription: "eventbroker.assign.Subscription", surface.Assignment: "eventbroker.assign.Assignment",
 	"event": "eventbroker.EventBroker", "message": "eventbroker.MessageBroker", "pubsub": "eventbroker.PubSub",
@@ -74,6 +75,8 @@ func pythonCall(p *page, c call) string {
 		return fmt.Sprintf("broker.topic(%s).consumer(%s, %s).next(%s, %s, %s)", args[0], args[1], args[2], args[3], args[4], args[5])
 	case "next_at":
 		return fmt.Sprintf("broker.topic(%s).consumer(%s, %s).next_at(%s, %s, %s)", args[0], args[1], args[2], args[5], args[3], args[4])
+	case "set_id_window":
+		return fmt.Sprintf("round(broker.set_id_window(%s) * 1000)", strings.Join(args, ", "))
 	case "wait_idle":
 		args = append(args, fmt.Sprint(p.patience()))
 	case "range_assign":
@@ -115,6 +118,9 @@ func pythonLiteral(v any, t surface.Type) string {
 	case *surface.Struct:
 		form := func(name, value string) string { return name + "=" + value }
 		return pythonTypes[t] + "(" + strings.Join(fields(v, t, pythonLiteral, form), ", ") + ")"
+	}
+	if t == surface.Bool {
+		return camel(fmt.Sprint(v))
 	}
 	if t == surface.Time {
 		return fmt.Sprintf("%v / 1000", v)

@@ -66,11 +66,15 @@ func sampleOf(t *testing.T, name string, every int) (sample []corpus.Case) {
 	return append(sample, hostile(t)...)
 }
 
-// newCall reports whether the case is the first with some successful call.
+// newCall reports whether the case is the first with some successful call, or with such a call and a feature.
 func newCall(c *corpus.Case, made map[string]bool) (is bool) {
 	for _, s := range c.Steps {
-		if call := c.System + " " + s.Call.Op; s.Raises == "" && !made[call] {
-			made[call], is = true, true
+		system, _ := surface.FindSystem(c.System)
+		op, _ := system.Find(s.Call.Op)
+		for _, feature := range append(op.Features(s.Call.Args), "") {
+			if call := c.System + " " + op.Name + " " + feature; s.Raises == "" && !made[call] {
+				made[call], is = true, true
+			}
 		}
 	}
 	return is
