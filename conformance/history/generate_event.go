@@ -32,9 +32,14 @@ var eventMixes = [][]weight{
 	{{"send", 6}, {"publish", 2}, {"next_at", 10}, {"details", 1}, {"inspect", 2}, {"pending", 2}, {"peek", 2}, {"redeliver", 1}}, // watching windows
 	{{"send_many", 5}, {"send", 2}, {"publish", 2}, {"poll", 5}, {"ack_many", 5}, {"describe", 1}},                                // batches that are whole or missing
 	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"ack", 2}},                                                                  // batches that wait for room
-	{{"send", 8}, {"publish", 1}, {"next_at", 10}, {"set_id_window", 2}},                                                          // ids, also of senders that wait
-	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"set_id_window", 1}},                                                        // ids of batches that wait
-	{{"send", 6}, {"send_many", 2}, {"publish", 1}, {"cancel", 3}, {"delayed", 2}, {"next_at", 5}, {"set_id_window", 1}},          // delayed records with ids
+
+	// Ids: of senders that wait, of batches that wait, and of delayed records.
+	{{"send", 8}, {"publish", 1}, {"next_at", 10}, {"set_id_window", 2}},
+	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"set_id_window", 1}},
+	{
+		{"send", 6}, {"send_many", 2}, {"publish", 1}, {"cancel", 3}, {"delayed", 2}, {"next_at", 5},
+		{"set_id_window", 1},
+	},
 }
 
 type eventGenerator struct {

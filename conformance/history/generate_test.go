@@ -73,7 +73,9 @@ func TestJudge_AcceptsWhatTheModelDoes(t *testing.T) {
 			require.Equal(t, history.Linearizable, j.Verdict, "%s, seed %d: %s", system, seed, j.Anomaly)
 		}
 	}
-	for _, op := range []string{"ack", "retry", "nack", "leave", "create", "create_topic", "publish_many", "ack_many", "cancel"} {
+	for _, op := range []string{
+		"ack", "retry", "nack", "leave", "create", "create_topic", "publish_many", "ack_many", "cancel",
+	} {
 		assert.True(t, reached[op], "%s was never true", op)
 	}
 }

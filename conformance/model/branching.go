@@ -46,8 +46,8 @@ func (t *EventTopic) copy() *EventTopic {
 func (e *Event) Same(other Branching) bool {
 	return e.Deliveries == other.(*Event).Deliveries && maps.EqualFunc(e.Topics, other.(*Event).Topics, func(a, b *EventTopic) bool {
 		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence &&
-			maps.Equal(a.RecentIDs, b.RecentIDs) &&
-			slices.EqualFunc(a.Partitions, b.Partitions, samePartition) && maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
+			maps.Equal(a.RecentIDs, b.RecentIDs) && slices.EqualFunc(a.Partitions, b.Partitions, samePartition) &&
+			maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
 	})
 }
 
