@@ -50,7 +50,8 @@ func sampleOf(t *testing.T, name string, every int) (sample []corpus.Case) {
 	self, _ := surface.Find(name)
 	wrong, made := map[string]bool{}, map[string]bool{}
 	for i, c := range load(t) {
-		if writable(&c, self) != nil || !newCall(&c, made) && i%every != 0 && !strings.HasPrefix(c.ID, "send-") {
+		isNth := i%every == 0 && len(c.Steps) <= 300 // longer cases take long to compile
+		if writable(&c, self) != nil || !newCall(&c, made) && !isNth && !strings.HasPrefix(c.ID, "send-") {
 			continue
 		}
 		sample = append(sample, c)
