@@ -234,7 +234,7 @@ bindings/java/src/main/java/io/github/eventbroker/ProducerRecord.java:
   - {what: send_many drops id without delay, at: '«!id.isEmpty()»', to: 'false'}
   - {what: send_many drops delay without id, at: '«delay != null»', to: 'false'}
   - {what: send_many drops not_before without id, at: '«notBefore != null»', to: 'false'}
-  - {what: send_many drops replace without id, at: 'null || «replace»', to: 'false'}
+  - {what: send_many drops replace without id, at: 'null || «replace»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
   - {what: send_many takes bytes for text, at: '«Bytes.payload(payload)»', to: new String(payload), test: SendManyTest#itTakesBytes}
 bindings/java/src/main/java/io/github/eventbroker/Bytes.java:
   - {what: a binary payload is read as text, at: '«isUtf8(bytes)») { return text', to: 'true'}
