@@ -19,6 +19,10 @@ import (
 	"strings"
 )
 
+// noPreemption keeps Go from sending SIGURG to its threads. A thread that gets that signal also takes a SIGTERM that is
+// pending for the process. Python's main thread would then go on sleeping, and never run its handler.
+const noPreemption = "-X=runtime.godebugDefault=asyncpreemptoff=1"
+
 func main() {
 	debug := flag.Bool("g", false, "keep the symbols and the debug information")
 	target := flag.String("target", "", "build for this `GOOS/GOARCH`; an empty part stands for this machine's")
@@ -86,7 +90,8 @@ func build(folder, strip string, flags []string) error {
 	// Git refuses a checkout that belongs to another user.
 	args := []string{
 		"build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-mod=readonly",
-		"-ldflags=-buildid= " + strip + ` -extldflags "` + linker + `"`, "-o", filepath.Join(work, target.library),
+		"-ldflags=-buildid= " + noPreemption + " " + strip + ` -extldflags "` + linker + `"`,
+		"-o", filepath.Join(work, target.library),
 	}
 	if err := goCommand(sources, slices.Concat(args, flags, []string{"."})...).Run(); err != nil {
 		return fmt.Errorf("go build: %w", err)
