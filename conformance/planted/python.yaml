@@ -209,7 +209,8 @@ bindings/python/src/eventbroker/_event/send_many.py:
 
 bindings/python/src/eventbroker/_event/send_id.py:
   - {what: send_many with ids reverses positions, at: '«EVENT_RECEIPT_LAYOUT.iter_unpack(self._receipts)»', to: '[*«»][::-1]'}
-  - {what: send with an id that waits loses its position, at: 'stop_receipts, «self._receipts»', to: type(«»)()}
+  - {what: send with an id that waits loses its position, at: 'stop_receipts, «self._receipts»', to: type(«»)(),
+     test: tests/test_id.py::test_sends_that_wait_get_their_receipts}
   - {what: send with an id drops key, at: '(binary, «key», headers, at)', to: None}
   - {what: send with an id drops headers, at: '(binary, key, «headers», at)', to: None}
   - {what: send with an id drops time, at: '(binary, key, headers, «at»)', to: None}
@@ -719,7 +720,7 @@ bindings/python/accel/send_many.c:
   - {what: fast send_many overlooks an id, at: '(«record.id.size» ||', to: '0', on: python-c}
   - {what: fast send_many overlooks a delay, at: '«record.delay» ||', to: '0', on: python-c}
   - {what: fast send_many overlooks not_before, at: '«record.not_before» ||', to: '0', on: python-c}
-  - {what: fast send_many overlooks replace, at: '|| «record.replace»', to: '0', on: python-c}
+  - {what: fast send_many overlooks replace, at: '|| «record.replace»', to: '0', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
   - {what: fast send_many repeats the first position, at: 'has_options, «i»)', to: '0', on: python-c}
 
 bindings/python/accel/event.c:

@@ -8,6 +8,7 @@ import pickle
 from typing import Any
 
 import pytest
+from test_send import let_tasks_wait
 
 from eventbroker import DELAYED, EventBroker, Position, ProducerRecord
 
@@ -30,6 +31,22 @@ def test_a_duplicate_equals_the_first_position(broker: EventBroker) -> None:
             assert ({twin}, len(twin), twin.duplicate) == ({first}, 2, True)
             assert repr(twin) == "Position(partition=1, offset=0, duplicate=True)"
     assert b"eventbroker._" not in pickle.dumps(duplicates)  # private modules may move
+
+
+def test_sends_that_wait_get_their_receipts() -> None:
+    async def main() -> list[tuple[Position, bool]]:
+        record = ProducerRecord("y", id="a")
+        single = asyncio.create_task(broker.asend("t", "x", id="a", timeout=None))
+        batch = asyncio.create_task(broker.asend_many("t", [record], timeout=None))
+        await let_tasks_wait()
+        broker.seek("t", "g", 0, 1)
+        return [(one, one.duplicate) for one in (await single, *await batch)]
+
+    with EventBroker(1) as broker:
+        broker.create("t", 1)
+        broker.create_group("t", "g")
+        broker.send("t", "first")
+        assert asyncio.run(main()) == [((0, 1), False), ((0, 1), True)]
 
 
 def test_a_producer_record_keeps_its_options() -> None:
@@ -73,6 +90,7 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str, str]] = [
     ({"id": "é" * 129}, ValueError, "id", ""),
     ({"id": "a", "delay": "1"}, TypeError, "delay", "must be float, not str"),
     ({"id": "a", "delay": 1, "replace": 1}, TypeError, "replace", "must be bool, not int"),
+    ({"replace": True}, ValueError, "replace", ""),
     ({"replace": 0}, TypeError, "replace", "must be bool, not int"),
     ({"replace": None}, ValueError, "replace", "is null"),
 ]
