@@ -180,3 +180,31 @@ func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
 	assert.False(t, isDuplicate("in flight", "a"))
 	assert.False(t, isDuplicate("dead letter", "a"))
 }
+
+// EX-39. The call has slept without a timer, because the first record waited for room.
+func TestCancel_OfARecordThatWaitsForRoomWakesTheCallsForTheNextOne(t *testing.T) {
+	for name, remove := range map[string]func(line){
+		"cancel":  func(l line) { must(l.b.Cancel("t", "a")) },
+		"replace": func(l line) { must(l.Send(l.t.Context(), "", SendOptions{ID: "a", Delay: time.Hour, Replace: true})) },
+	} {
+		bubble.Test(t, func(t *testing.T) {
+			l := newLine(t, newBroker(t, 2), "t", 1, 0, 0)
+			must(l.Send(t.Context(), "", SendOptions{ID: "a", Delay: time.Second}))
+			must(l.Send(t.Context(), "second", SendOptions{Delay: time.Second}))
+			must(l.b.JoinWith("t", "fast", "m", Rules{}))
+			must(l.b.Seek("t", "fast", 0, 2))
+			consumer := must(l.Consumer("fast", "m"))
+			taken := make(chan Taken, 1)
+			go func() {
+				records, _ := consumer.Next(t.Context(), nil, 1)
+				taken <- records
+			}()
+			time.Sleep(2 * time.Second)
+			remove(l)
+			must(l.b.Seek("t", "g", 0, 2))
+			synctest.Wait()
+			require.Len(t, taken, 1, name)
+			assert.Equal(t, "second", (<-taken).Records[0].Payload, name)
+		})
+	}
+}

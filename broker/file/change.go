@@ -64,6 +64,9 @@ func (c *client) tryChange(e *entry) (result remote.Result, effect remote.Effect
 	err = c.recovering(func() error {
 		result, effect = c.local.apply(e)
 		if effect == remote.Nothing {
+			if c.options.Sync && machine.FoundDuplicates() { // the first record may be from a connection without Sync
+				c.shared.syncWanted.Store(c.shared.end.Load())
+			}
 			return nil
 		}
 		c.wakeUps = append(c.wakeUps, c.local.machine.WakeUps()...)

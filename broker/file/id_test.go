@@ -146,3 +146,38 @@ func TestSalvage_AfterAGapKeepsARecordWhoseIDCameAgain(t *testing.T) {
 	assert.Equal(t, []string{"first", "second"}, payloadsOf(t, path+".new"))
 	assert.Zero(t, must(openQuietly(t, path+".new").Details("t")).Delayed)
 }
+
+// MV-06. After a gap, the topic keeps the first record, and so remembers its id.
+func TestSalvage_AfterAGapKeepsAReplacementWhoseIDCameAgain(t *testing.T) {
+	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
+		must(b.SetIDWindow("t", 0))
+		must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "a"}))
+		must(b.Publish("t", 0, "needle"))
+		skipAll(b)
+		batch := []event.ProducerRecord{{ID: "a", Delay: time.Hour, Replace: true}, {}}
+		must(b.SendMany(t.Context(), "t", batch, event.SendManyOptions{}))
+		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+	}, "needle", "noodle")
+	must(salvageTo(path, path+".new"))
+	assert.Equal(t, 1, must(openQuietly(t, path+".new").Details("t")).Delayed)
+}
+
+// FI-03. The sender takes the answer as proof that the record is stored.
+func TestSync_ADuplicateWaitsForTheFirstRecord(t *testing.T) {
+	path := tempPath(t)
+	tuning := ledgerTuning()
+	hasty := openTuned(t, path, Options{}, tuning)
+	careful, c := connect(t, path, Options{Sync: true}, tuning)
+	must(hasty.Create("t", 1))
+	for id, repeat := range map[string]func(){
+		"a": func() { must(careful.Send(t.Context(), "t", "", event.SendOptions{ID: "a"})) },
+		"b": func() {
+			must(careful.SendMany(t.Context(), "t", []event.ProducerRecord{{ID: "b"}}, event.SendManyOptions{}))
+		},
+	} {
+		must(hasty.Send(t.Context(), "t", "", event.SendOptions{ID: id}))
+		end := c.shared.end.Load()
+		repeat()
+		assert.GreaterOrEqual(t, c.shared.synced.Load(), end, id)
+	}
+}

@@ -42,6 +42,8 @@ type FileMachine interface {
 	// state. The state machine is unchanged.
 	Save(level codec.Level, to BlockWriter) ([]byte, error)
 
+	// FoundDuplicates reports whether the result of the last Try says that an earlier call has stored a record.
+	FoundDuplicates() bool
 	// LeftOut reports whether the last Try has refused records, has found duplicates, lets records wait for room, or
 	// has had only side effects.
 	LeftOut() bool

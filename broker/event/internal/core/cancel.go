@@ -37,8 +37,7 @@ func (b *Broker) Cancel(topic, id string) (bool, error) {
 // cancelAll removes delayed records. The caller must hand the bytes that this frees to the waiting senders.
 func (t *topicState) cancelAll(records []*delayedRecord) {
 	for _, record := range records {
-		t.removeDelayed(record)
-		if t.delays == nil { // a group may be idle now
+		if wasFirst := t.removeDelayed(record); wasFirst {
 			t.wakeGroups(record.partition)
 		}
 	}

@@ -24,6 +24,43 @@ type delayedRecord struct {
 	partition int
 	run       *stored.Run // nil if the record is in memory
 	index     int64       // in the heap or the run
+
+	sameID *delayedRecord // see [delayIndex]
+}
+
+// A delayIndex finds delayed records by their id. After a salvage, several records may have one id. They form a list
+// that begins with the last that was sent, so that a broker which is restored from a snapshot finds the same one.
+type delayIndex map[stored.IDHash]*delayedRecord
+
+func (x delayIndex) add(d *delayedRecord) {
+	if d.id.IsZero() {
+		return
+	}
+	head := x[d.id]
+	link := &head
+	for *link != nil && (*link).Time.Number > d.Time.Number {
+		link = &(*link).sameID
+	}
+	d.sameID = *link
+	*link = d
+	x[d.id] = head
+}
+
+func (x delayIndex) remove(d *delayedRecord) {
+	if d.id.IsZero() || d.run != nil {
+		return
+	}
+	head := x[d.id]
+	link := &head
+	for *link != d {
+		link = &(*link).sameID
+	}
+	*link = d.sameID
+	if head == nil {
+		delete(x, d.id)
+	} else {
+		x[d.id] = head
+	}
 }
 
 // first returns the time of the first record, and whether a run has that record. The time is [base.Never] if the
@@ -37,6 +74,14 @@ func (q *delayQueue) first() (first stored.DueTime, inRun bool) {
 		return q.runs[0].Next, true
 	}
 	return first, false
+}
+
+// isFirst compares places, because the time of a run is not exact after the clock was set back to 1970.
+func (q *delayQueue) isFirst(d *delayedRecord) bool {
+	if _, inRun := q.first(); inRun {
+		return d.run == q.runs[0] && d.index == d.run.Records.First
+	}
+	return d == q.inMemory[0]
 }
 
 func (q *delayQueue) due() int64 {

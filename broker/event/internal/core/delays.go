@@ -21,7 +21,7 @@ type delays struct {
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
 	quarantined uint64 // set of the partitions whose first record is in a damaged block of a file
 
-	byID map[stored.IDHash]*delayedRecord // the records in memory that have an id
+	byID delayIndex // the records in memory that have an id
 }
 
 // firstDue returns when the earliest record is due, or the zero time if d is nil.
@@ -54,17 +54,11 @@ func (d *delays) add(record *delayedRecord) {
 	q.count++
 	d.count++
 	d.first = min(d.first, record.Time.Due)
-	if !record.id.IsZero() {
-		d.byID[record.id] = record
-	}
+	d.byID.add(record)
 }
 
 func newDelays(partitions int) *delays {
-	return &delays{
-		partitions: make([]delayQueue, partitions),
-		first:      base.Never,
-		byID:       map[stored.IDHash]*delayedRecord{},
-	}
+	return &delays{partitions: make([]delayQueue, partitions), first: base.Never, byID: delayIndex{}}
 }
 
 // delay adds a delayed record to a partition that has room for it.
@@ -95,24 +89,22 @@ func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash
 	return receipt
 }
 
-// removeDelayed removes a record, because it is published or cancelled.
-func (t *topicState) removeDelayed(record *delayedRecord) {
+// removeDelayed removes a record that is published or cancelled, and reports whether it was its partition's first.
+func (t *topicState) removeDelayed(record *delayedRecord) (wasFirst bool) {
 	d := t.delays
 	q := &d.partitions[record.partition]
-	if first, _ := q.first(); first == record.Time {
-		d.blocked &^= base.Bit(record.partition) // the next record may not be due
-	}
+	wasFirst = q.isFirst(record)
 	q.remove(t.replicated.blockReader(), record)
-	if d.byID[record.id] == record {
-		delete(d.byID, record.id)
-	}
+	d.byID.remove(record)
 	d.count--
 	if d.count == 0 {
 		t.delays = nil
-	} else if record.Time.Due == d.first {
+	} else if wasFirst {
+		d.blocked &^= base.Bit(record.partition) // the next record may not be due
 		d.findFirst()
 	}
 	t.count(-record.Record.Size())
+	return wasFirst
 }
 
 // wakeGroups wakes the calls that wait for the partition or for an idle group, because the partition's first

@@ -3,6 +3,7 @@ package core
 import (
 	"math/bits"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
@@ -10,7 +11,10 @@ import (
 // An idTable has ids in memory. It is split into shards, so that a rebuild holds the topic's lock only briefly.
 //
 // Go's map would take three times as long for a new id: it hashes the hash again, and reads a slot before it writes it.
-type idTable [64]idShard
+type idTable [1 << shardBits]idShard
+
+// shardBits is the number of the highest bits of a hash that choose its shard.
+const shardBits = 6
 
 // An idShard is a hash table with linear probing. Only a rebuild removes ids.
 type idShard struct {
@@ -27,7 +31,7 @@ func keepAll(stored.IDPlace) bool { return true }
 // slotSeed keeps senders from choosing ids that all get the same slot.
 var slotSeed = rand.Uint64() | 1
 
-func (t *idTable) shard(id stored.IDHash) *idShard { return &t[id.High>>58] }
+func (t *idTable) shard(id stored.IDHash) *idShard { return &t[id.High>>(64-shardBits)] }
 
 func tagOf(id stored.IDHash) byte { return max(byte(id.High), 1) }
 
@@ -101,13 +105,56 @@ func (t *idTable) sweep(keeps idFilter) {
 	}
 }
 
-// all yields the ids in no order.
-func (t *idTable) all(yield func(stored.ID) bool) {
+func (t *idTable) len() (n int) {
 	for i := range t {
+		n += t[i].used
+	}
+	return n
+}
+
+// sorted returns the ids for which keeps is true, sorted.
+func (t *idTable) sorted(keeps idFilter) []stored.ID {
+	all := slices.Grow([]stored.ID(nil), t.len())
+	var kept []stored.ID
+	for i := range t {
+		kept = kept[:0]
 		for slot, tag := range t[i].tags {
-			if tag != 0 && !yield(t[i].slots[slot]) {
-				return
+			if id := &t[i].slots[slot]; tag != 0 && keeps(id.Place) {
+				kept = append(kept, *id)
 			}
 		}
+		all = appendSorted(all, kept)
 	}
+	return all
+}
+
+// appendSorted appends the ids of one shard in their order. It is a bucket sort, because hashes are spread evenly, and
+// a replica answers no call meanwhile.
+func appendSorted(dst, ids []stored.ID) []stored.ID {
+	next := make([]int, len(ids)+1) // by bucket: where its next id goes
+	bucketOf := func(id stored.IDHash) uint64 {
+		bucket, _ := bits.Mul64(id.High<<shardBits, uint64(len(ids)))
+		return bucket
+	}
+	for i := range ids {
+		next[bucketOf(ids[i].Hash)+1]++
+	}
+	start := len(dst)
+	next[0] = start
+	for i := range ids {
+		next[i+1] += next[i]
+	}
+	dst = append(dst, ids...)
+	for i := range ids {
+		bucket := bucketOf(ids[i].Hash)
+		dst[next[bucket]] = ids[i]
+		next[bucket]++
+	}
+	for _, end := range next {
+		if end-start > 1 {
+			slices.SortFunc(dst[start:end], stored.CompareIDs)
+		}
+		start = end
+	}
+	return dst
 }

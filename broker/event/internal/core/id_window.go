@@ -69,13 +69,17 @@ func (t *topicState) joinPeriod() int64 {
 
 // periodEnd returns when the window of the first period ends, or [base.Never]. ids may be nil.
 func (ids *idState) periodEnd() int64 {
-	switch {
-	case ids == nil || len(ids.Periods) == 0:
+	if ids == nil || len(ids.Periods) == 0 {
 		return base.Never
-	case ids.Window == 0:
+	}
+	return ids.endOf(ids.Periods[0])
+}
+
+func (ids *idState) endOf(p stored.IDPeriod) int64 {
+	if ids.Window == 0 {
 		return 0
 	}
-	return ids.Periods[0].Last + 1 + ids.Window // the time is rounded down
+	return p.Last + 1 + ids.Window // the time is rounded down
 }
 
 // endPeriods ends the windows that are over, and reports whether there were any. The caller must hand the bytes that
@@ -87,14 +91,17 @@ func (t *topicState) endPeriods(now int64) bool {
 	}
 	for ids.periodEnd() <= now {
 		t.countIDs(-ids.Periods[0].Count)
+		ids.unswept += ids.Periods[0].Count
 		ids.Periods = ids.Periods[1:]
 		ids.Ended++
 	}
 	switch {
 	case t.replicated.isFile():
 		t.dropEndedRuns()
-	case len(ids.Periods) == 0: // the topic gets no ids that would cause a rebuild
+	case len(ids.Periods) > 0: // new ids cause rebuilds, which remove the forgotten ones
+	case ids.unswept >= int64(ids.recent.len()/4): // so the ids of a long backlog are not copied after each pause
 		ids.recent.sweep(t.newIDFilter())
+		ids.unswept = 0
 	}
 	return true
 }

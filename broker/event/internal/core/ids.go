@@ -18,6 +18,7 @@ import (
 type idState struct {
 	stored.IDs         // without Recent
 	recent     idTable // the ids that are not in runs
+	unswept    int64   // number of the ids whose window has ended since the last sweep of recent
 
 	awaited map[stored.IDHash][]awaitedID // the ids of the waiting senders
 	timer   *time.Timer                   // in memory: ends the first period; may be nil
@@ -38,11 +39,12 @@ func (t *topicState) ensureIDs() {
 // findDuplicate returns the result of a record that is a duplicate (EX-35), or else the zero Receipt. It also returns
 // the delayed record that the record replaces, or nil.
 func (t *topicState) findDuplicate(id stored.IDHash, replaces bool) (base.Receipt, *delayedRecord) {
-	if t.ids == nil || !replaces && t.replicated != nil && t.replicated.call.HasNoDuplicates {
+	isKnownAsNew := t.replicated != nil && t.replicated.call.HasNoDuplicates
+	if t.ids == nil || isKnownAsNew && !replaces {
 		return base.Receipt{}, nil
 	}
 	receipt, delayed := t.findID(id)
-	if replaces && delayed != nil {
+	if replaces && (delayed != nil || isKnownAsNew) { // a salvage may remember an id that the call found forgotten
 		return base.Receipt{}, delayed
 	}
 	return receipt, nil
@@ -177,10 +179,20 @@ func (t *topicState) checkIDRoom() error {
 
 // IDs returns the number of the ids whose window is not over, and the id window.
 func (v View) IDs() (count int64, window time.Duration) {
-	return v.topic.ids.count(), v.topic.ids.window()
+	ids := v.topic.ids
+	if ids == nil {
+		return 0, base.DefaultIDWindow
+	}
+	now := v.topic.broker.callTime()
+	for _, p := range ids.Periods {
+		if ids.endOf(p) > now { // in a file, only the next change ends the other periods
+			count += p.Count
+		}
+	}
+	return count, ids.window()
 }
 
-// count returns the number of the ids whose window is not over. ids may be nil.
+// count returns the number of the ids in all periods. ids may be nil.
 func (ids *idState) count() int64 {
 	if ids == nil {
 		return 0

@@ -70,8 +70,8 @@ func (r *Replicated) claimSender(s *Sender) base.Sent {
 		s.batch.needsLease = !r.isFile()
 	}
 	t := s.state
-	isNeedsExpiry := t.hasBatches && t.senders[manyPartitions].Front() != s.element
-	return base.Sent{Waiting: r.number, NeedsExpiry: isNeedsExpiry || t.budget != nil && t.budget.ids > 0}
+	isBehindBatch := t.hasBatches && t.senders[manyPartitions].Front() != s.element
+	return base.Sent{Waiting: r.number, NeedsExpiry: isBehindBatch || t.budget != nil} // ids may come later
 }
 
 // StopSend is [Sender.Stop] for the session's sender of the call with this number. It also reports whether the

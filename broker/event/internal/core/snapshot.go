@@ -76,13 +76,7 @@ func (t *topicState) snapshotIDs() *stored.IDs {
 	}
 	copied := t.ids.IDs
 	copied.Periods = slices.Clone(copied.Periods)
-	keeps := t.newIDFilter()
-	for id := range t.ids.recent.all {
-		if keeps(id.Place) {
-			copied.Recent = append(copied.Recent, id)
-		}
-	}
-	slices.SortFunc(copied.Recent, stored.CompareIDs)
+	copied.Recent = t.ids.recent.sorted(t.newIDFilter())
 	return &copied
 }
 

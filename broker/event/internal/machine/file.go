@@ -24,6 +24,8 @@ type fileMachine struct {
 	call     protocol.Call   // the current call; it is reused, because each process decodes the calls of all
 	wakeUps  []remote.WakeUp // that the last Try or End causes
 	leftOut  bool            // of the last Try
+
+	foundDuplicates bool // in the last Try
 }
 
 // NewFile returns the state machine of a file, with a state that Save has returned at this level. If the state is
@@ -48,12 +50,16 @@ func NewFile(
 func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
 	m.wakeUps = m.wakeUps[:0]
 	value, effect, err := m.applyEntry(&e, false)
+	sent, _ := value.(base.Sent)
+	m.foundDuplicates = sent.Duplicates() > 0
 	result := remote.NewResult(e.Level, value, err)
 	if m.undo != nil && e.Undoable {
 		result.Undo = e.Level.Append(nil, m.undo)
 	}
 	return result, effect
 }
+
+func (m *fileMachine) FoundDuplicates() bool { return m.foundDuplicates }
 
 func (m *fileMachine) Replay(e remote.Entry) { _, _, _ = m.applyEntry(&e, true) }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 func withIDs(prefix string, delay time.Duration) func(int) base.SendOptions {
@@ -103,4 +104,26 @@ func TestMachine_HidesIDsFromAnEarlierClient(t *testing.T) {
 		}
 	}
 	assert.Equal(t, "the-dead-letter", block.Must(b.DeadLetters("t", "g"))[0].ID())
+}
+
+// FI-11. The times of overdue records cannot move back to before 1970, so those of a run are not exact afterwards.
+func TestMoveWaits_To1970AndBack(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	f.send(100, func(int) base.SendOptions { return base.SendOptions{} })
+	f.send(1, delayed)
+	f.send(1, withIDs("later", time.Hour))
+	f.checkpoint()
+	f.whole = f.load()
+	f.now += time.Minute.Milliseconds()
+	for _, m := range []remote.FileMachine{f.whole, f.saved} {
+		m.MoveWaits(time.Duration(10_000-f.now) * time.Millisecond)
+		m.MoveWaits(time.Duration(f.now-10_000) * time.Millisecond)
+	}
+	f.take()
+	f.call(protocol.Call{Op: "seek", Group: "g", Offset: 100}, nil)
+	f.settle(f.take(), base.Ack)
+	var details base.TopicDetails
+	f.call(protocol.Call{Op: "details"}, &details)
+	assert.Equal(t, 1, details.Delayed)
+	assert.Greater(t, details.NextDue.UnixMilli(), f.now)
 }

@@ -1,0 +1,147 @@
+package core
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+func (r *replica) sendWith(o base.SendOptions) (sent base.Sent) {
+	r.call(1, func() { sent = block.Must(r.Send("t", "", o, true)) })
+	return sent
+}
+
+func (r *replica) cancel(id string) (cancelled bool) {
+	r.call(1, func() { cancelled = block.Must(r.Broker.Cancel("t", id)) })
+	return cancelled
+}
+
+func (r *replica) setIDWindow(window time.Duration) {
+	r.call(1, func() { block.Must(r.Broker.SetIDWindow("t", window)) })
+}
+
+// EX-38. The sender begins to wait before the broker has any id.
+func TestIDs_ASenderLearnsWhenTheirRoomIsFree(t *testing.T) {
+	r := newReplica(t, 9, 1)
+	r.Replicated = block.Must(NewReplicated(9, broker.Options{MaxBytes: 128}, nil))
+	r.call(1, func() {
+		block.Must(r.Broker.Create("t", 1))
+		block.Must(r.Broker.CreateGroup("t", "g", base.ByPartition))
+	})
+	r.send(0, strings.Repeat("x", 64))
+	r.sendWith(base.SendOptions{ID: "a"})
+	second := r.sendWith(base.SendOptions{})
+	r.seekTo(0, 1)
+	require.Equal(t, never, r.SenderDue(second.Waiting))
+	assert.True(t, second.NeedsExpiry)
+	r.expireAt(r.ExpiryDue())
+	assert.Zero(t, r.SenderDue(second.Waiting))
+}
+
+// A salvage may leave several delayed records with one id. A replica that has restored a snapshot must find the same
+// one as the others.
+func TestIDs_OfSeveralDelayedRecords(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		r := newReplica(t, 9, 1)
+		m := r.join(1, "g", "m", base.Rules{})
+		for _, due := range []int64{5000, 2000, 4000, 3000} {
+			r.call(1, func() {
+				r.Replicated.call.HasNoDuplicates = true
+				block.Must(r.Send("t", "", base.SendOptions{ID: "a", NotBefore: time.UnixMilli(due)}, false))
+			})
+		}
+		r.now = 2000
+		r.take(m, 1)
+		for _, firstDue := range []int64{3000, 4000, 5000} {
+			assert.Equal(t, firstDue, r.topic.delays.first)
+			if restarts {
+				r.restart()
+			}
+			require.True(t, r.cancel("a"))
+		}
+		assert.False(t, r.cancel("a"))
+	}
+}
+
+// Otherwise a topic with a long backlog and a short window would copy all its ids after each pause of its senders.
+func TestIDs_AreSweptOnlyIfManyWindowsHaveEnded(t *testing.T) {
+	r := newReplica(t, 1000, 1)
+	r.call(1, func() { block.Must(r.Broker.CreateGroup("t", "g", base.ByPartition)) })
+	r.setIDWindow(time.Second)
+	sent := 0
+	sendAndPause := func(count int) {
+		for range count {
+			r.sendWith(base.SendOptions{ID: strconv.Itoa(sent)})
+			sent++
+		}
+		r.expireAt(r.now + 2000)
+	}
+	table := &block.Must(r.Broker.topics.find("t")).ids.recent
+	sendAndPause(300)
+	first := stored.HashID("0")
+	slots := table.shard(first).slots
+	sendAndPause(1)
+	assert.Same(t, &slots[0], &table.shard(first).slots[0])
+
+	r.seekTo(0, 301)
+	sendAndPause(120)
+	_, found := table.get(first)
+	assert.False(t, found)
+}
+
+// Only a call that may change something ends a window.
+func TestIDs_AreNotCountedAfterTheirWindow(t *testing.T) {
+	r := newReplica(t, 9, 1)
+	count := func() (n int64) {
+		r.call(1, func() {
+			v := block.Must(r.Broker.View("t"))
+			defer v.Close()
+			n, _ = v.IDs()
+		})
+		return n
+	}
+	r.sendWith(base.SendOptions{ID: "a"})
+	r.now += time.Hour.Milliseconds()
+	r.sendWith(base.SendOptions{ID: "b"})
+	assert.EqualValues(t, 2, count())
+	r.now++
+	assert.EqualValues(t, 1, count())
+}
+
+func TestIDTable_Sorted(t *testing.T) {
+	var table idTable
+	var want []stored.ID
+	isEven := func(p stored.IDPlace) bool { return p.Offset%2 == 0 }
+	for i := range int64(2000) {
+		id := stored.ID{Hash: stored.HashID(strconv.FormatInt(i, 10)), Place: stored.IDPlace{Offset: i}}
+		table.put(id, func() idFilter { return keepAll })
+		if isEven(id.Place) {
+			want = append(want, id)
+		}
+	}
+	slices.SortFunc(want, stored.CompareIDs)
+	assert.Equal(t, want, table.sorted(isEven))
+}
+
+func BenchmarkSnapshotIDs(b *testing.B) {
+	r := block.Must(NewReplicated(1, broker.Options{}, nil))
+	block.Must(r.Broker.Create("t", 1))
+	t := block.Must(r.Broker.topics.find("t"))
+	t.ensureIDs()
+	for i := range 2_000_000 {
+		t.rememberID(stored.HashID(strconv.Itoa(i)), stored.IDPlace{})
+	}
+	for b.Loop() {
+		t.snapshotIDs()
+	}
+}
