@@ -1,6 +1,7 @@
 package core
 
 import (
+	"math/rand/v2"
 	"slices"
 	"strconv"
 	"strings"
@@ -133,6 +134,27 @@ func TestIDTable_Sorted(t *testing.T) {
 	assert.Equal(t, want, table.sorted(isEven))
 }
 
+// EX-41
+func TestDelayed_PagesHaveEachRecordOnce(t *testing.T) {
+	r := newReplica(t, 100, 3)
+	random := rand.New(rand.NewPCG(1, 1))
+	var want, got []stored.DueTime
+	for i := range int64(200) {
+		due := 1 + random.Int64N(50)
+		r.sendWith(base.SendOptions{NotBefore: time.UnixMilli(due)})
+		want = append(want, stored.DueTime{Due: due, Number: i + 1})
+	}
+	slices.SortFunc(want, stored.DueTime.Compare)
+	var last stored.DueTime
+	for range 67 {
+		for d := range (View{topic: r.topic}).Delayed(last.Due, last.Number, 3) {
+			last = stored.DueTime{Due: d.Due.UnixMilli(), Number: d.Sequence}
+			got = append(got, last)
+		}
+	}
+	assert.Equal(t, want, got)
+}
+
 func BenchmarkSnapshotIDs(b *testing.B) {
 	r := block.Must(NewReplicated(1, broker.Options{}, nil))
 	block.Must(r.Broker.Create("t", 1))
@@ -143,5 +165,20 @@ func BenchmarkSnapshotIDs(b *testing.B) {
 	}
 	for b.Loop() {
 		t.snapshotIDs()
+	}
+}
+
+// A page in the middle of a million records.
+func BenchmarkDelayed(b *testing.B) {
+	r := block.Must(NewReplicated(1, broker.Options{}, nil))
+	block.Must(r.Broker.Create("t", 1))
+	t := block.Must(r.Broker.topics.find("t"))
+	for range 1_000_000 {
+		t.delay(0, stored.Record{}, stored.IDHash{}, timing{due: 1 + rand.Int64N(1e9)})
+	}
+	for b.Loop() {
+		for range (View{topic: t}).Delayed(5e8, 0, base.MaxPage) {
+			break
+		}
 	}
 }

@@ -56,7 +56,7 @@ func Delayed(
 	if afterSequence < 0 {
 		return nil, base.Invalid("after_sequence", "%d is negative", afterSequence)
 	}
-	records := v.Delayed(afterDue.UnixMilli(), afterSequence)
+	records := v.Delayed(afterDue.UnixMilli(), afterSequence, limit)
 	return page(records, limit, func(d *base.DelayedRecord) *base.ConsumerRecord { return &d.Record }), nil
 }
 
