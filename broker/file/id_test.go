@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"testing"
@@ -179,5 +180,29 @@ func TestSync_ADuplicateWaitsForTheFirstRecord(t *testing.T) {
 		end := c.shared.end.Load()
 		repeat()
 		assert.GreaterOrEqual(t, c.shared.synced.Load(), end, id)
+	}
+}
+
+// FI-06. The records are cancelled out of order, so that their runs get gaps.
+func TestFullDisk_WithIDs(t *testing.T) {
+	disk := &fakeDisk{limit: 200_000}
+	b, _ := connect(t, tempPath(t), Options{}, small(disk))
+	must(b.Create("t", 2))
+	send := func(i int) (event.Receipt, error) {
+		return b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: fmt.Sprint(i), Delay: time.Hour})
+	}
+	for round := range 2 {
+		count := 0
+		_, err := send(0)
+		for ; err == nil; _, err = send(count) {
+			count++
+		}
+		require.ErrorIs(t, err, broker.ErrDiskFull)
+		require.Greater(t, count, 300)
+		assert.True(t, must(send(7)).Duplicate)
+		must(b.SetIDWindow("t", time.Duration(round)*time.Minute))
+		for _, i := range rand.New(rand.NewPCG(1, 1)).Perm(count) {
+			require.True(t, must(b.Cancel("t", fmt.Sprint(i))))
+		}
 	}
 }
