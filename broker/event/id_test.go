@@ -80,10 +80,43 @@ func TestID_TheEndOfItsWindowMakesRoom(t *testing.T) {
 		}
 		_, err := l.Send(t.Context(), "", SendOptions{ID: "c", Timeout: Forever})
 		require.ErrorIs(t, err, broker.ErrFull)
+		assert.ErrorContains(t, err, "remembers 2 ids, which count as 128 bytes")
 		began := time.Now()
 		must(other.Send(t.Context(), "", SendOptions{Timeout: Forever}))
 		assert.Equal(t, DefaultIDWindow+time.Millisecond, time.Since(began))
 	})
+}
+
+// EX-38
+func TestSetIDWindow_MakesRoomEarlier(t *testing.T) {
+	for window, wait := range map[time.Duration]time.Duration{0: 0, time.Second: time.Second + time.Millisecond} {
+		bubble.Test(t, func(t *testing.T) {
+			b := must(New(10, Options{MaxBytes: 100}))
+			defer b.Close() //nolint:errcheck // always nil
+			l := newLine(t, b, "t", 1)
+			other := newLine(t, b, "other", 1, 0)
+			assert.Zero(t, must(b.Inspect("t")).IDs)
+			for _, id := range []string{"a", "b"} {
+				l.sendID(id)
+				l.ack(0)
+			}
+			sender := other.startOne(0)
+			require.True(t, waits(sender))
+			began := time.Now()
+			must(b.SetIDWindow("t", window))
+			require.NoError(t, sender.Wait(t.Context()))
+			assert.Equal(t, wait, time.Since(began))
+		})
+	}
+}
+
+// EX-40
+func TestSendMany_NamesThePartitionWithoutRoomForDelayedRecords(t *testing.T) {
+	l := newLine(t, newBroker(t, 2), "t", 2)
+	record := ProducerRecord{Partition: new(1), Delay: time.Hour}
+	must(l.SendMany(t.Context(), []ProducerRecord{record}, SendManyOptions{}))
+	_, err := l.SendMany(t.Context(), []ProducerRecord{record, record}, SendManyOptions{})
+	assert.ErrorContains(t, err, "room for 1 of 2 delayed records in partition 1")
 }
 
 // EX-35, EX-40
@@ -93,11 +126,13 @@ func TestID_EndsTheWaitOfItsDuplicates(t *testing.T) {
 	second := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
 	whole := l.startIDs("a", "a")
 	part := l.startIDs("a", "b")
+	last := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
 	stopped := l.startIDs("b")
 	_, err := stopped.Stop()
 	require.ErrorIs(t, err, broker.ErrFull)
 
 	l.ack(0)
+	assert.False(t, waits(second) || waits(whole) || waits(last))
 	duplicate := Receipt{Offset: 2, Duplicate: true}
 	assert.Equal(t, []Receipt{{Offset: 2}}, must(first.StopWithReceipts()))
 	assert.Equal(t, []Receipt{duplicate}, must(second.StopWithReceipts()))
@@ -107,6 +142,8 @@ func TestID_EndsTheWaitOfItsDuplicates(t *testing.T) {
 	must(l.Send(t.Context(), "", SendOptions{ID: "b", Partition: new(1), Delay: time.Hour}))
 	delayed := Receipt{Partition: 1, Offset: Delayed, Duplicate: true}
 	assert.Equal(t, []Receipt{duplicate, delayed}, must(part.StopWithReceipts()))
+	_, err = stopped.Stop()
+	assert.ErrorIs(t, err, broker.ErrFull, "its result does not change")
 }
 
 // EX-40

@@ -51,6 +51,7 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [cancel, t, x], returns: false}
       - {call: [send, t, b, {time: 5, id: {repeat: x, times: 256}, delay: 60000}], returns: {partition: 0, offset: -2}}
       - {call: [cancel, t, ""], raises: invalid_argument}
       - {call: [cancel, t, {repeat: x, times: 257}], raises: invalid_argument}

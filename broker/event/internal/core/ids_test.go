@@ -47,6 +47,7 @@ func TestIDs_ASenderLearnsWhenTheirRoomIsFree(t *testing.T) {
 	assert.True(t, second.NeedsExpiry)
 	r.expireAt(r.ExpiryDue())
 	assert.Zero(t, r.SenderDue(second.Waiting))
+	assert.Equal(t, never, r.ExpiryDue())
 }
 
 // A salvage may leave several delayed records with one id. A replica that has restored a snapshot must find the same
@@ -117,6 +118,42 @@ func TestIDs_AreNotCountedAfterTheirWindow(t *testing.T) {
 	assert.EqualValues(t, 2, count())
 	r.now++
 	assert.EqualValues(t, 1, count())
+}
+
+// The state of a file has the periods, and the file reserves room for only a few.
+func TestIDs_SharePeriods(t *testing.T) {
+	r := newReplica(t, 100, 1)
+	r.setIDWindow(16 * time.Second)
+	for i := range 6 {
+		r.sendWith(base.SendOptions{ID: strconv.Itoa(i)})
+		r.now += 500
+	}
+	want := []stored.IDPeriod{{First: 1000, Last: 2000, Count: 3}, {First: 2500, Last: 3500, Count: 3}}
+	assert.Equal(t, want, r.Snapshot().Topics["t"].IDs.Periods)
+
+	r.setIDWindow(time.Hour)
+	assert.False(t, r.expireAt(100_000), "a file would write the call")
+}
+
+// A replica may still have a forgotten id in its table, but all must have the same snapshot.
+func TestIDs_ASnapshotHasOnlyThoseThatAreRemembered(t *testing.T) {
+	r := newReplica(t, 9, 1)
+	r.setIDWindow(0)
+	m := r.join(1, "by-key", "m", base.Rules{Order: base.ByKey})
+	for _, id := range []string{"in flight", "settled"} {
+		r.sendWith(base.SendOptions{ID: id})
+	}
+	settlements := []base.Settlement{r.take(m, 2)[1].Settle(base.Ack)}
+	r.call(1, func() {
+		block.Must(r.Next(m, settlements, 0, base.NextOptions{}, base.Batch{}))
+		for i := range 30 { // the groups have no order
+			block.Must(r.Broker.CreateGroup("t", strconv.Itoa(i), base.ByPartition))
+		}
+	})
+	r.topic.rememberID(stored.HashID("gone"), stored.IDPlace{Offset: 5, Gone: true})
+	for range 5 {
+		assert.Equal(t, []stored.ID{{Hash: stored.HashID("in flight")}}, r.Snapshot().Topics["t"].IDs.Recent)
+	}
 }
 
 func TestIDTable_Sorted(t *testing.T) {

@@ -32,9 +32,20 @@ func (f *savedFile) cancel(id string) (cancelled bool) {
 	return cancelled
 }
 
+// reload is checkpoint without the checks.
+func (f *savedFile) reload() {
+	f.blocks.next = map[int64]string{}
+	f.state = block.Must(f.saved.Save(codec.Latest, f.blocks))
+	f.blocks.blocks = f.blocks.next
+	f.saved = f.load()
+}
+
 // FI-06
 func TestFileMachine_EstimatesIDs(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
+	growth := f.saved.Growth()
+	f.call(protocol.Call{Op: "set_id_window", Window: time.Minute}, nil)
+	assert.Greater(t, f.saved.Growth(), growth)
 	f.send(40, withIDs("now", 0))
 	f.send(40, withIDs("later", time.Second))
 	f.checkpoint()
@@ -55,13 +66,71 @@ func TestFileMachine_DropsCancelledRecords(t *testing.T) {
 		require.True(t, f.cancel(fmt.Sprint(i)))
 	}
 	f.blocks.small = 128
-	f.blocks.next = map[int64]string{}
-	f.state = block.Must(f.saved.Save(codec.Latest, f.blocks))
-	f.blocks.blocks = f.blocks.next
-	f.saved = f.load()
+	f.reload()
 	assert.Less(t, f.saved.Stored(), before/2)
 	assert.False(t, f.cancel("30"))
 	assert.True(t, f.cancel("31"))
+}
+
+// Each checkpoint adds a run, and the file must agree with a machine that has all records in memory.
+func TestFileMachine_CancelsInEveryRun(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	addRun := func(dues ...int64) {
+		f.send(len(dues), func(i int) base.SendOptions {
+			return base.SendOptions{ID: fmt.Sprint(dues[i]), NotBefore: time.UnixMilli(dues[i])}
+		})
+		f.reload()
+	}
+	addRun(99)
+	require.True(t, f.cancel("99"))
+	for _, dues := range [][]int64{{10, 50}, {20, 60, 61, 62}, {30}, {40, 70}, {45}, {80, 85}} {
+		addRun(dues...)
+	}
+	assert.False(t, f.cancel("99"), "another record has got its number")
+	for _, id := range []string{"61", "30", "80", "20"} {
+		require.True(t, f.cancel(id))
+		require.False(t, f.cancel(id))
+		f.call(protocol.Call{Op: "delayed", Count: base.MaxPage}, nil)
+	}
+	for _, id := range []string{"10", "40", "45", "50", "60", "62", "70", "85"} {
+		records := f.take()
+		require.Equal(t, id, records[0].Attributes.ID())
+		f.settle(records, base.Ack)
+	}
+}
+
+// The end of a window frees the disk of its ids at once, unless the topic keeps a record.
+func TestFileMachine_DropsTheRunsOfForgottenIDs(t *testing.T) {
+	for name, keep := range map[string]func(*savedFile){
+		"nothing":  nil,
+		"retained": func(f *savedFile) { f.send(1, withIDs("kept", 0)) },
+		"delayed":  func(f *savedFile) { f.send(1, withIDs("kept", 24*time.Hour)) },
+		"in a window": func(f *savedFile) {
+			f.send(1, withIDs("kept", 0))
+			f.take()
+		},
+	} {
+		f := newSavedFile(t, 1, base.ByKey)
+		f.send(1, withIDs("old", 0))
+		f.settle(f.take(), base.Ack)
+		f.checkpoint()
+		oneRun := f.saved.Stored()
+		f.now += time.Hour.Milliseconds() / 2
+		f.send(1, withIDs("young", 0))
+		f.settle(f.take(), base.Ack)
+		if keep != nil {
+			keep(f)
+		}
+		f.checkpoint()
+		f.now += time.Hour.Milliseconds()
+		assert.True(t, f.isDuplicate("young0"), name)
+		if keep == nil {
+			assert.Equal(t, oneRun, f.saved.Stored())
+			continue
+		}
+		f.now++
+		assert.True(t, f.isDuplicate("kept0"), name)
+	}
 }
 
 // EX-37
