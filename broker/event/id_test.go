@@ -220,9 +220,10 @@ func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
 
 // EX-39. The call has slept without a timer, because the first record waited for room.
 func TestCancel_OfARecordThatWaitsForRoomWakesTheCallsForTheNextOne(t *testing.T) {
+	replacement := SendOptions{ID: "a", Delay: time.Hour, Replace: true}
 	for name, remove := range map[string]func(line){
 		"cancel":  func(l line) { must(l.b.Cancel("t", "a")) },
-		"replace": func(l line) { must(l.Send(l.t.Context(), "", SendOptions{ID: "a", Delay: time.Hour, Replace: true})) },
+		"replace": func(l line) { must(l.Send(l.t.Context(), "", replacement)) },
 	} {
 		bubble.Test(t, func(t *testing.T) {
 			l := newLine(t, newBroker(t, 2), "t", 1, 0, 0)

@@ -142,7 +142,7 @@ func TestSalvage_AfterAGapKeepsARecordWhoseIDCameAgain(t *testing.T) {
 		must(b.Send(t.Context(), "t", "second", event.SendOptions{ID: "a"}))
 		must(b.Cancel("t", "b"))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
-	}, "needle", "noodle")
+	}, "noodle")
 	must(salvageTo(path, path+".new"))
 	assert.Equal(t, []string{"first", "second"}, payloadsOf(t, path+".new"))
 	assert.Zero(t, must(openQuietly(t, path+".new").Details("t")).Delayed)
@@ -158,7 +158,7 @@ func TestSalvage_AfterAGapKeepsAReplacementWhoseIDCameAgain(t *testing.T) {
 		batch := []event.ProducerRecord{{ID: "a", Delay: time.Hour, Replace: true}, {}}
 		must(b.SendMany(t.Context(), "t", batch, event.SendManyOptions{}))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
-	}, "needle", "noodle")
+	}, "noodle")
 	must(salvageTo(path, path+".new"))
 	assert.Equal(t, 1, must(openQuietly(t, path+".new").Details("t")).Delayed)
 }

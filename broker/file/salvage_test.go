@@ -239,15 +239,16 @@ func TestSalvage_TakesAnUnreadablePageForDamage(t *testing.T) {
 	}
 }
 
-// killedFile returns a file whose journal has the calls, and in which the text is damaged.
-func killedFile(t *testing.T, o Options, calls func(*event.Broker, *client), text, damaged string) string {
+// killedFile returns a file whose journal has the calls, and in which damaged replaces "needle".
+func killedFile(t *testing.T, o Options, calls func(*event.Broker, *client), damaged string) string {
 	path := tempPath(t)
 	b, c := connect(t, path, o, ledgerTuning())
 	must(b.Create("t", 1))
 	must(b.Join("t", "g", "m"))
 	calls(b, c)
 	kill(b, c)
-	require.NoError(t, os.WriteFile(path, bytes.ReplaceAll(must(os.ReadFile(path)), []byte(text), []byte(damaged)), 0))
+	content := bytes.ReplaceAll(must(os.ReadFile(path)), []byte("needle"), []byte(damaged))
+	require.NoError(t, os.WriteFile(path, content, 0))
 	return path
 }
 
@@ -270,7 +271,7 @@ func TestSalvage_AfterAGapKeepsOnlyWhatWasAccepted(t *testing.T) {
 		must(b.Seek("t", "g", 0, 3))
 		must(b.PublishMany("t", []event.Message{{Payload: "second"}, {Payload: "third"}}))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
-	}, "needle", "noodle")
+	}, "noodle")
 	d := must(salvageTo(path, path+".new"))
 	assert.Len(t, d.Gaps, 1)
 	assert.EqualValues(t, 3, d.Dropped)
@@ -283,7 +284,7 @@ func TestSalvage_OneBitInANewBlockCostsOnlyThatBlock(t *testing.T) {
 		for _, payload := range []string{"needle", "second", "third"} {
 			must(b.Publish("t", 0, fmt.Sprintf("%20000s", payload)))
 		}
-	}, "needle", "needld")
+	}, "needld")
 	assert.Empty(t, must(salvageTo(path, path+".new")).Gaps)
 	assert.Equal(t, []string{"second", "third"}, payloadsOf(t, path+".new"))
 }

@@ -119,14 +119,15 @@ func (t *topicState) dropEndedRuns() {
 		return
 	}
 	ids := t.ids
+	hasEnded := func(r stored.IDRun) bool { return r.Newest <= ids.Ended }
 	for node, runs := range ids.Runs {
-		ids.Runs[node] = slices.DeleteFunc(slices.Clone(runs), func(r stored.IDRun) bool { return r.Newest <= ids.Ended })
+		ids.Runs[node] = slices.DeleteFunc(slices.Clone(runs), hasEnded)
 	}
 	maps.DeleteFunc(ids.Runs, func(_ int64, runs []stored.IDRun) bool { return len(runs) == 0 })
 }
 
-// schedulePeriodEnd makes sure that endPeriods is called in time, even if the topic gets no call. That frees memory, and
-// room for the senders of all topics.
+// schedulePeriodEnd makes sure that endPeriods is called in time, even if the topic gets no call. That frees memory,
+// and room for the senders of all topics.
 func (t *topicState) schedulePeriodEnd() {
 	end := t.ids.periodEnd()
 	if t.replicated != nil {

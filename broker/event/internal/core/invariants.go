@@ -66,7 +66,8 @@ func (b *Broker) verifyBudget() error {
 	if ids != b.budget.ids {
 		return fmt.Errorf("%d ids are in their window, but %d counted", ids, b.budget.ids)
 	}
-	if counted := (usage{int64(records+deadLetters) + ids*stored.IDBudget, int64(deadLetters)}); counted != b.budget.usage {
+	counted := usage{int64(records+deadLetters) + ids*stored.IDBudget, int64(deadLetters)}
+	if counted != b.budget.usage {
 		return fmt.Errorf("%d bytes are stored, but %d counted", counted, b.budget.usage)
 	}
 	return nil

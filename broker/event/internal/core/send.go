@@ -46,7 +46,8 @@ func (t *Topic) StartSend(payload string, o *base.SendOptions) (base.Receipt, *S
 	if !isPlain {
 		return s.state.sendSpecial(&s, when)
 	}
-	return s.state.sendOrEnqueue(&s)
+	receipt, queued := s.state.sendOrEnqueue(&s)
+	return receipt, queued, nil
 }
 
 // isPlain reports whether the options have neither an id nor a delay.
@@ -66,7 +67,7 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 		}
 	}
 	if when.due == 0 {
-		receipt, queued, err = t.sendOrEnqueue(s)
+		receipt, queued = t.sendOrEnqueue(s)
 	} else {
 		receipt, err = t.sendDelayed(s, when, replaced)
 	}
@@ -77,13 +78,13 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 }
 
 // sendOrEnqueue publishes the sender's record, or else returns a copy of the sender that waits.
-func (t *topicState) sendOrEnqueue(s *Sender) (base.Receipt, *Sender, error) {
+func (t *topicState) sendOrEnqueue(s *Sender) (base.Receipt, *Sender) {
 	if t.send(s) {
-		return s.receipt[0], nil, nil
+		return s.receipt[0], nil
 	}
 	queued := new(*s)
 	t.enqueue(queued)
-	return base.Receipt{}, queued, nil
+	return base.Receipt{}, queued
 }
 
 // newRecord validates the texts, the time and the timeout.

@@ -171,7 +171,8 @@ func (t *topicState) checkCanFit(d need, what string) error {
 		}
 	}
 	if most := int64(len(t.partitions)) * int64(t.capacity); int64(d.records) > most {
-		return neverFits("they are %d%s, but all partitions of topic %q together hold %d", d.records, what, t.name, most)
+		return neverFits("they are %d%s, but all partitions of topic %q together hold %d",
+			d.records, what, t.name, most)
 	}
 	return nil
 }

@@ -94,7 +94,7 @@ func TestFileMachine_CancelsInEveryRun(t *testing.T) {
 	}
 	for _, id := range []string{"10", "40", "45", "50", "60", "62", "70", "85"} {
 		records := f.take()
-		require.Equal(t, id, records[0].Attributes.ID())
+		require.Equal(t, id, records[0].ID())
 		f.settle(records, base.Ack)
 	}
 }

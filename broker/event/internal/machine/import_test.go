@@ -34,7 +34,8 @@ func richSnapshot(t *testing.T) []byte {
 		o.ID = map[int]string{1: "first", 7: "last"}[i]
 		block.Must(b.Send(t.Context(), "t", "x", o))
 	}
-	block.Must(b.Send(t.Context(), "t", "later", event.SendOptions{NotBefore: now.Add(time.Hour), Time: now, ID: "later"}))
+	later := event.SendOptions{NotBefore: now.Add(time.Hour), Time: now, ID: "later"}
+	block.Must(b.Send(t.Context(), "t", "later", later))
 	for _, group := range []string{"p", "k"} {
 		for _, outcome := range []event.Outcome{event.Reject, event.Reject, event.Reject, event.Retry} {
 			r := block.Must(b.NextAt("t", group, "m", nil, 1, now)).Records[0]

@@ -132,13 +132,16 @@ func validIDs(ids *stored.IDs, partitions int) bool {
 	}
 	for _, id := range ids.Recent {
 		p := id.Place
-		hasPartition := 0 <= p.Partition && p.Partition < base.MaxPartitions && (p.Gone || int(p.Partition) < partitions)
-		if p.Delayed || !hasPartition || !areCounts(p.Offset, p.Number) {
+		limit := partitions
+		if p.Gone { // the topic may have had more partitions
+			limit = base.MaxPartitions
+		}
+		if p.Delayed || p.Partition < 0 || int(p.Partition) >= limit || !areCounts(p.Offset, p.Number) {
 			return false
 		}
 	}
 	return len(ids.Runs) == 0 && ids.Depth == 0 && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
-		areCounts(ids.Ended, max(ids.Moved, -ids.Moved)) && 0 <= ids.Window && ids.Window <= base.MaxDelay.Milliseconds()
+		areCounts(ids.Ended, max(ids.Moved, -ids.Moved), ids.Window) && ids.Window <= base.MaxDelay.Milliseconds()
 }
 
 func validDelays(d *stored.Delays, partitions int) bool {
