@@ -127,6 +127,76 @@ def test_a_task_that_awaits_the_sending_task_is_cancelled(full: EventBroker) -> 
     assert positions == [(0, 1)]
 
 
+@needs_cancelling
+def test_a_task_that_awaits_one_sending_task_after_another_is_cancelled() -> None:
+    positions: list[Position] = []
+
+    async def work() -> None:
+        for task in [asyncio.create_task(broker.asend(topic, "x", timeout=None)) for topic in "tu"]:
+            positions.append(await task)
+            broker.seek("u", "g", 0, 1)
+        await asyncio.Event().wait()
+
+    with EventBroker(1) as broker:
+        for topic in "tu":
+            broker.create(topic, 1)
+            broker.create_group(topic, "g")
+            broker.send(topic, "first")
+        assert cancel_too_late(broker, work()).cancelled()
+    assert positions == [(0, 1), (0, 1)]
+
+
+@needs_cancelling
+def test_the_second_task_that_awaits_the_sending_task_is_cancelled(full: EventBroker) -> None:
+    async def work() -> None:
+        sending = asyncio.create_task(full.asend("t", "x", timeout=None))
+        others.append(asyncio.create_task(asyncio.wait_for(sending, None)))
+        await asyncio.sleep(0)
+        await sending
+        await asyncio.Event().wait()
+
+    others: list[asyncio.Task[Position]] = []
+    assert cancel_too_late(full, work()).cancelled()
+    assert others[0].result() == (0, 1)
+
+
+@needs_cancelling
+@pytest.mark.parametrize("turns", [None, 0, 1, 2])
+def test_a_send_that_waits_for_a_helper_keeps_the_cancellation(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, turns: int | None
+) -> None:
+    """The only helper becomes free this many iterations of the loop before the cancellation."""
+    positions: list[Position] = []
+
+    async def work() -> None:
+        positions.append(await asyncio.create_task(broker.asend("t", "x", timeout=None)))
+        await asyncio.Event().wait()
+
+    async def main() -> None:
+        task = asyncio.create_task(work())
+        calls = Poller.of_running_loop().calls
+        await make_room_when_waiting(broker)
+        await calls.acquire()
+        while not calls._waiters:
+            await asyncio.sleep(0)
+        if turns is not None:
+            calls.release()
+            for _ in range(turns):
+                await asyncio.sleep(0)
+        task.cancel()
+        await asyncio.wait([task], timeout=HANG)
+        assert task.cancelled()
+        assert calls.locked() == (turns is None)
+
+    monkeypatch.setattr("eventbroker._calls.poller._MAX_CALLS", 1)
+    monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
+    with open_file(tmp_path, 1) as broker:
+        broker.create_group("t", "g")
+        broker.send("t", "first")
+        asyncio.run(main())
+    assert positions == [(0, 1)]
+
+
 def test_a_clean_up_that_cancels_the_sending_task_goes_on(full: EventBroker) -> None:
     async def main() -> None:
         sending = asyncio.create_task(full.asend("t", "x", timeout=None))

@@ -146,6 +146,7 @@ async def arun(
     undo: Callable[[_T], object] | None = None,
     limit: asyncio.Semaphore | None = None,
     on_cancel: Callable[[], object] | None = None,
+    is_acquired: bool = False,
 ) -> _T:
     """Do the same as run for asyncio. The work holds the semaphore, also after a cancellation."""
     loop = asyncio.get_running_loop()
@@ -157,7 +158,7 @@ async def arun(
             if limit:
                 loop.call_soon_threadsafe(limit.release)
 
-    if limit:
+    if limit and not is_acquired:
         await limit.acquire()
     pending = BackgroundCall(work, on_done).start()
     try:

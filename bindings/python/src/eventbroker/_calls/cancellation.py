@@ -7,7 +7,7 @@ just after the call. asyncio.timeout takes its cancellation back if its block en
 from __future__ import annotations
 
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._native.lazy import asyncio
 
@@ -15,6 +15,9 @@ from .wait import is_in_package, this_thread
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+# A task, its cancelling() at its first request, and the cancelled tasks that await it.
+_Cancelled: TypeAlias = "tuple[Any, int, list[_Cancelled]]"
 
 _BY_ANYIO = ("Cancelled via cancel scope ", "Cancelled by cancel scope ")  # as anyio itself tests
 
@@ -46,6 +49,20 @@ def create_future(on_cancel: Callable[[], object] | None) -> asyncio.Future[None
     return future
 
 
+async def acquire(limit: asyncio.Semaphore, on_cancel: Callable[[], object]) -> None:
+    """Acquire the semaphore. If the wait is cancelled, call on_cancel at once."""
+    if not limit.locked():
+        await limit.acquire()
+        return
+    acquiring = with_on_cancel(asyncio.Task)(on_cancel, limit.acquire())
+    try:
+        await acquiring
+    except asyncio.CancelledError:
+        if not acquiring.cancelled():
+            limit.release()
+        raise
+
+
 def wake(future: asyncio.Future[None]) -> None:
     """Resume the task that waits for the future, unless it was cancelled."""
     if not future.done():
@@ -60,6 +77,7 @@ class Cancellation:
         self._task: Any = asyncio.current_task()
         self._requests = 0
         self._counts: dict[Any, int] = {}  # task => its cancelling() at its first request
+        self._cancelled: list[_Cancelled] = []  # this task, as of the last request
         self._is_awaited = False  # by another task, at a request
 
     def note(self) -> None:
@@ -69,11 +87,19 @@ class Cancellation:
         cancelled if that task ended with the result of the call.
         """
         self._requests += 1
-        task = self._task
-        self._is_awaited = _find_awaiting_task(task) is not None
-        while hasattr(task, "cancelling") and task.cancelling():
-            self._counts.setdefault(task, task.cancelling())
-            task = _find_awaiting_task(task)
+        self._is_awaited = bool(_find_awaiting_tasks(self._task))
+        self._cancelled = self._find_cancelled([self._task])
+
+    def _find_cancelled(self, tasks: list[Any]) -> list[_Cancelled]:
+        return [
+            (
+                task,
+                self._counts.setdefault(task, task.cancelling()),
+                self._find_cancelled(_find_awaiting_tasks(task)),
+            )
+            for task in tasks
+            if hasattr(task, "cancelling") and task.cancelling()
+        ]
 
     def postpone(self, error: asyncio.CancelledError) -> bool:
         """Arrange for the error to come at the next await. Return False if it must be raised now.
@@ -87,22 +113,22 @@ class Cancellation:
         if not hasattr(self._task, "cancelling"):
             frame = self._task and getattr(self._task.get_coro(), "cr_frame", None)
             return frame is not None and is_in_package(frame) and not self._is_awaited
-        counts = self._counts or {self._task: self._task.cancelling()}
-        self._task.get_loop().call_soon(_cancel_again, [*counts.items()], error.args[:1])
+        cancelled = self._cancelled or [(self._task, self._task.cancelling(), [])]
+        self._task.get_loop().call_soon(_cancel_again, cancelled, error.args[:1])
         return True
 
 
-def _find_awaiting_task(task: Any) -> object:
-    """Return a task that awaits this task, or None. asyncio has no public way to ask."""
+def _find_awaiting_tasks(task: Any) -> list[Any]:
+    """Return the tasks that await this task. asyncio has no public way to ask."""
     owners = (getattr(call, "__self__", None) for call, _ in getattr(task, "_callbacks", ()) or ())
-    return next((one for one in owners if getattr(one, "_fut_waiter", None) is task), None)
+    return [one for one in owners if getattr(one, "_fut_waiter", None) is task]
 
 
-def _cancel_again(counts: list[tuple[Any, int]], message: tuple[object, ...]) -> None:
-    """Cancel the first task that has not ended, unless its request was taken back."""
-    (task, count), *awaiting = counts
-    if not task.done() and task.cancelling() >= count:
-        task.cancel(*message)
-        task.uncancel()  # it is the same request
-    elif task.done() and awaiting:  # the next task first gets the result
-        task.get_loop().call_soon(_cancel_again, awaiting, message)
+def _cancel_again(cancelled: list[_Cancelled], message: tuple[object, ...]) -> None:
+    """Cancel each task unless its request was taken back. If it has ended, cancel its awaiters."""
+    for task, count, awaiting in cancelled:
+        if not task.done() and task.cancelling() >= count:
+            task.uncancel()  # it is the same request; first, because cancel may lead to note
+            task.cancel(*message)
+        elif task.done() and awaiting:  # they first get the result
+            task.get_loop().call_soon(_cancel_again, awaiting, message)

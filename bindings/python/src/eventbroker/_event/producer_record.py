@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from operator import is_not
 from typing import TYPE_CHECKING, Any, TypeAlias
 
@@ -62,22 +63,23 @@ class ProducerRecord(_Fields[Payload]):
             record.__dict__["_options"] = (id, delay, not_before, replace)
         return record
 
-    @property
+    # Unlike a property, these give way to an attribute that a subclass sets.
+    @cached_property
     def id(self) -> str | None:
         """The id, or None."""
         return self._options[0]  # type: ignore[no-any-return]
 
-    @property
+    @cached_property
     def delay(self) -> float | None:
         """After how many seconds to deliver the record, or None."""
         return self._options[1]  # type: ignore[no-any-return]
 
-    @property
+    @cached_property
     def not_before(self) -> float | None:
         """When to deliver the record, like time.time(), or None."""
         return self._options[2]  # type: ignore[no-any-return]
 
-    @property
+    @cached_property
     def replace(self) -> bool:
         """Whether the record replaces the delayed record with its id."""
         return self._options[3]  # type: ignore[no-any-return]

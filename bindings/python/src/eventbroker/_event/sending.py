@@ -15,7 +15,7 @@ from math import ceil
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from eventbroker._calls.background_call import BackgroundCall, arun, needs_helper, run
-from eventbroker._calls.cancellation import Cancellation
+from eventbroker._calls.cancellation import Cancellation, acquire
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import call_and_wait, find_deadline
@@ -157,7 +157,8 @@ class Sending(Generic[_T]):
         try:
             if await in_helper(partial(helpers.step, self._begin, timeout)) is None:
                 await poller.wait(self._sender.value, end - monotonic(), cancellation.note)
-                await in_helper(partial(helpers.step, self._end))
+                await acquire(poller.calls, cancellation.note)  # the record may be published
+                await in_helper(partial(helpers.step, self._end), is_acquired=True)
         except asyncio.CancelledError as error:
             if withdrawal := helpers.finish(self._withdraw):
                 with shield_after(asyncio.CancelledError):

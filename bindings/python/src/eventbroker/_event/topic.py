@@ -52,7 +52,7 @@ from eventbroker._values.record import BrokerRecord
 from .deprecated import DeprecatedConsumer, DeprecatedTopic
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Awaitable, Callable, Iterable
 
     from typing_extensions import Self
 
@@ -187,7 +187,10 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         """Do the same as send for asyncio. See EventBroker.asend."""
         if not self._handle:
             self._raise_closed()
-        return await self._broker.asend(
+        asend: Callable[..., Awaitable[Position]] = self._broker.asend
+        if id is not None or replace is not False:  # an override in a subclass may lack them
+            asend = partial(asend, id=id, replace=replace)
+        return await asend(
             self._name,
             payload,
             key=key,
@@ -197,8 +200,6 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             timeout=timeout,
             delay=delay,
             not_before=not_before,
-            id=id,
-            replace=replace,
         )
 
     def send_many(
