@@ -16,7 +16,7 @@ func shim_go_event_send_many(
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
 		return C.EB_OK, withRecords(e, shortRecords, records, count, func(copies []event.ProducerRecord) error {
-			sent, err := b.SendMany(context.Background(), topic, copies,
+			sent, err := b.SendManyWithReceipts(context.Background(), topic, copies,
 				event.SendManyOptions{Timeout: readTimeout(timeout)})
 			putPositions(positions, count, sent)
 			return err
@@ -30,7 +30,8 @@ func shim_go_event_topic_send_many(
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, t *event.Topic) (int64, error) {
 		return C.EB_OK, withRecords(e, shortRecords, records, count, func(copies []event.ProducerRecord) error {
-			sent, err := t.SendMany(context.Background(), copies, event.SendManyOptions{Timeout: readTimeout(timeout)})
+			sent, err := t.SendManyWithReceipts(context.Background(), copies,
+				event.SendManyOptions{Timeout: readTimeout(timeout)})
 			putPositions(positions, count, sent)
 			return err
 		})
@@ -63,14 +64,17 @@ func startBatch(
 //export shim_go_event_sender_stop_many
 func shim_go_event_sender_stop_many(handle C.uint64_t, positions *C.eb_event_position, count C.int64_t) C.int64_t {
 	return callEntry(handle, func(_ *entry, s *event.Sender) (int64, error) {
-		sent, err := s.StopMany()
+		sent, err := s.StopWithReceipts()
 		handles.remove(uint64(handle))
 		putPositions(positions, count, sent)
 		return int64(len(sent)), err
 	})
 }
 
-// putPositions writes at most room positions to the caller's array.
-func putPositions(positions *C.eb_event_position, room C.int64_t, sent []event.Position) {
-	copy(unsafe.Slice((*event.Position)(unsafe.Pointer(positions)), min(int(room), len(sent))), sent)
+// putPositions writes at most room positions to the caller's array. It takes receipts, which saves a list of positions.
+func putPositions(positions *C.eb_event_position, room C.int64_t, sent []event.Receipt) {
+	out := unsafe.Slice(positions, min(int(room), len(sent)))
+	for i := range out {
+		out[i] = C.eb_event_position{partition: C.int64_t(sent[i].Partition), offset: C.int64_t(sent[i].Offset)}
+	}
 }

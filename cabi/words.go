@@ -136,9 +136,11 @@ func (r *wordReader) readBytes() (bytes []byte, ok bool) {
 		r.failFrame("has a string of %d bytes at byte %d, with %d left", n, r.read-wordSize, len(r.left))
 		return nil, false
 	}
-	bytes = r.take(int(n))
-	r.take(padding(int(n)))
-	return bytes, true
+	padded := r.take(int(n) + padding(int(n)))
+	if padded == nil {
+		return nil, false
+	}
+	return padded[:n], true
 }
 
 func (r *wordReader) readNullable() *string {

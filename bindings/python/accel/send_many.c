@@ -1,34 +1,40 @@
 /* send_many.c - encodes the records of send_many, and sends them if there is room. Python waits for room. */
 #include "accel.h"
 
-#define RECORD_TYPE(self) RESULT_TYPE(self, 3)
+/* What is needed to read a ProducerRecord. It is looked up once for a batch. */
+typedef struct {
+    PyTypeObject *type;
+    PyObject *name;     /* the str "_options" */
+    PyObject *defaults; /* that attribute of the class */
+} RecordClass;
 
 /* Puts the fields and the options of a ProducerRecord into given. The record keeps them alive. */
-static int get_options(PyObject *item, PyObject *name, PyObject **given) {
-    PyObject *options = PyObject_GetAttr(item, name);
-    const int found = options != NULL && PyTuple_CheckExact(options) && PyTuple_Size(options) == 4;
+static int get_options(PyObject *item, const RecordClass *kind, PyObject **given) {
+    for (int i = KEY; i <= PARTITION; i++)
+        given[i] = PyTuple_GetItem(item, 1 + i);
+    PyObject *options = PyObject_GetAttr(item, kind->name);
+    const int is_default = options == kind->defaults;
+    const int found = !is_default && options != NULL && PyTuple_CheckExact(options) && PyTuple_Size(options) == 4;
     if (found) {
-        for (int i = KEY; i <= PARTITION; i++)
-            given[i] = PyTuple_GetItem(item, 1 + i);
         given[ID] = PyTuple_GetItem(options, 0);
         given[DELAY] = PyTuple_GetItem(options, 1);
         given[NOT_BEFORE] = PyTuple_GetItem(options, 2);
         given[REPLACE] = PyTuple_GetItem(options, 3);
-    } else {
+    } else if (options == NULL) {
         PyErr_Clear();
     }
     Py_XDECREF(options);
-    return found;
+    return is_default || found;
 }
 
 enum { REFUSED, ADDED, NEEDS_OPTIONS };
 
-/* Adds a payload or a ProducerRecord. name is the str "_options". */
-static int add_item(Records *records, PyObject *self, PyObject *item, PyObject *name) {
+/* Adds a payload or a ProducerRecord. */
+static int add_item(Records *records, PyObject *self, PyObject *item, const RecordClass *kind) {
     PyObject *given[OPTIONS] = {NULL};
     Record record;
-    const int is_record = Py_IS_TYPE(item, RECORD_TYPE(self)) && PyTuple_Size(item) == 5;
-    if ((is_record && !get_options(item, name, given)) ||
+    const int is_record = Py_IS_TYPE(item, kind->type) && Py_SIZE(item) == 5;
+    if ((is_record && !get_options(item, kind, given)) ||
         !get_record(self, is_record ? PyTuple_GetItem(item, 0) : item, given, &record))
         return REFUSED;
     if (!records->has_options && (record.id.size || record.delay || record.not_before || record.replace))
@@ -36,29 +42,31 @@ static int add_item(Records *records, PyObject *self, PyObject *item, PyObject *
     return add_record(records, self, &record) ? ADDED : REFUSED;
 }
 
-static int add_items(Records *records, PyObject *self, PyObject *items, Py_ssize_t count, PyObject *name) {
+/* Adds the items of a list or a tuple. It begins again at the first record that has options. */
+static int add_items(Records *records, PyObject *self, PyObject *items, Py_ssize_t count, const RecordClass *kind) {
     int result = ADDED;
-    records->size = 0;
     for (Py_ssize_t i = 0; result == ADDED && i < count; i++)
-        result = add_item(records, self, get_item(items, i), name);
-    return result;
+        result = add_item(records, self, get_item(items, i), kind);
+    if (result != NEEDS_OPTIONS)
+        return result == ADDED;
+    records->size = 0;
+    records->has_options = 1;
+    return add_items(records, self, items, count, kind);
 }
 
 /* Does the work of _encode_records. No Python code runs while it reads the list, so the list cannot change. */
 PyObject *encode_records(PyObject *self, const Call *call) {
     Records records = {0};
-    PyObject *name = PyUnicode_InternFromString("_options");
-    if (name == NULL)
+    RecordClass kind = {RESULT_TYPE(self, 3), PyUnicode_InternFromString("_options"), NULL};
+    if (kind.name == NULL || (kind.defaults = PyObject_GetAttr((PyObject *)kind.type, kind.name)) == NULL) {
+        Py_XDECREF(kind.name);
         return NULL;
-    const Py_ssize_t count = has_positional(call, 1) ? get_length(call->args[0]) : -1;
-    int result =
-        count > 0 && count <= EB_EVENT_MAX_BATCH ? add_items(&records, self, call->args[0], count, name) : REFUSED;
-    if (result == NEEDS_OPTIONS) {
-        records.has_options = 1;
-        result = add_items(&records, self, call->args[0], count, name);
     }
-    Py_DECREF(name);
-    const int added = result == ADDED;
+    const Py_ssize_t count = has_positional(call, 1) ? get_length(call->args[0]) : -1;
+    const int added =
+        count > 0 && count <= EB_EVENT_MAX_BATCH && add_items(&records, self, call->args[0], count, &kind);
+    Py_DECREF(kind.name);
+    Py_DECREF(kind.defaults);
     PyObject *frame = added ? PyBytes_FromStringAndSize(records.data, (Py_ssize_t)records.size) : NULL;
     PyMem_Free(records.data);
     if (!added)
