@@ -147,6 +147,14 @@ func TestID_EndsTheWaitOfItsDuplicates(t *testing.T) {
 }
 
 // EX-40
+func TestID_ABatchOfDuplicatesNeedsNoRoom(t *testing.T) {
+	l := newLine(t, newBroker(t, 1), "t", 1, 0)
+	batch := l.startIDs("a")
+	must(l.Send(t.Context(), "", SendOptions{ID: "a", Delay: time.Hour}))
+	requirePublished(t, batch, Position{Offset: Delayed})
+}
+
+// EX-40
 func TestID_ADuplicateFreesTheRoomThatItHasReserved(t *testing.T) {
 	for name, use := range map[string]func(line){
 		"send":      func(l line) { must(l.Send(t.Context(), "", SendOptions{ID: "a", Partition: new(1)})) },

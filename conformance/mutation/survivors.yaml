@@ -40,7 +40,6 @@ broker/event:
     Broker.Backup: {survivors: 1, why: "gap: the refusal in memory and on a cluster"}
     IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
-    Topic.Send: {survivors: 2, why: "gap: whether a send to a file or a cluster may wait"}
     Topic.StartSend: {survivors: 1, why: "gap: StartSend on a full partition of a file or a cluster"}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
 
@@ -73,6 +72,29 @@ broker/event/internal/core:
     Broker.removeDeadLetters: {survivors: 1, why: callers ignore the result after an error}
     deadLetterList.remove: {survivors: 8, why: only when memory is freed}
     delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
+    delayIndex.add: {survivors: 1, why: no two records have the same number}
+    delayHeap.Less: {survivors: 2, why: no two records have the same time and number}
+    delayHeap.Pop: {survivors: 1, why: only frees memory}
+    delayedRecord.Before: {survivors: 2, why: no two records have the same time and number}
+    View.Delayed: {survivors: 4, why: no record has the highest number; its caller stops at the same limit}
+    delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
+    tagOf: {survivors: 1, why: any tag but 0 works}
+    idShard.find: {survivors: 3, why: any first slot works; so does a search that skips a slot each time}
+    idTable.put: {survivors: 1, why: only how soon a rebuild happens}
+    idShard.rebuild: {survivors: 7, why: only the size of the table}
+    idTable.sweep: {survivors: 2, why: only when memory is freed}
+    appendSorted: {survivors: 5, why: they only take time or memory}
+    Sender.newIDs: {survivors: 2, why: a single record needs no index; no caller stops early}
+    topicState.unawaitIDs: {survivors: 1, why: only frees memory}
+    topicState.endWaitsFor: {survivors: 1, why: only saves time}
+    Broker.SetIDWindow: {survivors: 1, why: "gap: a window whose timer is late"}
+    idState.endOf: {survivors: 1, why: any time in the past will do}
+    topicState.endPeriods: {survivors: 4, why: only when memory is freed}
+    topicState.dropEndedRuns: {survivors: 1, why: a node without runs is like none}
+    topicState.schedulePeriodEnd: {survivors: 1, why: a second timer changes nothing}
+    idState.stopTimer: {survivors: 1, why: a second timer changes nothing}
+    topicState.isKept: {survivors: 1, why: an entry at the offset is found before}
+    topicState.newIDFilter: {survivors: 7, why: the first kept offsets only save time}
     topicState.delay: {survivors: 4, why: "a needless wake-up; gap: the estimate for a new run"}
     topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
     topicState.publishDue: {survivors: 1, why: any change of the count will do}
@@ -148,9 +170,9 @@ broker/event/internal/core:
     Topic.StartSend: {survivors: 1, why: an early wake-up only takes time}
     topicState.findRoom: {survivors: 1, why: callers ignore the partition if there is no room}
     murmur2: {survivors: 1, why: the array may be longer}
-    Topic.StartSendMany: {survivors: 1, why: "gap: a timeout of 0 or 1 ns"}
     Broker.newSendBatch: {survivors: 3, why: "gap: that all records of a batch get the same time"}
-    sendBatch.countShares: {survivors: 3, why: "an empty share only takes time; gap: a topic that is replaced during the call"}
+    sendBatch.needOf: {survivors: 1, why: an empty share only takes time}
+    topicState.publishBatch: {survivors: 1, why: only frees memory}
     Sender.Stop: {survivors: 1, why: only a needless search for senders}
     topicState.enqueue: {survivors: 1, why: only the keys of the map count}
     topicState.sendWaiting: {survivors: 1, why: the budget has published all that have room}
