@@ -36,7 +36,7 @@ const (
 	Stuck       Kind = "stuck"        // a record has been in flight for 10 seconds
 	Failing     Kind = "failing"      // a record has failed twice, or its back-off lasts 5 more seconds
 	NoMembers   Kind = "no_members"   // records wait or are overdue, and the group has no members
-	Full        Kind = "full"         // a partition refuses records, or the broker refuses new ids
+	Full        Kind = "full"         // a partition refuses records
 	DeadLetters Kind = "dead_letters" // a group has dead letters
 	Behind      Kind = "behind"       // a record has waited for 5 minutes, for none of the causes above
 	NoGroups    Kind = "no_groups"    // a topic has records but no group

@@ -70,22 +70,14 @@ func describeFull(t *Topic) (causes, advice []string) {
 	return causes, advice
 }
 
-// describeIDs returns a sentence if ids keep the broker full, and that affects the topic.
+// describeIDs returns a sentence if max_bytes blocks the topic, and ids are the main cause.
 func (f *finder) describeIDs(t *Topic) string {
-	limit := f.broker.Options().MaxBytes
 	used := f.ids * idBytes
-	if limit == 0 || used*2 < limit {
+	if t.Blocked.ByBytes == 0 || used*2 < f.broker.Options().MaxBytes {
 		return ""
 	}
-	share := fmt.Sprintf("The broker remembers %s, %s of them for this topic, in %s", figure.Count(f.ids, "id"),
-		figure.Number(t.IDs), figure.Count(used, "byte"))
-	switch {
-	case used >= limit && (t.IDs > 0 || t.Blocked.ByBytes > 0):
-		return share + ". That is all of max_bytes, so a send with a new id fails."
-	case t.Blocked.ByBytes > 0:
-		return share + ". That is at least half of max_bytes."
-	}
-	return ""
+	return fmt.Sprintf("The broker remembers %s, %s of them for this topic, in %s. That is at least half of max_bytes.",
+		figure.Count(f.ids, "id"), figure.Number(t.IDs), figure.Count(used, "byte"))
 }
 
 // overdueSentence returns a space and a sentence if a delayed record of the topic is overdue.

@@ -98,12 +98,9 @@ func TestLook_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 
 	require.NoError(t, send("t", 0))
 	require.ErrorIs(t, send("t", 1), broker.ErrFull)
-	const text = "The broker remembers 16 ids, %d of them for this topic, in 1,024 bytes. " +
-		"That is all of max_bytes, so a send with a new id fails."
-	assert.Equal(t, []string{"full : " + fmt.Sprintf(text, 15), "full : " + fmt.Sprintf(text, 1)}, s.problems())
 	alone := must(LookAt(s.Broker, map[string]event.TopicStatus{"t": must(s.Inspect("t"))})).Problems
 	require.Len(t, alone, 1)
-	assert.Equal(t, fmt.Sprintf(text, 1), alone[0].Text)
+	assert.Contains(t, alone[0].Text, "The broker remembers 16 ids, 1 of them for this topic, in 1,024 bytes.")
 	assert.Contains(t, alone[0].Advice, "--id-window")
 
 	must(s.SetIDWindow("other", 0))

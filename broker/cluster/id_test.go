@@ -215,3 +215,19 @@ func TestSender_WaitsForALateAnswerInPlaceOfItsStart(t *testing.T) {
 		assert.Zero(t, time.Since(began))
 	})
 }
+
+// Otherwise the stop would wait out the outage, and nothing could interrupt it.
+func TestSender_HasItsResultWhenItsWaitEnds(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		must(b.PublishMany("t", make([]event.Message, 2)))
+		s := must(b.StartSendWithin("t", "", event.SendOptions{ID: "a", Partition: new(0)}, event.Forever))
+		must(b.CreateGroup("t", "skips"))
+		for _, group := range must(b.Groups("t")) {
+			must(b.Seek("t", group, 0, 1))
+		}
+		require.NoError(t, s.Wait(t.Context()))
+		w.down.Store(true)
+		assert.Equal(t, event.Position{Offset: 2}, must(s.Stop()))
+	})
+}

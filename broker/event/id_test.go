@@ -73,17 +73,19 @@ func TestID_TheEndOfItsWindowMakesRoom(t *testing.T) {
 		b := must(New(10, Options{MaxBytes: 128}))
 		defer b.Close() //nolint:errcheck // always nil
 		l := newLine(t, b, "t", 1)
-		other := newLine(t, b, "other", 1, 0)
+		other := newLine(t, b, "other", 1)
 		for _, id := range []string{"a", "b"} {
 			l.sendID(id)
 			l.ack(0)
 		}
-		_, err := l.Send(t.Context(), "", SendOptions{ID: "c", Timeout: Forever})
+		_, err := l.Send(t.Context(), "", SendOptions{ID: "c"})
 		require.ErrorIs(t, err, broker.ErrFull)
-		assert.ErrorContains(t, err, "remembers 2 ids, which count as 128 bytes")
+		assert.ErrorContains(t, err, "128 in remembered ids")
+		withID := must(l.StartSend("", SendOptions{ID: "c"}))
 		began := time.Now()
 		must(other.Send(t.Context(), "", SendOptions{Timeout: Forever}))
 		assert.Equal(t, DefaultIDWindow+time.Millisecond, time.Since(began))
+		requirePublished(t, withID, Position{Offset: 2})
 	})
 }
 

@@ -303,7 +303,7 @@ cases:
 
   - id: ids-alone-fill-the-broker
     spec: [EX-38]
-    why: the ids of all topics count; a new id then fails at once even in an empty partition, but other records do not
+    why: the ids of all topics count; even an empty partition is then full, but a duplicate needs no room
     new: [9, {max_bytes: 128}]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -313,11 +313,25 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [send, u, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {time: 5, id: z, partition: 0, timeout: 86400000}], raises: full}
+      - {call: [send, t, b, {time: 5, id: z, partition: 0}], raises: full}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}
-      - {call: [send, t, c, {time: 5, partition: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, c, {time: 5, partition: 0}], raises: full}
       - {call: [delete_topic, u], returns: true}
       - {call: [send, t, b, {time: 5, id: z, partition: 1}], returns: {partition: 1, offset: 0}}
+
+  - id: ids-and-dead-letters-fill-the-broker
+    spec: [EX-38]
+    why: the dead letter counts 73 bytes and its id 64, so neither fills the broker alone
+    new: [9, {max_bytes: 137}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}]}}
+      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
+      - {call: [publish, t, 0, b], returns: -1}
+      - {call: [set_id_window, t, 0], returns: 3600000}
+      - {call: [publish, t, 0, b], returns: 1}
 
   - id: ids-leave-room-for-one-more
     spec: [EX-38]

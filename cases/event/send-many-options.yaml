@@ -171,11 +171,11 @@ cases:
 
   - id: batch-while-ids-fill-the-broker
     spec: [EX-40, EX-38]
-    why: one new id makes it fail at once, but duplicates do not
+    why: only a batch of duplicates has room
     new: [9, {max_bytes: 128}]
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 1, offset: 0}}
-      - {call: [send_many, t, [{payload: c, time: 5}, {payload: d, time: 5, id: w}], {timeout: 86400000}], raises: full}
-      - {call: [send_many, t, [{payload: c, time: 5}, {payload: a, time: 5, id: x}], {timeout: 0}], returns: [{partition: 2, offset: 0}, {partition: 0, offset: 0, duplicate: true}]}
+      - {call: [send_many, t, [{payload: c, time: 5}, {payload: d, time: 5, id: x}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, id: z}, {payload: a, time: 5, id: x}], {timeout: 0}], returns: [{partition: 1, offset: 0, duplicate: true}, {partition: 0, offset: 0, duplicate: true}]}

@@ -91,9 +91,6 @@ func (e *Event) send(c eventCall) (any, error) {
 	if first, duplicate := e.firstSend(topic, c.id); duplicate {
 		return first.value(true), nil
 	}
-	if err := e.checkRoomForID(c.id); err != nil {
-		return nil, err
-	}
 	hasRoom := e.HasRoom
 	if c.due > 0 {
 		hasRoom = e.hasRoomBeside

@@ -99,13 +99,9 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 	topic := e.Topics[c.topic]
 	var fresh []eventCall
 	for i, r := range c.batch {
-		if _, duplicate := e.firstSend(topic, r.id); duplicate || repeatsID(c.batch, i) {
-			continue
+		if _, duplicate := e.firstSend(topic, r.id); !duplicate && !repeatsID(c.batch, i) {
+			fresh = append(fresh, r)
 		}
-		if err := e.checkRoomForID(r.id); err != nil {
-			return nil, err
-		}
-		fresh = append(fresh, r)
 	}
 	free := e.roomOf(topic)
 	if !free.take(fresh) {

@@ -15,12 +15,12 @@ func (r EventRecord) size() int64 { return recordBytes + int64(len(r.Payload)) +
 func (e *Event) IsFull() bool { return e.MaxBytes > 0 && e.Rules.Stored(e) >= e.MaxBytes }
 
 // HasRoom reports whether a partition takes a record. An empty one does so in a full broker, too, unless
-// the dead letters alone have filled the broker.
+// the dead letters and the ids alone have filled the broker (EX-38).
 func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
 	if e.Rules.IsFull(e, topic, partition) {
 		return false
 	}
-	return !e.IsFull() || !topic.retains(partition) && letters(e) < e.MaxBytes
+	return !e.IsFull() || !topic.retains(partition) && letters(e)+e.IDBytes() < e.MaxBytes
 }
 
 // retains reports whether the log or a window of the partition has a record (EX-24).
@@ -31,14 +31,6 @@ func (t *EventTopic) retains(partition int) bool {
 		}
 	}
 	return len(t.Partitions[partition].Retained) > 0
-}
-
-// checkRoomForID refuses a new id while the ids alone have filled the broker (EX-38).
-func (e *Event) checkRoomForID(id string) error {
-	if id != "" && e.MaxBytes > 0 && e.IDBytes() >= e.MaxBytes {
-		return &NoRoom{"the ids have reached max_bytes"}
-	}
-	return nil
 }
 
 // IDBytes returns the bytes of the ids whose window has begun and is not over (EX-38).

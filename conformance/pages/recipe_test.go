@@ -86,18 +86,19 @@ func TestRecipes_OutboxSendsOnceAfterAKill(t *testing.T) {
 func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
 	t.Parallel()
 	const invoices = "b.inspect('invoices').sent"
-	for line, want := range map[string]string{`id="order-17"`: "False\n", "source =": "False\n", "sent =": "True\n"} {
+	for line, want := range map[string]string{`id="order-17"`: "False\n", "for order in": "False\n", "sent =": "True\n"} {
 		r := findRecipe(t, "invoices")
 		r.killAfter(line)
 		assert.Equal(t, want, r.run(), "killed after %s", line)
 		assert.Equal(t, "1", r.evaluate("pipeline.db", invoices), "killed after %s", line)
 	}
 
-	many := findRecipe(t, "invoices").with(`send("orders", "a book", id="order-17")`, `send_many("orders", ["a"] * 12)`)
+	many := findRecipe(t, "invoices").with(`broker.send("orders", "a book", id="order-17")`,
+		`[broker.send("orders", "a book", id=str(i)) for i in range(12)]`)
 	many.run()
 	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "two records of each partition")
 
-	withoutID := findRecipe(t, "invoices").with(", id=source", "")
+	withoutID := findRecipe(t, "invoices").with(", id=order.id", "")
 	withoutID.killAfter("sent =")
 	withoutID.run()
 	assert.Equal(t, "2", withoutID.evaluate("pipeline.db", invoices))

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -100,16 +99,6 @@ func TestSend_SaysThatAnUnknownOutcomeWithAnIDIsSafeToRepeat(t *testing.T) {
 		nil)
 	require.ErrorIs(t, err, broker.ErrUnknownOutcome)
 	assert.Regexp(t, "Whether line 2 was sent is unknown, but its id makes it safe.*\n.*--from-line 2$", err.Error())
-}
-
-func TestSend_SuggestsNoWaitIfIDsFillTheBroker(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "small.db")
-	ok(t, "create", path, "orders", "--new-broker", "--partitions", "1", "--max-bytes", "64")
-	ok(t, "send", path, "orders", "x", "--id", "a")
-	r := run(t, "send", path, "orders", "x", "--id", "b")
-	assert.Equal(t, exitFailed, r.code)
-	assert.Contains(t, r.err, "id window")
-	assert.NotContains(t, r.err, "--wait")
 }
 
 func TestCreate_SetsTheIDWindow(t *testing.T) {

@@ -178,9 +178,6 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, args []string) 
 		}
 		if err != nil {
 			mayWait := errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && f.options.Timeout == 0
-			if f.hasIDs() && t.Options().MaxBytes > 0 { // if ids fill the broker, a send does not wait
-				mayWait = false
-			}
 			if err = a.sendFailed(result, unit, n, max(n, f.fromLine), err); mayWait {
 				err = fmt.Errorf("%w\nTo wait for room, add for example --wait 1m", err)
 			}

@@ -36,9 +36,6 @@ EVENTBROKER_VISIBLE inline void cancel_sender(std::uint64_t sender) noexcept {
 /// the destructor also cancel a record that waits, but drop the result, although the record may be published by then.
 /// So if the result matters, call stop() on every path, also to cancel from another thread. Or give the record an id,
 /// and send it again.
-///
-/// If all records have ids and the wait for room has ended, stop() and the destructor outlast an outage of a cluster.
-/// Closing the broker ends that.
 class Sender : public detail::Handle<detail::cancel_sender> {
   public:
     /// Waits until the record is published or cancelled, or its topic is deleted. Returns false if the timeout, up to

@@ -81,27 +81,30 @@ func (n *Connection) newSender(ctx context.Context, sent base.Sent, isBatch bool
 	}
 	s := &Sender{done: make(chan struct{})}
 	stop := protocol.Call{Op: protocol.StopSend.Name, Stamp: sent.Waiting}
+	until, isPatient := remote.Patience(ctx)
 	watching, cancel := context.WithCancel(context.Background())
-	if until, _ := remote.Patience(ctx); !until.IsZero() { // a late answer has used up a part of the timeout
+	if !until.IsZero() { // a late answer has used up a part of the timeout
 		watching, cancel = context.WithDeadline(context.Background(), until)
 	}
+	var receipts []base.Receipt
+	var err error
+	isStopped := false
 	s.stop = sync.OnceValues(func() ([]base.Receipt, error) {
 		defer n.senders.Delete(s)
-		select {
-		case <-s.done:
-		default: // the caller gives up, so the stop does not wait for a late answer
-			ctx = remote.WithPatience(ctx, time.Now())
-		}
 		cancel()
-		<-s.done
-		receipts, err := n.stopSend(ctx, &stop, isBatch)
+		if <-s.done; !isStopped {
+			receipts, err = n.stopSend(remote.WithPatience(ctx, time.Now()), &stop, isBatch)
+		}
 		return receipts, n.explainStop(err)
 	})
 	n.senders.Store(s, nil)
 	go func() {
 		defer close(s.done)
 		defer cancel()
-		_ = n.watch(watching, protocol.StopSend, stop)
+		// The wait for a late result is part of the wait, so that the caller can give it up.
+		if isStopped = n.watch(watching, protocol.StopSend, stop) == nil && isPatient; isStopped {
+			receipts, err = n.stopSend(remote.WithPatience(watching, until), &stop, isBatch)
+		}
 	}()
 	if sent.NeedsExpiry {
 		go n.expireSends(watching)

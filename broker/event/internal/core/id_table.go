@@ -10,7 +10,7 @@ import (
 
 // An idTable has ids in memory. It is split into shards, so that a rebuild holds the topic's lock only briefly.
 //
-// Go's map would take three times as long for a new id: it hashes the hash again, and reads a slot before it writes it.
+// Unlike Go's map, it does not hash the hash again, and its rebuilds also drop the forgotten ids.
 type idTable [1 << shardBits]idShard
 
 // shardBits is the number of the highest bits of a hash that choose its shard.

@@ -1,11 +1,9 @@
 package core
 
 import (
-	"fmt"
 	"sort"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
@@ -164,17 +162,6 @@ func (t *topicState) firstKept(partition int) int64 {
 		}
 	}
 	return first
-}
-
-// checkIDRoom returns an error if the ids alone fill the budget (EX-38). Otherwise they could grow without limit,
-// because an empty partition has room even in a full broker.
-func (t *topicState) checkIDRoom() error {
-	b := t.budget
-	if b == nil || b.ids*stored.IDBudget < b.max {
-		return nil
-	}
-	return fmt.Errorf("%w: the broker remembers %d ids, which count as %d bytes, and the option max_bytes is %d; "+
-		"raise it, or shorten the id window", broker.ErrFull, b.ids, b.ids*stored.IDBudget, b.max)
 }
 
 // IDs returns the number of the ids whose window is not over, and the id window.

@@ -62,9 +62,6 @@ func (t *topicState) sendSpecial(s *Sender, when timing) (receipt base.Receipt, 
 		if receipt, replaced = t.findDuplicate(s.id, when.replaces); receipt.Duplicate {
 			return receipt, nil, nil
 		}
-		if err := t.checkIDRoom(); err != nil {
-			return receipt, nil, err
-		}
 	}
 	if when.due == 0 {
 		receipt, queued = t.sendOrEnqueue(s)

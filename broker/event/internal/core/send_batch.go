@@ -39,10 +39,7 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 
 // sendBatch publishes the sender's batch, or makes the sender wait.
 func (t *topicState) sendBatch(s *Sender, mayWait bool) error {
-	replaced, err := t.findDuplicates(s)
-	if err != nil {
-		return err
-	}
+	replaced := t.findDuplicates(s)
 	if s.batch.timings != nil {
 		return t.sendWithDelays(s, replaced)
 	}
@@ -203,29 +200,21 @@ func (b *sendBatch) markRepeats() error {
 }
 
 // findDuplicates marks the records whose id the topic remembers, and returns the delayed records that the batch
-// replaces. It fails if the broker has no room for ids.
-func (t *topicState) findDuplicates(s *Sender) (replaced []*delayedRecord, err error) {
+// replaces.
+func (t *topicState) findDuplicates(s *Sender) (replaced []*delayedRecord) {
 	b := s.batch
 	if b.ids == nil {
-		return nil, nil
+		return nil
 	}
-	hasNewID := false
 	for i, id := range s.newIDs {
-		receipt, old := t.findDuplicate(id, b.replaces(i))
-		if receipt.Duplicate {
+		if receipt, old := t.findDuplicate(id, b.replaces(i)); receipt.Duplicate {
 			b.markDuplicate(i, receipt)
-			continue
-		}
-		hasNewID = true
-		if old != nil {
+		} else if old != nil {
 			replaced = append(replaced, old)
 		}
 	}
 	b.need = b.needOf(false)
-	if hasNewID {
-		err = t.checkIDRoom()
-	}
-	return replaced, err
+	return replaced
 }
 
 func (b *sendBatch) markDuplicate(i int, receipt base.Receipt) {

@@ -39,7 +39,7 @@ func timingOf(o *base.SendOptions, now func() int64) (timing, error) {
 	case when.replaces && o.ID == "":
 		return when, base.Invalid("replace", "needs an id")
 	case when.replaces && when.due == 0:
-		return when, base.Invalid("replace", "needs delay or not_before; a not_before that has passed means at once")
+		return when, base.Invalid("replace", "needs a delay or a not_before above 0; the current time means at once")
 	}
 	return when, nil
 }
