@@ -84,7 +84,7 @@ func nextLevel(t *testing.T) string {
 			{"type Replicated struct {", "type Replicated struct {\nprobe string"},
 			{"// Number returns", fmt.Sprintf(probeMethod, level+1) + "\n// Number returns"},
 		},
-		internal + "core/replicated_sender.go":     {{"Sent{Position: position}", `Sent{Probe: "sent", Position: position}`}},
+		internal + "core/replicated_sender.go":     {{"Sent{Position: receipt}", `Sent{Probe: "sent", Position: receipt}`}},
 		internal + "core/snapshot.go":              {{"stored.File{", "stored.File{Probe: r.probe, "}},
 		internal + "core/restore.go":               {{"r.Restore(file.Image)", "r.Restore(file.Image)\nr.probe = file.Probe"}},
 		internal + "stored/state.go":               {{"type File struct {", "type File struct {" + field}},
