@@ -227,7 +227,8 @@ tables:
     group: files
     rounds: 3
     rows:
-      - {what: "Go, CPU with ids, in memory", ours: serve go memory+ids 3 -> cpu, peer: serve go memory 3 -> cpu, against: without ids, at_most: 1.5}
+      - {what: "Go, CPU with ids, in memory", ours: serve go memory+ids 3 -> cpu, peer: serve go memory 3 -> cpu, against: without ids, at_most: 1.5,
+         reason: "A new id misses the cache once, and the workers spin for the topic's lock meanwhile. The hash and the clock add to that."}
       - {what: "Go, CPU with ids, in a file", ours: serve go file+ids 3 -> cpu, peer: serve go file 3 -> cpu, against: without ids, at_most: 1.5}
       - {what: "a million ids: extra memory of their sender", ours: ids 1000000 -> filler-more, unit: MB, at_most: 40}
       - {what: "a million ids: extra memory of a later sender", ours: ids 1000000 -> sender-more, unit: MB, at_most: 40}

@@ -16,11 +16,15 @@ type idTable [1 << shardBits]idShard
 // shardBits is the number of the highest bits of a hash that choose its shard.
 const shardBits = 6
 
-// An idShard is a hash table with linear probing. Only a rebuild removes ids.
+// An idShard is a list with a hash table of indexes, so a new id touches only one cache line that is not in use. Only
+// a rebuild removes ids.
 type idShard struct {
-	tags  []byte // by slot: 0 if it is empty, or else some bits of its hash, so that a search rarely reads a slot
-	slots []stored.ID
-	used  int
+	ids []stored.ID // its capacity says when the next rebuild is due
+
+	// A slot is 0, or has 1 plus an index of ids in the bits of mask, and a part of that id's hash in the other bits.
+	// Collisions take the next empty slot.
+	slots []uint32
+	mask  uint32
 }
 
 // An idFilter reports whether a table must keep the id with this place.
@@ -33,27 +37,24 @@ var slotSeed = rand.Uint64() | 1
 
 func (t *idTable) shard(id stored.IDHash) *idShard { return &t[id.High>>(64-shardBits)] }
 
-func tagOf(id stored.IDHash) byte { return max(byte(id.High), 1) }
-
-// find returns the slot of the id, or else the empty slot for it. The shard must have slots.
-func (s *idShard) find(id stored.IDHash) (slot int, found bool) {
-	first, _ := bits.Mul64(id.Low*slotSeed, uint64(len(s.tags)))
-	tag := tagOf(id)
-	for slot = int(first); s.tags[slot] != 0; {
-		if s.tags[slot] == tag && s.slots[slot].Hash == id {
-			return slot, true
+// find returns the id's element of the list, or else nil and the empty slot for it. The shard must have slots.
+func (s *idShard) find(id stored.IDHash) (found *stored.ID, slot int) {
+	first, _ := bits.Mul64(id.Low*slotSeed, uint64(len(s.slots)))
+	for slot = int(first); s.slots[slot] != 0; {
+		if value := s.slots[slot]; (value^uint32(id.High))&^s.mask == 0 && s.ids[value&s.mask-1].Hash == id {
+			return &s.ids[value&s.mask-1], slot
 		}
-		if slot++; slot == len(s.tags) {
+		if slot++; slot == len(s.slots) {
 			slot = 0
 		}
 	}
-	return slot, false
+	return nil, slot
 }
 
 func (t *idTable) get(id stored.IDHash) (stored.IDPlace, bool) {
-	if s := t.shard(id); s.used > 0 {
-		if slot, found := s.find(id); found {
-			return s.slots[slot].Place, true
+	if s := t.shard(id); len(s.ids) > 0 {
+		if found, _ := s.find(id); found != nil {
+			return found.Place, true
 		}
 	}
 	return stored.IDPlace{}, false
@@ -62,44 +63,39 @@ func (t *idTable) get(id stored.IDHash) (stored.IDPlace, bool) {
 // put adds or replaces an id. It calls newFilter only if it must rebuild the shard.
 func (t *idTable) put(id stored.ID, newFilter func() idFilter) {
 	s := t.shard(id.Hash)
-	if 5*s.used >= 4*len(s.tags) {
+	if len(s.ids) == cap(s.ids) {
 		s.rebuild(newFilter())
 	}
 	s.put(&id)
 }
 
 func (s *idShard) put(id *stored.ID) {
-	slot, found := s.find(id.Hash)
-	if !found {
-		s.tags[slot] = tagOf(id.Hash)
-		s.used++
+	found, slot := s.find(id.Hash)
+	if found != nil {
+		*found = *id
+		return
 	}
-	s.slots[slot] = *id
+	s.ids = append(s.ids, *id)
+	s.slots[slot] = uint32(id.Hash.High)&^s.mask | uint32(len(s.ids))
 }
 
 // rebuild removes the ids for which keeps is false, and leaves room for as many new ids as it keeps.
 func (s *idShard) rebuild(keeps idFilter) {
-	const leastSlots = 16
-	old := *s
-	for i, tag := range old.tags {
-		if tag != 0 && !keeps(old.slots[i].Place) {
-			old.tags[i] = 0
-			old.used--
-		}
-	}
-	size := max(old.used*5/2, leastSlots)
-	*s = idShard{tags: make([]byte, size), slots: make([]stored.ID, size)}
-	for i, tag := range old.tags {
-		if tag != 0 {
-			s.put(&old.slots[i])
-		}
+	const leastIDs = 12
+	kept := slices.DeleteFunc(s.ids, func(id stored.ID) bool { return !keeps(id.Place) })
+	size := max(2*len(kept), leastIDs)
+	s.ids = make([]stored.ID, 0, size)
+	s.slots = make([]uint32, size+size/3)
+	s.mask = 1<<bits.Len(uint(size)) - 1
+	for i := range kept {
+		s.put(&kept[i])
 	}
 }
 
 // sweep removes all ids for which keeps is false.
 func (t *idTable) sweep(keeps idFilter) {
 	for i := range t {
-		if t[i].used > 0 {
+		if len(t[i].ids) > 0 {
 			t[i].rebuild(keeps)
 		}
 	}
@@ -107,7 +103,7 @@ func (t *idTable) sweep(keeps idFilter) {
 
 func (t *idTable) len() (n int) {
 	for i := range t {
-		n += t[i].used
+		n += len(t[i].ids)
 	}
 	return n
 }
@@ -118,9 +114,9 @@ func (t *idTable) sorted(keeps idFilter) []stored.ID {
 	var kept []stored.ID
 	for i := range t {
 		kept = kept[:0]
-		for slot, tag := range t[i].tags {
-			if id := &t[i].slots[slot]; tag != 0 && keeps(id.Place) {
-				kept = append(kept, *id)
+		for _, id := range t[i].ids {
+			if keeps(id.Place) {
+				kept = append(kept, id)
 			}
 		}
 		all = appendSorted(all, kept)
