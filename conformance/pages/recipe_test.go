@@ -86,7 +86,7 @@ func TestRecipes_OutboxSendsOnceAfterAKill(t *testing.T) {
 func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
 	t.Parallel()
 	const invoices = "b.inspect('invoices').sent"
-	for line, want := range map[string]string{`id="order-17"`: "False\n", "for order in": "False\n", "sent =": "True\n"} {
+	for line, want := range map[string]string{`id="order-17"`: "False\n", "invoice =": "False\n", "sent =": "True\n"} {
 		r := findRecipe(t, "invoices")
 		r.killAfter(line)
 		assert.Equal(t, want, r.run(), "killed after %s", line)

@@ -25,7 +25,7 @@ def describe(name: str, value: object) -> Facts:
             yield from describe(f"{name}.{member}", getattr(value, member))
     elif isinstance(value, type):
         yield from describe_class(name, value)
-    elif inspect.isroutine(value):
+    elif inspect.isroutine(value) and callable(value):  # a cached_property is only the former
         yield from describe_function(name, value)
     else:
         yield name, "attribute"
