@@ -86,7 +86,7 @@ func Look(b *event.Broker) (Overview, error) {
 func LookAt(b *event.Broker, topics map[string]event.TopicStatus) (Overview, error) {
 	all := topics
 	for _, t := range topics {
-		if b.Options().MaxBytes > 0 && (t.IDs > 0 || t.Blocked.ByBytes > 0) { // the ids of other topics matter
+		if t.Blocked.ByBytes > 0 { // the ids of other topics may be the cause
 			var err error
 			if all, err = b.InspectAll(); err != nil {
 				return Overview{}, err

@@ -73,12 +73,10 @@ broker/event/internal/core:
     deadLetterList.remove: {survivors: 8, why: only when memory is freed}
     delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
     delayIndex.add: {survivors: 1, why: no two records have the same number}
-    delayHeap.Less: {survivors: 2, why: no two records have the same time and number}
     delayHeap.Pop: {survivors: 1, why: only frees memory}
     delayedRecord.Before: {survivors: 2, why: no two records have the same time and number}
     View.Delayed: {survivors: 4, why: no record has the highest number; its caller stops at the same limit}
     delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
-    tagOf: {survivors: 1, why: any tag but 0 works}
     idShard.find: {survivors: 3, why: any first slot works; so does a search that skips a slot each time}
     idTable.put: {survivors: 1, why: only how soon a rebuild happens}
     idShard.rebuild: {survivors: 7, why: only the size of the table}
@@ -164,7 +162,6 @@ broker/event/internal/core:
     restoreEntry: {survivors: 1, why: an empty backlog is like none}
     topicState.roomFor: {survivors: 2, why: they only end the loop early}
     room.reserve: {survivors: 1, why: no room is left either way}
-    topicState.publishInto: {survivors: 2, why: only frees memory}
     topicState.reservedAgainst: {survivors: 1, why: "gap: the text of the error"}
     topicState.nextAmongBatches: {survivors: 6, why: "only capacity; no two senders have the same number; gap: several single records among batches, and room for one record"}
     Topic.StartSend: {survivors: 1, why: an early wake-up only takes time}

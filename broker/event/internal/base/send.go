@@ -70,7 +70,8 @@ type Sent struct {
 
 	Positions []Receipt `level:"4"` // of a batch
 
-	// NeedsExpiry says that the call waits, and may get room when time passes: that of an earlier batch, or of ids.
+	// NeedsExpiry is true if the call waits, and the timeout of an earlier batch or the end of an id window may make
+	// room for it.
 	NeedsExpiry bool `level:"5"`
 }
 

@@ -28,6 +28,9 @@ type delayedRecord struct {
 	sameID *delayedRecord // see [delayIndex]
 }
 
+// Before implements [pqueue.Element].
+func (d *delayedRecord) Before(other *delayedRecord) bool { return d.Time.Compare(other.Time) < 0 }
+
 // A delayIndex finds delayed records by their id. After a salvage, several records may have one id. They form a list
 // that begins with the last that was sent, so that a broker which is restored from a snapshot finds the same one.
 type delayIndex map[stored.IDHash]*delayedRecord
@@ -120,7 +123,7 @@ type delayHeap []*delayedRecord
 
 func (h delayHeap) Len() int { return len(h) }
 
-func (h delayHeap) Less(i, j int) bool { return h[i].Time.Compare(h[j].Time) < 0 }
+func (h delayHeap) Less(i, j int) bool { return h[i].Before(h[j]) }
 
 func (h delayHeap) Swap(i, j int) {
 	h[i], h[j] = h[j], h[i]

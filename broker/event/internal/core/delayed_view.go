@@ -42,9 +42,6 @@ func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.De
 	}
 }
 
-// Before implements [pqueue.Element].
-func (d *delayedRecord) Before(other *delayedRecord) bool { return d.Time.Compare(other.Time) < 0 }
-
 // firstInMemory returns the first records in memory from this time on, sorted. It may return more than limit.
 func (d *delays) firstInMemory(from stored.DueTime, limit int) (first []*delayedRecord) {
 	byTime := func(a, b *delayedRecord) int { return a.Time.Compare(b.Time) }

@@ -126,18 +126,19 @@ func (t *topicState) send(s *Sender) bool {
 	if s.partition == anyPartition {
 		t.turn = partition + 1
 	}
-	s.receipt[0] = base.Receipt{Partition: partition, Offset: t.append(partition, s.record)}
-	if !s.id.IsZero() {
-		t.useID(s.id, s.receipt[0])
-	}
+	s.receipt[0] = t.publishAt(partition, s.record, s.id)
 	return true
 }
 
-// useID follows the publication of a sender's record with an id.
-func (t *topicState) useID(id stored.IDHash, receipt base.Receipt) {
-	t.ensureIDs()
-	t.rememberID(id, stored.IDPlace{Partition: int32(receipt.Partition), Offset: receipt.Offset})
-	t.endWaitsFor(id, receipt)
+// publishAt publishes a sender's record in a partition that has room. The id may be zero.
+func (t *topicState) publishAt(partition int, record stored.Record, id stored.IDHash) base.Receipt {
+	receipt := base.Receipt{Partition: partition, Offset: t.append(partition, record)}
+	if !id.IsZero() {
+		t.ensureIDs()
+		t.rememberID(id, stored.IDPlace{Partition: int32(partition), Offset: receipt.Offset})
+		t.endWaitsFor(id, receipt)
+	}
+	return receipt
 }
 
 // findRoom returns the wanted partition and whether it has room. For anyPartition it returns the

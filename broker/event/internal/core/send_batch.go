@@ -260,7 +260,7 @@ func (t *topicState) publishBatch(b *sendBatch, inLog, inDelays *room) {
 		case b.isDelayed(i):
 			b.receipts[i] = t.delay(t.takeTurn(partition, inDelays), record, b.id(i), b.timings[i])
 		default:
-			b.receipts[i] = t.publishInto(inLog, partition, record, b.id(i))
+			b.receipts[i] = t.publishAt(t.takeTurn(partition, inLog), record, b.id(i))
 		}
 	}
 	*b = sendBatch{receipts: b.receipts, needsLease: b.needsLease, isPaused: b.isPaused}
