@@ -186,7 +186,10 @@ def test_a_send_that_waits_for_a_helper_keeps_the_cancellation(
         task.cancel()
         await asyncio.wait([task], timeout=HANG)
         assert task.cancelled()
-        assert calls.locked() == (turns is None)
+        if turns is None:
+            assert calls.locked()
+        else:  # a helper that has got the call releases the semaphore from its own thread
+            await asyncio.wait_for(calls.acquire(), HANG)
 
     monkeypatch.setattr("eventbroker._calls.poller._MAX_CALLS", 1)
     monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
