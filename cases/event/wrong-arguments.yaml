@@ -96,3 +96,30 @@ cases:
       - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 200, replace: true}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
       - {call: [cancel, t, x], returns: true}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 200, sequence: 2}]}
+
+  - id: pause-wrong-arguments
+    spec: [EB-04]
+    why: pause, resume, is_paused, retry_now and retry_record_now accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [pause, t, g], returns: true}
+      - {call: [is_paused, t, g], returns: true}
+      - {call: [resume, t, g], returns: true}
+      - {call: [retry_now, t, g], returns: 0}
+      - {call: [retry_record_now, t, g, 0, 0], returns: false}
+
+  # With a duration, the wrong max_bytes 0 would be valid in a file (EX-46).
+  - id: history-wrong-arguments
+    spec: [EB-04]
+    why: retain, history, create_group_at and seek_to accept good arguments
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [seek_to, t, g, 5], returns: 0}
+      - {call: [create_group_at, t, h, 0, key], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0, 0]}}

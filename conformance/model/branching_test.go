@@ -24,6 +24,9 @@ func TestBranching(t *testing.T) {
 			{"send", "t", "x", map[string]any{"time": int64(0), "id": "a"}},
 			{"send", "t", "x", map[string]any{"time": int64(0), "id": "b", "not_before": int64(1)}},
 			{"cancel", "t", "b"}, {"set_id_window", "t", int64(60_000)}, {"set_id_window", "t", int64(0)},
+			{"pause", "t", "g"}, {"resume", "t", "g"}, {"retain", "t", int64(0), int64(1000)},
+			{"seek_to", "t", "g", model.End}, {"seek_to", "t", "h", model.End},
+			{"create_group_at", "t", "i", int64(0)}, {"retain", "t", int64(0), int64(0)}, {"delete_group", "t", "i"},
 		},
 		"message": {
 			{"create_topic", "t"}, {"poll", "t", "g"}, {"publish", "t", "x"}, {"poll", "t", "g"}, {"nack", "t", "g", int64(0), int64(1)},

@@ -30,10 +30,14 @@ type EventTopic struct {
 	IDWindow  int64                   // in milliseconds (EX-36)
 	RecentIDs map[string]EventReceipt // the ids whose window has begun and is not over
 	Sequence  int64                   // of the last delayed record that was sent (EX-41)
+
+	Retention EventRetention
+	Entered   []int // the partition of each record of the history, in the order in which they entered (EX-45)
 }
 
 // An EventPartition has the retained records, oldest first, and the next offset.
 type EventPartition struct {
+	History  []EventRecord // the removed records that are not dropped yet (EX-44)
 	Retained []EventRecord
 	Next     int64
 	Delayed  []EventDelayed // in the order in which they will be published (EX-28)
@@ -69,6 +73,7 @@ type EventGroup struct {
 	Windows []EventWindow
 
 	Counters EventCounters
+	Paused   bool // EX-42
 }
 
 // Order returns "partition" or "key" (EX-22).
@@ -183,6 +188,17 @@ var eventOperations = map[string]func(*Event, eventCall) any{
 
 	"cancel":        (*Event).cancel,
 	"set_id_window": (*Event).setIDWindow,
+
+	"pause":            (*Event).pause,
+	"resume":           (*Event).resume,
+	"is_paused":        (*Event).isPaused,
+	"retry_now":        (*Event).retryNow,
+	"retry_record_now": (*Event).retryRecordNow,
+
+	"retain":          (*Event).retain,
+	"history":         (*Event).history,
+	"create_group_at": (*Event).createGroupAt,
+	"seek_to":         (*Event).seekTo,
 }
 
 // create returns false if the topic exists, which does not change it (EB-02).
@@ -288,6 +304,7 @@ func (e *Event) publish(c eventCall) any {
 	if !e.HasRoom(topic, c.partition) {
 		return Full
 	}
+	e.giveWay()
 	return topic.append(c.partition, c.record())
 }
 
@@ -309,7 +326,7 @@ func (e *Event) poll(c eventCall) any {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
 	records := []any{}
-	if group == nil {
+	if group == nil || group.Paused {
 		return records
 	}
 	if slices.Contains(group.Members, c.member) {
@@ -352,32 +369,47 @@ func (e *Event) retry(c eventCall) any {
 // seek makes the group continue at the offset (EX-09).
 func (e *Event) seek(c eventCall) any {
 	topic := e.Topics[c.topic]
-	cursor := topic.cursor(c.group, c.partition)
-	if cursor == nil {
+	group := topic.Groups[c.group]
+	if group == nil {
 		return false
 	}
-	*cursor = e.Rules.Sought(*cursor, c.offset)
-	if group := topic.Groups[c.group]; group.ByKey() { // only dead letters stay (EX-24)
-		group.Windows[c.partition] = slices.DeleteFunc(group.Windows[c.partition], func(entry EventEntry) bool { return !entry.Again })
-	}
+	e.move(group, c.partition, c.offset)
 	e.RemoveAcknowledged(topic)
 	return true
 }
 
-// RemoveAcknowledged removes the records that are no longer retained (EB-14).
-func (e *Event) RemoveAcknowledged(topic *EventTopic) {
-	for p, partition := range topic.Partitions {
-		partition.Retained = slices.DeleteFunc(partition.Retained, func(r EventRecord) bool {
-			return e.Rules.Removable(topic, p, r.Offset)
-		})
+// move sets the committed offset. Only dead letters stay in the window (EX-24).
+func (e *Event) move(group *EventGroup, p int, offset int64) {
+	group.Cursors[p] = e.Rules.Sought(group.Cursors[p], offset)
+	if group.ByKey() {
+		group.Windows[p] = slices.DeleteFunc(group.Windows[p], func(entry EventEntry) bool { return !entry.Again })
 	}
 }
 
-// At returns the retained record with this offset.
+// RemoveAcknowledged moves the records that are no longer retained into the history (EB-14, EX-44), which then
+// drops what exceeds its limit.
+func (e *Event) RemoveAcknowledged(topic *EventTopic) {
+	for p, partition := range topic.Partitions {
+		partition.Retained = slices.DeleteFunc(partition.Retained, func(r EventRecord) bool {
+			removed := e.Rules.Removable(topic, p, r.Offset)
+			if removed {
+				partition.History = append(partition.History, r)
+				topic.Entered = append(topic.Entered, p)
+			}
+			return removed
+		})
+	}
+	e.trim(topic)
+}
+
+// Log returns a copy of the records in the history, followed by the retained ones.
+func (p *EventPartition) Log() []EventRecord { return slices.Concat(p.History, p.Retained) }
+
+// At returns the record with this offset, if it is in the history or retained.
 func (p *EventPartition) At(offset int64) (EventRecord, bool) {
-	for _, record := range p.Retained {
-		if record.Offset == offset {
-			return record, true
+	for _, records := range [][]EventRecord{p.History, p.Retained} {
+		if i := slices.IndexFunc(records, func(r EventRecord) bool { return r.Offset == offset }); i >= 0 {
+			return records[i], true
 		}
 	}
 	return EventRecord{}, false

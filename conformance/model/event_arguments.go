@@ -30,7 +30,8 @@ type eventCall struct {
 	order                         string
 	id                            string
 	replace                       bool
-	window, afterDue              int64
+	window, afterDue, start       int64
+	retention                     EventRetention
 }
 
 // record returns the record of a publish or send, without an offset.
@@ -106,19 +107,27 @@ func (e *Event) judgeState(c eventCall, topic *EventTopic) error {
 		if group := topic.Groups[c.group]; group != nil && !slices.Contains(group.Members, c.member) {
 			return sameOrder("group", c.order, group)
 		}
-	case "create_group":
+	case "create_group", "create_group_at":
 		return sameOrder("order", c.order, topic.Groups[c.group])
-	case "wait_idle":
-		if topic.Groups[c.group] == nil {
-			return &InvalidArgument{"group", strconv.Quote(c.group) + " does not exist"}
-		}
+	case "wait_idle", "pause", "resume", "is_paused", "retry_now", "retry_record_now":
+		return judgeGroup(c, topic)
+	case "seek_to":
+		return e.judgeSeekTo(c, topic)
 	case "send_many":
 		return e.judgeFit(c, topic)
 	case "seek":
 		log := topic.Partitions[c.partition]
-		if _, retained := log.At(c.offset); !retained && c.offset != log.Next {
-			return &InvalidArgument{"offset", fmt.Sprintf("%d is neither retained nor the next one", c.offset)}
+		if _, found := log.At(c.offset); !found && c.offset != log.Next {
+			return &InvalidArgument{"offset", fmt.Sprintf("%d is neither in the log nor the next one", c.offset)}
 		}
+	}
+	return nil
+}
+
+// judgeGroup refuses a group that does not exist.
+func judgeGroup(c eventCall, topic *EventTopic) error {
+	if topic.Groups[c.group] == nil {
+		return &InvalidArgument{"group", strconv.Quote(c.group) + " does not exist"}
 	}
 	return nil
 }
@@ -147,6 +156,12 @@ func (e *Event) judgeArgument(c *eventCall, name string, value any) (err error) 
 		c.id, err = judgeID(value, Range{1, e.Rules.MaxID})
 	case "window":
 		c.window, err = integer(name, value, e.Rules.IDWindow)
+	case "duration":
+		c.retention.Duration, err = integer(name, value, e.Rules.HistoryDuration)
+	case "max_bytes":
+		c.retention.MaxBytes, err = judgeHistoryBytes(value, c.retention.Duration)
+	case "start":
+		c.start, err = integer(name, value, Range{0, End})
 	case "offset":
 		c.offset, err = integer(name, value, e.Rules.Offset)
 	case "partition":

@@ -60,7 +60,7 @@ func (t *EventTopic) Kept(id string) (EventReceipt, bool) {
 		}
 		for _, group := range t.Groups {
 			for _, entry := range group.window(p) {
-				if !entry.Again {
+				if !entry.Again && !entry.Replayed {
 					records = append(records, entry.EventRecord)
 				}
 			}

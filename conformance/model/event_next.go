@@ -22,8 +22,8 @@ func (e *Event) settleAll(c eventCall) []any {
 	settled := []any{}
 	for _, settlement := range c.batch {
 		settled = append(settled, e.settle(topic, topic.Groups[c.group], c, settlement))
+		e.RemoveAcknowledged(topic)
 	}
-	e.RemoveAcknowledged(topic)
 	return settled
 }
 
@@ -31,6 +31,9 @@ func (e *Event) settleAll(c eventCall) []any {
 func (e *Event) take(c eventCall) (records []any, unfinished bool) {
 	topic := e.Topics[c.topic]
 	group := topic.Groups[c.group]
+	if group.Paused {
+		c.maxRecords = 0 // EX-42
+	}
 	if c.maxRecords > 0 {
 		e.endHandOvers(group, c.member, c.now)
 		e.publishDue(topic, c.now)

@@ -21,12 +21,12 @@ func page[T interface{ size() int64 }](elements []T, limit int64, value func(T) 
 	return values
 }
 
-// peek returns retained records, or those that the group has not settled (EX-31).
+// peek returns the history and the retained records, or those that the group has not settled (EX-31).
 func (e *Event) peek(c eventCall) any {
 	topic := e.Topics[c.topic]
 	var records []EventRecord
 	if c.group == "" {
-		records = slices.Clone(topic.Partitions[c.partition].Retained)
+		records = topic.Partitions[c.partition].Log()
 	} else if group := topic.Groups[c.group]; group != nil {
 		records = group.unsettled(topic, c.partition)
 	}
@@ -43,7 +43,7 @@ func (g *EventGroup) unsettled(topic *EventTopic, p int) (records []EventRecord)
 			records = append(records, entry.EventRecord)
 		}
 	}
-	for _, record := range topic.Partitions[p].Retained {
+	for _, record := range topic.Partitions[p].Log() {
 		if record.Offset >= g.Cursors[p].Committed {
 			records = append(records, record)
 		}

@@ -29,6 +29,8 @@ type EventRules struct {
 	IDWindow       Range                 // EX-36
 	MaxID          int64                 // EX-35, in bytes
 
+	HistoryDuration Range // EX-44
+
 	Identifier func(name string) bool
 	Payload    func(payload string, limit int64) bool
 
@@ -86,6 +88,11 @@ type EventRules struct {
 	Deadline func(group *EventGroup, cursor EventCursor) int64
 	// Reason returns what a dead letter keeps of a reason (EX-21).
 	Reason func(reason string) string
+
+	// Droppable returns the partition whose first record the history drops next, if it can drop a record (EX-45).
+	Droppable func(*EventTopic) (partition int, can bool)
+	// StartOffset returns the offset that a start stands for (EX-47).
+	StartOffset func(log *EventPartition, start int64) int64
 }
 
 // CorrectEventRules returns the rules of the contract.
@@ -136,6 +143,10 @@ func CorrectEventRules() EventRules {
 		GoesOn:         bothHaveRules,
 		Deadline:       endOfHandOver,
 		Reason:         wholeCharacters,
+
+		HistoryDuration: Range{0, 315_360_000_000},
+		Droppable:       enteredFirst,
+		StartOffset:     firstSince,
 	}
 }
 

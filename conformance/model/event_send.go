@@ -104,11 +104,12 @@ func (e *Event) send(c eventCall) (any, error) {
 	if c.wanted == nil && c.key == "" {
 		topic.Turn = (c.partition + 1) % len(topic.Partitions)
 	}
-	return topic.store(c).value(false), nil
+	return e.store(topic, c).value(false), nil
 }
 
 // store publishes or delays the record of a send that has a partition.
-func (t *EventTopic) store(c eventCall) EventReceipt {
+func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
+	e.giveWay()
 	if c.due > 0 {
 		t.delay(c.partition, c.record(), c.due)
 		return EventReceipt{c.partition, Delayed}

@@ -118,7 +118,7 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 			free.of(r)[r.partition]--
 			topic.Turn = (r.partition + 1) % len(topic.Partitions)
 		}
-		results = append(results, topic.store(r).value(false))
+		results = append(results, e.store(topic, r).value(false))
 	}
 	return results, nil
 }

@@ -24,6 +24,9 @@ func (t *EventTopic) String() string {
 	if t.IDWindow != defaultIDWindow || len(t.RecentIDs) > 0 {
 		fmt.Fprintf(&b, "  id window %d ms, with the ids %.20q\n", t.IDWindow, slices.Sorted(maps.Keys(t.RecentIDs)))
 	}
+	if t.Retention != (EventRetention{}) || len(t.Entered) > 0 {
+		fmt.Fprintf(&b, "  history %+v, has %d bytes from the partitions %d\n", t.Retention, t.HistoryBytes(), t.Entered)
+	}
 	for p, partition := range t.Partitions {
 		fmt.Fprintf(&b, "  partition %d: %s\n", p, partition)
 	}
@@ -47,6 +50,9 @@ func (p *EventPartition) String() string {
 		retained = append(retained, record.Offset)
 	}
 	s := fmt.Sprintf("retains %d, next %d", retained, p.Next)
+	if len(p.History) > 0 {
+		s += fmt.Sprintf(", history from %d", p.History[0].Offset)
+	}
 	if len(p.Delayed) > 0 {
 		s += fmt.Sprintf(", delays %v", p.Delayed)
 	}
@@ -68,15 +74,21 @@ func (e EventEntry) String() string {
 	if e.Again {
 		s += ", a dead letter"
 	}
+	if e.Replayed {
+		s += ", from the history"
+	}
 	if e.InFlight() {
 		s += fmt.Sprintf(", in flight to %s as delivery %d", e.Holder, e.Delivery)
 	}
 	return s + unlessZero(" since %d", e.Since) + unlessZero(", failed %d times", e.Attempts) + unlessZero(", rests until %d", e.Rest) + ")"
 }
 
-// letters returns what only join_with, next_at and settlements change. It is "" for other groups.
+// letters returns what only pause, join_with, next_at and settlements change. It is "" for other groups.
 func (g *EventGroup) letters() string {
 	var b strings.Builder
+	if g.Paused {
+		b.WriteString(", paused")
+	}
 	if len(g.First) > 0 {
 		fmt.Fprintf(&b, ", next_at begins with %v", g.First)
 	}

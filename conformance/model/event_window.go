@@ -20,6 +20,7 @@ type EventWindow []EventEntry
 type EventEntry struct {
 	EventRecord
 	Again    bool   // it is a dead letter that is offered again
+	Replayed bool   // it has entered from the history (EX-44)
 	Attempts int64  // failed attempts
 	Rest     int64  // until when it is not taken, or 0
 	Holder   string // the member that has it in flight, or ""
@@ -93,7 +94,6 @@ func (e *Event) takeByKey(topic *EventTopic, group *EventGroup, c eventCall) (ta
 		taken, turns = append(taken, entry.letter(p)), append(turns, p)
 		group.First[c.member] = p + 1
 	}
-	e.RemoveAcknowledged(topic)
 	return taken, unfinished
 }
 
@@ -154,8 +154,10 @@ func (e *Event) nextToEnter(topic *EventTopic, group *EventGroup, p int) (EventE
 	if !found || int64(len(window))-window.Count(EventEntry.isLetter) >= e.Capacity {
 		return EventEntry{}, false
 	}
+	entry := EventEntry{EventRecord: record, Replayed: record.Offset < earliestRetained(topic.Partitions[p])}
 	group.Cursors[p].Committed++
-	return EventEntry{EventRecord: record}, true
+	e.RemoveAcknowledged(topic)
+	return entry, true
 }
 
 // settleByKey is settle for a group ordered by key, in which attempts and rests belong to the record (EX-24).

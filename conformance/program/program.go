@@ -97,6 +97,7 @@ func Write(c *corpus.Case, name string) (string, error) {
 var unsupported = slices.Concat([]string{
 	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Details, surface.SendMany,
 	surface.Binary, surface.KafkaLimits, surface.MaxBytes,
+	surface.Retain, surface.CreateGroupAt, surface.SeekTo,
 }, surface.Watching, surface.UnmodelledFeatures)
 
 // writable returns an error if the case cannot be a program.

@@ -83,6 +83,10 @@ var (
 	PendingRecord = &Struct{"pending record", []Param{{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time}}}
 	// DelayedRecord is a record that is not in the log yet.
 	DelayedRecord = &Struct{"delayed record", []Param{{"record", ConsumerRecord}, {"due", Time}, {"sequence", Int64}}}
+	// TopicHistory is the result of history. Its field oldest has an offset for each partition.
+	TopicHistory = &Struct{"topic history", []Param{
+		{"duration", Time}, {"max_bytes", Int64}, {"records", Int64}, {"bytes", Int64}, {"oldest", List{Int64}},
+	}}
 
 	Delivery = &Struct{"delivery", []Param{
 		{"topic", Identifier}, {"offset", Int64}, {"payload", Text}, {"attempt", Int32},

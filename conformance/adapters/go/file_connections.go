@@ -74,7 +74,8 @@ type connections struct {
 var ownerless = []string{
 	"create", "publish", "publish_many", "create_group", "delete_group", "delete_topic", "seek", "redeliver", "discard",
 	"topics", "groups", "describe", "dead_letters", "failures", "inspect", "pending", "peek", "failures_after", "backup",
-	"cancel", "set_id_window", "delayed",
+	"cancel", "set_id_window", "delayed", "pause", "resume", "is_paused", "retry_now", "retry_record_now", "retain",
+	"history", "create_group_at", "seek_to",
 }
 
 // oneVisitIn says how rarely an ownerless call gets a connection of its own.
