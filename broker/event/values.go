@@ -225,18 +225,36 @@ type GroupDetails = base.GroupDetails
 
 // A TopicStatus sums up a topic at one instant. A time that is missing is zero. Its fields are:
 //
-//	Partitions int
-//	Capacity   int           // of each partition
-//	Full       int           // number of partitions that have reached the capacity
-//	Retained   int           // number of records
-//	Sent       int64         // number of records that were ever published
-//	Delayed    int           // number of delayed records
-//	NextDue    time.Time     // when the earliest is due
-//	Groups     []GroupStatus // sorted by name
-//	Blocked    Blocked       // the partitions that refuse records for other causes
-//	IDs        int64         // number of IDs whose window is not over
-//	IDWindow   time.Duration // see [Broker.SetIDWindow]
+//	Partitions   int
+//	Capacity     int           // of each partition
+//	Full         int           // number of partitions that have reached the capacity
+//	Retained     int           // number of records, without the history
+//	Sent         int64         // number of records that were ever published
+//	Delayed      int           // number of delayed records
+//	NextDue      time.Time     // when the earliest is due
+//	Groups       []GroupStatus // sorted by name
+//	Blocked      Blocked       // the partitions that refuse records for other causes
+//	IDs          int64         // number of IDs whose window is not over
+//	IDWindow     time.Duration // see [Broker.SetIDWindow]
+//	History      History
+//	HistorySince time.Time     // the earliest time of the partitions' first records in the history
 type TopicStatus = base.TopicStatus
+
+// A Retention has the limits of a history; see [Broker.Retain]. A limit of 0 is none, but the zero Retention keeps
+// nothing. Its fields are:
+//
+//	Duration time.Duration // for which a record stays after all groups have settled it; at most MaxDelay
+//	MaxBytes int64         // of the whole history, counted as for the option MaxBytes
+type Retention = base.Retention
+
+// A History sums up the settled records that a topic keeps. Its fields are:
+//
+//	Duration time.Duration // of the Retention
+//	MaxBytes int64         // of the Retention
+//	Records  int64
+//	Bytes    int64
+//	Oldest   []int64       // by partition: the offset that the start Oldest stands for
+type History = base.History
 
 // Blocked counts the partitions of a topic that refuse records, although they are below their capacity. Its fields are:
 //
@@ -263,6 +281,7 @@ type Blocked = base.Blocked
 //	Damaged      int       // partitions in which a damaged block of a file holds up the group
 //	Redeliveries int       // the part of Lag that is dead letters
 //	WaitingSince time.Time // Oldest, but a record that was delayed counts from when it was due
+//	PausedSince  time.Time // zero unless the group is paused
 type GroupStatus = base.GroupStatus
 
 // A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. Its fields are:

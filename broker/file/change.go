@@ -37,6 +37,8 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 			if err := c.reclaim(); endsConnection(err) {
 				return result, effect, err
 			}
+		case c.shedHistory(e.Time):
+			reclaimed = false
 		case effect == remote.DeadLettered && !e.NoRoom: // the same call, but without a dead letter
 			e.NoRoom = true
 		default:
@@ -53,6 +55,19 @@ func (c *client) quarantine(call []byte, cause error) error {
 	}
 	c.options.Logger.Error("a damaged block holds up a partition", slog.Any("error", cause))
 	return nil
+}
+
+// shedHistory drops a part of the histories, and reports whether it has. A backup would keep that space in use.
+func (c *client) shedHistory(now time.Time) bool {
+	if c.isPinned() {
+		return false
+	}
+	e := c.entryFor(c.local.machine.ShedHistory(), now)
+	if _, effect, _, err := c.tryChange(&e); err != nil || effect == remote.Nothing {
+		return false
+	}
+	c.options.Logger.Warn("the disk is full, so the oldest records of the history were dropped")
+	return true
 }
 
 // tryChange is change without the retries for a full disk and a damaged block. If it fails, the result is empty.

@@ -82,18 +82,23 @@ func (s *Service) cancelIfBlocked(ctx context.Context, cancel context.CancelFunc
 	}
 }
 
-// awaitIdle waits until the group is idle, and logs once that it waits for delayed records.
+// awaitIdle waits until the group is idle. It logs once that it waits for delayed records, and once for a pause.
 func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
-	for backlog.Delayed == 0 && ctx.Err() == nil { // the delayed record may be published between the two calls
-		delayed, err := s.member.WaitIdleOrDelayed(ctx)
-		if !delayed {
+	unlogged := Holdups{Delayed: true, Paused: true}
+	for ctx.Err() == nil {
+		if unlogged.Delayed && backlog.Delayed > 0 {
+			unlogged.Delayed = false
+			s.notify(s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
+				slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339))))
+		}
+		if left := backlog.count(Partition.unsettled) + backlog.Delayed; unlogged.Paused && backlog.Paused && left > 0 {
+			unlogged.Paused = false
+			s.notify(s.warning("drain waits for a paused group", slog.Int("records", left)))
+		}
+		if isHeldUp, err := s.member.WaitIdleUnless(ctx, unlogged); !isHeldUp {
 			return err
 		}
-		backlog, _ = s.member.Backlog(ctx)
-	}
-	if ctx.Err() == nil {
-		s.notify(s.warning("drain waits for delayed records", slog.Int("records", backlog.Delayed),
-			slog.String("next_due", backlog.NextDue.UTC().Format(time.RFC3339))))
+		backlog, _ = s.member.Backlog(ctx) // the holdup may be over by now
 	}
 	return s.member.WaitIdle(ctx)
 }
@@ -109,7 +114,11 @@ func (s *Service) countLeft(result Stopped, counted func(Partition) int) Stopped
 	if err != nil {
 		result.Entry = s.warning(stopsEarly, slog.Any("error", err))
 	} else if records := backlog.count(counted) + backlog.Delayed; records > 0 {
-		result.Entry = s.warning(stopsEarly, slog.Int("records", records))
+		attributes := []slog.Attr{slog.Int("records", records)}
+		if backlog.Paused {
+			attributes = append(attributes, slog.String("cause", "the group is paused"))
+		}
+		result.Entry = s.warning(stopsEarly, attributes...)
 	}
 	return result
 }

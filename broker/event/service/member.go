@@ -31,8 +31,8 @@ type Member interface {
 	WatchDeliveries(ctx context.Context) <-chan struct{}
 	// WaitIdle waits until the group has settled every record.
 	WaitIdle(ctx context.Context) error
-	// WaitIdleOrDelayed is WaitIdle, but returns true as soon as the topic has a delayed record.
-	WaitIdleOrDelayed(ctx context.Context) (delayed bool, err error)
+	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these holdups.
+	WaitIdleUnless(ctx context.Context, unless Holdups) (isHeldUp bool, err error)
 	// Backlog returns what the group has not settled.
 	Backlog(ctx context.Context) (Backlog, error)
 	// BackoffAfter returns the back-off that the broker chooses after this failed attempt.
@@ -99,6 +99,13 @@ type Backlog struct {
 	Partitions []Partition
 	Delayed    int       // the number of delayed records of the topic
 	NextDue    time.Time // when the first delayed record is due
+	Paused     bool
+}
+
+// Holdups are the causes for which a wait for an idle group can be long, although its workers are well.
+type Holdups struct {
+	Delayed bool // the topic has a delayed record
+	Paused  bool // the group is paused
 }
 
 // A Partition is the state of a group in one partition.

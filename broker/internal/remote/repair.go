@@ -23,9 +23,10 @@ var RepairerOf func(eventBroker any) Repairer
 type Seek struct {
 	Partition *int // nil for all
 	To        SeekTarget
-	Offset    int64 // for ToOffset
+	Offset    int64 // for ToOffset; for ToTime, the time in milliseconds since 1970
 
-	// Agreed has the steps of a plan that the operator has confirmed, or is empty. Their offsets replace To and Offset.
+	// Agreed has the steps of a plan that the operator has confirmed, or is empty. Their offsets replace Offset, unless
+	// To is not ToOffset and the history has dropped them.
 	// The seek is refused if it would skip more, or would repeat records where the plan repeats none.
 	Agreed []SeekStep
 }
@@ -35,9 +36,10 @@ type SeekTarget int
 
 // Files and clusters store these values.
 const (
-	ToOffset SeekTarget = iota
-	ToEarliest
+	ToOffset   SeekTarget = iota
+	ToEarliest            // the oldest record, also of the history
 	ToEnd
+	ToTime
 )
 
 // A SeekStep moves a group in one partition.
@@ -66,7 +68,8 @@ type Backlog struct {
 
 // A Deletion counts what is destroyed with a topic or a group.
 type Deletion struct {
-	Records     int   `json:"records"` // the records that the topic keeps; 0 for a group
+	Records     int   `json:"records"` // the records that the topic retains; 0 for a group
+	History     int64 `json:"history"` // the records of its history; 0 for a group
 	Delayed     int   `json:"delayed"`
 	Groups      int   `json:"groups"`
 	Lag         int   `json:"lag"` // without the delayed records

@@ -22,8 +22,14 @@ func InvalidItem(err error, argument, item string, index int) error {
 	return Invalid(argument, "%s of %s %d: %s", invalid.Argument, item, index, invalid.Reason)
 }
 
-// ErrDelayed ends a wait for an idle group that must not wait for delayed records.
-var ErrDelayed = errors.New("the topic has delayed records")
+// Holdups are the causes for which a wait for an idle group can be long, although its workers are well.
+type Holdups struct {
+	Delayed bool // the topic has a delayed record
+	Paused  bool // the group is paused
+}
+
+// ErrHeldUp ends a wait for an idle group that must end at a holdup. Clients of a release compare its text.
+var ErrHeldUp = errors.New("the topic has delayed records")
 
 // NotIdle returns the error of a wait for an idle group. cause is the error of its context, and backlog
 // describes the records that are left.

@@ -150,10 +150,10 @@ func (n *Connection) PublishMany(dst []int64, topic string, messages []base.Mess
 	return append(dst, offsets...), err
 }
 
-// WaitIdle waits until the group has settled every record. With untilDelayed, it returns [base.ErrDelayed] as soon
-// as the topic has a delayed record.
-func (n *Connection) WaitIdle(ctx context.Context, topic, group string, untilDelayed bool) error {
-	c := protocol.Call{Topic: topic, Group: group, UntilDelayed: untilDelayed}
+// WaitIdle waits until the group has settled every record. It returns [base.ErrHeldUp] as soon as the
+// group has one of these holdups.
+func (n *Connection) WaitIdle(ctx context.Context, topic, group string, unless base.Holdups) error {
+	c := protocol.Call{Topic: topic, Group: group, UntilDelayed: unless.Delayed, UntilPaused: unless.Paused}
 	for {
 		ended := ctx.Err()
 		backlog, err := AskUntil[string](ctx, n, protocol.Backlog, c)
@@ -163,8 +163,8 @@ func (n *Connection) WaitIdle(ctx context.Context, topic, group string, untilDel
 			ended = ctx.Err()
 		case backlog == "":
 			return err
-		case backlog == base.ErrDelayed.Error():
-			return base.ErrDelayed
+		case backlog == base.ErrHeldUp.Error():
+			return base.ErrHeldUp
 		}
 		if ended != nil {
 			return base.NotIdle(ended, backlog)

@@ -5,26 +5,29 @@ import (
 	"time"
 )
 
-// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders, ids and the option
-// Delay keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
+// MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders, ids, histories and the
+// option Delay keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
 func (r *Replicated) MoveWaits(by time.Duration) {
 	step := by.Milliseconds()
 	r.call.Time = r.call.Time.Add(by)
 	for _, s := range r.senders {
 		moveTime(&s.deadline, step)
 	}
-	r.firstDeadline = 0 // the next call finds both
+	r.firstDeadline = 0 // the next call finds all three
 	r.firstPeriodEnd = 0
+	r.firstHistoryEnd = 0
 	for _, t := range r.Broker.topics.all() {
 		moveTime(&t.diskFullUntil, step)
 		t.delays.moveWaits(step)
 		t.ids.moveWaits(step)
+		t.history.moveWaits(step)
 		for _, list := range t.arrivals {
 			for i := range list {
 				moveTime(&list[i].Due, step)
 			}
 		}
 		for _, g := range t.groups {
+			moveTime(&g.pausedSince, step)
 			for i := range g.deliveries.progress {
 				p := &g.deliveries.progress[i]
 				moveTime(&p.since, step)
@@ -93,5 +96,19 @@ func (ids *idState) moveWaits(step int64) {
 	for i := range ids.Periods {
 		moveTime(&ids.Periods[i].First, step)
 		moveTime(&ids.Periods[i].Last, step)
+	}
+}
+
+// moveWaits moves the times at which the records have entered. h may be nil.
+func (h *history) moveWaits(step int64) {
+	if h == nil {
+		return
+	}
+	h.firstEnd = 0
+	moveTime(&h.Period.Began, step)
+	for _, pieces := range h.Partitions {
+		for i := range pieces {
+			moveTime(&pieces[i].Entered, step)
+		}
 	}
 }

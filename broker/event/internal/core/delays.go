@@ -80,6 +80,7 @@ func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash
 		Record:   record,
 		Relative: when.isRelative && t.replicated.hasLevel(remote.ClockLevel),
 	}})
+	t.budget.giveWay()
 	t.count(record.Size())
 	receipt := base.Receipt{Partition: partition, Offset: base.Delayed}
 	if !id.IsZero() {

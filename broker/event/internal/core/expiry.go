@@ -28,10 +28,11 @@ func (r *Replicated) LimitWait(timeout time.Duration) {
 	r.firstDeadline = min(r.firstDeadline, s.deadline)
 }
 
-// Expire ends the waits of senders and the windows of ids whose time is over, and reports whether there were any. Call
-// it directly after [Replicated.Begin], unless the call must leave no trace.
+// Expire ends the waits of senders, the windows of ids and the pieces of histories whose time is over, and reports
+// whether there were any. Call it directly after [Replicated.Begin], unless the call must leave no trace.
 func (r *Replicated) Expire() bool {
-	hasExpired := r.expireSenders()
+	hasExpired := r.expireHistories()
+	hasExpired = r.expireSenders() || hasExpired
 	return r.expireIDs() || hasExpired
 }
 

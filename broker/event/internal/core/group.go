@@ -25,6 +25,7 @@ type group struct {
 	watched   uint64  // partitions whose owner waits for a record; deliveries is then not nil
 
 	quarantined uint64 // partitions in which the group needs a damaged block of a file
+	pausedSince int64  // 0 unless the group is paused
 
 	deliveries *deliveryState // nil until a call needs it; a replicated group always has it
 	keys       *keyState      // nil unless the group is ordered by key
@@ -36,7 +37,7 @@ type group struct {
 	counters    stored.Counters
 	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
 
-	_ [40]byte // pads to four cache lines
+	_ [32]byte // pads to four cache lines
 }
 
 func (g *group) order() base.Order {

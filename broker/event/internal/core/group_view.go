@@ -24,6 +24,9 @@ func (v GroupView) Counters() stored.Counters {
 	return v.group.counters
 }
 
+// PausedSince returns when the group was paused, or 0.
+func (v GroupView) PausedSince() int64 { return v.group.pausedSince }
+
 // Quarantined returns the set of partitions in which a call has found that damage holds up the group.
 func (v GroupView) Quarantined() uint64 { return v.topic.quarantined(v.group) }
 
@@ -76,7 +79,7 @@ func (v GroupView) Unsettled(partition int, from int64) iter.Seq[base.ConsumerRe
 				}
 			}
 		}
-		View{v.topic}.Retained(partition, max(from, v.group.committed[partition]))(yield)
+		View{v.topic}.Records(partition, max(from, v.group.committed[partition]))(yield)
 	}
 }
 

@@ -5,13 +5,12 @@ import (
 	"maps"
 	"slices"
 	"time"
-	"weak"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// periodsPerWindow says how exactly the window of an id ends (EX-37).
+// periodsPerWindow says how exactly the window of an id ends (EX-37), and the duration of a history (EX-46).
 const periodsPerWindow = 16
 
 // SetIDWindow sets the id window of the topic, and returns the earlier one (EX-36).
@@ -135,18 +134,10 @@ func (t *topicState) schedulePeriodEnd() {
 		return
 	}
 	t.ids.stopTimer()
-	if end == base.Never || t.stale.Load() {
-		return
-	}
-	topic := weak.Make(t) // the timer must not keep a broker that was dropped without Close
-	t.ids.timer = time.AfterFunc(time.Duration(end-t.broker.now())*time.Millisecond, func() {
-		if t := topic.Value(); t != nil {
-			t.mu.Lock()
-			defer t.mu.Unlock()
-			t.endPeriods(t.broker.now())
-			t.sendWaiting()
-			t.schedulePeriodEnd()
-		}
+	t.ids.timer = t.startTimer(end, func(t *topicState) {
+		t.endPeriods(t.broker.now())
+		t.sendWaiting()
+		t.schedulePeriodEnd()
 	})
 }
 

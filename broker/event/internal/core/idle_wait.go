@@ -8,9 +8,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
-// WaitIdle waits until the group has settled every record. With untilDelayed, it returns [base.ErrDelayed] as soon
-// as the topic has a delayed record.
-func (b *Broker) WaitIdle(ctx context.Context, topic, group string, untilDelayed bool) error {
+// WaitIdle waits until the group has settled every record. It returns [base.ErrHeldUp] as soon as the
+// group has one of these holdups.
+func (b *Broker) WaitIdle(ctx context.Context, topic, group string, unless base.Holdups) error {
 	for {
 		t, g, err := b.lockGroup(topic, group)
 		if err != nil {
@@ -24,9 +24,9 @@ func (b *Broker) WaitIdle(ctx context.Context, topic, group string, untilDelayed
 			t.mu.Unlock()
 			return unknownGroup(group)
 		}
-		if untilDelayed && t.delays != nil {
+		if t.isHeldUp(g, unless) {
 			t.mu.Unlock()
-			return base.ErrDelayed
+			return base.ErrHeldUp
 		}
 		wait := t.watchIdle(g)
 		t.mu.Unlock()
@@ -56,6 +56,12 @@ type idleWait struct {
 // isIdle reports whether the group has settled every record. The group must have its deliveries.
 func (t *topicState) isIdle(g *group) bool {
 	return g.ready|g.deliveries.toRedeliver == 0 && t.delays == nil && !g.keys.hasRecords()
+}
+
+// isHeldUp reports whether the group is not idle, and has one of these holdups.
+func (t *topicState) isHeldUp(g *group, by base.Holdups) bool {
+	g.ensureDeliveries()
+	return by.Delayed && t.delays != nil || by.Paused && g.isPaused() && !t.isIdle(g)
 }
 
 // watchIdle returns a wait that ends when the group is idle, perhaps at once.
@@ -105,6 +111,9 @@ func (t *topicState) describeBacklog(g *group) string {
 	text := fmt.Sprintf("group %q has not settled all records of topic %q: %d left", g.name, t.name, t.lag(g))
 	if t.delays != nil {
 		text += fmt.Sprintf(", %d of them delayed", t.delays.count)
+	}
+	if g.isPaused() {
+		return text + ", and the group is paused"
 	}
 	for i, p := range t.describeGroup(g).Partitions {
 		onDisk := g.deliveries.deadOnDisk

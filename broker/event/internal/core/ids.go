@@ -95,13 +95,13 @@ func (t *topicState) isRemembered(place stored.IDPlace) bool {
 	return place.Number > t.ids.Ended || !place.Gone && t.isKept(int(place.Partition), place.Offset)
 }
 
-// isKept reports whether the record is retained, or in a window.
+// isKept reports whether the record is retained, or in a window that it has entered while it was retained.
 func (t *topicState) isKept(partition int, offset int64) bool {
 	if offset >= t.earliest(partition) {
 		return true
 	}
 	for _, g := range t.groups {
-		if g.keys == nil {
+		if g.keys == nil || offset < g.keys.windows[partition].replays {
 			continue
 		}
 		for _, e := range g.keys.windows[partition].entries {
@@ -146,7 +146,7 @@ func (t *topicState) newIDFilter() idFilter {
 	}
 }
 
-// firstKept returns the lowest offset for which isKept is true.
+// firstKept returns an offset below which isKept is false.
 func (t *topicState) firstKept(partition int) int64 {
 	first := t.earliest(partition)
 	for _, g := range t.groups {

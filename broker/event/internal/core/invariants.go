@@ -43,8 +43,9 @@ func (b *Broker) verifyBudget() error {
 	b.budget.mu.Lock()
 	defer b.budget.mu.Unlock()
 	var records, deadLetters int
-	var ids int64
+	var ids, histories int64
 	for _, t := range b.topics.all() {
+		histories += View{t}.History().Bytes
 		ids += t.ids.count()
 		for i := range t.partitions {
 			for offset := t.earliest(i); offset < t.partitions[i].log.Next(); offset++ {
@@ -62,6 +63,9 @@ func (b *Broker) verifyBudget() error {
 			records += inWindows
 			deadLetters += dead
 		}
+	}
+	if histories != b.budget.historyBytes {
+		return fmt.Errorf("the histories have %d bytes, but %d are counted", histories, b.budget.historyBytes)
 	}
 	if ids != b.budget.ids {
 		return fmt.Errorf("%d ids are in their window, but %d counted", ids, b.budget.ids)
@@ -95,6 +99,32 @@ func (t *topicState) verify() error {
 		if err := t.verifyPartition(i); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
+	}
+	return t.verifyHistory()
+}
+
+// verifyHistory compares the pieces with their records.
+func (t *topicState) verifyHistory() error {
+	if t.history == nil {
+		return nil
+	}
+	var all int64
+	for i, pieces := range t.history.Partitions {
+		offset := t.oldest(i)
+		for _, p := range pieces {
+			var bytes, latest int64
+			for ; offset < p.End; offset++ {
+				bytes += int64(t.record(i, offset).Size())
+				latest = max(latest, t.record(i, offset).Time())
+			}
+			if bytes == 0 || bytes != p.Bytes || latest > p.Latest || p.Period > t.history.Period.Number {
+				return fmt.Errorf("partition %d: piece %+v has %d bytes, and the latest time %d", i, p, bytes, latest)
+			}
+			all += bytes
+		}
+	}
+	if all != t.history.bytes {
+		return fmt.Errorf("the history has %d bytes, but %d are counted", all, t.history.bytes)
 	}
 	return nil
 }
@@ -256,8 +286,8 @@ func (g *group) verifyHandOvers() error {
 // verifyPartition compares the counts of groups with the groups' committed offsets.
 func (t *topicState) verifyPartition(i int) error {
 	p := &t.partitions[i]
-	if p.log.Len() > t.capacity {
-		return fmt.Errorf("%d records with a capacity of %d", p.log.Len(), t.capacity)
+	if t.retained(i) > t.capacity {
+		return fmt.Errorf("%d records with a capacity of %d", t.retained(i), t.capacity)
 	}
 	counts := map[int64]int32{} // offset => number of groups
 	atEnd := map[*group]bool{}
@@ -286,8 +316,8 @@ func (t *topicState) verifyPartition(i int) error {
 	if len(atEnd) > 0 {
 		return fmt.Errorf("%d groups at the end are not listed", len(atEnd))
 	}
-	if len(t.groups) > 0 && p.isPassed() {
-		return fmt.Errorf("the record at %d is retained though every group acknowledged it", p.log.Base())
+	if len(t.groups) > 0 && t.firstCommitted(i) > t.earliest(i) {
+		return fmt.Errorf("the record at %d is retained though every group acknowledged it", t.earliest(i))
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ func (c *Consumer) Poll(dst []base.Record, maxRecords, room int) (records []base
 	t := c.topic.state
 	t.mu.Lock()
 	m := t.find(c)
-	if m != nil {
+	if m != nil && !m.group.isPaused() {
 		if t.delays != nil {
 			t.publishDue(c.topic.broker.callTime())
 		}

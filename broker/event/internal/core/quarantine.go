@@ -106,6 +106,16 @@ func (t *topicState) quarantined(g *group) uint64 {
 	return g.quarantined | t.delays.quarantined
 }
 
+// isAnyQuarantined reports whether damage holds up some group in the partition.
+func (t *topicState) isAnyQuarantined(partition int) bool {
+	for _, g := range t.groups {
+		if g.quarantined&base.Bit(partition) != 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // checkQuarantine fails a call that asks for records if all partitions are in quarantine. A member without rules has
 // no service that would log a quarantine, so its call also fails if it has nothing else to do. m may be nil.
 func (t *topicState) checkQuarantine(m *member, settles bool, now int64) error {

@@ -16,6 +16,7 @@ func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
 		l.Accepted += t.partitions[i].log.Next()
 		if name == "" {
 			l.Records += t.retained(i)
+			l.History += t.earliest(i) - t.oldest(i)
 		}
 	}
 	for _, g := range t.groups {

@@ -12,28 +12,28 @@ import (
 
 // RepairSeek is Seek of [remote.Repairer]. With onlyPlans, it is PlanSeek.
 func (r *Replicated) RepairSeek(topic, group string, s *remote.Seek, onlyPlans bool) (remote.SeekResult, error) {
-	t, g, err := r.Broker.lockGroup(topic, group)
+	t, g, err := r.Broker.lockKnownGroup(topic, group)
 	if err != nil {
 		return remote.SeekResult{}, err
 	}
 	defer t.mu.Unlock()
-	if g == nil {
-		return remote.SeekResult{}, unknownGroup(group)
-	}
 	chosen, err := t.chosenPartitions(s)
 	if err != nil {
 		return remote.SeekResult{}, err
 	}
 	var result remote.SeekResult
 	if len(s.Agreed) > 0 {
-		result.Steps, result.Refusal = t.recountSeek(g, s.Agreed)
+		result.Steps, result.Refusal = t.recountSeek(g, s)
 	} else if result.Steps, err = t.planSeek(g, s, chosen); err != nil {
 		return remote.SeekResult{}, err
 	}
-	if !onlyPlans {
+	if !onlyPlans && len(result.Steps) > 0 {
+		var to []base.Position
 		for _, step := range result.Steps {
-			t.seek(g, step.Partition, step.To)
+			to = append(to, base.Position{Partition: step.Partition, Offset: step.To})
 		}
+		t.seek(g, to...)
+		t.finish(g)
 	}
 	result.Left = t.countBacklog(g, chosen)
 	return result, nil
@@ -62,7 +62,12 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 		to := s.Offset
 		switch s.To {
 		case remote.ToEarliest:
-			to = t.earliest(i)
+			to = t.oldest(i)
+		case remote.ToTime:
+			if err := base.CheckStart(s.Offset); err != nil {
+				return nil, err
+			}
+			to = t.offsetAt(i, s.Offset)
 		case remote.ToEnd:
 			to = t.partitions[i].log.Next()
 		case remote.ToOffset:
@@ -79,10 +84,13 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 }
 
 // recountSeek returns the agreed steps that are still needed, with their current counts, or why they are refused.
-func (t *topicState) recountSeek(g *group, agreed []remote.SeekStep) (steps []remote.SeekStep, refusal string) {
+func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekStep, refusal string) {
 	positions := t.describeGroup(g).Partitions
-	for _, plan := range agreed {
+	for _, plan := range s.Agreed {
 		i := plan.Partition
+		if t.history != nil && s.To != remote.ToOffset { // a busy history drops records while the operator reads the plan
+			plan.To = max(plan.To, t.oldest(i))
+		}
 		step := t.countStep(g, i, positions[i].Committed, plan.To)
 		hasPassed := plan.Repeated == 0 && step.Repeated > 0
 		isNeeded := movesGroup(step) || !movesGroup(plan) && g.isFailing(positions[i])
@@ -111,7 +119,7 @@ func (g *group) isFailing(p base.GroupPartition) bool {
 
 // offsetFault says why a group cannot continue at the offset (EX-09), or returns "" if it can.
 func (t *topicState) offsetFault(partition int, offset int64) string {
-	earliest := t.earliest(partition)
+	earliest := t.oldest(partition)
 	end := t.partitions[partition].log.Next()
 	if earliest <= offset && offset <= end {
 		return ""

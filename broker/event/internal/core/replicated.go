@@ -20,11 +20,12 @@ type Replicated struct {
 	Broker   Broker
 	Estimate stored.Estimate // only a file reads it
 
-	blocks         remote.BlockReader     // nil for a cluster
-	senders        map[int64]*ownedSender // by the number of their call: senders that had to wait, until their stop
-	firstDeadline  int64                  // no waiting sender has an earlier deadline; it may differ between copies
-	firstPeriodEnd int64                  // the same for the windows of ids
-	revocations    revocations            // of the current call
+	blocks          remote.BlockReader     // nil for a cluster
+	senders         map[int64]*ownedSender // by the number of their call: senders that had to wait, until their stop
+	firstDeadline   int64                  // no waiting sender has an earlier deadline; it may differ between copies
+	firstPeriodEnd  int64                  // the same for the windows of ids
+	firstHistoryEnd int64                  // the same for the pieces of histories
+	revocations     revocations            // of the current call
 
 	call           Call        // the current or last call
 	number         int64       // of that call; it identifies the member, the deliveries or the sender that it adds
@@ -204,6 +205,12 @@ func (r *Replicated) blockReader() remote.BlockReader {
 func (r *Replicated) estimateDeadLetter(f *base.Failure) {
 	if r != nil {
 		r.Estimate.AddDeadLetter(f)
+	}
+}
+
+func (r *Replicated) estimatePieces(n int) {
+	if r != nil {
+		r.Estimate.AddPieces(n)
 	}
 }
 

@@ -216,23 +216,21 @@ func (r *Replicated) Ownership(m base.Member, after int64) (base.Ownership, erro
 	return o, nil
 }
 
-// Backlog describes the records that the group has not settled, or returns "" if it is idle. With untilDelayed,
-// it returns the text of [base.ErrDelayed] if the topic has a delayed record.
-func (r *Replicated) Backlog(topic, group string, untilDelayed bool) (string, error) {
-	t, g, err := r.Broker.lockGroup(topic, group)
+// Backlog describes the records that the group has not settled, or returns "" if it is idle. It returns the
+// text of [base.ErrHeldUp] if the group has one of these holdups.
+func (r *Replicated) Backlog(topic, group string, unless base.Holdups) (string, error) {
+	t, g, err := r.Broker.lockKnownGroup(topic, group)
 	if err != nil {
 		return "", err
 	}
 	defer t.mu.Unlock()
 	switch {
-	case g == nil:
-		return "", unknownGroup(group)
 	case t.isIdle(g):
 		return "", nil
 	case t.hasOnlyQuarantined(g):
 		return "", t.quarantineError(g)
-	case untilDelayed && t.delays != nil:
-		return base.ErrDelayed.Error(), nil
+	case t.isHeldUp(g, unless):
+		return base.ErrHeldUp.Error(), nil
 	}
 	return t.describeBacklog(g), nil
 }

@@ -186,20 +186,20 @@ func TestReplicated_TellsWhichPartitionsHaveMoved(t *testing.T) {
 func TestReplicated_TellsWhenAGroupIsIdle(t *testing.T) {
 	r := newReplica(t, 4, 1)
 	m := r.join(1, "g", "m", base.Rules{})
-	assert.Zero(t, r.BacklogDue(m, false))
-	assert.Empty(t, block.Must(r.Backlog("t", "g", true)))
-	assert.Zero(t, r.BacklogDue(base.Member{Topic: "t", Group: "unknown"}, false))
+	assert.Zero(t, r.BacklogDue(m, base.Holdups{}))
+	assert.Empty(t, block.Must(r.Backlog("t", "g", base.Holdups{Delayed: true})))
+	assert.Zero(t, r.BacklogDue(base.Member{Topic: "t", Group: "unknown"}, base.Holdups{}))
 
 	r.send(0, "a")
-	for _, untilDelayed := range []bool{false, true} {
-		assert.Equal(t, never, r.BacklogDue(m, untilDelayed))
-		assert.Contains(t, block.Must(r.Backlog("t", "g", untilDelayed)), "1 left")
+	for _, unless := range []base.Holdups{{}, {Delayed: true, Paused: true}} {
+		assert.Equal(t, never, r.BacklogDue(m, unless))
+		assert.Contains(t, block.Must(r.Backlog("t", "g", unless)), "1 left")
 	}
 	r.sendLater(5000)
-	assert.Equal(t, never, r.BacklogDue(m, false))
-	assert.Contains(t, block.Must(r.Backlog("t", "g", false)), "2 left, 1 of them delayed")
-	assert.Zero(t, r.BacklogDue(m, true))
-	assert.Equal(t, base.ErrDelayed.Error(), block.Must(r.Backlog("t", "g", true)))
+	assert.Equal(t, never, r.BacklogDue(m, base.Holdups{}))
+	assert.Contains(t, block.Must(r.Backlog("t", "g", base.Holdups{})), "2 left, 1 of them delayed")
+	assert.Zero(t, r.BacklogDue(m, base.Holdups{Delayed: true}))
+	assert.Equal(t, base.ErrHeldUp.Error(), block.Must(r.Backlog("t", "g", base.Holdups{Delayed: true})))
 }
 
 func TestReplicated_TellsWhenARecordIsAvailable(t *testing.T) {

@@ -101,12 +101,17 @@ func (t *topicState) restore(saved stored.Topic) {
 	if saved.Delays != nil {
 		t.restoreDelays(saved.Delays)
 	}
+	if saved.History != nil {
+		t.openHistory(*saved.History)
+		t.replicated.firstHistoryEnd = 0
+	}
 	for i, p := range saved.Partitions {
 		log := &t.partitions[i].log
 		log.StartAt(p.Base)
 		for _, record := range p.Records {
-			log.Append(logRecord{text: record.Text, attributes: record.Attributes})
-			t.count(record.Size())
+			if log.Append(logRecord{text: record.Text, attributes: record.Attributes}) >= t.earliest(i) {
+				t.count(record.Size())
+			}
 		}
 	}
 	for name, group := range saved.Groups {
@@ -176,6 +181,7 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 	}
 	g.inFlight = saved.InFlight
 	g.quarantined = saved.Quarantined
+	g.pausedSince = saved.PausedSince
 	g.deliveries = restoreDeliveries(&saved)
 	for member, partitions := range saved.Kept {
 		for _, i := range base.Partitions(partitions) {
@@ -224,6 +230,7 @@ func (g *group) restoreWindow(partition int, saved *stored.Window, members []str
 	w.records = saved.Records
 	w.bytes = saved.Bytes
 	w.last = saved.Last
+	w.replays = saved.Replays
 	for i := range saved.Slots {
 		e := restoreEntry(partition, &saved.Slots[i])
 		if e.Letter {

@@ -54,6 +54,7 @@ func (t *topicState) snapshot() stored.Topic {
 		CrampedUntil: t.diskFullUntil,
 		Arrivals:     cloneArrivals(t.arrivals),
 		IDs:          t.snapshotIDs(),
+		History:      t.history.snapshot(),
 	}
 	for i := range t.partitions {
 		log := &t.partitions[i].log
@@ -77,6 +78,19 @@ func (t *topicState) snapshotIDs() *stored.IDs {
 	copied := t.ids.IDs
 	copied.Periods = slices.Clone(copied.Periods)
 	copied.Recent = t.ids.recent.sorted(t.newIDFilter())
+	return &copied
+}
+
+// snapshot returns nil if h is nil.
+func (h *history) snapshot() *stored.History {
+	if h == nil {
+		return nil
+	}
+	copied := h.History
+	copied.Partitions = nil
+	for _, pieces := range h.Partitions {
+		copied.Partitions = append(copied.Partitions, append([]stored.Piece(nil), pieces...))
+	}
 	return &copied
 }
 
@@ -115,6 +129,7 @@ func (g *group) snapshot() stored.Group {
 		Suspects:       d.suspects,
 		SuspectLetters: d.suspectRedeliveries,
 		Quarantined:    g.quarantined,
+		PausedSince:    g.pausedSince,
 	}
 	copied.Claims.Members = maps.Clone(g.claims.Members)
 	copied.Claims.Partitions = slices.Clone(g.claims.Partitions)
@@ -152,7 +167,7 @@ func (g *group) snapshot() stored.Group {
 
 // snapshot needs the sorted names of the group's members.
 func (w *window) snapshot(members []string) stored.Window {
-	copied := stored.Window{Records: w.records, Bytes: w.bytes, Last: w.last}
+	copied := stored.Window{Records: w.records, Bytes: w.bytes, Last: w.last, Replays: w.replays}
 	for _, e := range w.sorted() {
 		copied.Slots = append(copied.Slots, e.snapshot(members))
 	}

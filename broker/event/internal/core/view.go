@@ -74,11 +74,11 @@ func (v View) Group(name string) (GroupView, bool) {
 	return GroupView{v.topic, g}, g != nil
 }
 
-// Retained yields the partition's records from the offset on.
-func (v View) Retained(partition int, from int64) iter.Seq[base.ConsumerRecord] {
+// Records yields the partition's records from the offset on, with its history.
+func (v View) Records(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 	t := v.topic
 	return func(yield func(base.ConsumerRecord) bool) {
-		for offset := max(from, t.earliest(partition)); offset < t.partitions[partition].log.Next(); offset++ {
+		for offset := max(from, t.oldest(partition)); offset < t.partitions[partition].log.Next(); offset++ {
 			if !yield(t.consumerRecord(partition, offset, t.record(partition, offset))) {
 				return
 			}
@@ -208,19 +208,17 @@ func (g *group) details() base.GroupDetails {
 
 // Progress returns what a service needs to know about its group. It fails if the group does not exist.
 func (b *Broker) Progress(topic, group string) (base.Progress, error) {
-	t, g, err := b.lockGroup(topic, group)
+	t, g, err := b.lockKnownGroup(topic, group)
 	if err != nil {
 		return base.Progress{}, err
 	}
 	defer t.mu.Unlock()
-	if g == nil {
-		return base.Progress{}, unknownGroup(group)
-	}
 	p := base.Progress{
 		Group:    t.describeGroup(g),
 		InFlight: make([]int, len(t.partitions)),
 		Delayed:  t.delays.len(),
 		NextDue:  t.delays.firstDue(),
+		Paused:   g.isPaused(),
 	}
 	for _, i := range base.Partitions(g.inFlight) {
 		p.InFlight[i] = 1

@@ -60,12 +60,12 @@ func TestWaitIdle_LearnsOfADelayedRecord(t *testing.T) {
 		block.Must(b.CreateGroup("t", "g", base.ByPartition))
 		block.Must(topic.Publish(0, "x"))
 		var ended error
-		go func() { ended = b.WaitIdle(t.Context(), "t", "g", true) }()
+		go func() { ended = b.WaitIdle(t.Context(), "t", "g", base.Holdups{Delayed: true}) }()
 		synctest.Wait()
 		_, _, err := topic.StartSend("later", &base.SendOptions{Delay: time.Hour})
 		require.NoError(t, err)
 		synctest.Wait()
-		assert.ErrorIs(t, ended, base.ErrDelayed)
+		assert.ErrorIs(t, ended, base.ErrHeldUp)
 	})
 }
 

@@ -42,6 +42,7 @@ type window struct {
 	records, bytes int   // in entries and backlogs, without redeliveries
 	redeliveries   int   // number of entries that are redeliveries
 	last           int64 // number of the last entry
+	replays        int64 // the records below this offset have come from the history
 }
 
 // An entry is a head, or a redelivery that waits behind a head. Of the stored names, Letter says that it is a

@@ -14,7 +14,7 @@ import (
 // pageBytes is the size of records with which a page ends.
 const pageBytes = 4 << 20
 
-// Peek returns a page of the partition's records from the offset on: all retained records if group is empty, and
+// Peek returns a page of the partition's records from the offset on: all of them if group is empty, and
 // otherwise those that the group has not settled (EX-31).
 func Peek(b *core.Broker, topic, group string, partition int, offset int64, limit int) ([]base.ConsumerRecord, error) {
 	v, err := b.View(topic)
@@ -30,7 +30,7 @@ func Peek(b *core.Broker, topic, group string, partition int, offset int64, limi
 	if err := cmp.Or(v.CheckPosition(partition, offset), checkLimit(limit)); err != nil {
 		return nil, err
 	}
-	records := v.Retained(partition, offset)
+	records := v.Records(partition, offset)
 	if group != "" {
 		g, found := v.Group(group)
 		if !found {

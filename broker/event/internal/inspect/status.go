@@ -25,6 +25,11 @@ func Status(b *core.Broker, topic string) (base.TopicStatus, error) {
 	return read(b, topic, topicStatus)
 }
 
+// History sums up the topic's history (EX-48).
+func History(b *core.Broker, topic string) (base.History, error) {
+	return read(b, topic, core.View.History)
+}
+
 // StatusOfAll returns [Status] of all topics, by name.
 func StatusOfAll(b *core.Broker) (map[string]base.TopicStatus, error) {
 	all := map[string]base.TopicStatus{}
@@ -53,9 +58,13 @@ func topicStatus(v core.View) base.TopicStatus {
 		Delayed:    details.Delayed,
 		NextDue:    details.NextDue,
 		Blocked:    v.Blocked(),
+		History:    v.History(),
 	}
 	s.IDs, s.IDWindow = v.IDs()
-	for _, p := range description.Partitions {
+	for i, p := range description.Partitions {
+		if s.History.Oldest[i] < p.Earliest {
+			s.HistorySince = earlier(s.HistorySince, oldestTime(v, i))
+		}
 		s.Retained += p.Retained
 		s.Sent += p.Next
 		if p.Retained >= s.Capacity {
@@ -83,6 +92,9 @@ func groupStatus(
 		Failed:       counters.Failed,
 		Reason:       counters.Reason,
 	}
+	if since := g.PausedSince(); since != 0 {
+		s.PausedSince = time.UnixMilli(since)
+	}
 	if s.Reason != "" {
 		s.FailedAt = time.UnixMilli(counters.FailedAt)
 	}
@@ -109,6 +121,15 @@ func groupStatus(
 func firstTime(g core.GroupView, partition int, committed int64) (_ time.Time, isReadable bool) {
 	defer remote.CatchBlockError(new(error))
 	return g.First(partition, committed).Time(), true
+}
+
+// oldestTime returns the time of the partition's first record. Like firstTime, it does not fail.
+func oldestTime(v core.View, partition int) (at time.Time) {
+	defer remote.CatchBlockError(new(error))
+	for record := range v.Records(partition, 0) {
+		return record.Time()
+	}
+	return at
 }
 
 // earlier returns the earlier of two times. It ignores a zero time.

@@ -32,6 +32,19 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 	case protocol.Discard:
 		return b.Discard(c.Topic, c.Group, c.Deliveries)
 
+	case protocol.Pause, protocol.Resume:
+		return b.SetPaused(c.Topic, c.Group, op == protocol.Pause)
+	case protocol.RetryNow:
+		return b.RetryNow(c.Topic, c.Group, nil)
+	case protocol.RetryRecordNow:
+		return b.RetryNow(c.Topic, c.Group, &base.Position{Partition: c.Partition, Offset: c.Offset})
+	case protocol.Retain:
+		return b.Retain(c.Topic, *cmp.Or(c.Retention, &base.Retention{}))
+	case protocol.CreateGroupAt:
+		return b.CreateGroupAt(c.Topic, c.Group, c.Offset, c.Order)
+	case protocol.SeekTo:
+		return b.SeekTo(c.Topic, c.Group, c.Offset)
+
 	case protocol.Join:
 		partitions, need, err := r.Join(c.NamedMember(), c.Room)
 		return protocol.Sized[int]{Items: partitions, Need: need}, err
@@ -75,6 +88,8 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 		return true, nil
 	case protocol.Quarantine:
 		return r.Quarantine(core.BlockUse{Topic: c.Topic, Group: c.Group, Partition: c.Partition, Entry: c.Offset}), nil
+	case protocol.ShedHistory:
+		return r.ShedHistory(), nil
 
 	case protocol.PlanSeek, protocol.RepairSeek:
 		return r.RepairSeek(c.Topic, c.Group, cmp.Or(c.Seek, &remote.Seek{}), op == protocol.PlanSeek)
@@ -99,7 +114,7 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 	case protocol.Failures:
 		return b.Failures(c.Topic, c.Group)
 	case protocol.Backlog:
-		return r.Backlog(c.Topic, c.Group, c.UntilDelayed)
+		return r.Backlog(c.Topic, c.Group, c.Holdups())
 	case protocol.Ownership:
 		return r.Ownership(c.NamedMember(), c.Stamp)
 	case protocol.Paused:
@@ -119,6 +134,10 @@ func (m *stateMachine) apply(op *protocol.Operation, c *protocol.Call) (any, err
 		return inspect.FailuresAfter(b, c.Topic, c.Group, c.Delivery, c.Count)
 	case protocol.Delayed:
 		return inspect.Delayed(b, c.Topic, c.Now, c.Offset, c.Count)
+	case protocol.IsPaused:
+		return b.IsPaused(c.Topic, c.Group)
+	case protocol.History:
+		return inspect.History(b, c.Topic)
 	}
 	_, err := b.Topic(c.Topic) // the replicas of every release report an unknown topic first
 	return nil, cmp.Or[error](err, remote.ErrMalformed)

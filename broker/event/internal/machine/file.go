@@ -202,6 +202,10 @@ func (m *fileMachine) Quarantine() []byte {
 	})
 }
 
+func (*fileMachine) ShedHistory() []byte {
+	return codec.Latest.Append(nil, &protocol.Call{Op: protocol.ShedHistory.Name})
+}
+
 func (m *fileMachine) Stored() int64 { return m.core.BlockBytes() }
 
 func (m *fileMachine) Unsaved() int64 { return m.core.Estimate.Unsaved }

@@ -68,7 +68,7 @@ func (m *stateMachine) Watch(level codec.Level, condition []byte) func() int64 {
 	case protocol.ExpireSends.Name:
 		return m.core.ExpiryDue
 	case protocol.Backlog.Name:
-		return func() int64 { return m.core.BacklogDue(member, c.UntilDelayed) }
+		return func() int64 { return m.core.BacklogDue(member, c.Holdups()) }
 	case protocol.Ownership.Name:
 		return func() int64 { return m.core.OwnershipDue(member, c.Stamp) }
 	}

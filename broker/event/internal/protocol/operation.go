@@ -16,6 +16,14 @@ var (
 	Redeliver   = define(1, "redeliver", Changes, ifPositive(remote.DeadLettered))
 	Discard     = define(1, "discard", Changes, ifPositive(remote.Changed))
 
+	Pause          = define(5, "pause", Changes, ifTrue(remote.Changed))
+	Resume         = define(5, "resume", Changes, ifTrue(remote.Changed))
+	RetryNow       = define(5, "retry_now", Changes, ifPositive(remote.Changed))
+	RetryRecordNow = define(5, "retry_record_now", Changes, ifPositive(remote.Changed))
+	Retain         = define(5, "retain", Changes, ifTrue(remote.Changed))
+	CreateGroupAt  = define(5, "create_group_at", Changes, ifTrue(remote.Joined)) // Offset has the start
+	SeekTo         = define(5, "seek_to", Changes, always(remote.Changed))        // Offset has the start
+
 	Join     = define(1, "join", Changes, always(remote.Joined))
 	JoinNew  = define(1, "join_new", Changes, always(remote.Joined))
 	JoinWith = define(2, "join_with", Changes, always(remote.Joined))
@@ -39,7 +47,9 @@ var (
 	Next     = define(1, "next", Flows, nextEffect)
 	GiveBack = define(1, "give_back", Changes, always(remote.Changed))
 
-	Quarantine = define(5, "quarantine", Changes, ifTrue(remote.Changed)) // only a file makes this call
+	// Only a file makes these calls.
+	Quarantine  = define(5, "quarantine", Changes, ifTrue(remote.Changed))
+	ShedHistory = define(5, "shed_history", Changes, ifTrue(remote.Changed))
 
 	// Only the command makes these calls; see [remote.Repairer].
 	PlanSeek     = define(5, "plan_seek", Queries, nil)
@@ -65,6 +75,8 @@ var (
 	Peek          = define(4, "peek", Queries, nil)
 	FailuresAfter = define(4, "failures_after", Queries, nil)
 	Delayed       = define(5, "delayed", Queries, nil)
+	IsPaused      = define(5, "is_paused", Queries, nil)
+	History       = define(5, "history", Queries, nil)
 )
 
 // An Operation is a line of the table.

@@ -17,6 +17,7 @@ const (
 	partitionBytes  = 64                  // each partition of a topic or group
 	entryBytes      = 160                 // an entry of a window, its backlog, or a run of delayed records
 	arrivalBytes    = 24                  // an arrival
+	pieceBytes      = 50                  // a piece of a history, or its other numbers
 	countersBytes   = base.MaxReason + 40 // the counters of a group, with their reason
 	deadLetterBytes = 128                 // a dead letter in a block
 	idsBytes        = 1024                // the periods of a topic's ids, and a new run of them
@@ -26,14 +27,17 @@ const (
 )
 
 // AddLoaded counts by how much a loaded state can grow without a call that needs disk: numbers and times get
-// longer, each window gets an entry, and delayed records are cancelled.
+// longer, each window gets an entry and each partition a piece, groups pause, and delayed records are cancelled.
 func (e *Estimate) AddLoaded(state *State) {
 	for _, t := range state.Topics {
 		if t.IDs != nil {
 			e.addCancellations(t.Delays)
 		}
+		if t.History != nil {
+			e.AddPieces(len(t.Partitions) + 1)
+		}
 		for _, g := range t.Groups {
-			e.Growth += int64(partitionBytes * len(t.Partitions))
+			e.Growth += int64(numberBytes + partitionBytes*len(t.Partitions))
 			for _, w := range g.Windows {
 				e.Growth += int64(entryBytes + entryBytes/2*len(w.Slots))
 			}
@@ -60,6 +64,9 @@ func (e *Estimate) addCancellations(d *Delays) {
 
 // AddIDs counts the [IDs] of a topic.
 func (e *Estimate) AddIDs() { e.Growth += idsBytes }
+
+// AddPieces counts pieces of a history.
+func (e *Estimate) AddPieces(n int) { e.Growth += int64(pieceBytes * n) }
 
 // AddMovedID counts an id that must be written again, because its delayed record has moved to the log.
 func (e *Estimate) AddMovedID() { e.Unsaved += IDOverhead }

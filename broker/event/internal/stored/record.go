@@ -44,6 +44,9 @@ func (r Record) Frame() base.Attributes {
 // Size returns the number of bytes that the option MaxBytes counts for the record (OP-03).
 func (r Record) Size() int { return broker.RecordBytes + len(r.Text) }
 
+// Time returns the record's time in milliseconds since 1970, or 0 if it has no attributes.
+func (r Record) Time() int64 { return max(r.Frame().Time().UnixMilli(), 0) }
+
 // KeyHash returns the FNV-1a hash of the record's key, or 0 if it has no key. A window keeps only the hash,
 // because keys may be long. Keys with the same hash wait for each other, which keeps both in order.
 func (r Record) KeyHash() uint64 {
@@ -79,6 +82,20 @@ func ReadRecord(from remote.BlockReader, log *block.Queue, topic string, partiti
 			max(span.First, log.First), span.End()-1, partition, topic)
 	}
 	return decodeRecord(block.Must(item, err))
+}
+
+// BytesOf returns the sum of [Record.Size] for a block of a log, without reading it.
+func BytesOf(s *block.Span) int { return int(s.Size) + (broker.RecordBytes-RecordItemOverhead)*s.Count }
+
+// BytesBefore returns the right value of [block.Queue.Freed] for a log. It fails like [ReadRecord].
+func BytesBefore(from remote.BlockReader, log *block.Queue, topic string, partition int) (bytes int) {
+	if len(log.Blocks) == 0 {
+		return 0
+	}
+	for offset := log.Blocks[0].First; offset < log.First; offset++ {
+		bytes += ReadRecord(from, log, topic, partition, offset).Size()
+	}
+	return bytes
 }
 
 // A Numbered is a record with its offset. In a block, it is the 64-bit offset and a [Record].

@@ -31,6 +31,7 @@ type Topic struct {
 
 	Arrivals [][]Arrival `level:"5"` // by partition, sorted; empty until a delayed record is published
 	IDs      *IDs        `level:"5"` // nil until the topic gets an id or an id window
+	History  *History    `level:"5"` // nil unless it has a limit, or records that a group needs
 }
 
 // A Partition is the part of a partition's log that is not in blocks.
@@ -62,6 +63,7 @@ type Group struct {
 	Tally   *Counters `level:"4"` // nil if the group counts nothing yet
 
 	Quarantined uint64 `level:"5"` // set of the partitions in which the group needs a damaged block
+	PausedSince int64  `level:"5"` // in milliseconds since 1970, or 0
 }
 
 // Progress is the state of a group in one partition. Times are in milliseconds since 1970.

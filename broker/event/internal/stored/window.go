@@ -10,6 +10,8 @@ type Window struct {
 	Slots          []Entry // in the order of their numbers
 	Records, Bytes int     // of the entries and their backlogs, without redeliveries
 	Last           int64   // number of the last entry
+
+	Replays int64 `level:"5"` // its records below this offset have come from the history
 }
 
 // An Entry is an entry of a window, with the records of its key that are held back behind it.

@@ -1,0 +1,80 @@
+package event
+
+import (
+	"math"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+)
+
+// A Start says where a group reads on: in each partition, at the first record whose time is at least this many
+// milliseconds after 1970 began. A record from [Broker.Publish] has the time 0.
+type Start int64
+
+// The starts that need no time.
+const (
+	Oldest Start = 0        // the first record, also of the history
+	End    Start = base.End // the next record that will be published
+)
+
+// StartAt returns the start at this time, which must be in the years 1970 through 9999.
+func StartAt(t time.Time) Start {
+	switch seconds := t.Unix(); { // UnixMilli may overflow
+	case seconds < math.MinInt64/1000:
+		return math.MinInt64
+	case seconds > base.MaxSeconds:
+		return End + 1
+	}
+	return Start(t.UnixMilli())
+}
+
+// Retain gives the topic a history: it keeps the records that all groups have settled, so that a group can read them
+// again. It reports whether it has changed a limit. A lower limit drops records at once, and the zero Retention drops
+// all. But a history never drops a record that a group has not settled, and never makes a partition full.
+//
+// Retain fails with [broker.ErrInvalidArgument] if the topic does not exist, a limit is out of range, or a Duration
+// comes without MaxBytes and the broker is not in a file. It fails with [broker.ErrClosed] after [Broker.Close].
+func (b *Broker) Retain(topic string, r Retention) (changed bool, err error) {
+	if b.remote != nil {
+		return client.Ask[bool](b.remote, protocol.Retain, protocol.Call{Topic: topic, Retention: new(r)})
+	}
+	return b.local.Retain(topic, r)
+}
+
+// History sums up the topic's history. It reads and fails like [Broker.Inspect].
+func (b *Broker) History(topic string) (History, error) {
+	if b.remote != nil {
+		return client.Ask[History](b.remote, protocol.History, protocol.Call{Topic: topic})
+	}
+	return inspect.History(&b.local, topic)
+}
+
+// CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start. A group that exists stays where it is, so
+// a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range.
+func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order) (bool, error) {
+	wanted, err := b.chooseOrder(order)
+	if err != nil {
+		return false, err
+	}
+	if b.remote != nil {
+		call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
+		return client.Ask[bool](b.remote, protocol.CreateGroupAt, call)
+	}
+	return b.local.CreateGroupAt(topic, group, int64(start), wanted)
+}
+
+// SeekTo is [Broker.Seek] to the start, in all partitions at one instant. It returns the number of records that the
+// group then has not settled.
+//
+// It fails like [Broker.Pause], and with [broker.ErrInvalidArgument] if start is out of range. It also fails so if a
+// group ordered by key would go to the first record of a partition, and skip an older record that it has not settled.
+func (b *Broker) SeekTo(topic, group string, start Start) (lag int64, err error) {
+	if b.remote != nil {
+		call := protocol.Call{Topic: topic, Group: group, Offset: int64(start)}
+		return client.Ask[int64](b.remote, protocol.SeekTo, call)
+	}
+	return b.local.SeekTo(topic, group, int64(start))
+}

@@ -1,0 +1,203 @@
+package core
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// Sizes of the pieces (EX-46).
+const (
+	exactBytes        = 16 << 10  // up to this size, a history has a piece for each record
+	periodsPerHistory = 64        // a period has at most this part of the history's bytes
+	maxPieceBytes     = 128 << 10 // on average; it limits what a search by time must read
+)
+
+// A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
+type history struct {
+	stored.History
+	bytes int64 // of all pieces
+
+	firstEnd int64       // the time of no piece is over earlier; it may differ between copies
+	timer    *time.Timer // in memory: drops the pieces whose time is over; may be nil
+	timerAt  int64       // when the timer fires, or base.Never
+}
+
+// Retain sets the limits of the topic's history, and reports whether they have changed (EX-44).
+func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
+	if err := cmp.Or(b.CheckOpen(), b.checkRetention(r)); err != nil {
+		return false, err
+	}
+	t, err := b.topics.find(topic)
+	if err != nil {
+		return false, err
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	r.Duration = time.Duration(base.Milliseconds(r.Duration)) * time.Millisecond
+	if r == t.history.retention() {
+		return false, nil
+	}
+	if t.history == nil {
+		t.openHistory(stored.History{Partitions: make([][]stored.Piece, len(t.partitions))})
+		t.replicated.estimatePieces(len(t.partitions) + 1)
+	}
+	t.history.Duration = r.Duration.Milliseconds()
+	t.history.MaxBytes = r.MaxBytes
+	t.history.firstEnd = 0
+	t.trimHistory(b.callTime())
+	t.closeHistoryIfUnused()
+	return true, nil
+}
+
+func (b *Broker) checkRetention(r base.Retention) error {
+	if err := base.CheckDelay("duration", r.Duration); err != nil {
+		return err
+	}
+	switch {
+	case r.MaxBytes < 0:
+		return base.Invalid("max_bytes", "%d is negative", r.MaxBytes)
+	case r.MaxBytes == 0 && r.Duration != 0 && !b.replicated.isFile():
+		return base.Invalid("max_bytes", "is missing; the history is in memory unless the broker is in a file")
+	}
+	return nil
+}
+
+// retention returns the limits. h may be nil.
+func (h *history) retention() base.Retention {
+	if h == nil {
+		return base.Retention{}
+	}
+	return base.Retention{Duration: time.Duration(h.Duration) * time.Millisecond, MaxBytes: h.MaxBytes}
+}
+
+// isOff reports whether the history exists only until no group needs its records.
+func (h *history) isOff() bool { return h.Duration == 0 && h.MaxBytes == 0 }
+
+// pieces returns those of the partition. h may be nil.
+func (h *history) pieces(partition int) []stored.Piece {
+	if h == nil {
+		return nil
+	}
+	return h.Partitions[partition]
+}
+
+func (t *topicState) openHistory(saved stored.History) {
+	t.history = &history{History: saved, timerAt: base.Never}
+	if t.budget != nil {
+		t.budget.histories[t] = true
+	}
+	for _, pieces := range saved.Partitions {
+		for i := range pieces {
+			t.countHistory(pieces[i].Bytes)
+		}
+	}
+}
+
+func (t *topicState) closeHistoryIfUnused() {
+	if !t.history.isOff() || t.history.bytes > 0 {
+		return
+	}
+	t.history.stopTimer()
+	t.history = nil
+	if t.budget == nil {
+		return
+	}
+	delete(t.budget.histories, t)
+	for i := range t.onDisk {
+		t.onDisk[i].Freed = stored.BytesBefore(t.useBlocks(i, 0), &t.onDisk[i], t.name, i)
+	}
+}
+
+func (t *topicState) countHistory(bytes int64) {
+	t.history.bytes += bytes
+	if t.budget != nil {
+		t.budget.historyBytes += bytes
+	}
+}
+
+// trimToHistory is trim for a topic with a history.
+func (t *topicState) trimToHistory(partition int) {
+	now := t.broker.callTime()
+	passed := t.firstCommitted(partition)
+	for len(t.groups) > 0 && t.earliest(partition) < passed {
+		next := t.nextPiece(partition, passed)
+		t.count(-int(next.Bytes))
+		t.enterHistory(partition, next, now)
+		t.trimHistory(now) // at once, so that a small history never has long pieces
+	}
+	t.trimHistory(now)
+	t.closeHistoryIfUnused()
+}
+
+// firstCommitted returns the lowest committed offset of the partition, or its end if the topic has no groups.
+func (t *topicState) firstCommitted(partition int) int64 {
+	first := t.partitions[partition].log.Next()
+	for _, g := range t.groups {
+		first = min(first, g.committed[partition])
+	}
+	return first
+}
+
+// nextPiece describes the earliest retained record. If a seek has passed a whole block, it may describe that block
+// without reading it, so that the seek is fast, and can pass damage.
+func (t *topicState) nextPiece(partition int, passed int64) stored.Piece {
+	offset := t.earliest(partition)
+	if !t.partitions[partition].log.Has(offset) {
+		span := t.onDisk[partition].SpanOf(offset)
+		isWhole := span.First == offset && span.End() <= passed
+		if isWhole && (t.isAnyQuarantined(partition) || span.Count > 1 && t.history.bytes > exactBytes) {
+			return stored.Piece{End: span.End(), Bytes: int64(stored.BytesOf(span)), Latest: base.Never}
+		}
+	}
+	record := t.readRecord(partition, offset)
+	return stored.Piece{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Time()}
+}
+
+// enterHistory adds the piece, or joins it to the partition's last piece.
+func (t *topicState) enterHistory(partition int, p stored.Piece, now int64) {
+	h := t.history
+	if h.isPeriodOver(p.Bytes, now) {
+		h.Period = stored.HistoryPeriod{Number: h.Period.Number + 1, Began: now}
+	}
+	h.Period.Bytes += p.Bytes
+	t.countHistory(p.Bytes)
+	p.Entered = now
+	p.Period = h.Period.Number
+	pieces := h.Partitions[partition]
+	if last := len(pieces) - 1; last >= 0 && (pieces[last].Period == p.Period || t.replicated.isDiskFull()) {
+		p.Bytes += pieces[last].Bytes
+		p.Latest = max(p.Latest, pieces[last].Latest)
+		pieces[last] = p
+		return
+	}
+	h.Partitions[partition] = append(pieces, p)
+	if len(pieces) == 0 {
+		h.firstEnd = 0
+	}
+	t.replicated.estimatePieces(1)
+}
+
+// isPeriodOver reports whether records with this many bytes begin a new period.
+func (h *history) isPeriodOver(bytes, now int64) bool {
+	return h.bytes <= exactBytes ||
+		h.Period.Bytes+bytes > min(h.bytes/periodsPerHistory, int64(maxPieceBytes*len(h.Partitions))) ||
+		h.Duration != 0 && now > h.Period.Began+h.Duration/periodsPerWindow
+}
+
+// History sums up the topic's history (EX-48).
+func (v View) History() base.History {
+	t := v.topic
+	limits := t.history.retention()
+	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes}
+	if t.history != nil {
+		sum.Bytes = t.history.bytes
+	}
+	for i := range t.partitions {
+		sum.Oldest = append(sum.Oldest, t.oldest(i))
+		sum.Records += t.earliest(i) - t.oldest(i)
+	}
+	return sum
+}

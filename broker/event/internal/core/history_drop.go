@@ -1,0 +1,196 @@
+package core
+
+import (
+	"iter"
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// trimHistory drops the pieces that exceed a limit and that no group needs (EX-45, EX-46).
+func (t *topicState) trimHistory(now int64) {
+	h := t.history
+	if now >= h.firstEnd {
+		t.dropOldPieces(now)
+	}
+	for h.isOff() || h.MaxBytes != 0 && h.bytes > h.MaxBytes {
+		partition, found := t.nextToDrop()
+		if !found {
+			return
+		}
+		t.dropPiece(partition)
+	}
+}
+
+// dropOldPieces drops the pieces whose time is over, and makes sure that it is called again in time. If a group needs
+// such a piece, the call that moves the group drops it.
+func (t *topicState) dropOldPieces(now int64) {
+	h := t.history
+	h.firstEnd = base.Never
+	if h.Duration == 0 {
+		return
+	}
+	needed := t.neededOffsets()
+	next := int64(base.Never)
+	for i := range h.Partitions {
+		for _, p := range h.Partitions[i] {
+			end := p.Entered + 1 + h.Duration // the time is rounded down
+			if end <= now && p.End <= needed[i] {
+				t.dropPiece(i)
+				continue
+			}
+			h.firstEnd = min(h.firstEnd, end)
+			if end > now {
+				next = min(next, end)
+			}
+			break
+		}
+	}
+	t.scheduleHistoryEnd(next)
+}
+
+// neededOffsets returns the lowest committed offset of each partition, or a higher number if there is no group.
+func (t *topicState) neededOffsets() (needed [base.MaxPartitions]int64) {
+	for i := range t.partitions {
+		needed[i] = base.Never
+	}
+	for _, g := range t.groups {
+		for i, offset := range g.committed {
+			needed[i] = min(needed[i], offset)
+		}
+	}
+	return needed
+}
+
+// nextToDrop returns the partition whose first piece has entered first, of the pieces that no group needs.
+func (t *topicState) nextToDrop() (partition int, found bool) {
+	needed := t.neededOffsets()
+	var first *stored.Piece
+	for i, pieces := range t.history.Partitions {
+		if len(pieces) > 0 && pieces[0].End <= needed[i] && (first == nil || pieces[0].Period < first.Period) {
+			first = &pieces[0]
+			partition = i
+		}
+	}
+	return partition, first != nil
+}
+
+// dropPiece removes the partition's first piece and its records.
+func (t *topicState) dropPiece(partition int) {
+	h := t.history
+	piece := h.Partitions[partition][0]
+	h.Partitions[partition] = h.Partitions[partition][1:]
+	t.countHistory(-piece.Bytes)
+	if t.onDisk != nil {
+		q := &t.onDisk[partition]
+		q.DropBefore(min(piece.End, q.End))
+	}
+	for log := &t.partitions[partition].log; log.Base() < piece.End; log.Shrink() {
+		log.TrimFront()
+	}
+}
+
+func (t *topicState) scheduleHistoryEnd(at int64) {
+	h := t.history
+	switch {
+	case t.replicated != nil:
+		t.replicated.firstHistoryEnd = min(t.replicated.firstHistoryEnd, at)
+	case at < h.timerAt:
+		h.stopTimer()
+		h.timerAt = at
+		h.timer = t.startTimer(at, func(t *topicState) {
+			if t.history != nil {
+				t.history.timerAt = base.Never
+				t.dropOldPieces(t.broker.now())
+			}
+		})
+	}
+}
+
+// stopTimer does nothing if h is nil.
+func (h *history) stopTimer() {
+	if h != nil && h.timer != nil {
+		h.timer.Stop()
+	}
+}
+
+// expireHistories does for a replicated broker what the timers do in memory, and reports whether it has dropped a piece.
+func (r *Replicated) expireHistories() (hasDropped bool) {
+	if r.time() < r.firstHistoryEnd {
+		return false
+	}
+	r.firstHistoryEnd = base.Never
+	for _, t := range r.Broker.topics.all() {
+		if h := t.history; h != nil {
+			before := h.bytes
+			t.dropOldPieces(r.time())
+			hasDropped = hasDropped || h.bytes < before
+		}
+	}
+	return hasDropped
+}
+
+// giveWay precedes each new record. It keeps the histories from exceeding the budget. b may be nil.
+func (b *budget) giveWay() {
+	if b != nil && b.historyBytes > 0 { // mostly false, so only this check is inlined
+		b.dropHistories()
+	}
+}
+
+func (b *budget) dropHistories() {
+	for b.usage.all+b.historyBytes >= b.max {
+		if dropFromLargest(maps.Keys(b.histories)) == 0 {
+			return
+		}
+	}
+}
+
+// dropFromLargest drops a piece of the largest history that can drop one, and returns its bytes, or 0.
+func dropFromLargest(topics iter.Seq[*topicState]) int64 {
+	var largest *topicState
+	var partition int
+	for t := range topics {
+		if t.history == nil || largest != nil && !t.hasLargerHistory(largest) {
+			continue
+		}
+		if i, found := t.nextToDrop(); found {
+			largest = t
+			partition = i
+		}
+	}
+	if largest == nil {
+		return 0
+	}
+	bytes := largest.history.Partitions[partition][0].Bytes
+	largest.dropPiece(partition)
+	return bytes
+}
+
+func (t *topicState) hasLargerHistory(other *topicState) bool {
+	return t.history.bytes > other.history.bytes || t.history.bytes == other.history.bytes && t.name < other.name
+}
+
+// One call of ShedHistory drops this part of all histories, or at least this many bytes.
+const (
+	shedPart     = 16
+	minShedBytes = 64 << 10
+)
+
+// ShedHistory drops a part of the histories, because the disk is full (FI-12). It reports whether it could.
+func (r *Replicated) ShedHistory() bool {
+	topics := slices.DeleteFunc(r.Broker.topics.all(), func(t *topicState) bool { return t.history == nil })
+	var all, shed int64
+	for _, t := range topics {
+		all += t.history.bytes
+	}
+	for shed < max(all/shedPart, minShedBytes) {
+		bytes := dropFromLargest(slices.Values(topics))
+		if bytes == 0 {
+			break
+		}
+		shed += bytes
+	}
+	return shed > 0
+}

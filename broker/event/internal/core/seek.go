@@ -1,0 +1,138 @@
+package core
+
+import (
+	"cmp"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// Seek makes the group continue at the offset, and reports whether the group exists (EX-09).
+func (b *Broker) Seek(topic, group string, partition int, offset int64) (bool, error) {
+	t, g, err := b.lockGroup(topic, group)
+	if err != nil {
+		return false, err
+	}
+	defer t.mu.Unlock()
+	if err := t.checkPosition(partition, offset); err != nil {
+		return false, err
+	}
+	end := t.partitions[partition].log.Next()
+	if err := broker.CheckRange("offset", int(offset), int(t.oldest(partition)), int(end)); err != nil || g == nil {
+		return false, err
+	}
+	t.seek(g, base.Position{Partition: partition, Offset: offset})
+	t.finish(g)
+	return true, nil
+}
+
+// CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start (EX-47).
+func (b *Broker) CreateGroupAt(topic, group string, start int64, order base.Order) (bool, error) {
+	if err := cmp.Or(b.CheckOpen(), base.CheckStart(start), base.CheckOrder(order)); err != nil {
+		return false, err
+	}
+	t, existing, err := b.lockGroup(topic, group)
+	if err != nil {
+		return false, err
+	}
+	defer t.mu.Unlock()
+	g, err := t.ensureGroup(group, order)
+	if existing != nil {
+		return false, err
+	}
+	t.seek(g, t.findStart(start)...)
+	t.finish(g)
+	return true, nil
+}
+
+// SeekTo makes the group continue at the start in all partitions, and returns its lag (EX-47).
+func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error) {
+	if err := cmp.Or(b.CheckOpen(), base.CheckStart(start)); err != nil {
+		return 0, err
+	}
+	t, g, err := b.lockKnownGroup(topic, group)
+	if err != nil {
+		return 0, err
+	}
+	defer t.mu.Unlock()
+	to := t.findStart(start)
+	for i, p := range t.describeGroup(g).Partitions {
+		if start != base.End && to[i].Offset == t.oldest(i) && p.Committed < to[i].Offset {
+			const format = "would skip offset %d of partition %d, which group %q has not settled, " +
+				"and which only this group still has"
+			return 0, base.Invalid("start", format, p.Committed, i, g.name)
+		}
+	}
+	t.seek(g, to...)
+	lag = int64(t.lag(g) - t.delays.len())
+	t.finish(g)
+	return lag, nil
+}
+
+// findStart returns the position that the start stands for in each partition.
+func (t *topicState) findStart(start int64) []base.Position {
+	positions := make([]base.Position, len(t.partitions))
+	for i := range positions {
+		positions[i] = base.Position{Partition: i, Offset: t.offsetAt(i, start)}
+	}
+	return positions
+}
+
+// offsetAt returns the offset of the partition's first record whose time is at least the start, or its end. Of the
+// history, it reads only the pieces that may have such a record.
+func (t *topicState) offsetAt(partition int, start int64) int64 {
+	offset := t.oldest(partition)
+	end := t.partitions[partition].log.Next()
+	switch start {
+	case 0:
+		return offset
+	case base.End:
+		return end
+	}
+	isFoundBefore := func(limit int64) bool {
+		for offset < limit && t.readRecord(partition, offset).Time() < start {
+			offset++
+		}
+		return offset < limit
+	}
+	for _, piece := range t.history.pieces(partition) {
+		if piece.Latest >= start && isFoundBefore(piece.End) {
+			return offset
+		}
+		offset = piece.End
+	}
+	isFoundBefore(end)
+	return offset
+}
+
+// seek moves the group to the positions, which are in different partitions. It removes records only after all moves,
+// because a history must not drop a later position to make room. The caller must call finish.
+func (t *topicState) seek(g *group, to ...base.Position) {
+	for _, p := range to {
+		t.move(g, p.Partition, p.Offset)
+	}
+	for _, p := range to {
+		t.trim(p.Partition)
+		g.quarantined &^= base.Bit(p.Partition) // only now, so that trim reads no damaged block
+	}
+}
+
+// move sets the committed offset, and ends the delivery of the group's current record.
+func (t *topicState) move(g *group, partition int, offset int64) {
+	d := g.ensureDeliveries()
+	if g.keys != nil {
+		t.clearWindow(g, partition)
+		if earliest := t.earliest(partition); offset < earliest {
+			g.keys.windows[partition].replays = earliest
+		}
+	}
+	mask := base.Bit(partition)
+	d.progress[partition].failures = 0
+	d.backingOff &^= mask
+	d.suspects &^= mask
+	g.revoke(mask&^d.redelivering, 0)
+	p := &t.partitions[partition]
+	p.removeGroup(g, g.committed[partition])
+	g.committed[partition] = offset
+	p.addGroup(g, offset, mask)
+}

@@ -1,0 +1,27 @@
+package stored
+
+// A History describes the first part of each partition's log: the records that all groups have settled (EX-44). So
+// entering the history, and replaying it, moves no record.
+type History struct {
+	Duration   int64     // in milliseconds, or 0
+	MaxBytes   int64     // or 0
+	Partitions [][]Piece // by partition, in the order of their offsets
+	Period     HistoryPeriod
+}
+
+// A Piece is a part of a partition's history that is dropped whole. It has all that is needed to drop its records
+// without reading them, and to pass them in a search by time.
+type Piece struct {
+	End     int64 // offset after its last record; for the last piece, that is the earliest retained offset
+	Bytes   int64 // that its records count (OP-03); they are not in [TopicBlocks.Bytes]
+	Latest  int64 // none of its records has a later time; the highest number if the times are unknown
+	Entered int64 // when its last record entered the history, in milliseconds since 1970
+	Period  int64 // the number of its period; the lowest is dropped first
+}
+
+// A HistoryPeriod is a time in which each partition gets at most one piece.
+type HistoryPeriod struct {
+	Number int64 // no piece has a higher number
+	Began  int64 // in milliseconds since 1970
+	Bytes  int64 // of the records that have entered since then
+}
