@@ -532,6 +532,69 @@ int64_t eb_event_wait_idle(uint64_t broker, const char *topic, int64_t topic_len
     return shim_go_event_wait_idle(broker, SHIM_STRING(topic), SHIM_STRING(group), timeout_ms);
 }
 
+int64_t eb_event_pause(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_pause(broker, SHIM_STRING(topic), SHIM_STRING(group));
+}
+
+int64_t eb_event_resume(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_resume(broker, SHIM_STRING(topic), SHIM_STRING(group));
+}
+
+int64_t eb_event_is_paused(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_is_paused(broker, SHIM_STRING(topic), SHIM_STRING(group));
+}
+
+int64_t eb_event_retry_now(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_retry_now(broker, SHIM_STRING(topic), SHIM_STRING(group));
+}
+
+int64_t eb_event_retry_record_now(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t partition, int64_t offset) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_retry_record_now(broker, SHIM_STRING(topic), SHIM_STRING(group), partition, offset);
+}
+
+int64_t eb_event_retain(uint64_t broker, const char *topic, int64_t topic_len, int64_t duration_ms, int64_t max_bytes) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    return shim_go_event_retain(broker, SHIM_STRING(topic), duration_ms, max_bytes);
+}
+
+int64_t eb_event_history(uint64_t broker, const char *topic, int64_t topic_len, void *buf, int64_t cap) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "buf", shim_check_pointer(buf, 8));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "cap", shim_check_size(cap));
+    return shim_go_event_history(broker, SHIM_STRING(topic), (void *)buf, cap);
+}
+
+int64_t eb_event_create_group_at(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t start_ms, int64_t order) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_create_group_at(broker, SHIM_STRING(topic), SHIM_STRING(group), start_ms, order);
+}
+
+int64_t eb_event_seek_to(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len, int64_t start_ms) {
+    SHIM_ENTER();
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "topic", shim_check_string(topic, topic_len));
+    SHIM_CHECK_ON(shim_go_event_broker_check, broker, "group", shim_check_string(group, group_len));
+    return shim_go_event_seek_to(broker, SHIM_STRING(topic), SHIM_STRING(group), start_ms);
+}
+
 int64_t eb_event_service_join(uint64_t service, eb_log *log) {
     SHIM_CLEAR_LOG(log);
     SHIM_ENTER();

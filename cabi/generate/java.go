@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -48,12 +49,16 @@ var (
 	underscore = regexp.MustCompile(`_.`)
 )
 
-// javaClass returns a class with the small numbers of the header, and a method for each function.
+// javaClass returns a class with the decimal constants of the header, and a method for each function.
 func javaClass(code string, functions []function) string {
 	var out strings.Builder
 	out.WriteString(javaHead)
 	for _, match := range constant.FindAllStringSubmatch(code, -1) {
-		fmt.Fprintf(&out, "    static final int %s = %s;\n", match[1], match[2])
+		if _, err := strconv.ParseInt(match[2], 10, 32); err == nil {
+			fmt.Fprintf(&out, "    static final int %s = %s;\n", match[1], match[2])
+		} else {
+			fmt.Fprintf(&out, "    static final long %s = %sL;\n", match[1], match[2])
+		}
 	}
 	for _, f := range functions {
 		if !slices.Contains(withoutStatus, f.name) {

@@ -35,6 +35,12 @@ func TestPythonResultType(t *testing.T) {
 	assert.Contains(t, pythonSignatures([]function{text}), `text = function("eb_text", restype=string)`)
 }
 
+func TestJavaConstantsHaveATypeThatFits(t *testing.T) {
+	class := javaClass("#define EB_SMALL 2147483647\n#define EB_LARGE 2147483648\n", nil)
+	assert.Contains(t, class, "static final int SMALL = 2147483647;")
+	assert.Contains(t, class, "static final long LARGE = 2147483648L;")
+}
+
 func TestPythonConstants(t *testing.T) {
 	module, err := pythonConstants(`
 #define EB_VERSION "1.0"

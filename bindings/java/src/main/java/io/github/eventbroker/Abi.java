@@ -60,6 +60,8 @@ abstract class Abi {
     static final int EVENT_FAIL = 5;
     static final int EVENT_MAX_REASON = 512;
     static final int EVENT_NO_DESCRIPTOR = -2;
+    static final int EVENT_START_OLDEST = 0;
+    static final long EVENT_START_END = 253402300800000L;
     static final int LOG_SIZE = 2048;
     static final int LOG_NONE = 0;
     static final int LOG_WARNING = 1;
@@ -753,6 +755,78 @@ abstract class Abi {
     final long eventWaitIdle(String topic, String group, long timeoutMs) throws Throwable {
         long result;
         do result = Libc.call(eb_event_wait_idle, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), timeoutMs, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_pause = Library.function("eb_event_pause");
+    final long eventPause(String topic, String group) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_pause, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_resume = Library.function("eb_event_resume");
+    final long eventResume(String topic, String group) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_resume, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_is_paused = Library.function("eb_event_is_paused");
+    final long eventIsPaused(String topic, String group) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_is_paused, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_retry_now = Library.function("eb_event_retry_now");
+    final long eventRetryNow(String topic, String group) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_retry_now, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_retry_record_now = Library.function("eb_event_retry_record_now");
+    final long eventRetryRecordNow(String topic, String group, long partition, long offset) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_retry_record_now, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), partition, offset, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_retain = Library.function("eb_event_retain");
+    final long eventRetain(String topic, long durationMs, long maxBytes) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_retain, handle(), copy("topic", topic), copiedLength(), durationMs, maxBytes, 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_history = Library.function("eb_event_history");
+    final long eventHistory(String topic) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_history, handle(), copy("topic", topic), copiedLength(), output(), outputSize(), 0, 0, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_create_group_at = Library.function("eb_event_create_group_at");
+    final long eventCreateGroupAt(String topic, String group, long startMs, long order) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_create_group_at, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), startMs, order, 0, 0, 0, 0, 0);
+        while (needsLargerOutput(result));
+        return result;
+    }
+
+    private static final MemorySegment eb_event_seek_to = Library.function("eb_event_seek_to");
+    final long eventSeekTo(String topic, String group, long startMs) throws Throwable {
+        long result;
+        do result = Libc.call(eb_event_seek_to, handle(), copy("topic", topic), copiedLength(), copy("group", group), copiedLength(), startMs, 0, 0, 0, 0, 0, 0);
         while (needsLargerOutput(result));
         return result;
     }
