@@ -119,7 +119,7 @@ func listFault(system surface.System, op surface.Operation, what string, perform
 // byPartition has the results of the event broker with at most one item for each of 64 partitions.
 var byPartition = []string{
 	"join result", "join_with result", "poll result", "next_at result.records", "next result.records",
-	"describe result.partitions", "describe result.groups.*.partitions",
+	"describe result.partitions", "describe result.groups.*.partitions", "history result.oldest",
 }
 
 // toFill has the features that a case may use to fill the list of an operation. Only a settlement makes a dead

@@ -29,7 +29,7 @@ func byKeyOp(d drawer, e *model.Event) string {
 // toWindow aims a call at a group ordered by key, if there is one, and often at a member that has a record in flight.
 func (d drawer) toWindow(p *place, e *model.Event, op string) {
 	topics := topicsWith(e, isByKey)
-	if len(topics) == 0 || op == "create" || d.oneIn(5) {
+	if len(topics) == 0 || op == "create" || op == "create_group_at" || op == "resume" || d.oneIn(5) {
 		return
 	}
 	p.topic = topics[0]
@@ -37,7 +37,7 @@ func (d drawer) toWindow(p *place, e *model.Event, op string) {
 	p.group = pick(d, slices.DeleteFunc(slices.Sorted(maps.Keys(topic.Groups)), func(name string) bool { return !topic.Groups[name].ByKey() })...)
 	p.partition = d.IntN(len(topic.Partitions))
 	group, log := topic.Groups[p.group], topic.Partitions[p.partition]
-	p.offset = log.Next - d.Int64N(int64(len(log.Retained))+1)
+	p.offset = log.Next - d.Int64N(int64(len(log.Log()))+1)
 	if op == "join_with" || len(group.Members) == 0 {
 		return
 	}

@@ -15,6 +15,9 @@ const future int64 = 1 << 43
 // because no other call makes room meanwhile.
 func (d drawer) sendOptions(e *model.Event, partitions int64) map[string]any {
 	options := map[string]any{"time": pick[int64](d, 0, 1, 253_402_300_799_999)}
+	if usesHistory(e) && !d.oneIn(4) {
+		options["time"] = d.Int64N(4)
+	}
 	if d.oneIn(2) {
 		options["key"] = d.payload(e.Limits)
 	}

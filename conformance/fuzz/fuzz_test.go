@@ -53,8 +53,8 @@ func TestReached_CountsNoCallThatWasLeftOut(t *testing.T) {
 	r := fuzz.Run(t.Context(), []runner.Surface{inProcess("plain", got.broker), inProcess("alike", model.New)},
 		fuzz.Options{Seed: 1, Systems: []string{"event"}, Steps: 2000})
 	text := r.Text([]string{"event"})
-	assert.Regexp(t, `\n  without calls: send, .*seek`, text)
-	assert.Equal(t, 1, strings.Count(text, "seek"), text)
+	assert.Regexp(t, `\n  without calls: send, .*discard`, text)
+	assert.Equal(t, 1, strings.Count(text, "discard"), text)
 
 	counted := 0
 	for _, number := range regexp.MustCompile(`\d+`).FindAllString(regexp.MustCompile(`\n  retry .*`).FindString(text), -1) {

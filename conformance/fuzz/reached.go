@@ -164,6 +164,7 @@ func possible(system surface.System, op surface.Operation) []string {
 var never = map[pair]bool{
 	{"message", "publish", negative}: true, {"pubsub", "drain", negative}: true, {"pubsub", "redeliver", negative}: true,
 	{"event", "redeliver", negative}: true, {"event", "discard", negative}: true,
+	{"event", "retry_now", negative}: true, {"event", "seek_to", negative}: true,
 }
 
 func outcomesOf(t surface.Type) []string {

@@ -29,6 +29,9 @@ const (
 
 	delays                 = "(delay)"
 	published, withoutRoom = "published", "due without room"
+
+	pauses                    = "(pause)"
+	recordWaits, delayedWaits = "record waits", "delayed record waits"
 )
 
 // situations lists what happens in the model of a system, and no kind of result shows.
@@ -39,7 +42,9 @@ var situations = map[string][]row{"event": {
 	{maxBytes, []string{refused, refusedForLetters}},
 	{windows, []string{heldBack, letterHeldBack, atCapacity, rested, holderLeft, sought}},
 	{delays, []string{published, withoutRoom}},
+	{pauses, []string{recordWaits, settled, delayedWaits}},
 	idSituations,
+	historySituations,
 }}
 
 // watch returns a function that counts the situations of a call, after it has succeeded.
@@ -86,7 +91,12 @@ func (r *Reached) watch(m model.System, call corpus.Call) func() {
 			was := before.Topics[topic].Partitions[p]
 			c.count(delays, published, len(is.Delayed) < len(was.Delayed))
 			c.count(delays, withoutRoom, is.Overdue && !was.Overdue)
+			if c.after.Paused && (c.Op == "poll" || c.Op == "next_at") {
+				c.count(pauses, recordWaits, c.after.Cursors[p].Committed < is.Next)
+				c.count(pauses, delayedWaits, len(is.Delayed) > 0)
+			}
 		}
+		c.count(pauses, settled, c.after.Paused && c.after.Counters != c.before.Counters)
 		c.countReasons()
 	}
 }

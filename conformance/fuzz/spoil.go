@@ -144,6 +144,7 @@ var edges = map[string][2]int64{
 	"capacity_per_partition": {1, 1000}, "partition_count": {1, 64}, "max_records": {1, 64},
 	"max_payload": {0, 1 << 20}, "max_bytes": {0, math.MaxInt64 - 1}, "workers": {0, 1024}, "attempt": {1, math.MaxInt32}, "max_attempts": {0, math.MaxInt32},
 	"window": {0, 315_360_000_000}, "after_due": {0, 253_402_300_799_999},
+	"duration": {0, 315_360_000_000}, "start": {0, model.End},
 	"backoff": {0, 86_400_000}, "max_backoff": {0, 86_400_000}, "hand_over": {0, 86_400_000},
 	"rest": {0, 86_400_000}, "timeout": {0, 86_400_000}, "time": {0, 253_402_300_799_999}, "not_before": {0, 253_402_300_799_999}, "now": {0, 253_402_300_799_999}, "delivery": {1, math.MaxInt64 - 1}, "deliveries": {1, math.MaxInt64 - 1},
 }

@@ -107,12 +107,17 @@ func newTeller(c *corpus.Case, reached *Reached) *teller {
 	return &teller{c, m, reached}
 }
 
-// ask adds a step, and reports whether the call succeeded.
+// ask adds a step, and reports whether the call succeeded. It leaves out a call if the contract allows several
+// results for it or for later calls.
 func (t *teller) ask(call corpus.Call) bool {
-	countSituations := t.reached.watch(t.model, call)
+	if dependsOnTimeOrHome(call) || mayHavePieces(t.model) {
+		return false
+	}
+	countSituations, countHistory := t.reached.watch(t.model, call), t.reached.watchHistory(t.model, call)
 	value, err := t.model.Call(call.Op, call.Args)
 	if err == nil {
 		countSituations()
+		countHistory()
 	}
 	t.c.Steps = append(t.c.Steps, corpus.Step{Call: call, Returns: value, Raises: corpus.KindOf(err)})
 	t.reached.add(t.c.System, call.Op, value, err)

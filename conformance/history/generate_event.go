@@ -40,6 +40,21 @@ var eventMixes = [][]weight{
 		{"send", 6}, {"send_many", 2}, {"publish", 1}, {"cancel", 3}, {"delayed", 2}, {"next_at", 5},
 		{"set_id_window", 1},
 	},
+
+	// Pauses and rests, in both orders.
+	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"pause", 2}, {"resume", 3}, {"is_paused", 1}, {"retry_now", 2}},
+	{
+		{"send", 6}, {"next_at", 12}, {"details", 1}, {"pause", 1}, {"resume", 2}, {"retry_now", 1},
+		{"retry_record_now", 3},
+	},
+
+	// Histories, in both orders, and with groups that come and go.
+	{{"send", 6}, {"next_at", 12}, {"retain", 1}, {"history", 3}, {"seek_to", 2}, {"seek", 1}, {"peek", 1}},
+	{{"send", 6}, {"next_at", 12}, {"retain", 1}, {"history", 3}, {"seek_to", 2}, {"details", 1}},
+	{
+		{"send", 6}, {"next_at", 6}, {"retain", 1}, {"history", 3}, {"create_group_at", 4}, {"delete_group", 2},
+		{"join", 2}, {"describe", 1},
+	},
 }
 
 type eventGenerator struct {
@@ -76,6 +91,9 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 
 func (g *eventGenerator) begin(do func(op string, args ...any)) {
 	do("create", "t", g.partitions)
+	if g.draws("retain") {
+		do("retain", "t", int64(0), g.historyBytes())
+	}
 	for _, group := range g.groups {
 		g.beginGroup(do, "t", group)
 	}
@@ -137,6 +155,9 @@ func (g *eventGenerator) arguments(op surface.Operation, topic string) map[strin
 		"after_sequence":  g.Int64N(3),
 		"id":              g.id(),
 		"window":          g.idWindow(),
+		"duration":        int64(0),
+		"max_bytes":       g.historyBytes(),
+		"start":           pick(g.drawer, 0, 0, g.Int64N(1000), model.End),
 		"partition_count": g.partitions,
 		"max_records":     pick[int64](g.drawer, 1, 2, 64, 64),
 		"payload":         g.payload(),
@@ -220,6 +241,15 @@ func (g *eventGenerator) idWindow() int64 {
 		return 3_600_000
 	}
 	return 0
+}
+
+// historyBytes returns a limit that a few records reach, or 0. With a large capacity it is always 0, because one
+// seek could make the history so large that it has pieces (EX-46).
+func (g *eventGenerator) historyBytes() int64 {
+	if g.Capacity > 4 || g.chance(20) {
+		return 0
+	}
+	return 50 + g.Int64N(500)
 }
 
 // records returns a batch for send_many, which may exceed a small capacity.

@@ -127,8 +127,12 @@ func TestScript_ForASurfaceWithoutIDs(t *testing.T) {
 // The results of some histories depend on each of these rules, so a broker that breaks it is found.
 func TestGenerate_ReachesRareRules(t *testing.T) {
 	var histories []history.History
+	reached := map[string]bool{}
 	for seed := range uint64(400) {
-		histories = append(histories, simulate(t, "event", seed, map[string]bool{}))
+		histories = append(histories, simulate(t, "event", seed, reached))
+	}
+	for _, op := range []string{"pause", "resume", "is_paused", "retry_record_now", "retain", "create_group_at"} {
+		assert.True(t, reached[op], "%s was never true", op)
 	}
 	for name, change := range map[string]func(*model.EventRules){
 		"hand-over": func(r *model.EventRules) {
@@ -145,6 +149,22 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 			r.Remembers = func(t *model.EventTopic, id string) (model.EventReceipt, bool) {
 				receipt, recent := t.RecentIDs[id]
 				return receipt, recent
+			}
+		},
+		"order of dropping": func(r *model.EventRules) {
+			r.Droppable = func(t *model.EventTopic) (int, bool) {
+				for _, p := range slices.Backward(t.Entered) {
+					if !t.Needs(p) {
+						return p, true
+					}
+				}
+				return 0, false
+			}
+		},
+		"start": func(r *model.EventRules) {
+			correct := r.StartOffset
+			r.StartOffset = func(log *model.EventPartition, start int64) int64 {
+				return correct(&model.EventPartition{Retained: log.Retained, Next: log.Next}, start)
 			}
 		},
 		"reason": func(r *model.EventRules) { r.Reason = func(string) string { return "" } },

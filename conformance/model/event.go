@@ -19,6 +19,9 @@ type Event struct {
 	Capacity   int64 // of every partition, in records
 	Topics     map[string]*EventTopic
 	Deliveries int64 // the number of the last delivery (EX-03)
+
+	// MayHavePieces says that a history has been so large that a broker may drop other records than the model (EX-46).
+	MayHavePieces bool
 }
 
 // An EventTopic has partitions by number and groups by name.

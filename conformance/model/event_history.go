@@ -6,8 +6,10 @@ import (
 	"slices"
 )
 
+// exactHistory is the size in bytes up to which a history has no pieces (EX-46).
+const exactHistory = 16_384
+
 // An EventRetention has the limits of a history (EX-44). No time passes in the model, so Duration drops no record.
-// The model has no pieces either, so it only holds for histories of up to 16,384 bytes (EX-46).
 type EventRetention struct{ Duration, MaxBytes int64 }
 
 // judgeHistoryBytes validates max_bytes of retain like a broker that is not in a file (EX-46).
@@ -53,11 +55,16 @@ func (t *EventTopic) HistoryBytes() (bytes int64) {
 
 // trim drops records while the history exceeds its max_bytes, which is 0 if it keeps nothing (EX-45).
 func (e *Event) trim(topic *EventTopic) {
-	for topic.HistoryBytes() > topic.Retention.MaxBytes {
+	bytes := topic.HistoryBytes()
+	if bytes > exactHistory && topic.Retention.MaxBytes > 0 {
+		e.MayHavePieces = true
+	}
+	for bytes > topic.Retention.MaxBytes {
 		p, can := e.Rules.Droppable(topic)
 		if !can {
 			return
 		}
+		bytes -= topic.Partitions[p].History[0].size()
 		topic.drop(p)
 	}
 }

@@ -16,7 +16,7 @@ type place struct {
 	topic  string
 	reader string // a group, subscription or member; "" for the log of the topic
 	part   int    // a partition, whole or deadLetters
-	detail string // a key in the partition's window, or its delayed records; otherwise ""
+	detail string // a key in the partition's window, its delayed records or its history; otherwise ""
 }
 
 const (
@@ -45,12 +45,18 @@ func (r *recorder) event(m *model.Event) {
 		for p, partition := range topic.Partitions {
 			retained := int64(len(partition.Retained))
 			r.log(place{name, "", p, ""}, partition.Next-retained, partition.Next, retained == m.Capacity || retained > 0 && m.IsFull())
+			if len(partition.History) > 0 {
+				r.log(place{name, "", p, "history"}, partition.History[0].Offset, partition.Next-retained, false)
+			}
 			if len(partition.Delayed) > 0 {
 				due := func(d model.EventDelayed) string { return fmt.Sprint(d.Due) }
 				r.set(place{name, "", p, "delayed"}, Cell{Text: "due at " + list(partition.Delayed, due) + when(partition.Overdue, ", no room")})
 			}
 		}
 		for group, g := range topic.Groups {
+			if g.Paused {
+				r.set(place{name, group, whole, ""}, Cell{Text: "paused"})
+			}
 			for p, c := range g.Cursors {
 				if g.ByKey() {
 					r.window(name, group, p, g.Windows[p], c.Committed)

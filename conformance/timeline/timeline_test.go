@@ -78,6 +78,19 @@ g · t/0 key a [6] m: ▶#0, #1 [7] #0 failed 1× rests until 7, #1
 g · t/0 no key [7] m: ▶#2`, lanes(timeline.OfCase(&c, timeline.All)))
 }
 
+func TestOfCase_LanesOfPausesAndHistories(t *testing.T) {
+	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
+	c := corpus.Case{System: "event", New: []any{int64(9)}, Steps: []corpus.Step{
+		step("create", "t", int64(1)), step("retain", "t", int64(0), int64(1000)), step("create_group", "t", "g"),
+		step("publish", "t", int64(0), "x"), step("pause", "t", "g"), step("seek", "t", "g", int64(0), int64(1)),
+	}}
+	assert.Equal(t, `
+log · t/0 [4] holds #0 [6] empty
+log · t/0 history [6] holds #0
+g · t [5] paused
+g · t/0 [3] at #0 [6] at #1`, lanes(timeline.OfCase(&c, timeline.All)))
+}
+
 func TestOfCase_EndlessHandler(t *testing.T) {
 	step := func(op string, args ...any) corpus.Step { return corpus.Step{Call: corpus.Call{Op: op, Args: args}} }
 	rules := []any{map[string]any{"do": []any{[]any{"publish", "t", "x"}}}}
