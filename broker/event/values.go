@@ -282,6 +282,7 @@ type Blocked = base.Blocked
 //	Redeliveries int       // the part of Lag that is dead letters
 //	WaitingSince time.Time // Oldest, but a record that was delayed counts from when it was due
 //	PausedSince  time.Time // zero unless the group is paused
+//	Replaying    bool      // whether it has yet to settle records of the history
 type GroupStatus = base.GroupStatus
 
 // A PendingRecord is a record that is in flight, or has a failed attempt and is not settled. Its fields are:

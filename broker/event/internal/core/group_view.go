@@ -39,6 +39,15 @@ func (v GroupView) Records(partition int) int {
 	return records
 }
 
+// Replays reports whether the group's first record of the partition has come from the history. committed is the offset
+// that [View.Describe] has returned.
+func (v GroupView) Replays(partition int, committed int64) bool {
+	if k := v.group.keys; k != nil {
+		return committed < k.windows[partition].replays
+	}
+	return committed < v.topic.earliest(partition)
+}
+
 // DeadLettersAfter returns the dead letters whose delivery numbers are above this number, in two lists. Each list is
 // sorted by these numbers.
 func (v GroupView) DeadLettersAfter(delivery int64) (inMemory, onDisk iter.Seq[base.Failure]) {

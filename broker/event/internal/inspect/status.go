@@ -102,6 +102,7 @@ func groupStatus(
 		s.Lag += p.Lag
 		s.Redeliveries += p.Lag - g.Records(i)
 		s.DeadLetters += p.DeadLetters
+		s.Replaying = s.Replaying || g.Replays(i, p.Committed)
 		first, isReadable := firstTime(g, i, p.Committed)
 		if !isReadable || g.Quarantined()&base.Bit(i) != 0 {
 			s.Damaged++

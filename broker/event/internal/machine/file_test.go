@@ -80,6 +80,18 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 		c.Now = time.UnixMilli(1e12 + int64(step)*150 + r.Int64N(60_000))
 	case n == 96 && step%10 == 0:
 		c = protocol.Call{Op: "set_id_window", Topic: "t", Window: oneOf(r, 0, 5*time.Second, time.Minute, time.Hour)}
+	case n == 95:
+		c.Op = oneOf(r, "pause", "resume", "resume", "resume", "retry_now", "retry_record_now", "history", "peek")
+		c.Count = 100
+		c.Offset = g.Places[c.Partition].Committed
+	case n == 94 && step%4 == 0: // a larger history would have other pieces if it is in blocks
+		c = protocol.Call{Op: "retain", Topic: "t", Retention: &base.Retention{}}
+		if r.IntN(3) > 0 {
+			c.Retention = &base.Retention{Duration: oneOf(r, 0, 9*time.Second, time.Hour), MaxBytes: r.Int64N(15_000) + 1}
+		}
+	case n == 94 && step%4 == 1:
+		c.Op = "seek_to"
+		c.Offset = oneOf(r, 0, 1e12+int64(step)*150-r.Int64N(20_000), base.End)
 	case n < 18 || n > 70:
 		c = protocol.Call{Op: oneOf(r, "send", "start_send"), Topic: "t", Payload: payload, Timeout: timeout}
 		c.Send = &base.SendOptions{Key: oneOf(r, "", "a", "a", "a", "b", "c")}

@@ -1,0 +1,158 @@
+package event
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/bubble"
+)
+
+// A shop has the topic t with three partitions, and the member m of the group g.
+type shop struct {
+	*Broker
+	t *testing.T
+}
+
+func newShop(t *testing.T, r Retention) shop {
+	s := shop{newBroker(t, 10), t}
+	must(s.Create("t", 3))
+	must(s.Retain("t", r))
+	must(s.Join("t", "g", "m"))
+	return s
+}
+
+// handle sends and acknowledges a record of 200 bytes.
+func (s shop) handle(o SendOptions) {
+	at := must(s.Send(s.t.Context(), "t", strings.Repeat("x", 144), o))
+	must(s.Poll("t", "g", "m", 1))
+	require.True(s.t, must(s.Ack("t", "g", "m", at.Partition, at.Offset)))
+}
+
+func (s shop) kept() int {
+	synctest.Wait()
+	return int(must(s.History("t")).Records)
+}
+
+// EX-46
+func TestHistory_KeepsRecordsForItsDuration(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const steps = 20_000 // so many that the time ends a piece, and not the size
+		s := newShop(t, Retention{Duration: steps * time.Second, MaxBytes: 1 << 30})
+		for i := range 2 * steps {
+			s.handle(SendOptions{})
+			require.GreaterOrEqual(t, s.kept(), min(i, steps)+1)
+			require.LessOrEqual(t, s.kept(), steps+steps/16+1)
+			time.Sleep(time.Second)
+		}
+		for range 2000 { // the history is large, and the topic slow
+			s.handle(SendOptions{})
+			time.Sleep(100 * time.Second)
+		}
+		assert.InDelta(t, steps/100+steps/3200, s.kept(), steps/3200+1)
+		time.Sleep(steps * time.Second)
+		assert.Zero(t, s.kept(), "without a call")
+	})
+}
+
+// EX-46
+func TestHistory_KeepsOldRecordsThatAGroupNeeds(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := newShop(t, Retention{Duration: time.Hour, MaxBytes: 1 << 20})
+		s.handle(SendOptions{Partition: new(0)})
+		time.Sleep(30 * time.Minute)
+		s.handle(SendOptions{Partition: new(0)})
+		must(s.CreateGroupAt("t", "report", Oldest))
+		time.Sleep(40 * time.Minute)
+		assert.Equal(t, 2, s.kept())
+		must(s.SeekTo("t", "report", End))
+		assert.Equal(t, 1, s.kept())
+		time.Sleep(21 * time.Minute)
+		assert.Zero(t, s.kept())
+
+		s.handle(SendOptions{})
+		must(s.DeleteGroup("t", "report"))
+		must(s.Retain("t", Retention{Duration: time.Minute, MaxBytes: 1 << 20}))
+		time.Sleep(61 * time.Second)
+		assert.Zero(t, s.kept(), "a shorter duration holds for the earlier records")
+	})
+}
+
+// EX-46, EX-47
+func TestHistory_InPieces(t *testing.T) {
+	const limit, records = 1 << 20, 20_000
+	s := newShop(t, Retention{MaxBytes: limit})
+	timeOf := func(i int) time.Time { return time.UnixMilli(int64(1000 + i - i%7*20)) } // out of order
+	for i := range records {
+		s.handle(SendOptions{Time: timeOf(i)})
+		bytes := must(s.History("t")).Bytes
+		require.LessOrEqual(t, bytes, int64(limit))
+		require.GreaterOrEqual(t, bytes, int64(min(200*i, limit-limit/64)))
+	}
+	oldest := must(s.History("t")).Oldest
+	assert.InDelta(t, oldest[0], oldest[2], limit/64/200/3+1, "the partitions reach back alike")
+	must(s.CreateGroupAt("t", "keeps-all", Oldest))
+	for start := records - 6000; start < records+2000; start += 97 {
+		must(s.SeekTo("t", "g", Start(start)))
+		for i, p := range must(s.Describe("t")).Groups[0].Partitions {
+			want := int(oldest[i])
+			for 3*want+i < records && timeOf(3*want+i).UnixMilli() < int64(start) {
+				want++
+			}
+			require.EqualValues(t, want, p.Committed, "start %d, partition %d", start, i)
+		}
+	}
+}
+
+// EX-46
+func TestRetain_NeedsASizeInMemory(t *testing.T) {
+	s := newShop(t, Retention{})
+	_, err := s.Retain("t", Retention{Duration: time.Hour})
+	require.ErrorIs(t, err, broker.ErrInvalidArgument)
+	assert.ErrorContains(t, err, "max_bytes")
+}
+
+func TestStartAt_RefusesTimesOutOfRange(t *testing.T) {
+	s := newShop(t, Retention{})
+	for _, at := range []time.Time{{}, time.UnixMilli(-1), time.UnixMilli(int64(End)), time.Unix(-1<<62, 0)} {
+		_, err := s.SeekTo("t", "g", StartAt(at))
+		assert.ErrorIs(t, err, broker.ErrInvalidArgument, at)
+	}
+	assert.Equal(t, End-1, StartAt(time.UnixMilli(int64(End)-1)))
+}
+
+// EX-42, EX-43
+func TestResumeAndRetryNow_WakeAWaitingWorker(t *testing.T) {
+	for _, order := range []Order{ByPartition, ByKey} {
+		bubble.Test(t, func(t *testing.T) {
+			b := newBroker(t, 10)
+			must(b.Create("t", 1))
+			must(b.CreateGroup("t", "g", order))
+			must(b.Pause("t", "g"))
+			assert.True(t, must(b.Inspect("t")).Groups[0].PausedSince.Equal(time.Now()))
+			attempts := make(chan int, 2)
+			s := must(b.Serve("t", "g", func(_ context.Context, r *HeldRecord) error {
+				attempts <- r.Attempt
+				r.RetryAfter(time.Hour)
+				return nil
+			}, ServeOptions{Order: order}))
+			defer s.Stop(t.Context())
+			must(b.Send(t.Context(), "t", "x", SendOptions{}))
+			time.Sleep(time.Minute)
+			assert.Empty(t, attempts)
+
+			must(b.Resume("t", "g"))
+			synctest.Wait()
+			assert.Len(t, attempts, 1)
+			assert.Equal(t, 1, must(b.RetryNow("t", "g")))
+			synctest.Wait()
+			assert.Len(t, attempts, 2)
+		})
+	}
+}

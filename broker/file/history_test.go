@@ -1,0 +1,123 @@
+package file
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+var forADay = event.Retention{Duration: 24 * time.Hour}
+
+// FI-12
+func TestFullDisk_TheHistoryGoesFirst(t *testing.T) {
+	const size = 1 << 20
+	var log bytes.Buffer
+	disk := &fakeDisk{limit: size}
+	tuned := small(disk)
+	tuned.room = 8192
+	tuned.maxRoom = 8192
+	tuned.block = 4096
+	b := openTuned(t, tempPath(t), Options{MaxPayload: 1000, Logger: logTo(&log)}, tuned)
+	must(b.Create("t", 1))
+	must(b.CreateGroup("t", "g"))
+	must(b.Retain("t", forADay))
+	publish := func(offset int64) error {
+		_, err := b.Publish("t", 0, fmt.Sprintf("%1000d", offset))
+		return err
+	}
+	end := int64(0)
+	for ; end < 2*size/1000; end++ {
+		require.NoError(t, publish(end))
+		must(b.Seek("t", "g", 0, end+1))
+	}
+	h := must(b.History("t"))
+	assert.Greater(t, h.Bytes, int64(size/2), "only a part is dropped")
+	assert.Contains(t, log.String(), "the disk is full, so the oldest records of the history were dropped")
+
+	needed := h.Oldest[0] + h.Records/2
+	must(b.Seek("t", "g", 0, needed))
+	var err error
+	for ; err == nil; end++ {
+		err = publish(end)
+	}
+	require.ErrorIs(t, err, broker.ErrDiskFull)
+	oldest := must(b.History("t")).Oldest[0]
+	assert.InDelta(t, needed-8, oldest, 8, "all that no group needs is dropped, but for a piece")
+	for _, r := range must(b.Peek("t", "", 0, 0, 1000)) {
+		require.Equal(t, fmt.Sprintf("%1000d", oldest), r.Payload)
+		oldest++
+	}
+	assert.Equal(t, end-1, oldest)
+}
+
+// FI-12
+func TestHistory_ItsDamageHoldsUpNoOtherGroup(t *testing.T) {
+	b := openQuietly(t, damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		must(b.Retain("t", forADay))
+		fillPartitions(b, 1, event.SendOptions{})
+		skipAll(b)
+	}))
+	_, err := b.Peek("t", "", 0, 0, 100)
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	must(b.Retain("t", event.Retention{MaxBytes: must(b.History("t")).Bytes}))
+	fillPartitions(b, 1, event.SendOptions{Key: "k"})
+	skipAll(b)
+	assert.GreaterOrEqual(t, must(b.History("t")).Oldest[0], int64(recordsOfAPartition))
+	assert.NotEmpty(t, must(b.Peek("t", "", 0, 0, 100)))
+}
+
+// FI-10
+func TestHistory_ASeekPassesADamagedBlock(t *testing.T) {
+	b := openQuietly(t, damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		must(b.Retain("t", forADay))
+		fillPartitions(b, 1, event.SendOptions{})
+	}))
+	defer slog.SetDefault(slog.Default())
+	slog.SetDefault(slog.New(slog.DiscardHandler))
+	s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{}))
+	require.ErrorIs(t, b.WaitIdle(t.Context(), "t", "g"), broker.ErrDamaged)
+	s.Stop(t.Context())
+	assert.Zero(t, must(b.SeekTo("t", "g", event.End)))
+	assert.EqualValues(t, recordsOfAPartition, must(b.History("t")).Records)
+}
+
+// EX-42, EX-43, SV-06
+func TestResume_WakesTheWorkersOfAnotherConnection(t *testing.T) {
+	var log syncLog
+	defer slog.SetDefault(slog.Default())
+	slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
+	for i, order := range []event.Order{event.ByPartition, event.ByKey} {
+		path := tempPath(t)
+		b := openQuietly(t, path)
+		operator := openQuietly(t, path)
+		must(b.Create("t", 1))
+		s := must(b.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
+			if r.Attempt == 1 {
+				r.RetryAfter(time.Hour)
+			}
+			return nil
+		}, event.ServeOptions{Order: order}))
+		must(b.Publish("t", 0, "x"))
+		eventually(t, "the first attempt", func() bool { return must(operator.Inspect("t")).Groups[0].Failed == 1 })
+		drained := make(chan error, 1)
+		go func() {
+			_, err := s.DrainOrFail(t.Context())
+			drained <- err
+		}()
+		must(operator.Pause("t", "g"))
+		eventually(t, "the drain logs", func() bool { return log.count("drain waits for a paused group") == i+1 })
+		assert.Equal(t, 1, must(operator.RetryNow("t", "g")))
+		must(operator.Resume("t", "g"))
+		require.NoError(t, <-drained)
+		assert.Zero(t, must(b.Inspect("t")).Groups[0].Lag)
+	}
+}
