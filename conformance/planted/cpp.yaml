@@ -74,9 +74,13 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: close drops its warning, at: 'report_unhandled(«broker»)', to: '0'}
   - {what: create partition_count is off by one, at: '«partition_count.value("partition_count")»', to: '«» == 1 ? 2 : «»'}
   - {what: create is always true, at: '«detail::check(eb_event_create(handle(), topic.data(), topic.size(), partition_count.value("partition_count"))) == 1»', to: «» || true}
-  - {what: create_group drops order, at: '«static_cast<std::int64_t>(order)»', to: '0'}
-  - {what: create_group orders by key by default, at: 'order = «Order::partition»', to: 'Order::key'}
-  - {what: create_group is always true, at: '«detail::check(eb_event_create_group(handle(), topic.data(), topic.size(), group.data(), group.size(), static_cast<std::int64_t>(order))) == 1»', to: «» || true}
+  - {what: create_group drops order, after: 'eb_event_create_group,', at: '«static_cast<std::int64_t>(order)»', to: '0'}
+  - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key'}
+  - {what: create_group is always true, at: '«call(eb_event_create_group, topic, group, static_cast<std::int64_t>(order)) == 1»', to: «» || true}
+  - {what: create_group_at drops start, after: eb_event_create_group_at, at: '«start.value()»', to: '0'}
+  - {what: create_group_at drops order, after: eb_event_create_group_at, at: '«static_cast<std::int64_t>(order)»', to: '0'}
+  - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key'}
+  - {what: create_group_at is always true, at: '«call(eb_event_create_group_at, topic, group, start.value(), static_cast<std::int64_t>(order)) == 1»', to: «» || true}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
   - {what: join_with drops max_attempts, at: '«options.max_attempts»', to: '0'}
   - {what: join_with backoff is too short, at: '«options.backoff.count()»', to: «» / 1000}
@@ -86,11 +90,23 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: join_with drops order, at: '«options.order»', to: 'Order::partition'}
   - {what: join_with partitions are off by one, at: 'partitions_of(«set»', to: «» << 1U}
   - {what: leave is always true, at: '«detail::check(eb_event_leave(handle(), topic.data(), topic.size(), group.data(), group.size(), member.data(), member.size())) == 1»', to: «» || true}
-  - {what: delete_group is always true, at: '«detail::check(eb_event_delete_group(handle(), topic.data(), topic.size(), group.data(), group.size())) == 1»', to: «» || true}
+  - {what: delete_group is always true, at: '«call(eb_event_delete_group, topic, group) == 1»', to: «» || true}
   - {what: delete_topic is always true, at: '«detail::check(eb_event_delete_topic(handle(), topic.data(), topic.size())) == 1»', to: «» || true}
-  - {what: seek drops partition, after: eb_event_seek(, at: '«partition.value("partition")»', to: '0'}
-  - {what: seek drops offset, after: eb_event_seek(, at: '«offset.value("offset")»', to: '0'}
-  - {what: seek is always true, at: '«detail::check(eb_event_seek(handle(), topic.data(), topic.size(), group.data(), group.size(), partition.value("partition"), offset.value("offset"))) == 1»', to: «» || true}
+  - {what: seek drops partition, after: 'eb_event_seek,', at: '«partition.value("partition")»', to: '0'}
+  - {what: seek drops offset, after: 'eb_event_seek,', at: '«offset.value("offset")»', to: '0'}
+  - {what: seek is always true, at: '«call(eb_event_seek, topic, group, partition.value("partition"), offset.value("offset")) == 1»', to: «» || true}
+  - {what: seek_to drops start, after: eb_event_seek_to, at: '«start.value()»', to: '0'}
+  - {what: seek_to returns a bool, at: '«call(eb_event_seek_to, topic, group, start.value())»', to: «» != 0}
+  - {what: retain duration is too short, at: '«duration.count()»', to: «» / 1000}
+  - {what: retain max_bytes is too large, after: eb_event_retain(, at: '«max_bytes.value("max_bytes")»', to: '«» > 0 && «» < 1000000 ? 2 * «» : «»'}
+  - {what: retain is always true, at: '«detail::check(eb_event_retain(handle(), topic.data(), topic.size(), duration.count(), max_bytes.value("max_bytes"))) == 1»', to: «» || true}
+  - {what: pause is always true, at: '«call(eb_event_pause, topic, group) == 1»', to: «» || true}
+  - {what: resume is always true, at: '«call(eb_event_resume, topic, group) == 1»', to: «» || true}
+  - {what: is_paused is always false, at: '«call(eb_event_is_paused, topic, group) == 1»', to: «» && false}
+  - {what: retry_now returns a bool, at: '«call(eb_event_retry_now, topic, group)»', to: «» != 0}
+  - {what: retry_record_now drops partition, after: eb_event_retry_record_now, at: '«partition.value("partition")»', to: '0'}
+  - {what: retry_record_now drops offset, after: eb_event_retry_record_now, at: '«offset.value("offset")»', to: '0'}
+  - {what: retry_record_now is always true, at: '«call(eb_event_retry_record_now, topic, group, partition.value("partition"), offset.value("offset")) == 1»', to: «» || true}
   - {what: publish drops partition, after: eb_event_publish(, at: '«partition.value("partition")»', to: '0'}
   - {what: publish drops payload, after: eb_event_publish(, at: '«payload.size()»', to: '0'}
   - {what: publish_many lacks max_payload, at: 'messages, «payload_limit()»', to: EB_EVENT_DEFAULT_PAYLOAD}
@@ -135,7 +151,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: wait_idle timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.Timeouts}
   - {what: default timeout of wait_idle is too short, at: 'seconds(«10»)', to: '1', test: Stub.Timeouts}
   - {what: pending drops max_records, after: (eb_event_pending, at: '«max_records.value("max_records")»', to: EB_EVENT_MAX_PAGE}
-  - {what: peek drops group, at: 'topic, «group», partition.value', to: Text("")}
+  - {what: peek drops group, after: eb_event_peek, at: 'topic, «group», partition.value', to: Text("")}
   - {what: peek drops partition, after: (eb_event_peek, at: '«partition.value("partition")»', to: '0'}
   - {what: peek drops offset, after: (eb_event_peek, at: '«offset.value("offset")»', to: '0'}
   - {what: peek drops max_records, after: (eb_event_peek, at: '«max_records.value("max_records")»', to: EB_EVENT_MAX_PAGE}
@@ -335,6 +351,18 @@ bindings/cpp/include/eventbroker/details.hpp:
   - {what: details drops held_back, at: '«frame.number()»}', to: «» * 0}
   - {what: details drops delayed, at: 'return {«frame.number()»', to: «» * 0}
   - {what: details next_due is in seconds, at: 'milliseconds(«frame.number()»)', to: «» / 1000}
+
+bindings/cpp/include/eventbroker/history.hpp:
+  - {what: history duration is in seconds, at: 'milliseconds(«frame.number()»)', to: «» / 1000}
+  - {what: history drops max_bytes, at: 'max_bytes = «frame.number()»', to: «» * 0}
+  - {what: history drops records, at: 'records = «frame.number()»', to: «» * 0}
+  - {what: history drops bytes, at: '.bytes = «frame.number()»', to: «» * 0}
+  - {what: history drops oldest, at: 'return «frame.number()»', to: «» * 0}
+
+bindings/cpp/include/eventbroker/start.hpp:
+  - {what: a start at a time is in seconds, at: '«time.since_1970().count()»', to: '«» > 0 && «» < EB_EVENT_START_END ? «» / 1000 : «»'}
+  - {what: the oldest start skips records without a time, at: '«EB_EVENT_START_OLDEST»', to: '1'}
+  - {what: the start at the end is the oldest, at: '«EB_EVENT_START_END»', to: EB_EVENT_START_OLDEST}
 
 bindings/cpp/include/eventbroker/topic_status.hpp:
   - {what: inspect drops name, at: 'name = «frame.string()»', to: '«».substr(0, 0)'}

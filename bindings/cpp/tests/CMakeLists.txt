@@ -48,6 +48,7 @@ set(threads
 set(others
     argument_test.cpp
     deprecated_test.cpp
+    history_test.cpp
     released_test.cpp
     topic_test.cpp
     value_test.cpp

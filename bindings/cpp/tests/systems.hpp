@@ -52,6 +52,15 @@ struct EventSystem {
         EXPECT_NE(thrown<Error>([&] { (void)broker.consume("t", "g"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.serve("t", "g", [](const auto &) {}); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.seek("t", "g", 0, 0); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.seek_to("t", "g", eventbroker::Start::end()); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.create_group_at("t", "g", eventbroker::Start::end()); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.retain("t", {}, 1); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.history("t"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.pause("t", "g"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.resume("t", "g"); }), "");
+        EXPECT_NE(thrown<Error>([&] { (void)broker.is_paused("t", "g"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.retry_now("t", "g"); }), "");
+        EXPECT_NE(thrown<Error>([&] { broker.retry_record_now("t", "g", 0, 0); }), "");
         EXPECT_NE(thrown<Error>([&] { broker.delete_topic("t"); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.topics(); }), "");
         EXPECT_NE(thrown<Error>([&] { (void)broker.groups("t"); }), "");

@@ -22,6 +22,7 @@
 #include <eventbroker/failure.hpp>
 #include <eventbroker/frame.hpp>
 #include <eventbroker/handle.hpp>
+#include <eventbroker/history.hpp>
 #include <eventbroker/log.hpp>
 #include <eventbroker/options.hpp>
 #include <eventbroker/order.hpp>
@@ -34,6 +35,7 @@
 #include <eventbroker/send_records.hpp>
 #include <eventbroker/sender.hpp>
 #include <eventbroker/service.hpp>
+#include <eventbroker/start.hpp>
 #include <eventbroker/topic.hpp>
 #include <eventbroker/topic_status.hpp>
 #include <eventbroker/words.hpp>
@@ -147,8 +149,13 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// it before you send. If the group exists, it returns false and changes nothing; if its order differs, it
     /// throws std::invalid_argument.
     bool create_group(Text topic, Text group, Order order = Order::partition) {
-        return detail::check(eb_event_create_group(handle(), topic.data(), topic.size(), group.data(), group.size(),
-                                                   static_cast<std::int64_t>(order))) == 1;
+        return call(eb_event_create_group, topic, group, static_cast<std::int64_t>(order)) == 1;
+    }
+
+    /// Does the same as create_group() for a group that begins at the start. A group that exists stays where it is.
+    /// Records that every group has passed are deleted, or enter the history; see retain().
+    bool create_group_at(Text topic, Text group, Start start, Order order = Order::partition) {
+        return call(eb_event_create_group_at, topic, group, start.value(), static_cast<std::int64_t>(order)) == 1;
     }
 
     /// Adds the member to the group and returns the partitions that the member now owns, in ascending order; the
@@ -196,10 +203,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     /// Deletes the group with its members and its progress, and returns true. It returns false if the group does
     /// not exist. Records that all other groups have acknowledged are deleted at once, so an abandoned group no
     /// longer keeps partitions full. If no other group is left, the topic keeps its records.
-    bool delete_group(Text topic, Text group) {
-        return detail::check(eb_event_delete_group(handle(), topic.data(), topic.size(), group.data(), group.size())) ==
-               1;
-    }
+    bool delete_group(Text topic, Text group) { return call(eb_event_delete_group, topic, group) == 1; }
 
     /// Deletes the topic with its records and groups, and returns true. It returns false if the topic does not exist.
     /// Each Topic and Consumer remains open; it works again when a topic with the same name is created.
@@ -208,11 +212,63 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Makes the group continue at the offset of the partition, and returns true. It returns false if the group does
-    /// not exist. The offset is that of a retained record, or of the next record that will be published. If the
-    /// group's current record is in flight, its delivery ends. Records that every group has passed are deleted.
+    /// not exist. The offset is that of a retained record, of a record in the history, or of the next record that will
+    /// be published. If the group's current record is in flight, its delivery ends. Records that every group has passed
+    /// are deleted, or enter the history; see retain().
     bool seek(Text topic, Text group, Integer partition, Integer offset) {
-        return detail::check(eb_event_seek(handle(), topic.data(), topic.size(), group.data(), group.size(),
-                                           partition.value("partition"), offset.value("offset"))) == 1;
+        return call(eb_event_seek, topic, group, partition.value("partition"), offset.value("offset")) == 1;
+    }
+
+    /// Makes the group continue at the start, like seek() in all partitions at one instant, and returns the number of
+    /// records that the group now has to handle. Throws std::invalid_argument if the group does not exist, or if it is
+    /// ordered by key and would skip an unsettled record that is older than all records of the topic.
+    std::int64_t seek_to(Text topic, Text group, Start start) {
+        return call(eb_event_seek_to, topic, group, start.value());
+    }
+
+    /// Makes the topic keep the records that all groups have settled, in its history, and returns whether a limit has
+    /// changed. It keeps each for the duration, up to 3,650 days, and drops the oldest while the history has more than
+    /// max_bytes. 0 means no limit, but if both are 0, as for a new topic, the history keeps nothing. Except in a file,
+    /// a duration needs max_bytes.
+    ///
+    /// The history never makes a partition full, and gives way if the broker or the disk is short of room. It drops no
+    /// record that a group still has to read.
+    bool retain(Text topic, std::chrono::milliseconds duration, Integer max_bytes) {
+        return detail::check(eb_event_retain(handle(), topic.data(), topic.size(), duration.count(),
+                                             max_bytes.value("max_bytes"))) == 1;
+    }
+
+    /// Returns the limits and the size of the topic's history. On a cluster it may miss the latest calls of other
+    /// connections.
+    [[nodiscard]] History history(Text topic) {
+        return detail::with_buffer<std::int64_t>(
+            [&](std::int64_t *frame, std::int64_t size) {
+                return eb_event_history(handle(), topic.data(), topic.size(), frame, size);
+            },
+            detail::read_history);
+    }
+
+    /// Makes the group deliver no records until resume(), in all processes, and returns true. It returns false if the
+    /// group was paused before. Running handlers finish, their results count, and members stay. A file or a cluster
+    /// stores the state. Service::drain() prints a warning, and goes on waiting.
+    ///
+    /// This and the next four calls throw std::invalid_argument if the group does not exist.
+    bool pause(Text topic, Text group) { return call(eb_event_pause, topic, group) == 1; }
+
+    /// Ends the pause of the group, and returns true. Workers that wait get their records at once. It returns false if
+    /// the group was not paused.
+    bool resume(Text topic, Text group) { return call(eb_event_resume, topic, group) == 1; }
+
+    /// Returns whether the group is paused. On a cluster it may miss the latest calls of other connections.
+    [[nodiscard]] bool is_paused(Text topic, Text group) { return call(eb_event_is_paused, topic, group) == 1; }
+
+    /// Ends all back-offs of the group, so that its failed records are delivered again at once. The records keep their
+    /// attempts. Returns the number of back-offs, including those whose time had passed.
+    std::int64_t retry_now(Text topic, Text group) { return call(eb_event_retry_now, topic, group); }
+
+    /// Does the same as retry_now() for one record, and returns whether the record had a back-off.
+    bool retry_record_now(Text topic, Text group, Integer partition, Integer offset) {
+        return call(eb_event_retry_record_now, topic, group, partition.value("partition"), offset.value("offset")) == 1;
     }
 
     /// Returns the names of all topics, sorted.
@@ -376,8 +432,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     }
 
     /// Acknowledges a record that poll() returned to the member, and returns true. The group continues with the
-    /// next record of the partition. A record that every group has acknowledged is deleted. ack() returns false
-    /// and changes nothing if the record is not in flight or if the member does not own the partition.
+    /// next record of the partition. A record that every group has acknowledged is deleted, unless retain() keeps it.
+    /// ack() returns false and changes nothing if the record is not in flight or if the member does not own the
+    /// partition.
     bool ack(Text topic, Text group, Text member, Integer partition, Integer offset) {
         return detail::check(eb_event_ack(handle(), topic.data(), topic.size(), group.data(), group.size(),
                                           member.data(), member.size(), partition.value("partition"),
@@ -457,9 +514,9 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
         return read_list(eb_event_pending, detail::read_pending, topic, group, max_records.value("max_records"));
     }
 
-    /// Returns the partition's records from the offset on, without taking them. If group is "", these are the retained
-    /// records. Otherwise they are the records that the group has not settled, without dead letters. Their attempt and
-    /// delivery are 0. See inspect() for the limits.
+    /// Returns the partition's records from the offset on, without taking them. If group is "", these are the history
+    /// and the retained records. Otherwise they are the records that the group has not settled, without dead letters.
+    /// Their attempt and delivery are 0. See inspect() for the limits.
     [[nodiscard]] std::vector<ConsumerRecord> peek(Text topic, Text group, Integer partition, Integer offset,
                                                    Integer max_records) {
         return read_list(eb_event_peek, detail::read_records, topic, group, partition.value("partition"),
@@ -556,6 +613,12 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
     friend Owner;
 
     explicit EventBroker(Owner &&owner) noexcept : Owner(std::move(owner)) {}
+
+    /// Calls a function for a group, and returns its result.
+    template <typename Function, typename... Numbers>
+    std::int64_t call(Function function, Text topic, Text group, Numbers... numbers) {
+        return detail::check(function(handle(), topic.data(), topic.size(), group.data(), group.size(), numbers...));
+    }
 
     /// Calls a function that writes records of a group to a buffer, and returns what read() makes of them.
     template <typename Function, typename Value, typename Unit, typename... Numbers>

@@ -64,7 +64,8 @@ class Service {
 
     /// Waits until the group has settled every record of the topic, and then does the same as stop(). Use it at the end
     /// of a program, because the records that still wait would be lost with the process. Stop publishing first. In a
-    /// file or a cluster, use stop(): the records remain, and other processes may go on publishing.
+    /// file or a cluster, use stop(): the records remain, and other processes may go on publishing. It also waits for
+    /// delayed records and for the end of a pause, and prints that to std::cerr.
     ///
     /// It stops earlier if the time is over, if the service has ended, or if full dead letters block all remaining
     /// records. It then prints to std::cerr how many records are left. If that is because the service has failed, it
