@@ -108,6 +108,11 @@ json create_group(Broker &broker, const json &call, Span &span) {
     return invoke_and_convert(eb_event_create_group, truth, broker.handle, arguments, 1, span);
 }
 
+json create_group_at(Broker &broker, const json &call, Span &span) {
+    const json arguments = {"", call.at(1), call.at(2), call.at(3), order(call.size() > 4 ? call[4] : "")};
+    return invoke_and_convert(eb_event_create_group_at, truth, broker.handle, arguments, 1, span);
+}
+
 json join_with(Broker &broker, const json &call, Span &span) {
     const String topic(call.at(1)), group(call.at(2)), member(call.at(3));
     const json &given = call.at(4);
@@ -409,6 +414,8 @@ const ordered_json description = ordered_json::parse(R"({
         "in_flight": "truth", "since": "number"}]}]})");
 const ordered_json details = ordered_json::parse(R"({"delayed": "number", "next_due": "number", "groups": [{
     "name": "text", "order": "order", "in_flight": "number", "retrying": "number", "held_back": "number"}]})");
+const ordered_json history = ordered_json::parse(R"({
+    "duration": "number", "max_bytes": "number", "records": "number", "bytes": "number", "oldest": ["number"]})");
 const ordered_json status = ordered_json::parse(R"({
     "partitions": "number", "capacity": "number", "full": "number", "retained": "number", "sent": "number",
     "delayed": "number", "next_due": "number", "groups": [{"frame": {
@@ -419,6 +426,7 @@ const ordered_json status = ordered_json::parse(R"({
 const Operations<Broker> operations = {
     {"create", function(eb_event_create, truth)},
     {"create_group", create_group},
+    {"create_group_at", create_group_at},
     {"join", function(eb_event_join, partitions)},
     {"join_with", join_with},
     {"leave", function(eb_event_leave, truth)},
@@ -444,6 +452,14 @@ const Operations<Broker> operations = {
     {"redeliver_all", with_all(eb_event_redeliver)},
     {"discard_all", with_all(eb_event_discard)},
     {"seek", function(eb_event_seek, truth)},
+    {"seek_to", function(eb_event_seek_to, number)},
+    {"retain", function(eb_event_retain, truth)},
+    {"history", function(eb_event_history, decoded<history>)},
+    {"pause", function(eb_event_pause, truth)},
+    {"resume", function(eb_event_resume, truth)},
+    {"is_paused", function(eb_event_is_paused, truth)},
+    {"retry_now", function(eb_event_retry_now, number)},
+    {"retry_record_now", function(eb_event_retry_record_now, truth)},
     {"delete_topic", function(eb_event_delete_topic, truth)},
     {"topics", function(eb_event_topics, decoded<names>)},
     {"groups", function(eb_event_groups, decoded<names>)},

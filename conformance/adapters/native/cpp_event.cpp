@@ -122,6 +122,14 @@ static void to_json(adapter::json &value, const DelayedRecord &d) {
     value = {{"record", d.record}, {"due", d.due.time_since_epoch().count()}, {"sequence", d.sequence}};
 }
 
+static void to_json(adapter::json &value, const History &h) {
+    value = {{"duration", h.duration.count()},
+             {"max_bytes", h.max_bytes},
+             {"records", h.records},
+             {"bytes", h.bytes},
+             {"oldest", h.oldest}};
+}
+
 } // namespace eventbroker
 
 namespace adapter {
@@ -184,6 +192,14 @@ static void read_attributes(const json &value, Record &record) {
 
 static std::optional<Time> read(const json &value, As<std::optional<Time>>) {
     return value.is_null() ? std::nullopt : std::optional<Time>(Instant(milliseconds(integer(value))));
+}
+
+static Start read(const json &value, As<Start>) {
+    switch (const std::int64_t start = integer(value)) {
+    case EB_EVENT_START_OLDEST: return Start::oldest();
+    case EB_EVENT_START_END: return Start::end();
+    default: return Instant(milliseconds(start));
+    }
 }
 
 static std::optional<Time> read_not_before(const json &fields) {
@@ -375,6 +391,15 @@ json create_group(Broker &broker, const json &call, Span &span) {
     });
 }
 
+json create_group_at(Broker &broker, const json &call, Span &span) {
+    const TextArgument topic(call.at(1)), group(call.at(2));
+    const Start start = read(call.at(3), As<Start>());
+    return span.measure([&] {
+        return call.size() > 4 ? broker.create_group_at(topic, group, start, static_cast<Order>(order(call[4])))
+                               : broker.create_group_at(topic, group, start);
+    });
+}
+
 json join_with(Broker &broker, const json &call, Span &span) {
     const TextArgument topic(call.at(1)), group(call.at(2)), member(call.at(3));
     const json &given = call.at(4);
@@ -402,6 +427,7 @@ using WithNumbers = std::int64_t (EventBroker::*)(Text, Text, std::vector<std::i
 const Operations<Broker> operations = {
     {"create", method(&EventBroker::create)},
     {"create_group", create_group},
+    {"create_group_at", create_group_at},
     {"join", method(&EventBroker::join)},
     {"join_with", join_with},
     {"leave", method(&EventBroker::leave)},
@@ -427,6 +453,14 @@ const Operations<Broker> operations = {
     {"redeliver_all", method(&Broker::redeliver_all)},
     {"discard_all", method(&Broker::discard_all)},
     {"seek", method(&EventBroker::seek)},
+    {"seek_to", method(&EventBroker::seek_to)},
+    {"retain", method(&EventBroker::retain)},
+    {"history", method(&EventBroker::history)},
+    {"pause", method(&EventBroker::pause)},
+    {"resume", method(&EventBroker::resume)},
+    {"is_paused", method(&EventBroker::is_paused)},
+    {"retry_now", method(&EventBroker::retry_now)},
+    {"retry_record_now", method(&EventBroker::retry_record_now)},
     {"delete_topic", method(&EventBroker::delete_topic)},
     {"topics", method(&EventBroker::topics)},
     {"groups", method(&EventBroker::groups)},

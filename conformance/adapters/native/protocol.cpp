@@ -29,21 +29,23 @@ json hello(const std::string &surface, const Systems &systems) {
         names.push_back(name);
     }
     const std::int64_t version = eb_abi_version();
-    return {
-        {"protocol", 1},
-        {"surface", surface},
-        {"implementation",
-         "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
-        {"runtime", std::string("C++17, compiler ") + compiler},
-        {"systems", names},
-        {"features", {"null_strings",   "long_integers", "raw_bytes",     "send",          "delete_group", "batch",
-                      "next",           "wait_idle",     "seek",          "delete_topic",  "describe",     "redeliver",
-                      "status",         "binary",        "kafka_limits",  "block_timeout", "join_with",    "services",
-                      "close_warning",  "create_group",  "failures",      "settle_with",   "max_bytes",    "order",
-                      "delay",          "not_before",    "details",       "inspect",       "pending",      "peek",
-                      "failures_after", "batches",       "send_many",     "whole_records", "id",           "replace",
-                      "batch_options",  "cancel",        "set_id_window", "delayed"}},
-        {"errors", error_names}};
+    return {{"protocol", 1},
+            {"surface", surface},
+            {"implementation",
+             "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
+            {"runtime", std::string("C++17, compiler ") + compiler},
+            {"systems", names},
+            {"features", {"null_strings",   "long_integers", "raw_bytes",       "send",          "delete_group",
+                          "batch",          "next",          "wait_idle",       "seek",          "delete_topic",
+                          "describe",       "redeliver",     "status",          "binary",        "kafka_limits",
+                          "block_timeout",  "join_with",     "services",        "close_warning", "create_group",
+                          "failures",       "settle_with",   "max_bytes",       "order",         "delay",
+                          "not_before",     "details",       "inspect",         "pending",       "peek",
+                          "failures_after", "batches",       "send_many",       "whole_records", "id",
+                          "replace",        "batch_options", "cancel",          "set_id_window", "delayed",
+                          "pause",          "resume",        "is_paused",       "retry_now",     "retry_record_now",
+                          "retain",         "history",       "create_group_at", "seek_to"}},
+            {"errors", error_names}};
 }
 
 json result(const System &system, const json &call, bool concurrently) {
