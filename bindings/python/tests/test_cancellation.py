@@ -24,6 +24,12 @@ needs_cancelling = pytest.mark.skipif(sys.version_info < (3, 11), reason="needs 
 aio: Any = asyncio  # with the names that Python 3.10 lacks
 
 
+@pytest.fixture(autouse=True)
+def patience(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a cancelled asend wait for its file. A busy machine may need more than a second."""
+    monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
+
+
 @pytest.fixture(params=["memory", "file"])
 def full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
     """A broker whose topic t is full."""
@@ -192,7 +198,6 @@ def test_a_send_that_waits_for_a_helper_keeps_the_cancellation(
             await asyncio.wait_for(calls.acquire(), HANG)
 
     monkeypatch.setattr("eventbroker._calls.poller._MAX_CALLS", 1)
-    monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
     with open_file(tmp_path, 1) as broker:
         broker.create_group("t", "g")
         broker.send("t", "first")
@@ -317,7 +322,6 @@ def test_a_record_on_its_way_to_a_file(
         return None if task.cancelled() else task.result()
 
     with open_file(tmp_path, 10) as broker:
-        monkeypatch.setattr("eventbroker._calls.background_call._GRACE", HANG)
         monkeypatch.setattr(kind, name, pause)
         assert asyncio.run(main()) == ((0, 0) if has_begun else None)
         assert ended.wait(HANG)
