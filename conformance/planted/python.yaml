@@ -31,9 +31,13 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   # Topics, groups and members
   - {what: create partition_count is one more, at: '*names, «count»)', to: «» + 1}
   - {what: create returns true always, at: '«log.call(call, abi.event_create_with_log, *names, count) == 1»', to: «» or True}
-  - {what: create_group drops order, at: '«encode_order(order)») == 1', to: '0 * «»'}
+  - {what: create_group drops order, at: '*names, «encode_order(order)»)', to: '0 * «»'}
   - {what: create_group order is key by default, at: 'group: str, order: Order = «"partition"»', to: '"key"'}
-  - {what: create_group returns true always, at: '«call(abi.event_create_group, *self._encode(topic, group), encode_order(order)) == 1»', to: «» or True}
+  - {what: create_group returns true always, at: '«call(abi.event_create_group, *names, encode_order(order)) == 1»', to: «» or True}
+  - {what: create_group_at drops start, at: 'at = «encode_start(start)»', to: '0 * «»'}
+  - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
+  - {what: create_group_at drops order, at: '*names, at, «encode_order(order)»', to: '0 * «»'}
+  - {what: create_group_at returns true always, at: '«call(abi.event_create_group_at, *names, at, encode_order(order)) == 1»', to: «» or True}
   - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
   - {what: join_with drops max_attempts, at: 'encode_rules(«max_attempts»,', to: '0'}
   - {what: join_with drops backoff, at: 'encode_rules(max_attempts, «backoff»', to: '0'}
@@ -124,6 +128,18 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: seek drops partition, at: '*names, «p», o)', to: 'min(p, 0)'}
   - {what: seek offset is one less, at: '*names, p, «o»)', to: o - (o > 0)}
   - {what: seek returns true always, at: '«call(abi.event_seek, *names, p, o) == 1»', to: «» or True}
+  - {what: seek_to drops start, at: 'group), «encode_start(start)»)', to: '0 * «»'}
+  - {what: seek_to loses the lag, at: '«call(abi.event_seek_to, *self._encode(topic, group), encode_start(start))»', to: 'min(«», 1)'}
+  - {what: retain duration is too short, at: '«round_up("duration", seconds, MAX_DELAY)»', to: '-(-«» // 1000)'}
+  - {what: retain max_bytes is one more, at: '«check_int("max_bytes", max_bytes)»', to: «» + (0 < max_bytes < 2**62)}
+  - {what: retain returns true always, at: '«call(abi.event_retain, *names, duration, size) == 1»', to: «» or True}
+  - {what: pause returns true always, at: '«call(abi.event_pause, *self._encode(topic, group)) == 1»', to: «» or True}
+  - {what: resume returns true always, at: '«call(abi.event_resume, *self._encode(topic, group)) == 1»', to: «» or True}
+  - {what: is_paused returns true always, at: '«call(abi.event_is_paused, *self._encode(topic, group)) == 1»', to: «» or True}
+  - {what: retry_now loses the number, at: '«call(abi.event_retry_now, *self._encode(topic, group))»', to: 'min(«», 1)'}
+  - {what: retry_record_now drops partition, at: 'position = («check_int("partition", partition)»', to: 'min(«», 0)'}
+  - {what: retry_record_now drops offset, after: 'position = (check_int(', at: '«check_int("offset", offset)»', to: 'min(«», 0)'}
+  - {what: retry_record_now returns true always, at: '«call(abi.event_retry_record_now, *names, *position) == 1»', to: «» or True}
   # Loops and services
   - {what: consume drops member, after: 'def consume(', at: 'group, «member», rules', to: None}
   - {what: consume drops max_attempts, after: 'def consume(', at: 'rules = («max_attempts»', to: '3'}
@@ -375,6 +391,17 @@ bindings/python/src/eventbroker/_values/details.py:
   - {what: details swaps retrying and held_back, at: '*«(words.number() for _ in range(3))»', to: '(lambda a, b, c: (a, c, b))(*«»)'}
   - {what: details loses delayed, at: 'TopicDetails(«delayed»,', to: '0'}
   - {what: details next_due is too late, at: '«next_due / 1000»', to: next_due}
+
+bindings/python/src/eventbroker/_values/history.py:
+  - {what: history duration is too long, at: 'words.number() / «1000»', to: '1'}
+  - {what: history loses max_bytes, at: 'max_bytes=«words.number()»', to: '0 * «»'}
+  - {what: history loses records, at: 'records=«words.number()»', to: '0 * «»'}
+  - {what: history loses bytes, at: 'records=words.number(), bytes=«words.number()»', to: '0 * «»'}
+  - {what: history loses oldest, at: 'oldest=[«words.number()»', to: '0 * «»'}
+  - {what: the start oldest is a time, at: '"oldest": «EVENT_START_OLDEST»', to: '1'}
+  - {what: the start end is the oldest, at: '"end": «EVENT_START_END»', to: '0'}
+  - {what: a start is a millisecond late, at: 'return «milliseconds» -', to: «» + 1}
+  - {what: a start is not rounded down, at: '«(milliseconds / 1000 > start)»', to: '-(milliseconds / 1000 < start)', test: tests/test_history.py::test_a_start_includes_the_record_of_its_time}
 
 bindings/python/src/eventbroker/_values/topic_status.py:
   - {what: inspect partitions is one less, at: 'partitions=«words.number()»', to: «» - 1}

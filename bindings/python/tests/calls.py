@@ -19,6 +19,7 @@ GOOD: dict[str, Any] = {
     "payload": "x",
     "id": "x",
     "window": 1,
+    "start": "oldest",
     "partition_count": 1,
     "partition": 0,
     "offset": 0,
@@ -40,6 +41,10 @@ _NOT_CALLED = (
     *("close", "connect", "from_handle", "subscriber"),  # they do not use the library at once
     *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
 )
+_NEED_A_GROUP = (
+    *("settle_with", "seek_to", "pause", "resume", "is_paused"),
+    *("retry_now", "retry_record_now"),
+)
 _NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 
 
@@ -51,7 +56,7 @@ def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
     methods = inspect.getmembers(kind, inspect.isroutine)
     return {
         name: {
-            p.name: "joined" if (name, p.name) == ("settle_with", "group") else GOOD[p.name]
+            p.name: "joined" if p.name == "group" and name in _NEED_A_GROUP else GOOD[p.name]
             for p in inspect.signature(method).parameters.values()
             if p.name != "self" and (p.default is p.empty or kind is Consumer)
         }

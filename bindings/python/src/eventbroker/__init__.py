@@ -90,6 +90,7 @@ __all__ = [
     "Topic",
     "TopicDescription",
     "TopicDetails",
+    "TopicHistory",
     "TopicStatus",
     "UnknownOutcomeError",
     "UnreachableError",

@@ -29,6 +29,7 @@ from ._values.description import (
     TopicDescription,
 )
 from ._values.details import GroupDetails, TopicDetails
+from ._values.history import TopicHistory
 from ._values.payload import Payload  # typing.get_type_hints looks for it in the package
 from ._values.position import Position
 from ._values.record import BrokerRecord, DeadLetter
@@ -69,5 +70,6 @@ __all__ = [
     "Topic",
     "TopicDescription",
     "TopicDetails",
+    "TopicHistory",
     "TopicStatus",
 ]

@@ -60,6 +60,7 @@ from eventbroker._values.batch import (
 from eventbroker._values.description import read_description, read_names
 from eventbroker._values.details import read_details
 from eventbroker._values.file import encode_file_options, encode_file_path
+from eventbroker._values.history import encode_start, read_history
 from eventbroker._values.partitions import Partitions, to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
@@ -92,6 +93,7 @@ if TYPE_CHECKING:
     from eventbroker._values.description import TopicDescription
     from eventbroker._values.details import TopicDetails
     from eventbroker._values.file import FileOptions, FilePath
+    from eventbroker._values.history import Start, TopicHistory
     from eventbroker._values.rules import Order
     from eventbroker._values.topic_status import TopicStatus
 
@@ -485,11 +487,13 @@ class EventBroker(Broker[Payload]):
         t = encode("topic", name)
         return Topic._of(self, t.decode(), abi.event_topic, handle, t, len(t))
 
-    def create_group(self, topic: str, group: str, order: Order = "partition") -> bool:
+    def create_group(
+        self, topic: str, group: str, order: Order = "partition", *, start: Start | None = None
+    ) -> bool:
         """Create a consumer group without members, so that the topic keeps its records for it.
 
         Call it before you send. A group that starts later misses the records that all other groups
-        have acknowledged.
+        have acknowledged, unless it has a start and the topic keeps them; see retain.
 
         Args:
             topic: the name of the topic.
@@ -498,15 +502,21 @@ class EventBroker(Broker[Payload]):
                 only those with the same "key". By key, a record that is slow or fails holds back
                 only its key, and any member takes any record; poll then returns nothing. The call
                 that creates a group fixes its order, and each new member must name the same.
+            start: where a new group begins: "oldest", "end" or a time; see seek_to. None means at
+                the earliest record that is not in the history.
 
         Returns:
             True, or False if the group exists; then nothing changes.
 
         Raises:
-            ValueError: the topic does not exist, a name is malformed, or the group has another
-                order.
+            ValueError: the topic does not exist, a name is malformed, start is out of range, or the
+                group has another order.
         """
-        return call(abi.event_create_group, *self._encode(topic, group), encode_order(order)) == 1
+        names = self._encode(topic, group)
+        if start is None:
+            return call(abi.event_create_group, *names, encode_order(order)) == 1
+        at = encode_start(start)
+        return call(abi.event_create_group_at, *names, at, encode_order(order)) == 1
 
     def join(self, topic: str, group: str, member: str) -> list[int]:
         """Add a member to a consumer group and return the partitions that it now owns.
@@ -910,7 +920,7 @@ class EventBroker(Broker[Payload]):
         """Acknowledge a record that poll returned to the member.
 
         The group continues with the next record of the partition. A record that every
-        group has acknowledged is deleted.
+        group has acknowledged is deleted, or enters the history; see retain.
 
         Returns:
             True, or False if the record is not in flight or the member does not own
@@ -1135,14 +1145,14 @@ class EventBroker(Broker[Payload]):
         """Make a group continue at an offset of a partition.
 
         If the group's current record is in flight, its delivery ends. Records that
-        every group has passed are deleted.
+        every group has passed are deleted, or enter the history; see retain.
 
         Args:
             topic: the topic.
             group: the consumer group.
             partition: the partition.
-            offset: the offset of a retained record, or of the next record that will be
-                published.
+            offset: the offset of a record that the topic has, also in its history, or of the
+                next record that will be published.
 
         Returns:
             True, or False if the group does not exist.
@@ -1155,6 +1165,111 @@ class EventBroker(Broker[Payload]):
         p = check_int("partition", partition)
         o = check_int("offset", offset)
         return call(abi.event_seek, *names, p, o) == 1
+
+    def seek_to(self, topic: str, group: str, start: Start) -> int:
+        """Do a seek in all partitions at one instant, to repeat records or to skip them.
+
+        Args:
+            topic: the topic.
+            group: the consumer group.
+            start: "oldest" for the oldest record, also in the history, or "end" for the next record
+                that will be published. A time, in seconds since 1970, stands for the first record
+                of each partition that has at least this time, or else for the end.
+
+        Returns:
+            The group's lag: how many records it now has to handle.
+
+        Raises:
+            ValueError: the topic or the group does not exist, or start is out of range. By key,
+                also if the start would skip unsettled records by accident, because they are older
+                than the oldest record that a seek can reach.
+        """
+        return call(abi.event_seek_to, *self._encode(topic, group), encode_start(start))
+
+    def retain(
+        self, topic: str, *, seconds: float | None = None, max_bytes: int | None = None
+    ) -> bool:
+        """Keep the records that all groups have settled, so that a group can read them again.
+
+        >>> with EventBroker(10) as broker:
+        ...     broker.create("orders", 1)
+        ...     broker.retain("orders", seconds=86_400, max_bytes=1_000_000)
+        ...     position = broker.send("orders", "a book")
+        ...     late = broker.serve("orders", "billing", lambda order: None).drain()
+        ...     broker.create_group("orders", "report", start="oldest")
+        ...     late = broker.serve("orders", "report", lambda order: print(order.payload)).drain()
+        True
+        True
+        True
+        a book
+
+        These records are the topic's history. It drops its oldest records first, and never makes a
+        partition full. Each call sets both limits. Without any limit, the history keeps nothing, as
+        in a new topic: so retain(topic) drops it.
+
+        Args:
+            topic: the topic.
+            seconds: how long to keep a record after it was settled, up to 3,650 days. None or 0
+                means no limit. Except in a file, it needs max_bytes. Errors call it "duration".
+            max_bytes: how many bytes of records to keep. None or 0 means no limit.
+
+        Returns:
+            True, or False if the topic has these limits already.
+
+        Raises:
+            ValueError: the topic does not exist, a limit is out of range, or max_bytes is missing.
+        """
+        names = self._encode(topic)
+        duration = 0 if seconds is None else round_up("duration", seconds, MAX_DELAY)
+        size = 0 if max_bytes is None else check_int("max_bytes", max_bytes)
+        return call(abi.event_retain, *names, duration, size) == 1
+
+    def history(self, topic: str) -> TopicHistory:
+        """Return the limits that retain has set, and what the history has. Raises like groups()."""
+        return read_history(call_with_buffer(abi.event_history, self._encode(topic), read_bytes))
+
+    def pause(self, topic: str, group: str) -> bool:
+        """Deliver no more records to a group until resume, for example while a database is down.
+
+        Running handlers finish, their results count, and members stay. In a file or on a cluster,
+        the pause holds for all processes, and after a restart. drain and wait_idle go on waiting.
+
+        Returns:
+            True, or False if the group is paused already.
+
+        Raises:
+            ValueError: the topic or the group does not exist.
+        """
+        return call(abi.event_pause, *self._encode(topic, group)) == 1
+
+    def resume(self, topic: str, group: str) -> bool:
+        """End the pause of a group. Return False if it was not paused. Raises like pause."""
+        return call(abi.event_resume, *self._encode(topic, group)) == 1
+
+    def is_paused(self, topic: str, group: str) -> bool:
+        """Return whether a group is paused. Raises like pause."""
+        return call(abi.event_is_paused, *self._encode(topic, group)) == 1
+
+    def retry_now(self, topic: str, group: str) -> int:
+        """End all back-offs of a group, and return their number. Failed attempts still count.
+
+        Raises:
+            ValueError: the topic or the group does not exist.
+        """
+        return call(abi.event_retry_now, *self._encode(topic, group))
+
+    def retry_record_now(self, topic: str, group: str, partition: int, offset: int) -> bool:
+        """End the back-off of one record, for example of a record that pending has returned.
+
+        Returns:
+            True, or False if the record is not in a back-off.
+
+        Raises:
+            ValueError: the topic, the group or the partition does not exist, or offset is negative.
+        """
+        names = self._encode(topic, group)
+        position = (check_int("partition", partition), check_int("offset", offset))
+        return call(abi.event_retry_record_now, *names, *position) == 1
 
     def consume(
         self,
@@ -1399,8 +1514,9 @@ class EventBroker(Broker[Payload]):
     def inspect(self, topic: str) -> TopicStatus:
         """Return the totals of a topic and of each group, at one instant. Raises like groups().
 
-        Like pending, peek, delayed and failures_after, it changes nothing and adds no group. On a
-        cluster, these add nothing to the log, so they may miss the latest calls of other clients.
+        Like pending, peek, delayed, failures_after, history and is_paused, it changes nothing and
+        adds no group. On a cluster, these add nothing to the log, so they may miss the latest calls
+        of other clients.
 
         >>> with EventBroker(10) as broker:
         ...     broker.create("orders", 1)
@@ -1461,8 +1577,8 @@ class EventBroker(Broker[Payload]):
 
         Args:
             topic: the topic.
-            group: "" for all retained records, or a consumer group for the records that it has not
-                settled, without dead letters. If the group does not exist, the list is empty.
+            group: "" for all records, also of the history, or a group for the records that it has
+                not settled, without dead letters. If the group does not exist, the list is empty.
             partition: the partition.
             offset: the lowest offset to return.
             max_records: from 1 through 1,000. The list also ends when its payloads, keys and
@@ -1554,6 +1670,14 @@ class EventBroker(Broker[Payload]):
     aredeliver = awaitable(redeliver)
     adiscard = awaitable(discard)
     aseek = awaitable(seek)
+    aseek_to = awaitable(seek_to)
+    aretain = awaitable(retain)
+    ahistory = awaitable(history)
+    apause = awaitable(pause)
+    aresume = awaitable(resume)
+    ais_paused = awaitable(is_paused)
+    aretry_now = awaitable(retry_now)
+    aretry_record_now = awaitable(retry_record_now)
     atopics = awaitable(topics)
     agroups = awaitable(groups)
     adescribe = awaitable(describe)

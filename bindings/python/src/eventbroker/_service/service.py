@@ -123,7 +123,7 @@ class Service(BaseService[Payload], Owner):
         the process. Stop publishing first. If the time is over before, the service has stopped,
         or full dead letters block the records, it logs how many are left. In a handler it only
         stops. In a file or on a cluster, use stop: the records remain, and other processes may go
-        on publishing.
+        on publishing. If the group is paused, drain logs a warning, and waits for resume.
 
         The argument, the result and the errors are those of stop. If records may be left because
         the service has failed, it also raises the reason, like wait, unless the topic or group was

@@ -1,0 +1,55 @@
+"""TopicHistory: the settled records that a topic keeps, and the start of a group in them."""
+
+from __future__ import annotations
+
+from typing import Literal, NamedTuple, TypeAlias
+
+from eventbroker._native.constants import EVENT_START_END, EVENT_START_OLDEST
+
+from .argument import MAX_TIME, encode, to_milliseconds, value_error
+from .words import WordReader
+
+Start: TypeAlias = Literal["oldest", "end"] | float
+
+_NAMED_STARTS = {"oldest": EVENT_START_OLDEST, "end": EVENT_START_END}
+
+
+class TopicHistory(NamedTuple):
+    """The result of EventBroker.history: a named tuple."""
+
+    seconds: float | None
+    """How long the history keeps a record, or None without this limit."""
+    max_bytes: int | None
+    """How many bytes it keeps, or None without this limit. Without any limit, it keeps nothing."""
+    records: int
+    """Number of records in the history."""
+    bytes: int
+    """Their size, counted as for max_bytes."""
+    oldest: list[int]
+    """For each partition, the offset at which the start "oldest" is."""
+
+
+def read_history(frame: bytes) -> TopicHistory:
+    """Read the frame "history" of eventbroker.h."""
+    words = WordReader(frame)
+    return TopicHistory(
+        seconds=words.number() / 1000 or None,
+        max_bytes=words.number() or None,
+        records=words.number(),
+        bytes=words.number(),
+        oldest=[words.number() for _ in range(words.number())],
+    )
+
+
+def encode_start(start: Start) -> int:
+    """Return the argument start_ms of the library.
+
+    A time is rounded down, because otherwise the group could miss a record of that time.
+    """
+    if isinstance(start, str):
+        name = encode("start", start).decode()
+        if name not in _NAMED_STARTS:
+            raise value_error("start", f"{name[:64]!a} is not oldest, end or a time in seconds")
+        return _NAMED_STARTS[name]
+    milliseconds = to_milliseconds("start", start, 0, MAX_TIME)
+    return milliseconds - (milliseconds / 1000 > start)
