@@ -18,6 +18,12 @@ func canHandOver(g *model.EventGroup) bool {
 	return slices.ContainsFunc(g.Cursors, func(c model.EventCursor) bool { return isNumbered(c) && g.HasRules(c.Holder()) })
 }
 
+// canHandOverLetter reports whether the group has a dead letter and one member with rules, so that a second member
+// can begin a hand-over of the dead letter.
+func canHandOverLetter(g *model.EventGroup) bool {
+	return !g.ByKey() && len(g.MemberRules) == 1 && len(g.DeadLetters)+len(g.Again) > 0
+}
+
 // toHandOver aims a call at a hand-over, if the topic has one or a join can begin one.
 func (d drawer) toHandOver(p *place, t *model.EventTopic, op string) {
 	for _, name := range slices.Sorted(maps.Keys(t.Groups)) {

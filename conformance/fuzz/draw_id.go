@@ -53,7 +53,7 @@ func (d drawer) addID(options map[string]any, e *model.Event) {
 	}
 	options[surface.ID] = pick(d, recordIDs...)
 	if d.oneIn(3) {
-		options[surface.NotBefore], options[surface.Replace] = pick(d, 1, 2, 1000, future), !d.oneIn(4)
+		options[surface.NotBefore], options[surface.Replace] = pick(d, 0, 1, 1, 2, 2, 1000, 1000, future), !d.oneIn(4)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -85,6 +86,7 @@ func Prepare(function any, args []any) func() (reflect.Value, error) {
 	if len(types) > 0 && types[0] == reflect.TypeFor[context.Context]() {
 		in, types = append(in, reflect.ValueOf(contextFor(types))), types[1:]
 	}
+	args = gathered(types, args)
 	if n := len(types); len(args) != n && (!f.Type().IsVariadic() || len(args) != n-1) {
 		return refuse("%d arguments instead of %d", len(args), n)
 	}
@@ -103,6 +105,15 @@ func Prepare(function any, args []any) func() (reflect.Value, error) {
 		}
 		return out[0], err
 	}
+}
+
+// gathered makes a tuple of the last arguments if the function takes them as the fields of one struct, like Retain.
+func gathered(types []reflect.Type, args []any) []any {
+	last := len(types) - 1
+	if last < 0 || len(args) <= len(types) || types[last].Kind() != reflect.Struct {
+		return args
+	}
+	return append(slices.Clone(args[:last]), args[last:])
 }
 
 // contextFor returns a context whose deadline has passed, unless the function has options with

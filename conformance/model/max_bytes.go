@@ -26,7 +26,7 @@ func (e *Event) HasRoom(topic *EventTopic, partition int) bool {
 // retains reports whether the log or a window of the partition has a record (EX-24).
 func (t *EventTopic) retains(partition int) bool {
 	for _, group := range t.Groups {
-		if slices.ContainsFunc(group.window(partition), func(entry EventEntry) bool { return !entry.Replayed }) {
+		if len(group.window(partition)) > 0 {
 			return true
 		}
 	}
@@ -74,10 +74,9 @@ func letters(e *Event) (stored int64) {
 }
 
 // inWindows returns the bytes of the dead letters in the group's windows, or of the other records there.
-// Records from the history count nothing (EX-44).
 func (g *EventGroup) inWindows(again bool) (stored int64) {
 	for _, entry := range slices.Concat(g.Windows...) {
-		if entry.Again == again && !entry.Replayed {
+		if entry.Again == again {
 			stored += entry.size()
 		}
 	}
