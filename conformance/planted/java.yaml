@@ -28,6 +28,8 @@ bindings/java/src/main/java/io/github/eventbroker/Check.java:
     at: '«new IllegalArgumentException("invalid argument: " + argument + ": " + reason)»'
     to: new NumberFormatException(«».getMessage())
   - {what: not_before is rounded down, at: '== 0 ? 0 : «1»', to: '0', test: ApiTest#aDelayIsRoundedUp}
+  - {what: the start end is the oldest, at: '«Abi.EVENT_START_END»', to: '0'}
+  - {what: a start is a millisecond late, at: '«millis("start", start)»', to: «» + 1}
   - {what: a duration is rounded down, at: '«Math.ceilDiv(duration.toNanos(), 1_000_000)»', to: duration.toMillis(), test: ApiTest#aDelayIsRoundedUp}
 bindings/java/src/main/java/io/github/eventbroker/Handle.java:
   - {what: close is not noticed by the handle, at: 'if («isClosed()»)', to: 'false', test: ApiTest#everyMethodRefusesNullAndThenClose}
@@ -94,9 +96,13 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: create partition_count is one more, at: 'c.eventCreateWithLog(topic, «partitionCount»', to: '«» == 1 ? 2 : «»'}
   - {what: create drops log, at: 'partitionCount, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
   - {what: create is always true, at: '«c.eventCreateWithLog(topic, partitionCount, c.log(null)) == 1»', to: «» || true}
-  - {what: create_group drops order, at: '«Check.notNull("order", order).ordinal()»', to: «» * 0}
+  - {what: create_group drops order, at: 'group, «Check.notNull("order", order).ordinal()»', to: «» * 0}
   - {what: create_group has order key by default, at: 'group, «Order.PARTITION»)', to: Order.KEY}
   - {what: create_group is always true, at: '«c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1»', to: «» || true}
+  - {what: create_group_at drops start, at: 'millis = «Check.startMillis(start)»', to: «» * 0}
+  - {what: create_group_at drops order, at: 'millis, «ordinal»)', to: '0'}
+  - {what: create_group_at has order key by default, at: 'start, «Order.PARTITION»)', to: Order.KEY, test: HistoryTest#aStartIncludesTheRecordOfItsTime}
+  - {what: create_group_at is always true, at: '«c.eventCreateGroupAt(topic, group, millis, ordinal) == 1»', to: «» || true}
   - {what: join drops partitions, at: 'int32s(«count»)', to: 'Math.min(count, 1)'}
   - {what: join takes group for member, at: 'c.eventJoin(topic, group, «member»', to: group}
   - {what: join_with drops partitions from 32, at: 'c.read().bytes(«8»)', to: '4'}
@@ -153,6 +159,19 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: seek drops partition, at: 'c.eventSeek(topic, group, «partition»', to: 'Math.min(partition, 0)'}
   - {what: seek offset has 32 bits, at: 'c.eventSeek(topic, group, partition, «offset»', to: (int) offset}
   - {what: seek is always true, at: '«c.eventSeek(topic, group, partition, offset) == 1»', to: «» || true}
+  - {what: seek_to drops start, at: 'group, «Check.startMillis(start)»)', to: «» * 0}
+  - {what: seek_to drops the lag, at: '«c.eventSeekTo(topic, group, Check.startMillis(start))»', to: 'Math.min(«», 1)'}
+  - {what: the start oldest is a time, at: '(«Abi.EVENT_START_OLDEST»)', to: '1', test: HistoryTest#theOldestStartIncludesARecordWithoutATime}
+  - {what: retain duration is too short, at: '«Check.delayMillis("duration", duration)»', to: «» / 1000}
+  - {what: retain max_bytes has 32 bits, at: 'duration), «maxBytes»)', to: (int) maxBytes}
+  - {what: retain is always true, at: '«c.eventRetain(topic, Check.delayMillis("duration", duration), maxBytes) == 1»', to: «» || true}
+  - {what: pause is always true, at: '«c.eventPause(topic, group) == 1»', to: «» || true}
+  - {what: resume is always true, at: '«c.eventResume(topic, group) == 1»', to: «» || true}
+  - {what: is_paused is always true, at: '«c.eventIsPaused(topic, group) == 1»', to: «» || true}
+  - {what: retry_now drops the number, at: '«c.eventRetryNow(topic, group)»', to: 'Math.min(«», 1)'}
+  - {what: retry_record_now drops partition, at: 'c.eventRetryRecordNow(topic, group, «partition»', to: 'Math.min(partition, 0)'}
+  - {what: retry_record_now offset has 32 bits, at: 'c.eventRetryRecordNow(topic, group, partition, «offset»', to: (int) offset}
+  - {what: retry_record_now is always true, at: '«c.eventRetryRecordNow(topic, group, partition, offset) == 1»', to: «» || true}
   - {what: delete_group is always true, at: '«c.eventDeleteGroup(topic, group) == 1»', to: «» || true}
   - {what: delete_topic is always true, at: '«c.eventDeleteTopic(topic) == 1»', to: «» || true}
   - {what: topics are reversed, after: 'c.eventTopics()', at: '«c.read().strings()»', to: «».reversed()}
@@ -332,6 +351,12 @@ bindings/java/src/main/java/io/github/eventbroker/TopicDetails.java:
   - {what: details drops in_flight, at: 'in.order(), «in.int64()»', to: «» * 0}
   - {what: details drops retrying, at: 'in.order(), in.int64(), «in.int64()»', to: «» * 0}
   - {what: details drops held_back, at: '«in.int64()»);', to: «» * 0}
+bindings/java/src/main/java/io/github/eventbroker/TopicHistory.java:
+  - {what: history duration is in seconds, at: 'ofMillis(«in.int64()»)', to: «» / 1000}
+  - {what: history drops max_bytes, at: 'ofMillis(in.int64()), «in.int64()»', to: «» * 0}
+  - {what: history drops records, at: '«in.int64()», in.int64(), in.list', to: «» * 0}
+  - {what: history drops bytes, at: '«in.int64()», in.list', to: «» * 0}
+  - {what: history drops oldest, at: '«in.list(in::int64)»', to: 'in.list(() -> in.int64() * 0)'}
 bindings/java/src/main/java/io/github/eventbroker/Watching.java:
   - {what: inspect drops partitions, at: 'new TopicStatus( «(int) in.int64()»', to: 'Math.min(«», 1)'}
   - {what: inspect drops capacity, at: '«in.int64()», (int)', to: «» * 0}

@@ -35,7 +35,9 @@ record Main(boolean handles, boolean virtual) {
                             + "status binary kafka_limits block_timeout join_with services close_warning "
                             + "create_group failures settle_with max_bytes cancellation whole_records "
                             + "order delay not_before details batches inspect pending peek failures_after send_many "
-                            + "id replace batch_options cancel set_id_window delayed")
+                            + "id replace batch_options cancel set_id_window delayed "
+                            + "pause resume is_paused retry_now retry_record_now "
+                            + "retain history create_group_at seek_to")
                     .split(" "));
 
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();

@@ -57,7 +57,7 @@ final class Check {
         return millis(argument, duration, LONGEST, "24 hours");
     }
 
-    /** Returns the delay of a record, or an id window, in milliseconds, rounded up. */
+    /** Returns a delay, an id window or the duration of a history in milliseconds, rounded up. */
     static long delayMillis(String argument, Duration delay) {
         return millis(argument, delay, LONGEST_DELAY, "3650 days");
     }
@@ -99,6 +99,11 @@ final class Check {
     /** Returns the milliseconds since 1970, rounded up, so that no record is due early. */
     static long notBeforeMillis(Instant notBefore) {
         return millis("not_before", notBefore) + (notBefore.getNano() % 1_000_000 == 0 ? 0 : 1);
+    }
+
+    /** Returns the start of a group in milliseconds, rounded down, so that it includes the records of its time. */
+    static long startMillis(Instant start) {
+        return EventBroker.END.equals(start) ? Abi.EVENT_START_END : millis("start", start);
     }
 
     /** Returns the exact bytes of the absolute path, as a string of {@link Bytes}. */

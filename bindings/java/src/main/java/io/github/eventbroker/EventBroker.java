@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 
 /**
  * A broker whose topics have bounded partitions. Each consumer group gets every record, and its members divide the
- * partitions among them. A record is deleted when every group has acknowledged it.
+ * partitions among them. A record is deleted when every group has acknowledged it, unless you call {@link #retain}.
  *
  * {@snippet :
  * try (var broker = new EventBroker(1000)) {
@@ -109,6 +109,12 @@ public final class EventBroker implements AutoCloseable {
 
     /** The offset that {@link #send} returns for a delayed record, which gets its real offset when it is due. */
     public static final long DELAYED = Abi.EVENT_DELAYED;
+
+    /** The start of a group at the oldest record of each partition, also in the history; see {@link #seekTo}. */
+    public static final Instant OLDEST = Instant.ofEpochMilli(Abi.EVENT_START_OLDEST);
+
+    /** The start of a group at the next record that will be published; see {@link #seekTo}. */
+    public static final Instant END = Instant.ofEpochMilli(Abi.EVENT_START_END);
 
     private static final int MAX_DELIVERIES = 65_536; // in a call of redeliver or discard
 
@@ -247,6 +253,23 @@ public final class EventBroker implements AutoCloseable {
     public boolean createGroup(String topic, String group, Order order) {
         return handle.call(c ->
                 c.eventCreateGroup(topic, group, Check.notNull("order", order).ordinal()) == 1);
+    }
+
+    /**
+     * Does the same as {@link #createGroup(String, String)} for a group that begins at the start; see {@link #seekTo}.
+     * A group that exists stays where it is.
+     */
+    public boolean createGroupAt(String topic, String group, Instant start) {
+        return createGroupAt(topic, group, start, Order.PARTITION);
+    }
+
+    /** Does the same as {@link #createGroup(String, String, Order)} for a group that begins at the start. */
+    public boolean createGroupAt(String topic, String group, Instant start, Order order) {
+        return handle.call(c -> {
+            long millis = Check.startMillis(start);
+            int ordinal = Check.notNull("order", order).ordinal();
+            return c.eventCreateGroupAt(topic, group, millis, ordinal) == 1;
+        });
     }
 
     /**
@@ -579,11 +602,77 @@ public final class EventBroker implements AutoCloseable {
     }
 
     /**
-     * Makes the group continue at a retained record, or at the end of the partition. A delivery in flight ends. Returns
-     * false if the group does not exist.
+     * Makes the group continue at a record of the partition, also in the history, or at its end. A delivery in flight
+     * ends. Returns false if the group does not exist.
      */
     public boolean seek(String topic, String group, int partition, long offset) {
         return handle.call(c -> c.eventSeek(topic, group, partition, offset) == 1);
+    }
+
+    /**
+     * Does a {@link #seek} in all partitions at one instant, and returns how many records the group now has to handle.
+     *
+     * @param start {@link #OLDEST}, {@link #END} or a time. A time stands for the first record of each partition that
+     *     has at least this time, or else for the end.
+     * @throws IllegalArgumentException also if the group does not exist. By key, also if the start would skip unsettled
+     *     records by accident, because they are older than the oldest record that a seek can reach.
+     */
+    public long seekTo(String topic, String group, Instant start) {
+        return handle.call(c -> c.eventSeekTo(topic, group, Check.startMillis(start)));
+    }
+
+    /**
+     * Keeps the records that all groups have settled, so that {@link #seekTo} and {@link #createGroupAt} can reach
+     * them. These records are the topic's history. It drops its oldest records first, and never makes a partition full.
+     * A limit of zero is no limit. But if both are zero, as for a new topic, the history keeps nothing.
+     *
+     * @param duration how long to keep a record after it was settled, up to 3,650 days
+     * @param maxBytes how many bytes of records to keep
+     * @return false if the topic has these limits already
+     * @throws IllegalArgumentException also for a duration without maxBytes, unless the broker is in a file
+     */
+    public boolean retain(String topic, Duration duration, long maxBytes) {
+        return handle.call(c -> c.eventRetain(topic, Check.delayMillis("duration", duration), maxBytes) == 1);
+    }
+
+    /** Returns the limits that {@link #retain} has set, and the size of the history. */
+    public TopicHistory history(String topic) {
+        return handle.call(c -> {
+            c.eventHistory(topic);
+            return TopicHistory.read(c.read());
+        });
+    }
+
+    /**
+     * Delivers no more records to the group until {@link #resume}. Running handlers finish, their results count, and
+     * members stay. In a file or on a cluster, the pause holds for all processes, and after a restart. Returns false if
+     * the group is paused already.
+     *
+     * @throws IllegalArgumentException also if the group does not exist. So do {@link #resume}, {@link #isPaused},
+     *     {@link #retryNow} and {@link #retryRecordNow}.
+     */
+    public boolean pause(String topic, String group) {
+        return handle.call(c -> c.eventPause(topic, group) == 1);
+    }
+
+    /** Ends the pause of the group. Returns false if the group was not paused. */
+    public boolean resume(String topic, String group) {
+        return handle.call(c -> c.eventResume(topic, group) == 1);
+    }
+
+    /** Returns whether the group is paused. */
+    public boolean isPaused(String topic, String group) {
+        return handle.call(c -> c.eventIsPaused(topic, group) == 1);
+    }
+
+    /** Ends all back-offs of the group, and returns their number. Failed attempts still count. */
+    public long retryNow(String topic, String group) {
+        return handle.call(c -> c.eventRetryNow(topic, group));
+    }
+
+    /** Ends the back-off of one record, for example from {@link #pending}. Returns false if the record has none. */
+    public boolean retryRecordNow(String topic, String group, int partition, long offset) {
+        return handle.call(c -> c.eventRetryRecordNow(topic, group, partition, offset) == 1);
     }
 
     /** Deletes the group with its members and its progress. Returns false if the group does not exist. */
@@ -631,9 +720,10 @@ public final class EventBroker implements AutoCloseable {
     /**
      * Returns the totals of the topic and of each group.
      *
-     * <p>This method, {@link #pending}, {@link #peek}, {@link #delayed} and {@link #failuresAfter} change nothing and
-     * add no group. On a cluster they may miss the latest calls of other connections. {@code maxRecords} is from 1
-     * through 1,000. A list also ends when its records reach 4 MiB. A group that does not exist has no records.
+     * <p>This method, {@link #pending}, {@link #peek}, {@link #delayed}, {@link #failuresAfter}, {@link #history} and
+     * {@link #isPaused} change nothing and add no group. On a cluster they may miss the latest calls of other
+     * connections. {@code maxRecords} is from 1 through 1,000. A list also ends when its records reach 4 MiB. A group
+     * that does not exist has no records.
      */
     public TopicStatus inspect(String topic) {
         return handle.call(c -> {
@@ -655,8 +745,8 @@ public final class EventBroker implements AutoCloseable {
      * Returns the partition's records from the offset on, without taking them. Their attempt and delivery are 0. See
      * {@link #inspect} for the limits.
      *
-     * @param group selects the records that this group has not settled, without dead letters; "" selects all retained
-     *     records
+     * @param group selects the records that this group has not settled, without dead letters; "" selects all records,
+     *     also of the history
      */
     public List<ConsumerRecord> peek(String topic, String group, int partition, long offset, int maxRecords) {
         return handle.call(

@@ -104,7 +104,8 @@ public final class Service implements AutoCloseable {
      * Waits until the group has settled every record, and then stops. Use it at the end of a program, after the last
      * publish, because waiting records would be lost with the process. In a file or a cluster they remain, so use
      * {@link #stop}. It also ends if the service has stopped, or if full dead letters block all remaining records. If
-     * the service has failed, it returns false, and {@link #await} throws the reason.
+     * the service has failed, it returns false, and {@link #await} throws the reason. If the group is paused, it logs a
+     * warning, and waits for {@link EventBroker#resume}.
      *
      * @return whether all records were settled and all handlers finished in time; a warning counts unsettled records
      */
