@@ -33,6 +33,23 @@ type Topic struct {
 	IDs        int64      `json:"ids,omitempty"`
 	// IDWindow is in milliseconds. It is nil if the topic has the default window, and no id in it.
 	IDWindow *int64 `json:"id_window_ms,omitempty"`
+	// History is the zero value if the topic has neither a limit for its history nor records in it.
+	History History `json:"history,omitzero"`
+}
+
+// A History is an [event.History]. A limit of 0 is none.
+type History struct {
+	Duration int64      `json:"duration_ms"`
+	MaxBytes int64      `json:"max_bytes"`
+	Records  int64      `json:"records"`
+	Bytes    int64      `json:"bytes"`
+	Since    *time.Time `json:"since"` // the earliest time of the partitions' first records
+}
+
+// NewHistory returns the history in the status of a topic.
+func NewHistory(s event.TopicStatus) History {
+	h := s.History
+	return History{h.Duration.Milliseconds(), h.MaxBytes, h.Records, h.Bytes, optional(s.HistorySince)}
 }
 
 // Blocked is an [event.Blocked].
@@ -68,8 +85,10 @@ type Group struct {
 	Damaged      int         `json:"damaged"`
 	Redeliveries int         `json:"redeliveries"`
 	// WaitingSince is when the longest wait began. Unlike Oldest, it counts a delayed record from when it was due, also
-	// if the record has not entered its partition.
+	// if the record has not entered its partition. It is nil during a replay, because old records have not waited.
 	WaitingSince *time.Time `json:"waiting_since"`
+	PausedSince  *time.Time `json:"paused_since,omitempty"`
+	Replaying    bool       `json:"replaying,omitempty"` // whether the group gets records of the history
 }
 
 // Look returns the overview of the broker. It changes nothing, and its time does not depend on the number of records.
@@ -129,6 +148,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		Groups:     []Group{},
 		Blocked:    Blocked(s.Blocked),
 		IDs:        s.IDs,
+		History:    NewHistory(s),
 	}
 	if s.IDs > 0 || s.IDWindow != event.DefaultIDWindow {
 		t.IDWindow = new(s.IDWindow.Milliseconds())
@@ -139,6 +159,9 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
 		if isOverdue && (since.IsZero() || s.NextDue.Before(since)) {
 			since = s.NextDue
+		}
+		if g.Replaying {
+			since = time.Time{}
 		}
 		t.Groups = append(t.Groups, Group{
 			Name:         g.Name,
@@ -157,6 +180,8 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 			Damaged:      g.Damaged,
 			Redeliveries: g.Redeliveries,
 			WaitingSince: optional(since),
+			PausedSince:  optional(g.PausedSince),
+			Replaying:    g.Replaying,
 		})
 	}
 	return t

@@ -13,7 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/membername"
 )
 
-// A Problem is something that an operator should look at.
+// A Problem is something that an operator should look at. A pause is none, and neither is the wait that it causes.
 type Problem struct {
 	Kind  Kind   `json:"kind"`
 	Topic string `json:"topic"`
@@ -87,19 +87,36 @@ func findProblems(b *event.Broker, topics []Topic, ids int64, now time.Time) ([]
 }
 
 func (f *finder) checkGroup(t *Topic, g *Group) {
-	add := func(p Problem) {
-		p.Topic = t.Name
-		p.Group = g.Name
-		f.problems = append(f.problems, p)
-	}
-	before := len(f.problems)
+	var found []Problem
 	if g.Damaged > 0 {
-		add(Problem{
+		found = append(found, Problem{
 			Kind:   Damaged,
 			Text:   fmt.Sprintf("The file is damaged, and that holds up %s.", figure.Count(g.Damaged, "partition")),
 			Advice: damageAdvice,
 		})
 	}
+	if g.PausedSince == nil { // the records of a paused group wait on purpose
+		found = append(found, f.checkPending(t, g)...)
+		if p, waits := f.checkWaiting(t, g, len(found) > 0); waits {
+			found = append(found, p)
+		}
+	}
+	if g.DeadLetters > 0 {
+		found = append(found, Problem{
+			Kind:   DeadLetters,
+			Text:   fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
+			Advice: "Mend the cause, and then redeliver them. Or discard them.",
+		})
+	}
+	for _, p := range found {
+		p.Topic = t.Name
+		p.Group = g.Name
+		f.problems = append(f.problems, p)
+	}
+}
+
+// checkPending returns the problems of the records that the group is working on.
+func (f *finder) checkPending(t *Topic, g *Group) (found []Problem) {
 	stuck := g.Since != nil && f.now.Sub(*g.Since) >= stuckAfter
 	var pending []event.PendingRecord
 	if stuck || g.Retrying > 0 {
@@ -108,11 +125,17 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 		})
 	}
 	if stuck {
-		add(f.stuck(g, pending))
+		found = append(found, f.stuck(g, pending))
 	}
-	if p, found := f.failing(t, g, pending); found {
-		add(p)
+	if p, fails := f.failing(t, g, pending); fails {
+		found = append(found, p)
 	}
+	return found
+}
+
+// checkWaiting returns the problem of the records that wait for the group, and whether there is one. hasCause says
+// that another problem explains a long wait.
+func (f *finder) checkWaiting(t *Topic, g *Group, hasCause bool) (Problem, bool) {
 	late, isOverdue := t.Overdue(f.now)
 	switch {
 	case len(g.Members) == 0 && (g.Lag > 0 || isOverdue):
@@ -120,33 +143,27 @@ func (f *finder) checkGroup(t *Topic, g *Group) {
 		if g.Lag == 0 {
 			text = "Nobody runs this group."
 		}
-		add(Problem{
+		return Problem{
 			Kind:   NoMembers,
 			Text:   text + f.overdueSentence(t),
 			Advice: "Start its worker. If nobody needs the group, delete it, because it keeps the topic's records.",
-		})
-	case len(f.problems) > before || g.WaitingSince == nil || f.now.Sub(*g.WaitingSince) < behindAfter:
+		}, true
+	case hasCause || g.WaitingSince == nil || f.now.Sub(*g.WaitingSince) < behindAfter:
 	case g.Lag > g.InFlight:
-		add(Problem{
+		return Problem{
 			Kind: Behind,
 			Text: fmt.Sprintf("The lag is %s, and the longest wait is %s.", figure.Count(g.Lag, "record"),
 				Age(f.now.Sub(*g.WaitingSince))) + f.overdueSentence(t),
 			Advice: "If the lag does not fall, check that the members take records, or add workers.",
-		})
+		}, true
 	case late >= behindAfter && t.Full == 0: // a full partition is another group's fault
-		add(Problem{
+		return Problem{
 			Kind:   Behind,
 			Text:   "The members take no records." + f.overdueSentence(t),
 			Advice: "A delayed record enters its partition when a member asks for records. Check the workers.",
-		})
+		}, true
 	}
-	if g.DeadLetters > 0 {
-		add(Problem{
-			Kind:   DeadLetters,
-			Text:   fmt.Sprintf("The group has %s.", figure.Count(g.DeadLetters, "dead letter")),
-			Advice: "Mend the cause, and then redeliver them. Or discard them.",
-		})
-	}
+	return Problem{}, false
 }
 
 func (f *finder) stuck(g *Group, pending []event.PendingRecord) Problem {

@@ -15,6 +15,11 @@ const idBytes = 64
 func (f *finder) checkTopic(t *Topic) {
 	p := Problem{Topic: t.Name}
 	causes, advice := describeFull(t)
+	for _, g := range t.PausedCauses() {
+		causes = append(causes, fmt.Sprintf("The group %s has been paused for %s, and keeps %s.", g.Name,
+			Age(f.now.Sub(*g.PausedSince)), figure.Count(g.Lag, "record")))
+		advice = slices.Insert(advice, 0, fmt.Sprintf("Resume %s to make room.", g.Name))
+	}
 	if cause := f.describeIDs(t); cause != "" {
 		causes = append(causes, cause)
 		advice = append(advice, "An id makes room when its window is over. The command create --id-window shortens "+
@@ -37,6 +42,17 @@ func (f *finder) checkTopic(t *Topic) {
 	f.problems = append(f.problems, p)
 }
 
+// PausedCauses returns the paused groups that keep enough records to make partitions refuse records.
+func (t *Topic) PausedCauses() (paused []Group) {
+	isBlocked := t.Blocked.ByBatch+t.Blocked.ByBytes > 0
+	for _, g := range t.Groups {
+		if g.PausedSince != nil && (t.Full > 0 && g.Lag >= t.Capacity || isBlocked && g.Lag > 0) {
+			paused = append(paused, g)
+		}
+	}
+	return paused
+}
+
 // describeFull returns a sentence for each cause for which partitions refuse records, and what to do.
 func describeFull(t *Topic) (causes, advice []string) {
 	add := func(partitions int, format string, args ...any) {
@@ -54,8 +70,10 @@ func describeFull(t *Topic) (causes, advice []string) {
 		advice = append(advice, "No group reads the topic. Start a worker.")
 	default:
 		slowest := slices.MaxFunc(t.Groups, func(a, b Group) int { return cmp.Compare(a.Lag, b.Lag) })
-		advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
-			"highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name))
+		if slowest.PausedSince == nil {
+			advice = append(advice, fmt.Sprintf("A record stays until every group has settled it, and %s has the "+
+				"highest lag. Speed that group up, or delete it if nobody needs it.", slowest.Name))
+		}
 	}
 	if t.Blocked.ByBytes > 0 {
 		advice = append(advice, "The kept records, delayed records and dead letters of all topics count for "+

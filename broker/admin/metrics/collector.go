@@ -68,6 +68,16 @@ var topicMetrics = []metric[admin.Topic]{
 		func(t admin.Topic) float64 { return float64(t.Partitions) }},
 	{ofTopic("full_partitions", "Partitions that hold as many records as their capacity."), gauge,
 		func(t admin.Topic) float64 { return float64(t.Full) }},
+	{ofTopic("history_records", "Settled records that the history keeps."), gauge,
+		func(t admin.Topic) float64 { return float64(t.History.Records) }},
+	{ofTopic("history_bytes", "Size of the records in the history."), gauge,
+		func(t admin.Topic) float64 { return float64(t.History.Bytes) }},
+	{ofTopic("history_age_seconds", "Age of the oldest record in the history; missing if it has no time."), gauge,
+		func(t admin.Topic) float64 { return age(t.History.Since, t.History.Records) }},
+	{ofTopic("history_limit_bytes", "Size up to which the history keeps records; 0 without this limit."), gauge,
+		func(t admin.Topic) float64 { return float64(t.History.MaxBytes) }},
+	{ofTopic("history_limit_seconds", "Time for which the history keeps records; 0 without this limit."), gauge,
+		func(t admin.Topic) float64 { return float64(t.History.Duration) / 1000 }},
 	{blockedBy("max_bytes"), gauge, func(t admin.Topic) float64 { return float64(t.Blocked.ByBytes) }},
 	{blockedBy("batch"), gauge, func(t admin.Topic) float64 { return float64(t.Blocked.ByBatch) }},
 	{blockedBy("delayed"), gauge, func(t admin.Topic) float64 { return float64(t.Blocked.ForDelays) }},
@@ -77,7 +87,8 @@ var groupMetrics = []metric[admin.Group]{
 	{ofGroup("lag_records", "Records that the group has not settled."), gauge,
 		func(g admin.Group) float64 { return float64(g.Lag) }},
 	{ofGroup("oldest_record_age_seconds",
-		"Longest wait of a record for the group, since it was sent or due; missing if it has no time."), gauge,
+		"Longest wait of a record for the group, since it was sent or due; missing if it has no time, "+
+			"and during a replay."), gauge,
 		func(g admin.Group) float64 { return age(g.WaitingSince, g.Lag) }},
 	{ofGroup("in_flight_records", "Records that members hold."), gauge,
 		func(g admin.Group) float64 { return float64(g.InFlight) }},
@@ -92,14 +103,27 @@ var groupMetrics = []metric[admin.Group]{
 		func(g admin.Group) float64 { return float64(g.Damaged) }},
 	{ofGroup("members", "Members of the group."), gauge,
 		func(g admin.Group) float64 { return float64(len(g.Members)) }},
+	{ofGroup("paused", "1 if the group is paused, otherwise 0."), gauge,
+		func(g admin.Group) float64 { return oneIf(g.PausedSince != nil) }},
+	{ofGroup("paused_seconds", "How long the group has been paused."), gauge,
+		func(g admin.Group) float64 { return age(g.PausedSince, 0) }},
+	{ofGroup("replaying", "1 if the group gets records of the history, otherwise 0."), gauge,
+		func(g admin.Group) float64 { return oneIf(g.Replaying) }},
 	{ofGroup("acknowledged_records_total", "Deliveries that were acknowledged."), counter,
 		func(g admin.Group) float64 { return float64(g.Acknowledged) }},
 	{ofGroup("failed_attempts_total", "Attempts that have failed."), counter,
 		func(g admin.Group) float64 { return float64(g.Failed) }},
 }
 
+func oneIf(isTrue bool) float64 {
+	if isTrue {
+		return 1
+	}
+	return 0
+}
+
 // age returns the seconds since the time of the oldest of some records.
-func age(oldest *time.Time, records int) float64 {
+func age[Count int | int64](oldest *time.Time, records Count) float64 {
 	switch {
 	case oldest != nil:
 		return max(time.Since(*oldest).Seconds(), 0) // the sender's clock may be ahead

@@ -46,6 +46,9 @@ func withGroup(g event.GroupStatus, due time.Time) func() (map[string]event.Topi
 			IDs:        8,
 			Blocked:    event.Blocked{ByBytes: 2, ByBatch: 3, ForDelays: 4},
 			Groups:     []event.GroupStatus{g},
+
+			History:      event.History{Duration: 90 * time.Second, MaxBytes: 5000, Records: 31, Bytes: 4100},
+			HistorySince: time.Now().Add(-80 * time.Second),
 		}}, nil
 	}
 }
@@ -66,6 +69,7 @@ func TestMetrics(t *testing.T) {
 			Since:        time.Now().Add(-1500 * time.Millisecond),
 			Reason:       "secret",
 			FailedAt:     time.Now(),
+			PausedSince:  time.Now().Add(-45 * time.Second),
 		}, time.Now().Add(-20*time.Second)), nil), "/metrics").Body.String()
 		assert.Equal(t, `eventbroker_group_acknowledged_records_total{group="g",topic="t"} 71
 eventbroker_group_damaged_partitions{group="g",topic="t"} 4
@@ -76,6 +80,9 @@ eventbroker_group_lag_records{group="g",topic="t"} 12
 eventbroker_group_members{group="g",topic="t"} 2
 eventbroker_group_oldest_delivery_age_seconds{group="g",topic="t"} 1.5
 eventbroker_group_oldest_record_age_seconds{group="g",topic="t"} 60
+eventbroker_group_paused{group="g",topic="t"} 1
+eventbroker_group_paused_seconds{group="g",topic="t"} 45
+eventbroker_group_replaying{group="g",topic="t"} 0
 eventbroker_group_retrying_records{group="g",topic="t"} 5
 eventbroker_topic_blocked_partitions{cause="batch",topic="t"} 3
 eventbroker_topic_blocked_partitions{cause="delayed",topic="t"} 4
@@ -83,6 +90,11 @@ eventbroker_topic_blocked_partitions{cause="max_bytes",topic="t"} 2
 eventbroker_topic_capacity_records{topic="t"} 40
 eventbroker_topic_delayed_records{topic="t"} 6
 eventbroker_topic_full_partitions{topic="t"} 1
+eventbroker_topic_history_age_seconds{topic="t"} 80
+eventbroker_topic_history_bytes{topic="t"} 4100
+eventbroker_topic_history_limit_bytes{topic="t"} 5000
+eventbroker_topic_history_limit_seconds{topic="t"} 90
+eventbroker_topic_history_records{topic="t"} 31
 eventbroker_topic_overdue_seconds{topic="t"} 20
 eventbroker_topic_partitions{topic="t"} 4
 eventbroker_topic_remembered_ids{topic="t"} 8
@@ -110,13 +122,14 @@ func TestAges(t *testing.T) {
 		group event.GroupStatus
 		zeros int
 	}{
-		"nothing waits":            {event.GroupStatus{}, 2},
-		"a clock is ahead":         {event.GroupStatus{Lag: 1, InFlight: 1, Oldest: future, Since: future}, 2},
-		"the record has no time":   {event.GroupStatus{Lag: 1}, 1},
-		"nor has its delivery one": {event.GroupStatus{Lag: 1, InFlight: 1}, 0},
+		"nothing waits":             {event.GroupStatus{}, 2},
+		"a clock is ahead":          {event.GroupStatus{Lag: 1, InFlight: 1, Oldest: future, Since: future}, 2},
+		"the record has no time":    {event.GroupStatus{Lag: 1}, 1},
+		"nor has its delivery one":  {event.GroupStatus{Lag: 1, InFlight: 1}, 0},
+		"an old record is replayed": {event.GroupStatus{Lag: 1, Oldest: time.UnixMilli(1), Replaying: true}, 1},
 	} {
 		text := get(Handler(withGroup(c.group, future), nil), "/metrics").Body.String()
-		assert.Equal(t, c.zeros, strings.Count(text, "age_seconds{"), name)
+		assert.Equal(t, c.zeros, strings.Count(text, "age_seconds{group"), name)
 		assert.Equal(t, c.zeros, strings.Count(text, `age_seconds{group="g",topic="t"} 0`+"\n"), name)
 	}
 }

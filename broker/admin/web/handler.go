@@ -1,5 +1,6 @@
 // Package web serves a live page that shows what is stuck in an event broker. It also redelivers and discards dead
-// letters, and cancels delayed records. It works with every broker: in memory, in a file or in a cluster.
+// letters, cancels delayed records, pauses and resumes groups, and ends back-offs. It works with every broker: in
+// memory, in a file or in a cluster.
 //
 //	page, err := web.NewHandler(b, web.Options{Title: "shop"})
 //	if err != nil {
@@ -112,6 +113,9 @@ var endpoints = map[string]endpoint{
 	"redeliver": {true, bounded((*Handler).redeliver)},
 	"discard":   {true, bounded((*Handler).discard)},
 	"cancel":    {true, bounded((*Handler).cancel)},
+	"pause":     {true, bounded((*Handler).pause)},
+	"resume":    {true, bounded((*Handler).resume)},
+	"retry":     {true, bounded((*Handler).retry)},
 }
 
 // ServeHTTP serves the page, or the data that the page asks for.

@@ -189,6 +189,9 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 		"count":     "POST",
 		"redeliver": "POST",
 		"discard":   "POST",
+		"pause":     "POST",
+		"resume":    "POST",
+		"retry":     "POST",
 	} {
 		for _, wrong := range []string{"", token[1:], token + "0", strings.ToUpper(token)} {
 			w := s.do(method, "/?id=secret&delivery=1&token="+token+"&api="+api+billing, "Eventbroker-Token", wrong)
@@ -203,6 +206,7 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 	assert.Equal(t, "GET, HEAD", s.do("POST", "/").Header().Get("Allow"))
 	assert.Len(t, s.deadLetters(), 1)
 	assert.Len(t, s.delayed(), 1)
+	assert.False(t, s.isPaused())
 }
 
 func TestGuard(t *testing.T) {
@@ -250,35 +254,39 @@ func TestReadOnly(t *testing.T) {
 	s := newSite(t, 1, web.Options{ReadOnly: true})
 	s.reject(s.take(0, "a"), "")
 	s.delay("a", time.Hour)
-	for _, api := range []string{"count", "redeliver", "discard", "cancel"} {
+	for _, api := range []string{"count", "redeliver", "discard", "cancel", "resume", "pause", "retry"} {
 		assert.Equal(t, http.StatusForbidden, s.do("POST", "/?id=a&delivery=1&api="+api+billing).Code)
 	}
 	assert.Len(t, s.delayed(), 1)
 	assert.Len(t, s.deadLetters(), 1)
+	assert.False(t, s.isPaused())
 }
 
 func TestBadRequests(t *testing.T) {
 	s := newSite(t, 1, web.Options{})
 	s.reject(s.take(0, "a"), "")
 	for request, want := range map[string]string{
-		"POST /":                                 "405 .*GET",
-		"GET /?api=discard&delivery=1" + billing: "405 .*POST",
-		"GET /?api=other":                        "404 .*unknown",
-		"GET /?api=letters&reason=%zz" + billing: "400 .*malformed",
-		"GET /?api=letters&topic=gone&group=g":   "400 .*gone",
-		"GET /?api=letters&from=-1" + billing:    "400 .*from must",
-		"GET /?api=pending&from=1000" + billing:  "400 .*from must",
-		"GET /?api=pending&topic=gone&group=g":   "400 .*gone",
-		"GET /?api=waiting&from=64" + billing:    "400 .*partition must",
-		"GET /?api=waiting&from=0-x" + billing:   "400 .*offset must",
-		"GET /?api=delayed&from=17" + billing:    "400 .*from must",
-		"GET /?api=delayed&topic=gone":           "400 .*gone",
-		"GET /?api=cancel&id=a" + billing:        "405 .*POST",
-		"POST /?api=cancel" + billing:            "400 .*: id",
-		"POST /?api=cancel&id=%ff" + billing:     "400 .*: id",
-		"POST /?api=discard" + billing:           "400 .*a ticket or a delivery",
-		"POST /?api=discard&ticket=" + billing:   "410 .*nothing was changed",
-		"GET /?" + strings.Repeat("x", 4097):     "414 .*4096",
+		"POST /":                                          "405 .*GET",
+		"GET /?api=discard&delivery=1" + billing:          "405 .*POST",
+		"GET /?api=other":                                 "404 .*unknown",
+		"GET /?api=letters&reason=%zz" + billing:          "400 .*malformed",
+		"GET /?api=letters&topic=gone&group=g":            "400 .*gone",
+		"GET /?api=letters&from=-1" + billing:             "400 .*from must",
+		"GET /?api=pending&from=1000" + billing:           "400 .*from must",
+		"GET /?api=pending&topic=gone&group=g":            "400 .*gone",
+		"GET /?api=waiting&from=64" + billing:             "400 .*partition must",
+		"GET /?api=waiting&from=0-x" + billing:            "400 .*offset must",
+		"GET /?api=delayed&from=17" + billing:             "400 .*from must",
+		"GET /?api=delayed&topic=gone":                    "400 .*gone",
+		"GET /?api=cancel&id=a" + billing:                 "405 .*POST",
+		"POST /?api=cancel" + billing:                     "400 .*: id",
+		"POST /?api=cancel&id=%ff" + billing:              "400 .*: id",
+		"POST /?api=pause&topic=orders&group=x":           "400 .*does not exist",
+		"POST /?api=retry&offset=1" + billing:             "400 .*needs a partition",
+		"POST /?api=retry&partition=0&offset=x" + billing: "400 .*offset must",
+		"POST /?api=discard" + billing:                    "400 .*a ticket or a delivery",
+		"POST /?api=discard&ticket=" + billing:            "410 .*nothing was changed",
+		"GET /?" + strings.Repeat("x", 4097):              "414 .*4096",
 	} {
 		method, target, _ := strings.Cut(request, " ")
 		w := s.do(method, target)

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -80,8 +81,42 @@ func (h *Handler) discard(ctx context.Context, query url.Values) (any, error) {
 // cancel cancels the delayed record with the parameter "id", and counts 1 if it has found the record.
 func (h *Handler) cancel(_ context.Context, query url.Values) (any, error) {
 	defer h.overviewCache.invalidate()
-	found, err := h.broker.Cancel(query.Get("topic"), query.Get("id"))
-	if !found {
+	return countOne(h.broker.Cancel(query.Get("topic"), query.Get("id")))
+}
+
+// pause pauses the group, and counts 1 if it was not paused.
+func (h *Handler) pause(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	return countOne(h.broker.Pause(query.Get("topic"), query.Get("group")))
+}
+
+// resume resumes the group, and counts 1 if it was paused.
+func (h *Handler) resume(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	return countOne(h.broker.Resume(query.Get("topic"), query.Get("group")))
+}
+
+// retry ends and counts the back-offs of the group, or only that of the record at "partition" and "offset".
+func (h *Handler) retry(_ context.Context, query url.Values) (any, error) {
+	defer h.overviewCache.invalidate()
+	if !query.Has("partition") && !query.Has("offset") {
+		n, err := h.broker.RetryNow(query.Get("topic"), query.Get("group"))
+		return counted{Count: n}, err
+	}
+	if query.Get("partition") == "" || query.Get("offset") == "" {
+		return nil, invalid("a record needs a partition and an offset")
+	}
+	partition, partitionErr := number("partition", query.Get("partition"), event.MaxPartitions-1)
+	offset, offsetErr := number("offset", query.Get("offset"), math.MaxInt64)
+	if err := cmp.Or(partitionErr, offsetErr); err != nil {
+		return nil, err
+	}
+	return countOne(h.broker.RetryRecordNow(query.Get("topic"), query.Get("group"), int(partition), offset))
+}
+
+// countOne counts 1 if a call has changed something.
+func countOne(changed bool, err error) (any, error) {
+	if !changed {
 		return counted{}, err
 	}
 	return counted{Count: 1}, nil

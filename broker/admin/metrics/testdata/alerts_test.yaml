@@ -38,6 +38,35 @@ tests:
     alert_rule_test:
       - { alertname: EventBrokerGroupIsStuck, eval_time: 30m }
 
+  - name: a group is paused for 70 minutes, and its workers are dead after that
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_group_lag_records{job="eventbroker",topic="t",group="g"}', values: 5x90 }
+      - { series: 'eventbroker_group_oldest_record_age_seconds{job="eventbroker",topic="t",group="g"}', values: 0+60x90 }
+      - { series: 'eventbroker_group_acknowledged_records_total{job="eventbroker",topic="t",group="g"}', values: 0x90 }
+      - { series: 'eventbroker_group_paused{job="eventbroker",topic="t",group="g"}', values: 1x70 0x19 }
+      - { series: 'eventbroker_group_paused_seconds{job="eventbroker",topic="t",group="g"}', values: 0+60x70 0x19 }
+    alert_rule_test:
+      - { alertname: EventBrokerGroupIsPaused, eval_time: 60m }
+      - alertname: EventBrokerGroupIsPaused
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: { job: eventbroker, topic: t, group: g }
+            exp_annotations: { summary: The group g of t is still paused }
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 70m }
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 79m }
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 84m, exp_alerts: *stuck }
+
+  - name: a replay, which has no age, stops after 20 minutes
+    interval: 1m
+    input_series:
+      - { series: 'eventbroker_group_lag_records{job="eventbroker",topic="t",group="g"}', values: 900-10x20 700x20 }
+      - series: eventbroker_group_acknowledged_records_total{job="eventbroker",topic="t",group="g"}
+        values: 0+10x20 200x20
+    alert_rule_test:
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 29m }
+      - { alertname: EventBrokerGroupIsStuck, eval_time: 33m, exp_alerts: *stuck }
+
   - name: dead letters
     interval: 1m
     input_series:

@@ -39,6 +39,8 @@
  * @property {string?} since
  * @property {string} reason
  * @property {string?} failed_at
+ * @property {string} [paused_since]
+ * @property {boolean} [replaying]
  */
 
 /**
@@ -53,6 +55,7 @@
  * @property {number} delayed
  * @property {string?} next_due
  * @property {number} [ids]
+ * @property {{duration_ms: number, max_bytes: number, records: number, bytes: number, since: string?}} [history]
  * @property {Group[]} groups
  */
 

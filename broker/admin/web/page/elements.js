@@ -1,14 +1,14 @@
 // Builds elements, and updates the page in place. Texts always become text nodes.
 
 /** @typedef {Node | string | false | null | undefined} Leaf */
-/** @typedef {Leaf | (Leaf | (Leaf | Leaf[])[])[]} Child */
+/** @typedef {Leaf | Child[]} Child */
 /** @typedef {Record<string, string | number | boolean | undefined | (() => void)>} Attributes */
 
 /** @type {WeakMap<EventTarget, () => void>} maps a button to what it does */
 const actions = new WeakMap();
 
-/** @param {Child[]} children */
-const present = (children) => children.flat(3).filter((child) => child !== false && child != null);
+/** @type {(children: Child[]) => (Node | string)[]} */
+const present = (children) => children.flatMap((child) => (Array.isArray(child) ? present(child) : child === false || child == null ? [] : [child]));
 
 /**
  * fill skips attributes that are false or undefined. A function is the action of a button.

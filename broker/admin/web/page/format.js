@@ -21,6 +21,16 @@ function duration(milliseconds) {
 }
 
 /**
+ * exactDuration writes a duration in the largest unit that divides it.
+ * @param {number} milliseconds
+ */
+function exactDuration(milliseconds) {
+  const units = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1000 });
+  const [unit, size] = units.find(([, size]) => milliseconds % size === 0) ?? ["millisecond", 1];
+  return plural(milliseconds / size, unit);
+}
+
+/**
  * age returns the milliseconds since a time by the program's clock, because the browser's may differ.
  * @param {string} time
  */

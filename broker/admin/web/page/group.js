@@ -12,11 +12,11 @@ function tabOf({ problems }, { topic, group, tab = "" }) {
   return (worst && kindOf(worst).tab) ?? "pending";
 }
 
-/** @param {BrokerRecord} record */
-function pendingRow(record) {
+/** @type {(scope: Query, record: BrokerRecord) => HTMLElement} */
+function pendingRow(scope, record) {
   const { member, since, attempt = 1 } = record;
   const status = member ? `${member}${since ? ` · for ${duration(age(since))}` : ""}` : "waits for a retry";
-  return recordRow(record, [attempt > 1 && chip("warning", `attempt ${number(attempt)}`), status], null);
+  return recordRow(record, [attempt > 1 && chip("warning", `attempt ${number(attempt)}`), status], buttonRow(retryButton(scope, record)));
 }
 
 /** @param {BrokerRecord} record */
@@ -92,7 +92,8 @@ const figure = (name, value, { picture, caption }) =>
 /** @type {(topic: Topic, group: Group) => HTMLElement} */
 function figures(topic, group) {
   const list = samplesOf(topic, group);
-  const lag = [html("b", {}, number(group.lag)), group.lag > 0 && (group.waiting_since ? `the longest wait is ${oldestOf(group)}` : "age unknown")];
+  const wait = group.replaying ? "replays the history" : group.waiting_since ? `the longest wait is ${oldestOf(group)}` : "age unknown";
+  const lag = [html("b", {}, number(group.lag)), group.lag > 0 && wait];
   /** @type {(counter: "acknowledged" | "failed", tone: string) => Leaf[]} */
   const rateOf = (counter, tone) => [html("b", { "data-tone": rates(list, counter).at(-1)?.value ? tone : "plain" }, currentRate(list, counter)), counter];
   const rate = [rateOf("acknowledged", "good"), rateOf("failed", "bad")];
@@ -110,18 +111,30 @@ function tabbed({ topic, group }, current, tabs) {
   return [html("nav", { class: "tabs", "aria-label": "Lists" }, links), html("section", { class: "list", "data-key": current }, tabs[current][2]())];
 }
 
+/** @type {(topic: Topic) => Child} */
+function historyFacts({ history }) {
+  if (!history) return null;
+  const limits = [history.duration_ms > 0 && exactDuration(history.duration_ms), history.max_bytes > 0 && plural(history.max_bytes, "byte")];
+  return facts({
+    History: `${plural(history.records, "settled record")}, ${plural(history.bytes, "byte")}`,
+    Since: history.since && moment(history.since),
+    Limits: limits.filter(Boolean).join(", ") || "turned off; a group still needs these records",
+  });
+}
+
 /** @type {(topic: Topic, route: Query) => Child} */
 const topicLists = (topic, route) =>
   tabbed(route, route.tab === "delayed" ? "delayed" : "waiting", {
-    waiting: ["Retained", number(topic.retained), () => waitingList(topic, route)],
+    waiting: [topic.history ? "History and retained" : "Retained", number(topic.retained + (topic.history?.records ?? 0)), () => waitingList(topic, route)],
     delayed: ["Delayed", number(topic.delayed), () => delayedList(topic, route)],
   });
 
 /** @type {(topic: Topic, group: Group, route: Query) => Child} */
 function groupLists(topic, group, route) {
   const idle = emptyState("No record is in flight", "Records appear here while a worker has them, or while they wait for another attempt.");
+  const row = (/** @type {BrokerRecord} */ record) => pendingRow({ topic: topic.name, group: group.name }, record);
   return tabbed(route, route.tab ?? "pending", {
-    pending: ["In flight", number(group.in_flight) + (group.retrying > 0 ? ` · ${number(group.retrying)} retrying` : ""), () => recordList(route, pendingRow, idle)],
+    pending: ["In flight", number(group.in_flight) + (group.retrying > 0 ? ` · ${number(group.retrying)} retrying` : ""), () => recordList(route, row, idle)],
     waiting: ["Waiting", number(group.lag), () => waitingList(topic, route)],
     letters: ["Dead letters", number(group.dead_letters), () => letterList(group, route)],
     members: ["Members", number(group.members.length), () => memberList(group, route)],
@@ -148,15 +161,18 @@ function detailPage(overview, route) {
       crumbs,
       html("h1", {}, topic.name),
       html("p", { class: "totals" }, topicSummary(topic), ` · room for ${number(topic.capacity)} in each partition`),
+      historyFacts(topic),
       problemCards(problems, true),
+      pausedCards(topic.groups.map((group) => ({ topic, group })), true),
       html("p", { class: "groups" }, html("a", { href: address({ search: topic.name }) }, `Show ${plural(topic.groups.length, "group")}`)),
       topicLists(topic, route),
     ];
   }
   return [
     crumbs,
-    html("h1", {}, group.name),
+    html("div", { class: "heading" }, html("h1", {}, group.name), groupButtons({ topic: topic.name, group: group.name }, group)),
     html("p", { class: "totals" }, `ordered by ${group.order} · ${number(group.acknowledged)} acknowledged · ${plural(group.failed, "failed attempt")}`),
+    pausedCards([{ topic, group }], false),
     problemCards(problems, false),
     figures(topic, group),
     problems.length === 0 && group.failed_at && facts({ "Last failure": moment(group.failed_at), Reason: reasonOf(group.reason) }),

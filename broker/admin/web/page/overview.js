@@ -38,13 +38,19 @@ function problemFacts({ kind, topic, group, reason, record }) {
   });
 }
 
+/** @type {(scope: Query, problem: Problem) => Child} */
+function problemButtons(scope, { kind, record }) {
+  if (kind === "dead_letters") return repairButtons(scope);
+  return kind === "failing" && buttonRow(record && retryButton(scope, record), pauseButton(scope));
+}
+
 /** @type {(problem: Problem, linked: boolean) => HTMLElement} */
 function problemCard(problem, linked) {
   const { kind, topic, group, text, advice } = problem;
   const { word, tone, tab } = kindOf(problem);
   const name = group ? `${topic} / ${group}` : topic;
   const listed = kind === "dead_letters" && !linked && currentRoute().tab === "letters"; // the list below has the record
-  const buttons = kind === "dead_letters" && linked && group && repairButtons({ topic, group });
+  const buttons = linked && group && problemButtons({ topic, group }, problem);
   return html(
     "article",
     { class: "card", "data-tone": tone, "data-key": `${kind} ${name}` },
@@ -93,6 +99,7 @@ const topicSummary = (topic) =>
     topic.blocked.by_bytes > 0 && `${number(topic.blocked.by_bytes)} blocked by max_bytes`,
     topic.blocked.by_batch > 0 && `${number(topic.blocked.by_batch)} reserved for a batch`,
     `${number(topic.retained)} retained`,
+    topic.history && `${number(topic.history.records)} in the history`,
     delayedOf(topic),
     `${number(topic.sent)} sent`,
     topic.ids && `${plural(topic.ids, "id")} remembered`,
@@ -104,7 +111,10 @@ const topicSummary = (topic) =>
  * oldestOf returns the longest wait of a record for the group. A record from publish has no time.
  * @param {Group} group
  */
-const oldestOf = ({ waiting_since: since, lag }) => (since ? duration(age(since)) : lag > 0 ? "unknown" : "–");
+const oldestOf = ({ waiting_since: since, lag, replaying }) => (since ? duration(age(since)) : lag > 0 && !replaying ? "unknown" : "–");
+
+/** @param {Group} group */
+const stateChips = ({ paused_since: since, replaying }) => [since && chip("accent", `Paused for ${duration(age(since))}`), replaying && chip("plain", "Replaying")];
 
 const COLUMNS = ["Lag", "Rate", "Oldest", "Members", "In flight", "Dead letters"];
 
@@ -125,7 +135,7 @@ function groupRow(topic, group, problems) {
   return html(
     "tr",
     { class: "group", "data-key": group.name },
-    html("th", { scope: "row" }, html("a", { href: address(route) }, group.name), worst && chip(kindOf(worst).tone, kindOf(worst).word)),
+    html("th", { scope: "row" }, html("a", { href: address(route) }, group.name), stateChips(group), worst && chip(kindOf(worst).tone, kindOf(worst).word)),
     cells.map((cell, i) => html("td", { "data-label": COLUMNS[i] }, cell)),
   );
 }
@@ -194,6 +204,7 @@ function overviewPage({ topics, problems }, route) {
     html("h1", { "data-tone": tone }, problems.length === 0 ? "Nothing is stuck" : plural(problems.length, "problem")),
     html("p", { class: "totals" }, totals.join(" · ")),
     problemCards(problems, true),
+    pausedCards(topics.flatMap((topic) => topic.groups.map((group) => ({ topic, group }))), true),
     html(
       "section",
       { class: "topics" },

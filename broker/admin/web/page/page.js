@@ -13,7 +13,7 @@ const state = {
   list: null,
   listTime: 0, // when the list has arrived
   problems: FEW_PROBLEMS, // how many are shown
-  paused: false,
+  frozen: false,
   turn: 0, // counts refreshes, so that a late answer is dropped
   timer: 0,
 };
@@ -49,22 +49,22 @@ function trouble({ status, message }) {
   return html("div", { class: "card", "data-tone": "bad" }, html("strong", {}, heading), html("p", {}, visible(text)));
 }
 
-function togglePause() {
-  state.paused = !state.paused;
+function toggleFreeze() {
+  state.frozen = !state.frozen;
   state.turn++;
   render();
-  if (!state.paused) refresh();
+  if (!state.frozen) refresh();
 }
 
 function render() {
-  const { overview, error, paused } = state;
+  const { overview, error, frozen } = state;
   const route = currentRoute();
   if (overview && route.group && route.tab !== tabOf(overview, route)) {
     route.tab = tabOf(overview, route); // stays when the problem goes away
     history.replaceState(null, "", address(route));
   }
   const title = visible(overview?.title ?? "Event broker");
-  const [tone, word] = error ? ["bad", "Not live"] : paused ? ["warning", "Paused"] : overview ? ["good", "Live"] : ["plain", "Connecting"];
+  const [tone, word] = error ? ["bad", "Not live"] : frozen ? ["warning", "Frozen"] : overview ? ["good", "Live"] : ["plain", "Connecting"];
   const count = overview?.problems.length;
   document.title = `${error ? "(not live) " : count ? `(${count}) ` : ""}${title}`;
   show(
@@ -72,7 +72,7 @@ function render() {
     html("a", { class: "name", href: "#" }, title),
     overview?.read_only && chip("plain", "read-only"),
     html("span", { class: "live", "data-tone": tone }, word),
-    overview && button(paused ? "Resume" : "Pause", togglePause),
+    overview && button(frozen ? "Unfreeze page" : "Freeze page", toggleFreeze),
   );
   show(byId("alert"), error && trouble(error));
   byId("main").classList.toggle("stale", error !== null);
@@ -107,7 +107,7 @@ async function load(turn, routine) {
 
 // refresh loads the data now, and again after the interval.
 async function refresh(routine = false) {
-  if (routine && state.paused) return;
+  if (routine && state.frozen) return;
   clearTimeout(state.timer);
   const turn = ++state.turn;
   try {

@@ -108,13 +108,19 @@ function cancel(topic, record) {
 }
 
 /**
+ * buttonRow returns the buttons that are present, unless the page is read-only.
+ * @type {(...buttons: Leaf[]) => Child}
+ */
+const buttonRow = (...buttons) => !state.overview?.read_only && buttons.some(Boolean) && html("div", { class: "buttons" }, buttons);
+
+/**
  * cancelButton returns the button for a delayed record. Only a record with an id can be cancelled.
  * @type {(topic: string, record: BrokerRecord) => Child}
  */
 function cancelButton(topic, record) {
-  if (state.overview?.read_only || !record.id) return null;
+  if (!record.id) return null;
   const attributes = { class: "discard", "aria-label": `Cancel ${visible(record.id)}` };
-  return html("div", { class: "buttons" }, button("Cancel…", () => cancel(topic, record), attributes));
+  return buttonRow(button("Cancel…", () => cancel(topic, record), attributes));
 }
 
 /**
@@ -122,11 +128,10 @@ function cancelButton(topic, record) {
  * @type {(scope: Query, record?: BrokerRecord) => Child}
  */
 function repairButtons(scope, record) {
-  if (state.overview?.read_only) return null;
   const make = (/** @type {keyof typeof VERBS} */ verb) =>
     button(VERBS[verb].word + (record ? "" : scope.reason ? " matching…" : " all…"), () => repair(verb, scope, record), {
       class: verb,
       "aria-label": record && `${VERBS[verb].word} ${placeOf(record)}`,
     });
-  return html("div", { class: "buttons" }, make("redeliver"), make("discard"));
+  return buttonRow(make("redeliver"), make("discard"));
 }

@@ -195,6 +195,38 @@ def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> No
     expect(page.get_by_role("link", name="Waiting 20")).to_be_visible()
 
 
+def test_pause_retry_and_resume(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("outage").link)
+    status, cards = page.get_by_role("status"), page.locator("article")
+    click(page, "Pause group…")
+    click(page, "Pause the group")
+    expect(cards).to_contain_text(re.compile("Paused.*orders / billing.*Since.* ago.*3 records"))
+    expect(page.locator("h1")).to_have_text("Nothing is stuck")
+    expect(page.locator(".group .chip")).to_contain_text("Paused for")
+    page.screenshot(path=SCREENSHOTS / "web-paused.png")
+    click(page, "orders / billing", "link")
+    click(page, "Retry now partition 0, offset 0")
+    expect(status).to_have_text("Ended 1 back-off.")
+    expect(page.locator(".records button")).to_have_count(2)
+    page.screenshot(path=SCREENSHOTS / "web-paused-group.png")
+    click(page, "Retry all now")
+    expect(status).to_have_text("Ended 2 back-offs.")
+    click(page, "Resume group")
+    expect(status).to_have_text("Resumed orders / billing.")
+    expect(cards).to_have_count(0)
+
+
+def test_a_replay_of_the_history_is_no_problem(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("replay").link)
+    expect(page.locator(".group .chip")).to_have_text(["Replaying"])
+    expect(page.locator("h1")).to_have_text("Nothing is stuck")
+    click(page, "orders", "link")
+    facts = re.compile("3 settled records.*Since24 h ago.*7 days, 1,000,000 bytes")
+    expect(page.locator("dl").first).to_contain_text(facts)
+    expect(page.locator(".place")).to_have_text(["0:0", "0:1", "0:2"])
+    page.screenshot(path=SCREENSHOTS / "web-history.png")
+
+
 def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     row = page.locator(".records li").nth(20)
@@ -225,15 +257,15 @@ def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
     page.unroute_all(behavior="wait")
 
 
-def test_pause_stops_the_requests(page: Page, shop: Shop) -> None:
+def test_freeze_stops_the_requests(page: Page, shop: Shop) -> None:
     page.clock.install()
     page.goto(shop.link)
-    click(page, "Pause")
+    click(page, "Freeze page")
     page.evaluate("() => { window.realFetch = fetch; fetch = () => (window.asked = true) }")
     page.clock.run_for(60_000)
     assert page.evaluate("() => { fetch = realFetch; return window.asked }") is None
     shop.do("trouble")
-    click(page, "Resume")
+    click(page, "Unfreeze page")
     expect(page.locator("h1")).to_have_text("4 problems")
 
 
@@ -253,10 +285,13 @@ def test_users_text_stays_text(page: Page, shop: Shop) -> None:
 def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     expect(page.locator(".records li")).to_have_count(25)
-    expect(page.get_by_role("button")).to_have_text(["Pause"])
+    expect(page.get_by_role("button")).to_have_text(["Freeze page"])
+    page.goto(shop.link + "&topic=emails&group=sender")
+    expect(page.locator(".records li")).to_have_count(1)
+    expect(page.get_by_role("button")).to_have_text(["Freeze page"])
     page.goto(shop.do("reminders").link + DELAYED)
     expect(page.locator(".place").nth(1)).to_have_text("call-1")
-    expect(page.get_by_role("button")).to_have_text(["Pause"])
+    expect(page.get_by_role("button")).to_have_text(["Freeze page"])
 
 
 def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:

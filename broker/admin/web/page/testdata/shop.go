@@ -27,6 +27,8 @@ var commands = map[string]func(){
 	"stuck":   stuck,
 	"trouble": trouble,
 	"traffic": traffic,
+	"outage":  outage,
+	"replay":  replay,
 	"close":   func() { _ = b.Close() },
 	"reject":  func() { reject("payments", "ledger", 1, "card declined", event.SendOptions{}, "late") },
 	"delete":  func() { must(b.DeleteTopic("payments")) },
@@ -138,6 +140,29 @@ func trouble() {
 		}
 		reject("payments", "ledger", 1, reason, options, fmt.Sprintf(`{"payment": %d, "cents": %d}`, 500+i, 990+i*250))
 	}
+}
+
+// outage puts a record of each of three partitions into a back-off of an hour.
+func outage() {
+	group("orders", "billing", 3)
+	for partition := range 3 {
+		send("orders", "a book", event.SendOptions{Partition: &partition})
+		settlement := must(join("orders", "billing", "web-1").NextAt(nil, 1, time.Now())).Records[0].Settle(event.Retry)
+		settlement.Rest = time.Hour
+		must(b.SettleWith("orders", "billing", "web-1", settlement, "no database", time.Now()))
+	}
+}
+
+// replay moves a group back to yesterday's records.
+func replay() {
+	group("orders", "report", 1)
+	must(b.Retain("orders", event.Retention{Duration: 7 * 24 * time.Hour, MaxBytes: 1e6}))
+	for range 3 {
+		send("orders", "a book", event.SendOptions{Time: ago(24 * 60)})
+	}
+	must(b.SeekTo("orders", "report", event.End))
+	must(b.SeekTo("orders", "report", event.Oldest))
+	join("orders", "report", "report-1")
 }
 
 // reminders delays 30 records. The first is overdue and has no id, and the last has a hostile id.
