@@ -42,6 +42,15 @@ func TestCluster_Commands(t *testing.T) {
 	ok(t, "delete", f.home, "orders", "report", "--yes")
 	assert.Zero(t, f.pipe(strings.NewReader("a\nb\n")).code)
 	assert.Equal(t, []string{"a", "b"}, f.payloads("mail"))
+	assert.Contains(t, run(t, f.on("create", "late", "--retain", "1d")...).err, "needs --retain-bytes")
+	ok(t, f.on("retain", "--for", "1d", "--max-bytes", "1MB")...)
+	for _, group := range []string{"billing", "mail", "shipping"} {
+		ok(t, f.on("seek", group, "--to", "end", "--yes")...)
+	}
+	assert.Equal(t, []string{"a", "b"}, f.payloads("--since", "1h"))
+	ok(t, f.on("pause", "mail")...)
+	assert.Contains(t, ok(t, f.on("seek", "mail", "--to", "1h", "--yes")...), "get 2 settled records again")
+	assert.Regexp(t, `mail .* replay .* paused for`, ok(t, "status", f.home))
 	ok(t, "create", f.home, "orders", "--id-window", "2h")
 	ok(t, "send", f.home, "orders", `{"n": 1}`, `{"n": 2}`, `{"n": 1}`, "--id-field", "n", "--delay", "1h")
 	ok(t, "cancel", f.home, "orders", "1", "--yes")

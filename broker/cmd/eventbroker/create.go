@@ -12,9 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -23,10 +21,23 @@ type createFlags struct {
 	partitions int
 	order      string
 	idWindow   time.Duration
+	retention  retentionFlags
+	start      string
 	newBroker  bool
 	capacity   int
 	limits     broker.Options
 	given      func(flag string) bool
+}
+
+// A createPlan is what create has read from its arguments, and has found in the broker.
+type createPlan struct {
+	topic     string
+	isMissing bool
+	status    event.TopicStatus // empty if the topic is missing
+	retention event.Retention
+	groups    []string
+	order     event.Order
+	start     *event.Start // nil without --start
 }
 
 // A creation says whether create has made a topic or a group, or has found it.
@@ -49,15 +60,19 @@ func (a *app) createCommand() *cobra.Command {
 		Short: "create a topic or groups",
 		Long: `create adds groups to a topic. With --partitions it also creates the topic, and with
 --new-broker the file or the cluster's broker. What exists already stays as it is,
-except that --id-window also changes an existing topic. It asks before it shortens
-the window of ids that the topic remembers.
+except that --id-window, --retain and --retain-bytes also change an existing topic.
+It asks before the topic forgets ids or drops history.
 
-A topic deletes a record when all its groups have acknowledged it, so create every
-group before you send. Programs that connect to a cluster must ask for the same
-settings as the new broker has.`,
+Without a history, a topic deletes a record when all its groups have acknowledged it,
+so create every group before you send. A new group begins at the first record that
+another group has not acknowledged, unless --start says otherwise. Programs that
+connect to a cluster must ask for the same settings as the new broker has.
+
+` + timeHelp,
 		Example: `  eventbroker create orders.db orders billing shipping --partitions 8 --new-broker
   eventbroker create orders.db orders mail --order key
-  eventbroker create orders.db orders --id-window 24h`,
+  eventbroker create orders.db orders --id-window 24h --retain 7d --retain-bytes 10GB
+  eventbroker create orders.db orders report --order key --start yesterday`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
@@ -81,6 +96,8 @@ settings as the new broker has.`,
 	flags.StringVar(&f.order, "order", string(event.ByPartition),
 		"the `ORDER` of the groups' records: partition or key")
 	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
+	f.retention.add(flags, "retain", "retain-bytes")
+	flags.StringVar(&f.start, "start", "", "the `PLACE` at which new groups begin: oldest, end or a time")
 	flags.BoolVar(&f.newBroker, "new-broker", false, "create the broker if it is missing, with the next settings")
 	settings.IntVar(&f.capacity, "capacity", 0, "`N` records in a partition (file: 1,000,000; cluster: required)")
 	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0, "`BYTES` of a record (file: 1,048,576; cluster: 1,024)")
@@ -93,6 +110,7 @@ settings as the new broker has.`,
 	flags.AddFlagSet(settings)
 	_ = cmd.RegisterFlagCompletionFunc("order",
 		cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("start", completeStart)
 	return cmd
 }
 
@@ -102,7 +120,21 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		return usagef("--order must be partition or key")
 	}
 	if f.idWindow < 0 || f.idWindow > event.MaxDelay || f.idWindow%time.Millisecond != 0 {
-		return usagef("--id-window must be whole milliseconds from 0 through %dd", event.MaxDelay/(24*time.Hour))
+		return usagef("--id-window must be whole milliseconds from 0 through %dd", event.MaxDelay/day)
+	}
+	if err := f.retention.check(); err != nil {
+		return err
+	}
+	plan := createPlan{topic: topic, groups: groups, order: order}
+	if f.given("start") {
+		if len(groups) == 0 {
+			return usagef("--start needs a GROUP")
+		}
+		start, err := a.readStart("--start", f.start)
+		if err != nil {
+			return usagef("--start must be oldest, end or a time; as a time, %w", err)
+		}
+		plan.start = &start
 	}
 	b, err := a.openForCreate(ctx, h, f, topic, groups)
 	if err != nil {
@@ -128,21 +160,44 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
 		return err
 	}
-	if t != nil && f.given("id-window") && f.idWindow < t.status.IDWindow && t.status.IDs > 0 {
-		err := a.confirm(ctx, fmt.Sprintf("This shortens the id window of %s from %s to %s, so the topic forgets "+
-			"up to %s early.\nA repeated send with such an id then makes a second record.", topic, t.status.IDWindow,
-			f.idWindow, figure.Count(t.status.IDs, "id")))
-		if err != nil {
+	plan.isMissing = missing
+	if !missing {
+		plan.status = t.status
+	}
+	if err := a.confirmCreate(ctx, h, f, &plan); err != nil {
+		return err
+	}
+	if !missing && plan.start != nil {
+		a.warnOfGap(t, *plan.start)
+	}
+	return a.createMissing(b, f, &plan)
+}
+
+// confirmCreate completes the plan with the retention, and asks once if the topic would lose ids or history.
+func (a *app) confirmCreate(ctx context.Context, h home, f *createFlags, plan *createPlan) (err error) {
+	var losses []string
+	if s := plan.status; f.given("id-window") && f.idWindow < s.IDWindow && s.IDs > 0 {
+		losses = append(losses, fmt.Sprintf("This shortens the id window of %s from %s to %s, so the topic forgets "+
+			"up to %s early.\nA repeated send with such an id then makes a second record.", plan.topic, s.IDWindow,
+			f.idWindow, figure.Count(s.IDs, "id")))
+	}
+	if f.retention.isGiven() {
+		if plan.retention, err = f.retention.apply(h, plan.status.History); err != nil {
 			return err
 		}
+		if loss := describeDrop(plan.topic, plan.status.History, plan.retention); loss != "" {
+			losses = append(losses, loss)
+		}
 	}
-	return a.createMissing(b, f, topic, missing, groups, order)
+	if len(losses) == 0 {
+		return nil
+	}
+	return a.confirm(ctx, strings.Join(losses, "\n"))
 }
 
 // createMissing makes the changes of create, and reports them.
-func (a *app) createMissing(
-	b *event.Broker, f *createFlags, topic string, isMissing bool, groups []string, order event.Order,
-) (err error) {
+func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) (err error) {
+	topic := plan.topic
 	var done []creation // the topic, and then the groups
 	var text []string
 	add := func(noun, name string, created bool) {
@@ -154,7 +209,7 @@ func (a *app) createMissing(
 		text = append(text, fmt.Sprintf(format, noun, name))
 	}
 	created := false
-	if isMissing {
+	if plan.isMissing {
 		if created, err = b.Create(topic, f.partitions); err != nil {
 			return err
 		}
@@ -173,16 +228,36 @@ func (a *app) createMissing(
 		}
 		text = append(text, line+".")
 	}
-	for _, group := range groups {
-		if created, err = b.CreateGroup(topic, group, order); err != nil {
+	if f.retention.isGiven() {
+		if _, err := b.Retain(topic, plan.retention); err != nil {
+			return fmt.Errorf("%w\n%s", err, strings.Join(text, "\n"))
+		}
+		result["retention"] = map[string]int64{
+			"duration_ms": plan.retention.Duration.Milliseconds(), "max_bytes": plan.retention.MaxBytes,
+		}
+		text = append(text, "It "+describeRetention(plan.retention)+".")
+	}
+	for _, group := range plan.groups {
+		if plan.start == nil {
+			created, err = b.CreateGroup(topic, group, plan.order)
+		} else {
+			created, err = b.CreateGroupAt(topic, group, *plan.start, plan.order)
+		}
+		if err != nil {
 			return fmt.Errorf("group %s: %w\n%s", group, err, strings.Join(text, "\n"))
 		}
 		add("group", group, created)
+		if plan.start != nil && !created {
+			defer a.warn("--start has not moved %s, because the group exists; see eventbroker seek", group)
+		}
+	}
+	if s := plan.start; s != nil && *s != event.Oldest && *s != event.End {
+		result["time"] = time.UnixMilli(int64(*s)).UTC()
 	}
 	result["topic"] = done[0]
 	result["groups"] = done[1:]
 	a.report(result, "%s", strings.Join(text, "\n"))
-	if f.given("order") && len(groups) == 0 {
+	if f.given("order") && len(plan.groups) == 0 {
 		a.warn("--order has had no effect, because an order belongs to a group, and no GROUP is given")
 	}
 	return nil
@@ -194,51 +269,4 @@ func checkNames(limits broker.Limits, topic string, groups []string) error {
 		err = cmp.Or(err, limits.CheckName("group", group))
 	}
 	return err
-}
-
-// openForCreate opens the broker. With --new-broker it creates one, but only if the topic and the groups will fit in.
-func (a *app) openForCreate(
-	ctx context.Context, h home, f *createFlags, topic string, groups []string,
-) (*event.Broker, error) {
-	if !f.newBroker {
-		b, err := a.open(ctx, h)
-		if errors.Is(err, errNoBroker) || errors.Is(err, broker.ErrInvalidArgument) && h.isMissing() {
-			err = fmt.Errorf("%w\nTo create a broker, add --new-broker", err)
-		}
-		return b, err
-	}
-	switch {
-	case !f.given("partitions"):
-		return nil, usagef("--new-broker needs --partitions")
-	case h.isCluster() && !f.given("capacity"):
-		return nil, usagef("--new-broker needs --capacity for a cluster: the capacity that your programs ask for")
-	}
-	limits := broker.Limits{KafkaLimits: f.limits.KafkaLimits || !h.isCluster() && !f.given("kafka-limits")}
-	if err := broker.CheckRange("partitions", f.partitions, 1, event.MaxPartitions); err != nil {
-		return nil, err
-	}
-	if err := checkNames(limits, topic, groups); err != nil {
-		return nil, err
-	}
-	if h.isCluster() {
-		o := a.clusterOptions()
-		o.MaxPayload = f.limits.MaxPayload
-		o.MaxBytes = f.limits.MaxBytes
-		o.Binary = f.limits.Binary
-		o.KafkaLimits = f.limits.KafkaLimits
-		b, err := natscluster.Connect(ctx, h.servers, h.name, f.capacity, o)
-		return b, h.explain(err)
-	}
-	o := a.fileOptions()
-	o.NoCreate = false
-	o.Capacity = f.capacity
-	o.MaxPayload = f.limits.MaxPayload
-	o.MaxBytes = f.limits.MaxBytes
-	if f.given("binary") {
-		o.Binary = &f.limits.Binary
-	}
-	if f.given("kafka-limits") {
-		o.KafkaLimits = &f.limits.KafkaLimits
-	}
-	return file.Open(h.path, o)
 }

@@ -22,8 +22,8 @@ func (a *app) deleteCommand() *cobra.Command {
 		Use:   "delete BROKER TOPIC [GROUP]",
 		Short: "delete a group, or a whole topic",
 		Long: `delete deletes a group with its progress and its dead letters. Without a GROUP, it
-deletes the topic with all records and groups. It says how much that is, and asks.
-If more has arrived by the time you answer, it deletes nothing.`,
+deletes the topic with all records, its history and its groups. It says how much
+that is, and asks. If more has arrived by the time you answer, it deletes nothing.`,
 		Example: `  eventbroker delete orders.db orders old-report   a group that only holds back records
   eventbroker delete orders.db trial --yes         a topic, without a question`,
 		GroupID:           groupRepair,
@@ -79,6 +79,9 @@ func (l loss) String() string {
 		figure.Count(l.Delayed, "delayed record"), figure.Count(l.Groups, "group"))
 	if l.Groups > 0 {
 		text += "\n(in the groups: " + work + ")"
+	}
+	if l.History > 0 {
+		text += ",\nand its history of " + figure.Count(l.History, "record")
 	}
 	return text + "."
 }

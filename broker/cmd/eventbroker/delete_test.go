@@ -21,7 +21,7 @@ func TestDelete_CountsDelayedRecords(t *testing.T) {
 	f.sendDue(0, -time.Hour)
 	r = typed(t, "y\n", func() { f.publishDue("mail") }, "delete", f.home, "orders", "--json")
 	assert.JSONEq(t, `{"topic": "orders", "records": 2, "delayed": 1, "groups": 2, "lag": 4, "dead_letters": 0,
-		"members": 1}`, r.out, r.err)
+		"members": 1, "history": 0}`, r.out, r.err)
 }
 
 func TestDelete_DestroysNoMoreThanWasAgreed(t *testing.T) {

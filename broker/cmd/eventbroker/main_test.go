@@ -152,6 +152,26 @@ func TestWrongCommandLines(t *testing.T) {
 		"create DB orders mail --id-window -1s":             "from 0 through 3650d",
 		"create DB orders mail --id-window 3651d":           "from 0 through 3650d",
 		"create DB orders mail --id-window 1us":             "whole milliseconds",
+		"pause DB orders":                                   "GROUP is missing",
+		"resume DB orders biling":                           `no group "biling"`,
+		"retry DB orders billing --partition 0":             "needs --offset",
+		"retry DB orders billing --offset 0":                "needs --partition",
+		"retry DB orders billing --offset 0 --offset 1":     "is a second value",
+		"retry DB orders billing --partition 2 --offset 0":  "only 0 through 1",
+		"retain DB orders --for 7":                          "with its unit",
+		"retain DB orders --for -1h":                        "from 0 through 3650d",
+		"retain DB orders --max-bytes -1":                   "at least 0",
+		"retain DB orders --for 1h --off":                   "--off excludes",
+		"create DB orders mail --retain 0":                  "retain --off",
+		"create DB orders --start end":                      "needs a GROUP",
+		"create DB orders mail --start 17":                  "must be a time such as",
+		"seek DB orders billing --to 2026-02-30":            "not in the calendar",
+		"seek DB orders billing --to 1.000":                 "as an offset",
+		"create DB orders --retain-bytes 10 GB":             "write --retain-bytes '10 GB'",
+		"create DB orders --retain=1h 30m":                  "write --retain '1h 30m'",
+		"create DB orders mail --start 2h ago":              "write --start '2h ago'",
+		"peek DB orders --since 17":                         "must be a time such as",
+		"peek DB orders --since 1h --offset 3":              "--since excludes",
 		"metrics DB --listen 9464":                          "HOST:PORT",
 	} {
 		args := strings.Fields(line)
@@ -244,6 +264,8 @@ func TestCompletion(t *testing.T) {
 	assert.Contains(t, ok(t, "completion", "bash"), "__complete")
 	assert.Equal(t, "orders\n:4\n", ok(t, "__complete", "peek", f.home, ""))
 	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "peek", f.home, "orders", "m"))
+	assert.Equal(t, "mail\n:4\n", ok(t, "__complete", "pause", f.home, "orders", "m"))
+	assert.Contains(t, ok(t, "__complete", "create", f.home, "orders", "--start", ""), "oldest\n")
 	assert.Equal(t, ":4\n", ok(t, "__complete", "cancel", f.home, "orders", ""))
 	assert.Equal(t, ":4\n", ok(t, "__complete", "send", f.home, "orders", ""))
 	assert.Equal(t, ":4\n", ok(t, "__complete", "peek", f.home+".typo", ""))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"strconv"
 	"time"
 
@@ -12,18 +13,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 func (a *app) peekCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "peek BROKER TOPIC [GROUP]",
 		Short: "show records without taking them, also those in flight",
-		Long: `peek shows the first records of each partition: those that the topic keeps, or with
-a GROUP those that the group has not settled. With --pending it shows the group's
-records in flight, the longest first, and then those that wait for another attempt.
-With --json it prints one line for each record.`,
+		Long: `peek shows the first records of each partition: those that the topic keeps, beginning
+with its history, or with a GROUP those that the group has not settled. With --pending
+it shows the group's records in flight, the longest first, and then those that wait
+for another attempt. With --json it prints one line for each record.
+
+` + timeHelp,
 		Example: `  eventbroker peek orders.db orders billing             what the group gets next
   eventbroker peek orders.db orders billing --pending   which member has which record
+  eventbroker peek orders.db orders --since 2h          what was sent from then on
   eventbroker peek orders.db orders --partition 2 --offset 17 --limit 1 --full`,
 		GroupID:           groupInspect,
 		Args:              arguments,
@@ -33,6 +38,8 @@ With --json it prints one line for each record.`,
 	pending := flags.Bool("pending", false, "show the group's records that are in flight or have failed")
 	partition := flags.Int("partition", 0, "show only the partition `P`")
 	offset := flags.Int64("offset", 0, "begin at this `OFFSET`")
+	since := flags.String("since", "", "begin at the first record that was sent at this `TIME` or later")
+	_ = cmd.RegisterFlagCompletionFunc("since", cobra.NoFileCompletions)
 	list := a.newListing(cmd, 5, "show `N` records of each partition, or of each kind with --pending")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
@@ -40,8 +47,17 @@ With --json it prints one line for each record.`,
 			return usagef("--pending needs a GROUP")
 		case *pending && (flags.Changed("partition") || flags.Changed("offset")):
 			return usagef("--pending excludes --partition and --offset")
+		case flags.Changed("since") && (*pending || flags.Changed("offset")):
+			return usagef("--since excludes --pending and --offset")
 		case *offset < 0:
 			return usagef("--offset must be at least 0")
+		}
+		var from time.Time
+		if flags.Changed("since") {
+			var err error
+			if from, err = a.readInstant("--since", *since); err != nil {
+				return usagef("--since: %w", err)
+			}
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error {
 			if *pending {
@@ -55,7 +71,7 @@ With --json it prints one line for each record.`,
 			}
 			err := t.checkPartition(first)
 			for p := first; p <= last && err == nil; p++ {
-				err = a.peekPartition(cmd.Context(), t, list, p, *offset)
+				err = a.peekPartition(cmd.Context(), t, list, p, *offset, from)
 			}
 			if err == nil {
 				a.printUnlisted(t, list)
@@ -80,7 +96,15 @@ func (a *app) printUnlisted(t *target, list *listing) {
 	}
 }
 
-func (a *app) peekPartition(ctx context.Context, t *target, list *listing, partition int, offset int64) error {
+// peekPartition prints the records from the offset on, or from the time on unless that is zero.
+func (a *app) peekPartition(
+	ctx context.Context, t *target, list *listing, partition int, offset int64, from time.Time,
+) (err error) {
+	if !from.IsZero() {
+		if offset, err = t.offsetAt(ctx, partition, from); err != nil {
+			return err
+		}
+	}
 	n := 0
 	for record, err := range t.records(ctx, partition, offset, list.pageSize()) {
 		if err != nil {
@@ -97,6 +121,41 @@ func (a *app) peekPartition(ctx context.Context, t *target, list *listing, parti
 		}
 	}
 	return nil
+}
+
+// offsetAt returns the offset of the first record of the target whose time is at least from, or an offset after all
+// records.
+func (t *target) offsetAt(ctx context.Context, partition int, from time.Time) (int64, error) {
+	for record, err := range t.records(ctx, partition, t.offsetBefore(partition, from), event.MaxPage) {
+		if err != nil || !record.Time().Before(from) {
+			return record.Offset, err
+		}
+	}
+	return math.MaxInt64, nil
+}
+
+// offsetBefore returns an offset before which all records are older than from. It plans a seek of a group, because
+// the broker then uses its index. Without a plan it returns 0, which is only slower.
+func (t *target) offsetBefore(partition int, from time.Time) int64 {
+	if len(t.status.Groups) == 0 {
+		return 0
+	}
+	group := cmp.Or(t.group, t.status.Groups[0].Name)
+	next, err := t.Peek(t.topic, group, partition, 0, 1)
+	if err != nil {
+		return 0
+	}
+	s := remote.Seek{Partition: &partition, To: remote.ToTime, Offset: from.UnixMilli()}
+	plan, err := remote.RepairerOf(t.Broker).PlanSeek(t.topic, group, s)
+	switch {
+	case err != nil:
+		return 0
+	case len(plan.Steps) > 0:
+		return plan.Steps[0].To
+	case len(next) > 0: // the group is at that offset
+		return next[0].Offset
+	}
+	return math.MaxInt64
 }
 
 func (a *app) peekPending(t *target, list *listing) error {

@@ -29,8 +29,9 @@ that arrive meanwhile stay. After an interruption, run it again for the rest.`,
   eventbroker redeliver orders.db orders billing 17 23`,
 	}, func(ctx context.Context, t *target, numbers []int64, _ string) error {
 		done, err := admin.Redeliver(ctx, t.Broker, t.topic, t.group, numbers)
-		if done > 0 && len(t.groupStatus.Members) == 0 {
-			defer fmt.Fprintln(a.err, "The group has no members, so the records wait until you start a worker.")
+		if done > 0 {
+			defer a.noteNoMembers(t)
+			defer a.notePause(t)
 		}
 		return a.reportDeadLetters("redelivered", done, len(numbers), err)
 	})

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -29,9 +30,12 @@ var otherNames = map[string]string{
 	"dead-letters": "dlq failed",
 	"delayed":      "scheduled",
 	"cancel":       "unschedule revoke",
-	"redeliver":    "requeue retry redrive",
+	"redeliver":    "requeue redrive",
+	"pause":        "stop suspend hold",
+	"resume":       "unpause continue start",
+	"retain":       "retention history keep",
 	"send":         "produce publish pub put",
-	"seek":         "purge reset reset-offsets skip",
+	"seek":         "purge reset reset-offsets skip replay rewind",
 	"delete":       "rm remove drop",
 	"backup":       "dump export",
 	"restore":      "load import",
@@ -82,11 +86,11 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	)
 	root.AddCommand(a.statusCommand(), a.peekCommand(), a.delayedCommand(), a.deadLettersCommand(), a.checkCommand(),
 		a.metricsCommand())
-	root.AddCommand(a.redeliverCommand(), a.discardCommand(), a.sendCommand(), a.cancelCommand(), a.seekCommand(),
-		a.createCommand(), a.deleteCommand(), a.salvageCommand())
+	root.AddCommand(a.pauseCommand(), a.resumeCommand(), a.retryCommand(), a.redeliverCommand(), a.discardCommand(),
+		a.sendCommand(), a.cancelCommand(), a.seekCommand(), a.createCommand(), a.deleteCommand(), a.salvageCommand())
 	root.AddCommand(a.versionCommand())
 
-	root.AddCommand(a.backupCommand(), a.restoreCommand(), a.copyCommand())
+	root.AddCommand(a.retainCommand(), a.backupCommand(), a.restoreCommand(), a.copyCommand())
 
 	root.AddCommand(a.webCommand())
 
@@ -94,6 +98,9 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
 		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "id", "id-field")
+		if cmd.Name() == "retry" {
+			cmdline.RefuseLists(cmd.Flags(), "offset")
+		}
 		cmd.SuggestFor = strings.Fields(otherNames[cmd.Name()])
 	}
 	root.SetFlagErrorFunc(explainFlag)
@@ -105,6 +112,12 @@ func (a *app) checkFlags(cmd *cobra.Command, words []string) error {
 	values := []string{"true", "false"}
 	if cmd.Name() == "create" { // elsewhere these are ordinary payloads, but a new group would keep all records
 		values = append(values, "yes", "no", "on", "off", "0", "1")
+		instant := func(text string) (time.Time, error) { return cmdline.Instant(text, time.Now()) }
+		err := cmp.Or(cmdline.CheckQuoted(words, "--retain", cmdline.Duration),
+			cmdline.CheckQuoted(words, "--retain-bytes", cmdline.Size), cmdline.CheckQuoted(words, "--start", instant))
+		if err != nil {
+			return usageError{err}
+		}
 	}
 	if err := cmdline.CheckWords(cmd.Flags(), words, values); err != nil {
 		return usageError{err}

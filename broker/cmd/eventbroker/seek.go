@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -21,15 +22,17 @@ func (a *app) seekCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "seek BROKER TOPIC GROUP",
 		Short: "skip records, or deliver them again",
-		Long: `seek makes a group continue at another offset. It says how many records the group
-will skip or get again, and asks. A skipped record does not become a dead letter.
-Delayed records and redelivered dead letters are never skipped.
-You can go back only to records that the topic still keeps for another group.
-A seek to the offset of a failing record ends its back-off, unless the group is
-ordered by key.`,
+		Long: `seek makes a group continue at another offset or time. It says how many records the
+group will skip or get again, and asks. A skipped record does not become a dead
+letter. Delayed records and redelivered dead letters are never skipped. You can go
+back only to records that the topic keeps in its history, or for another group.
+
+` + timeHelp,
 		Example: `  eventbroker seek orders.db orders billing --partition 2 --to 18   skip up to offset 17
   eventbroker seek orders.db orders billing --to end                skip all that wait now
-  eventbroker seek orders.db orders billing --to earliest           repeat all that are kept`,
+  eventbroker seek orders.db orders billing --to oldest             repeat all that are kept
+  eventbroker seek orders.db orders billing --to 2h                 repeat the last two hours
+  eventbroker seek orders.db orders billing --to '2026-03-01 14:00'`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
@@ -39,7 +42,7 @@ ordered by key.`,
 				only = &partition
 			}
 			return a.withTarget(cmd.Context(), args, func(t *target) error {
-				s, err := readSeek(t, only, to)
+				s, err := a.readSeek(t, only, to)
 				if err != nil {
 					return err
 				}
@@ -47,35 +50,57 @@ ordered by key.`,
 			})
 		},
 	}
-	cmd.Flags().StringVar(&to, "to", "", "the `OFFSET` of the group's next record, or end, or earliest (required)")
+	cmd.Flags().StringVar(&to, "to", "", "the `PLACE` of the next record: an offset, a time, end or oldest (required)")
 	cmd.Flags().IntVar(&partition, "partition", 0, "move only in the partition `P` (default: in all)")
-	_ = cmd.RegisterFlagCompletionFunc("to",
-		cobra.FixedCompletions([]string{"end", "earliest"}, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("to", completeStart)
 	return cmd
 }
 
 // readSeek validates the flags. only is nil without --partition.
-func readSeek(t *target, only *int, to string) (s remote.Seek, err error) {
+func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err error) {
 	s.Partition = only
-	switch strings.ToLower(strings.TrimSpace(to)) {
-	case "end", "latest", "newest":
-		s.To = remote.ToEnd
-	case "earliest", "beginning", "start", "oldest":
-		s.To = remote.ToEarliest
-	case "":
-		return s, usagef("--to must be an offset, end or earliest")
-	default:
-		if s.Offset, err = cmdline.Number(to); err != nil {
-			return s, usagef("--to must be an offset, end or earliest; as an offset, %q %w", to, err)
-		}
-		if only == nil && t.status.Partitions > 1 {
-			return s, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
+	if only != nil {
+		if err := t.checkPartition(*only); err != nil {
+			return s, err
 		}
 	}
-	if only != nil {
-		return s, t.checkPartition(*only)
+	const choices = "--to must be an offset, a time, end or oldest"
+	to = strings.TrimSpace(to)
+	allowsOffset := only != nil || t.status.Partitions == 1
+	offset, notOffset := cmdline.Number(to)
+	_, notTime := cmdline.Instant(to, time.Now())
+	switch {
+	case to == "":
+		return s, usagef(choices)
+	case notOffset == nil && notTime == nil && allowsOffset && 0 <= offset && offset <= t.status.Sent:
+		a.warn("--to %s is the offset %s; for minutes, write %[1]sin", to, figure.Number(offset))
+		s.Offset = offset
+	case notOffset == nil && notTime != nil && !allowsOffset:
+		return s, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
+	case notOffset == nil && notTime != nil:
+		s.Offset = offset
+	case strings.Trim(to, "0123456789.,") == "":
+		return s, usagef("%s; as an offset, %q %w", choices, to, notOffset)
+	default:
+		start, err := a.readStart("--to", to)
+		if err != nil {
+			return s, usagef("%s; as a time, %w", choices, err)
+		}
+		s.To, s.Offset = seekTarget(start)
+		a.warnOfGap(t, start)
 	}
 	return s, nil
+}
+
+// seekTarget returns the fields To and Offset of a seek to the start.
+func seekTarget(start event.Start) (remote.SeekTarget, int64) {
+	switch start {
+	case event.Oldest:
+		return remote.ToEarliest, 0
+	case event.End:
+		return remote.ToEnd, 0
+	}
+	return remote.ToTime, int64(start)
 }
 
 func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
@@ -89,7 +114,7 @@ func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
 			a.reportSeek(t, s, plan)
 			return nil
 		}
-		consequence := fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, seekEffect(plan.Steps))
+		consequence := fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, t.seekEffect(plan.Steps))
 		if err := a.confirm(ctx, consequence+notSkipped(s, plan.Left)); err != nil {
 			return err
 		}
@@ -115,11 +140,14 @@ func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
 	switch {
 	case len(done.Steps) > 0:
 		text = fmt.Sprintf("Moved the group %s of %s in %s. It will %s.", t.group, t.topic,
-			figure.Count(len(done.Steps), "partition"), seekEffect(done.Steps))
+			figure.Count(len(done.Steps), "partition"), t.seekEffect(done.Steps))
 	case len(s.Agreed) > 0:
 		text = "Nothing to do: the workers have got there meanwhile."
 	}
 	result := map[string]any{"moved": append([]remote.SeekStep{}, done.Steps...)} // never null
+	if s.To == remote.ToTime {
+		result["time"] = time.UnixMilli(s.Offset).UTC()
+	}
 	if s.To == remote.ToEnd {
 		result["left"] = done.Left
 		if n := done.Left.Records; n > 0 {
@@ -127,6 +155,7 @@ func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
 		}
 	}
 	a.report(result, "%s", text+notSkipped(s, done.Left))
+	a.notePause(t)
 }
 
 // notSkipped returns a line for each kind of record that a seek to the end leaves to the group. Each line begins
@@ -150,7 +179,7 @@ func notSkipped(s remote.Seek, left remote.Backlog) (text string) {
 	return text
 }
 
-func seekEffect(steps []remote.SeekStep) string {
+func (t *target) seekEffect(steps []remote.SeekStep) string {
 	var skipped, repeated int64
 	for _, s := range steps {
 		skipped += s.Skipped
@@ -158,7 +187,11 @@ func seekEffect(steps []remote.SeekStep) string {
 	}
 	var effects []string
 	if skipped > 0 {
-		effects = append(effects, "skip "+figure.Count(skipped, "record")+" for good")
+		skip := "skip " + figure.Count(skipped, "record")
+		if h := t.status.History; h.Duration == 0 && h.MaxBytes == 0 {
+			skip += " for good"
+		}
+		effects = append(effects, skip)
 	}
 	if repeated > 0 {
 		effects = append(effects, "get "+figure.Count(repeated, "settled record")+" again")

@@ -162,9 +162,9 @@ func TestSeekAndDelete_AreOneCall(t *testing.T) {
 	f.send("", "a")
 	found, err := findTarget(f.Broker, home{}, []string{"orders", "billing"})
 	require.NoError(t, err)
-	toEnd, err := readSeek(found, nil, "end")
-	require.NoError(t, err)
 	a := &app{yes: true, out: t.Output()}
+	toEnd, err := a.readSeek(found, nil, "end")
+	require.NoError(t, err)
 	calls, _ := m.cost(func() {
 		require.NoError(t, a.seek(t.Context(), found, toEnd))
 		require.NoError(t, a.delete(t.Context(), found))

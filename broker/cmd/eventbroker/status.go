@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -40,14 +39,17 @@ func (a *app) statusCommand() *cobra.Command {
 		Use:   "status BROKER [TOPIC] [GROUP]",
 		Short: "show what is stuck and why, and all topics and groups",
 		Long: `status lists the problems, the worst first, each with the commands that show more
-or fix it. The topics and groups follow; with a TOPIC, so do the members' names.
+or fix it. The paused groups, the topics and all groups follow; with a TOPIC, so do
+the members' names. A pause is no problem, unless it makes a partition full.
 
   KEPT       records in the topic; each stays until every group has settled it
   DELAYED    records that have not entered their partition, and when the first is due
   IDS        ids that the topic remembers for its id window, and that window
+  HISTORY    settled records that the topic keeps, too; see eventbroker retain
   MEMBERS    workers that run the group; by default they are named HOST-PID-RANDOM
   LAG        records that the group has not settled (acknowledged or given up)
-  OLDEST     longest wait of a record, since it was sent or due; unknown after publish
+  OLDEST     longest wait of a record, since it was sent or due; unknown after publish,
+             and replay while the group gets records of the history
   IN FLIGHT  records that members have now, and the longest time that one has
   RETRYING   records that have failed, and get another attempt
   DEAD       dead letters: records that the group has given up
@@ -98,8 +100,8 @@ func (t *target) overview() (admin.Overview, error) {
 func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	problems := []problem{}
 	for _, p := range o.Problems {
-		g := groupOf(o, p)
-		problems = append(problems, problem{p, a.suggest(t, p, g.Order), g.Members})
+		topic, g := subjectOf(o, p)
+		problems = append(problems, problem{p, a.suggest(t, p, &topic, g.Order), g.Members})
 	}
 	if a.json {
 		_ = a.printJSON(map[string]any{"time": o.Time, "problems": problems, "topics": o.Topics}) // execute reports it
@@ -126,6 +128,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	if printed < len(problems) {
 		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", figure.Number(len(problems)-printed))
 	}
+	a.printPaused(t.home, o, all)
 	var topics []admin.Topic
 	for i, topic := range o.Topics {
 		if all || i < shownTopics || troubled[topic.Name] {
@@ -142,36 +145,69 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	}
 }
 
-// groupOf returns the group of a problem, or an empty group if the problem belongs to its topic.
-func groupOf(o admin.Overview, p admin.Problem) admin.Group {
+// printPaused prints the paused groups, each with the command that resumes it.
+func (a *app) printPaused(h home, o admin.Overview, all bool) {
+	paused := 0
+	for _, t := range o.Topics {
+		for _, g := range t.Groups {
+			if g.PausedSince == nil {
+				continue
+			}
+			paused++
+			if all || paused <= shownProblems {
+				fmt.Fprintf(a.out, "\nPAUSED: topic %s, group %s\n", t.Name, g.Name)
+				a.printField("since", describeInstant(g.PausedSince.Truncate(time.Second), o.Time))
+				a.printField("lag", figure.Count(g.Lag, "record"))
+				a.printField("resume", a.commandLine("resume", h, []string{t.Name, g.Name}))
+			}
+		}
+	}
+	if !all && paused > shownProblems {
+		fmt.Fprintf(a.out, "\nTo see all %s, add --all.\n", figure.Count(paused, "paused group"))
+	}
+}
+
+// subjectOf returns the topic and the group of a problem. The group is empty if the problem belongs to the topic.
+func subjectOf(o admin.Overview, p admin.Problem) (admin.Topic, admin.Group) {
 	i, _ := slices.BinarySearchFunc(o.Topics, p.Topic, func(t admin.Topic, name string) int {
 		return strings.Compare(t.Name, name)
 	})
 	for _, g := range o.Topics[i].Groups {
 		if g.Name == p.Group {
-			return g
+			return o.Topics[i], g
 		}
 	}
-	return admin.Group{}
+	return o.Topics[i], admin.Group{}
 }
 
 // suggest returns the commands for a problem. The first one changes nothing.
-func (a *app) suggest(t *target, p admin.Problem, order event.Order) []suggestion {
+func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic, order event.Order) []suggestion {
 	names := (&target{topic: p.Topic, group: p.Group}).names()
 	line := func(purpose, command string, flags ...string) suggestion {
 		return suggestion{purpose, a.commandLine(command, t.home, names, flags...)}
 	}
 	switch p.Kind {
-	case admin.Stuck, admin.Failing:
-		commands := []suggestion{line("see more", "peek", "--pending")}
-		if r := p.Record; p.Kind == admin.Failing && r != nil && t.seekSkipsOnly(p, order) {
-			seek := func(purpose string, to int64) suggestion {
-				return line(purpose, "seek", "--partition", strconv.Itoa(r.Partition), "--to", fmt.Sprint(to))
+	case admin.Stuck:
+		return []suggestion{line("see more", "peek", "--pending")}
+	case admin.Failing:
+		commands := []suggestion{line("see more", "peek", "--pending"), line("pause", "pause")}
+		if r := p.Record; r != nil {
+			partition := strconv.Itoa(r.Partition)
+			if t.seekSkipsOnly(p, order) {
+				commands = append(commands,
+					line("skip it", "seek", "--partition", partition, "--to", fmt.Sprint(r.Offset+1)))
 			}
-			commands = append(commands, seek("skip it", r.Offset+1))
 			if r.Member == "" {
-				commands = append(commands, seek("try now", r.Offset))
+				commands = append(commands,
+					line("try now", "retry", "--partition", partition, "--offset", fmt.Sprint(r.Offset)))
 			}
+		}
+		return commands
+	case admin.Full:
+		commands := []suggestion{line("see more", "peek")}
+		for _, g := range topic.PausedCauses() {
+			resume := a.commandLine("resume", t.home, []string{p.Topic, g.Name})
+			commands = append(commands, suggestion{"resume", resume})
 		}
 		return commands
 	case admin.Damaged:
@@ -230,66 +266,6 @@ func (a *app) printWrapped(text string) {
 		line += " " + word
 	}
 	fmt.Fprintln(a.out, line)
-}
-
-func (a *app) printTables(shown []admin.Topic, now time.Time) {
-	topics := []string{"TOPIC\tPARTITIONS\tKEPT\tDELAYED\tSENT"}
-	showsIDs := slices.ContainsFunc(shown, func(t admin.Topic) bool { return t.IDWindow != nil })
-	if showsIDs {
-		topics[0] += "\tIDS"
-	}
-	groups := []string{"TOPIC\tGROUP\tMEMBERS\tLAG\tOLDEST\tIN FLIGHT\tRETRYING\tDEAD\tACKED\tFAILED"}
-	for _, t := range shown {
-		delayed := figure.Number(t.Delayed)
-		if t.NextDue != nil {
-			delayed += " (" + describeDue(&t, now) + ")"
-		}
-		row := []string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Retained), delayed, figure.Number(t.Sent)}
-		if showsIDs {
-			row = append(row, describeWindow(&t))
-		}
-		topics = append(topics, strings.Join(row, "\t"))
-		for _, g := range t.Groups {
-			oldest := "-"
-			inFlight := figure.Number(g.InFlight)
-			if g.WaitingSince != nil {
-				oldest = admin.Age(now.Sub(*g.WaitingSince))
-			} else if g.Lag > 0 {
-				oldest = "unknown"
-			}
-			if g.Since != nil {
-				inFlight += " (" + admin.Age(now.Sub(*g.Since)) + ")"
-			}
-			groups = append(groups, strings.Join([]string{
-				t.Name, g.Name, figure.Number(len(g.Members)), figure.Number(g.Lag), oldest, inFlight,
-				figure.Number(g.Retrying), figure.Number(g.DeadLetters),
-				figure.Number(g.Acknowledged), figure.Number(g.Failed),
-			}, "\t"))
-		}
-	}
-	for _, rows := range [][]string{topics, groups} {
-		if len(rows) > 1 {
-			table := tabwriter.NewWriter(a.out, 0, 0, 2, ' ', 0)
-			fmt.Fprintf(table, "\n%s\n", strings.Join(rows, "\n"))
-			_ = table.Flush() // execute reports it
-		}
-	}
-}
-
-// describeDue says when the first delayed record is due. The topic must have a NextDue.
-func describeDue(t *admin.Topic, now time.Time) string {
-	if late, isOverdue := t.Overdue(now); isOverdue {
-		return "first overdue by " + admin.Age(late)
-	}
-	return "next in " + admin.Age(t.NextDue.Sub(now))
-}
-
-// describeWindow counts the ids in the topic's id window, and names the window if it matters.
-func describeWindow(t *admin.Topic) string {
-	if t.IDWindow == nil {
-		return "0"
-	}
-	return fmt.Sprintf("%s (for %s)", figure.Number(t.IDs), time.Duration(*t.IDWindow)*time.Millisecond)
 }
 
 func (a *app) printMembers(t admin.Topic) {

@@ -29,7 +29,8 @@ func (a *app) webCommand() *cobra.Command {
 		Use:   "web BROKER",
 		Short: "serve a live page that shows what is stuck",
 		Long: `web serves a page with the problems, topics, groups and dead letters, until
-SIGTERM or Ctrl-C. The page has buttons to redeliver and discard dead letters.
+SIGTERM or Ctrl-C. The page has buttons to pause and resume a group, to retry now,
+to redeliver and discard dead letters, and to cancel delayed records.
 
 Open the address that web prints. Its token gives access to the records, so keep
 it secret. The token is random, unless $` + tokenVariable + ` sets it to

@@ -1,0 +1,196 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// withHistory returns a fixture whose history has the records 5h, 3h and 1h, which were sent that long ago. The
+// record "new" waits for the group billing.
+func withHistory(t *testing.T) *fixture {
+	f := newFixture(t, 1, "billing")
+	ok(t, f.on("retain", "--for", "7d")...)
+	for _, hours := range []int{5, 3, 1} {
+		f.then = time.Now().Add(-time.Duration(hours) * time.Hour)
+		f.send("", fmt.Sprint(hours, "h"))
+	}
+	f.moveGroup("billing", 0, 3)
+	f.then = time.Now()
+	f.send("", "new")
+	return f
+}
+
+func (f *fixture) retention() event.Retention {
+	h := f.status().History
+	return event.Retention{Duration: h.Duration, MaxBytes: h.MaxBytes}
+}
+
+func TestRetain_ChangesOnlyTheNamedLimit(t *testing.T) {
+	f := withHistory(t)
+	assert.Regexp(t, `^The topic orders keeps settled records for 7d, up to 1,000,000 bytes.\n`+
+		`Its history has 3 records in \d+ bytes, since .* \(5 h ago\).\n$`,
+		ok(t, f.on("retain", "--max-bytes", "1MB")...))
+	assert.Regexp(t, `\norders +3 +\d+ +\d{4}-.*\(5 h ago\) +for 7d, up to 1,000,000 bytes\n`, ok(t, "status", f.home))
+	ok(t, f.on("retain", "--for", "8d")...)
+	ok(t, f.on("retain", "--for", "0")...)
+	assert.Regexp(t,
+		`^{"changed":false,"history":{"duration_ms":0,"max_bytes":1000000,"records":3,"bytes":\d+,"since":"`,
+		ok(t, f.on("retain", "--json")...))
+	assert.Contains(t, run(t, f.on("retain", "--max-bytes", "0", "--yes")...).err, "retain --off")
+	assert.Equal(t, event.Retention{MaxBytes: 1e6}, f.retention())
+}
+
+func TestRetain_AsksBeforeItDrops(t *testing.T) {
+	for line, c := range map[string]struct {
+		question string
+		left     int64
+	}{
+		"retain --off":            {"This drops all of them", 0},
+		"retain --max-bytes 1":    {"down to 1 byte.", 0},
+		"retain --for 90min":      {"settled more than 90min ago", 3},
+		"create --retain-bytes 1": {"down to 1 byte.", 0},
+	} {
+		f := withHistory(t)
+		words := strings.Fields(line)
+		args := f.on(words[0], words[1:]...)
+		r := typed(t, "n\n", nil, args...)
+		assert.Equal(t, exitFailed, r.code, line)
+		assert.Contains(t, r.err, "The history of orders has 3 records", line)
+		assert.Contains(t, r.err, c.question, line)
+		assert.Equal(t, event.Retention{Duration: 7 * day}, f.retention(), line)
+		assert.Zero(t, typed(t, "y\n", nil, args...).code, line)
+		assert.NotEqual(t, event.Retention{Duration: 7 * day}, f.retention(), line)
+		assert.Equal(t, c.left, f.status().History.Records, line)
+	}
+}
+
+func TestRetain_OffLeavesWhatAGroupReplays(t *testing.T) {
+	f := withHistory(t)
+	ok(t, f.on("create", "report", "--start", "oldest")...)
+	assert.Regexp(t, `(?s)keeps no history.*3 records.*A group replays it`, ok(t, f.on("retain", "--off", "--yes")...))
+	assert.Regexp(t, `ago\) +off\n`, ok(t, "status", f.home))
+}
+
+func TestCreate_WithAHistoryAndAStart(t *testing.T) {
+	f := withHistory(t)
+	assert.Contains(t,
+		ok(t, "create", f.home, "other", "--partitions", "1", "--retain", "36h", "--retain-bytes", "1kB"),
+		"It keeps settled records for 36h, up to 1,000 bytes.")
+	for _, order := range []string{"partition", "key"} {
+		for start, want := range map[string][]string{
+			"oldest": {"5h", "3h", "1h", "new"}, "4h": {"3h", "1h", "new"}, "end": nil,
+		} {
+			ok(t, f.on("create", order+start, "--order", order, "--start", start)...)
+			assert.Equal(t, want, f.payloads(order+start), start)
+			assert.Equal(t, event.Order(order), f.group(order+start).Order)
+		}
+	}
+	ok(t, f.on("create", "plain")...)
+	r := run(t, f.on("create", "plain", "--start", "2d")...)
+	assert.Regexp(t, `(?s)^--start 2d is \d{4}-.*\(2 days ago\).*has not moved plain`, r.err)
+	assert.Equal(t, []string{"new"}, f.payloads("plain"))
+}
+
+func TestSeek_ToATime(t *testing.T) {
+	f := withHistory(t)
+	fourHoursAgo := time.Now().Add(-4 * time.Hour).Truncate(time.Minute)
+	r := typed(t, "y\n", nil, f.seekArgs("billing", "--to", fourHoursAgo.UTC().Format("2006-01-02 15:04 UTC"))...)
+	assert.Contains(t, r.err, fourHoursAgo.Format(" is 2006-01-02 15:04:05 -07:00")+" (4 h ago).\n"+
+		"The group billing of orders will get 2 settled records again.")
+	assert.Equal(t, []string{"3h", "1h", "new"}, f.payloads("billing"))
+
+	for _, c := range []struct {
+		to, note string
+		lag      int
+	}{
+		{"30m", "(30 min ago)", 1},
+		{"0m", "is the offset 0; for minutes, write 0min", 4},
+		{"2", "", 2},
+		{"earliest", "", 4},
+		{"9999-01-01", "in the future", 0},
+		{"1d", "(24 h ago)", 4},
+	} {
+		r := run(t, f.seekArgs("billing", "--to", c.to, "--yes")...)
+		require.Zero(t, r.code, r.err)
+		assert.NotContains(t, r.err, "gone")
+		assert.Contains(t, r.err, c.note, c.to)
+		assert.Equal(t, c.lag, f.group("billing").Lag, c.to)
+	}
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "end")...).err, "will skip 4 records.")
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "2026-03-01T14:00+01:00", "--yes", "--json")...),
+		`"time":"2026-03-01T13:00:00Z"`)
+}
+
+func TestSeek_WarnsOfRecordsThatAreGone(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	f.send("", "gone", "kept")
+	f.moveGroup("billing", 0, 1)
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1d")...).err, "orders has no history")
+	ok(t, f.on("retain", "--for", "7d")...)
+	f.moveGroup("billing", 0, 2)
+	assert.Regexp(t, `begins at .*\(3 h ago\), and earlier records are gone`,
+		run(t, f.seekArgs("billing", "--to", "1d")...).err)
+	assert.NotContains(t, run(t, f.seekArgs("billing", "--to", "2h")...).err, "gone")
+}
+
+func TestPeek_IntoTheHistory(t *testing.T) {
+	f := withHistory(t)
+	check := func() {
+		for since, want := range map[string][]string{
+			"1d": {"5h", "3h", "1h", "new"}, "2h": {"1h", "new"}, "30min": {"new"}, "9999-01-01": nil,
+		} {
+			assert.Equal(t, want, f.payloads("--since", since), since)
+		}
+	}
+	assert.Equal(t, []string{"5h", "3h", "1h", "new"}, f.payloads())
+	assert.Equal(t, []string{"new"}, f.payloads("billing", "--since", "1d"))
+	check()
+	f.moveGroup("billing", 0, 4)
+	check()
+	ok(t, f.on("delete", "billing", "--yes")...)
+	check()
+}
+
+func TestPeek_FindsATimeWithoutReadingTheHistory(t *testing.T) {
+	f, m := newMetered(t)
+	_, err := f.Retain("orders", event.Retention{MaxBytes: 1e6})
+	require.NoError(t, err)
+	from := f.then
+	f.then = from.Add(-time.Hour)
+	f.send("", make([]string, 500)...)
+	f.moveGroup("billing", 0, 500)
+	f.then = from
+	f.send("", "wanted")
+	found, err := findTarget(f.Broker, home{}, []string{"orders"})
+	require.NoError(t, err)
+	for _, groupAt := range []int64{0, 500, 501} {
+		f.moveGroup("billing", 0, groupAt)
+		_, bytes := m.cost(func() {
+			offset, err := found.offsetAt(t.Context(), 0, from.Truncate(time.Millisecond))
+			require.NoError(t, err)
+			assert.EqualValues(t, 500, offset)
+		})
+		assert.Less(t, bytes, 500)
+	}
+}
+
+func TestStatus_AReplayIsNotBehind(t *testing.T) {
+	f := withHistory(t)
+	f.take("billing")
+	ok(t, f.on("create", "report", "--start", "oldest")...)
+	f.settle("report", event.Ack, "")
+	assert.Regexp(t, `\norders +report +1 +3 +replay `, ok(t, f.on("status", "report", "--check")...))
+}
+
+func TestDelete_CountsTheHistory(t *testing.T) {
+	f := withHistory(t)
+	assert.NotContains(t, run(t, f.on("delete", "billing")...).err, "history")
+	assert.Contains(t, run(t, f.on("delete")...).err, "and its history of 3 records.")
+}

@@ -1,0 +1,75 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
+)
+
+const timeHelp = `A time is 90min or 2h (ago), yesterday, 14:00, 2026-03-01, '2026-03-01 14:00' or
+RFC 3339. It is local, unless a zone such as UTC or +01:00 follows. In each partition,
+it means the first record that was sent then or later.`
+
+var completeStart = cobra.FixedCompletions([]string{"end", "oldest", "earliest", "today", "yesterday"},
+	cobra.ShellCompDirectiveNoFileComp)
+
+// readStart reads the value of a flag as a word for the oldest record or the end, or else like [app.readInstant].
+func (a *app) readStart(flag, text string) (event.Start, error) {
+	switch strings.ToLower(strings.TrimSpace(text)) {
+	case "end", "latest", "newest":
+		return event.End, nil
+	case "oldest", "earliest", "beginning", "start":
+		return event.Oldest, nil
+	}
+	t, err := a.readInstant(flag, text)
+	if err != nil {
+		return 0, err
+	}
+	if t.After(time.Now()) {
+		a.warn("this time is in the future, but the group gets every record that is sent from now on")
+	}
+	return event.StartAt(t), nil
+}
+
+// readInstant reads the value of a flag as a time, and tells the user which instant that is.
+func (a *app) readInstant(flag, text string) (time.Time, error) {
+	now := time.Now()
+	t, err := cmdline.Instant(text, now)
+	if err != nil {
+		return t, fmt.Errorf("%q %w", text, err)
+	}
+	fmt.Fprintf(a.err, "%s %s is %s.\n", flag, admin.Printable(text), describeInstant(t, now))
+	return t, nil
+}
+
+// describeInstant returns the local time with its zone, and its distance from now.
+func describeInstant(t, now time.Time) string {
+	distance := admin.Age(now.Sub(t)) + " ago"
+	if t.After(now) {
+		distance = "in " + admin.Age(t.Sub(now))
+	}
+	return fmt.Sprintf("%s (%s)", t.Local().Format(cmdline.InstantLayout), distance)
+}
+
+// warnOfGap warns if the topic may have deleted records that a group would get from a time on.
+func (a *app) warnOfGap(t *target, start event.Start) {
+	h := t.status.History
+	since := t.status.HistorySince
+	switch {
+	case start == event.Oldest, start == event.End:
+	case !slices.ContainsFunc(h.Oldest, func(offset int64) bool { return offset > 0 }):
+	case h.Records == 0:
+		a.warn("%s has no history, so the records that all groups have settled are gone; see eventbroker retain",
+			t.topic)
+	case time.UnixMilli(int64(start)).Before(since):
+		a.warn("the history of %s begins at %s, and earlier records are gone", t.topic,
+			describeInstant(since.Truncate(time.Second), time.Now()))
+	}
+}
