@@ -516,3 +516,15 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [send_many, t, [{for: i, from: 0, to: 1023, each: [{payload: a, time: 5, id: x$(i/2)}]}], {timeout: 0}], returns: [{for: i, from: 0, to: 511, each: [{partition: 0, offset: $(i)}, {partition: 0, offset: $(i), duplicate: true}]}]}
+
+  - id: long-list-of-oldest-offsets
+    spec: [EX-48]
+    why: history returns an offset for all 64 partitions
+    new: [1]
+    steps:
+      - {call: [create, t, 64], returns: true}
+      - {call: [join, t, g, m], returns: [{for: i, from: 0, to: 63, each: [$(i)]}]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [1, {for: i, from: 1, to: 63, each: [0]}]}}

@@ -1,0 +1,81 @@
+# yaml-language-server: $schema=../case.schema.json
+# What a file keeps of pauses and histories.
+system: event
+cases:
+  - id: file-keeps-a-pause
+    spec: [FI-02, FI-09, EX-42]
+    why: a backup is paused, too, and resume lasts as well
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [pause, t, g], returns: true}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, first], returns: null}
+      - {call: [resume, t, g], returns: true}
+      - {call: [reopen, first], returns: null}
+      - {call: [is_paused, t, g], returns: false}
+      - {call: [reopen, copy], returns: null}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [poll, t, g, m, 1], returns: []}
+      - {call: [resume, t, g], returns: true}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+
+  - id: file-keeps-a-history
+    spec: [FI-02, FI-09, EX-44, EX-45, EX-47]
+    why: a backup also has the limits, the times, the order in which records entered, and a group in the history
+    new: [9]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {time: 20, partition: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, c, {time: 10, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [seek, t, g, 1, 1], returns: true}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [create_group_at, t, h, 20], returns: true}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, first], returns: null}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 171, oldest: [0, 0]}}
+      - {call: [seek_to, t, g, 15], returns: 1}
+      - {call: [reopen, copy], returns: null}
+      - {call: [retain, t, 0, 114], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [0, 1]}}
+      - {call: [retain, t, 0, 0], returns: true}
+      - {call: [reopen, copy], returns: null}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 57, oldest: [1, 1]}}
+      - {call: [join, t, h, m], returns: [0, 1]}
+      - {call: [poll, t, h, m, 2], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
+
+  - id: file-keeps-a-history-for-a-time-alone
+    spec: [EX-46, FI-02]
+    why: a file needs no max_bytes
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 600000, 0], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 253402300800000], returns: true}
+      - {call: [reopen, first], returns: null}
+      - {call: [history, t], returns: {duration: 600000, max_bytes: 0, records: 1, bytes: 33, oldest: [0]}}
+
+  - id: file-keeps-no-id-of-a-replayed-record
+    spec: [FI-02, FI-09, EX-44]
+    why: a backup knows which records of a window came from the history
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [set_id_window, t, 0], returns: 3600000}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
+      - {call: [create_group_at, t, g, 253402300800000, key], returns: true}
+      - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 0, offset: 1}}
+      - {call: [seek_to, t, g, 0], returns: 2}
+      - {call: [join_with, t, g, m, {order: key}], returns: []}
+      - {call: [next_at, t, g, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: z}}]}}
+      - {call: [backup, copy], returns: null}
+      - {call: [reopen, copy], returns: null}
+      - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 0, offset: 1, duplicate: true}}
+      - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
