@@ -9,7 +9,8 @@ cases:
     before:
       - {call: [create, t, 2], returns: true}
       - {call: [retain, t, 0, 1000], returns: true}
-      - {call: [publish_many, t, [[0, x], [1, z]]], returns: [0, 0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [publish, t, 1, z], returns: 0}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
       - {call: [join, t, g, a], returns: [0, 1]}
     threads:
@@ -38,7 +39,8 @@ cases:
     before:
       - {call: [create, t, 2], returns: true}
       - {call: [retain, t, 0, 1000], returns: true}
-      - {call: [publish_many, t, [[0, x], [1, z]]], returns: [0, 0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [publish, t, 1, z], returns: 0}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
     threads:
       - [[retain, t, 0, 0], [history, t]]

@@ -14,7 +14,7 @@ cases:
     threads:
       - [[next, t, g, a, [], 1, 60000]]
       - [[next, t, g, b, [], 1, 60000]]
-      - [[publish_many, t, [[0, x], [1, z]]], [resume, t, g]]
+      - [[publish, t, 0, x], [publish, t, 1, z], [resume, t, g]]
     rounds: 50
     check: linearizable
 
@@ -25,7 +25,8 @@ cases:
     before:
       - {call: [create, t, 2], returns: true}
       - {call: [join, t, g, a], returns: [0, 1]}
-      - {call: [publish_many, t, [[0, x], [1, z]]], returns: [0, 0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [publish, t, 1, z], returns: 0}
     threads:
       - [[pause, t, g], [next_at, t, g, a, [], 1, 0]]
       - [[pause, t, g], [poll, t, g, a, 1]]

@@ -12,7 +12,9 @@ import (
 // All has every fault.
 var All = faults.Model[rules, *model.Event]{
 	System: "event", Correct: model.CorrectEventRules, New: model.NewEventWith,
-}.Break(slices.Concat(arguments, topics, members, deliveries, batches, handles, workers, handOvers, sends, ids))
+}.Break(slices.Concat(
+	arguments, topics, members, deliveries, batches, handles, workers, handOvers, sends, ids, pauses, histories,
+))
 
 var correct = model.CorrectEventRules()
 
