@@ -17,22 +17,22 @@ class Start {
   public:
     /// Stands for the first record whose time is at least this time, in the history or retained. If there is no such
     /// record, it stands for the end. The time is from 1970 through 9999. A record from publish() has the time 0.
-    constexpr Start(Time time) noexcept : value_(time.since_1970().count()) {}
+    Start(Time time) noexcept : value_(time.since_1970().count()) {}
 
     template <typename Duration>
-    constexpr Start(std::chrono::time_point<std::chrono::system_clock, Duration> time) : Start(Time(time)) {}
+    Start(std::chrono::time_point<std::chrono::system_clock, Duration> time) : Start(Time(time)) {}
 
     /// Stands for the oldest record that the topic has.
-    [[nodiscard]] static constexpr Start oldest() noexcept { return Start(EB_EVENT_START_OLDEST); }
+    [[nodiscard]] static Start oldest() noexcept { return Start(EB_EVENT_START_OLDEST); }
 
     /// Stands for the next record that will be published.
-    [[nodiscard]] static constexpr Start end() noexcept { return Start(EB_EVENT_START_END); }
+    [[nodiscard]] static Start end() noexcept { return Start(EB_EVENT_START_END); }
 
     /// Returns the argument start_ms of the C interface.
-    [[nodiscard]] constexpr std::int64_t value() const noexcept { return value_; }
+    [[nodiscard]] std::int64_t value() const noexcept { return value_; }
 
   private:
-    explicit constexpr Start(std::int64_t start_ms) noexcept : value_(start_ms) {}
+    explicit Start(std::int64_t start_ms) noexcept : value_(start_ms) {}
 
     std::int64_t value_;
 };
