@@ -37,7 +37,12 @@ func (c *client) change(e *entry) (result remote.Result, effect remote.Effect, e
 			if err := c.reclaim(); endsConnection(err) {
 				return result, effect, err
 			}
-		case c.shedHistory(e.Time):
+			continue
+		}
+		switch changed, failure := c.shedHistory(e.Time); {
+		case endsConnection(failure):
+			return result, effect, failure
+		case changed:
 			reclaimed = false
 		case effect == remote.DeadLettered && !e.NoRoom: // the same call, but without a dead letter
 			e.NoRoom = true
@@ -57,17 +62,22 @@ func (c *client) quarantine(call []byte, cause error) error {
 	return nil
 }
 
-// shedHistory drops a part of the histories, and reports whether it has. A backup would keep that space in use.
-func (c *client) shedHistory(now time.Time) bool {
+// shedHistory drops a part of the histories, unless a backup would keep that space in use. It reports whether the
+// state has changed, if only because something has expired.
+func (c *client) shedHistory(now time.Time) (changed bool, err error) {
 	if c.isPinned() {
-		return false
+		return false, nil
 	}
 	e := c.entryFor(c.local.machine.ShedHistory(), now)
-	if _, effect, _, err := c.tryChange(&e); err != nil || effect == remote.Nothing {
-		return false
+	result, effect, _, err := c.tryChange(&e)
+	if err != nil {
+		return false, err
 	}
-	c.options.Logger.Warn("the disk is full, so the oldest records of the history were dropped")
-	return true
+	var hasDropped bool
+	if e.Level.Decode(result.Value, &hasDropped) == nil && hasDropped {
+		c.options.Logger.Warn("the disk is full, so the oldest records of the history were dropped")
+	}
+	return effect != remote.Nothing, nil
 }
 
 // tryChange is change without the retries for a full disk and a damaged block. If it fails, the result is empty.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"syscall"
 	"testing"
 	"time"
 
@@ -57,6 +58,49 @@ func TestFullDisk_TheHistoryGoesFirst(t *testing.T) {
 		oldest++
 	}
 	assert.Equal(t, end-1, oldest)
+}
+
+// FI-12
+func TestShedHistory_WarnsOnlyOfDroppedRecords(t *testing.T) {
+	var log bytes.Buffer
+	b, c := connect(t, tempPath(t), Options{Logger: logTo(&log)}, small(&fakeDisk{}))
+	must(b.Create("t", 1))
+	must(b.Send(t.Context(), "t", "x", event.SendOptions{ID: "its window ends"}))
+	require.NoError(t, c.attempt(func() error {
+		return c.locked(func() error {
+			changed, err := c.shedHistory(time.Now().Add(24 * time.Hour))
+			assert.True(t, changed)
+			return err
+		})
+	}))
+	assert.Empty(t, log.String())
+}
+
+// FI-07, FI-12
+func TestShedHistory_AFailedWriteEndsTheConnection(t *testing.T) {
+	disk := &fakeDisk{limit: 1 << 18}
+	b := openTuned(t, tempPath(t), Options{MaxPayload: 1000, Logger: slog.New(slog.DiscardHandler)}, small(disk))
+	must(b.Create("t", 1))
+	must(b.CreateGroup("t", "g"))
+	must(b.Retain("t", forADay))
+	disk.locked(func() {
+		disk.refuse = func(op diskOp) error {
+			if bytes.Contains(op.data, []byte("shed_history")) {
+				return syscall.EIO
+			}
+			return nil
+		}
+	})
+	var err error
+	for offset := int64(1); err == nil; offset++ {
+		require.Less(t, offset, int64(2000))
+		if _, err = b.Publish("t", 0, fmt.Sprintf("%1000d", offset)); err == nil {
+			_, err = b.Seek("t", "g", 0, offset)
+		}
+	}
+	assert.NotErrorIs(t, err, broker.ErrDiskFull)
+	_, err = b.Topics()
+	assert.ErrorIs(t, err, broker.ErrStorage)
 }
 
 // FI-12
