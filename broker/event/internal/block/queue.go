@@ -11,7 +11,7 @@ import (
 type Queue struct {
 	First, End int64
 	Blocks     []Span // the first block may begin before First
-	Freed      int    // bytes that a budget has counted off for the records of the first block before First
+	Freed      int    // bytes of the first block's records before First; only a budget or a history counts them
 }
 
 // A Span is a block of a [Queue].

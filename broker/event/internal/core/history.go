@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -43,6 +44,9 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	if t.history == nil {
 		t.openHistory(stored.History{Partitions: make([][]stored.Piece, len(t.partitions))})
 		t.replicated.estimatePieces(len(t.partitions) + 1)
+		for i := 0; t.budget == nil && i < len(t.onDisk); i++ {
+			t.onDisk[i].Freed = 0 // it may be out of date; nextPiece counts it
+		}
 	}
 	t.history.Duration = r.Duration.Milliseconds()
 	t.history.MaxBytes = r.MaxBytes
@@ -102,12 +106,8 @@ func (t *topicState) closeHistoryIfUnused() {
 	}
 	t.history.stopTimer()
 	t.history = nil
-	if t.budget == nil {
-		return
-	}
-	delete(t.budget.histories, t)
-	for i := range t.onDisk {
-		t.onDisk[i].Freed = stored.BytesBefore(t.useBlocks(i, 0), &t.onDisk[i], t.name, i)
+	if t.budget != nil {
+		delete(t.budget.histories, t)
 	}
 }
 
@@ -141,19 +141,39 @@ func (t *topicState) firstCommitted(partition int) int64 {
 	return first
 }
 
-// nextPiece describes the earliest retained record. If a seek has passed a whole block, it may describe that block
-// without reading it, so that the seek is fast, and can pass damage.
+// nextPiece describes the earliest retained record. If a seek has passed its block, it may describe the rest of that
+// block without reading it, so that the seek is fast, and can pass damage.
 func (t *topicState) nextPiece(partition int, passed int64) stored.Piece {
 	offset := t.earliest(partition)
 	if !t.partitions[partition].log.Has(offset) {
-		span := t.onDisk[partition].SpanOf(offset)
-		isWhole := span.First == offset && span.End() <= passed
-		if isWhole && (t.isAnyQuarantined(partition) || span.Count > 1 && t.history.bytes > exactBytes) {
-			return stored.Piece{End: span.End(), Bytes: int64(stored.BytesOf(span)), Latest: base.Never}
+		q := &t.onDisk[partition]
+		if q.Freed == 0 { // this reads only if the history was opened within a block, and without a budget
+			q.Freed = stored.BytesBefore(t.useBlocks(partition, 0), q, t.name, partition)
+		}
+		span := q.SpanOf(offset)
+		isWorthSkipping := span.First == offset && span.Count > 1 && t.history.bytes > exactBytes
+		if span.End() <= passed && (isWorthSkipping || t.isAnyQuarantined(partition)) {
+			return stored.Piece{End: span.End(), Bytes: t.retainedBytesOf(partition, span), Latest: base.Never}
 		}
 	}
 	record := t.readRecord(partition, offset)
 	return stored.Piece{End: offset + 1, Bytes: int64(record.Size()), Latest: record.Time()}
+}
+
+// retainedBytesOf counts the retained records in the block of the earliest one, without reading it.
+func (t *topicState) retainedBytesOf(partition int, span *block.Span) int64 {
+	if span.First == t.earliest(partition) {
+		return int64(stored.BytesOf(span))
+	}
+	q := &t.onDisk[partition]
+	bytes := -int64(q.Freed)
+	for i := 0; i < len(q.Blocks) && q.Blocks[i].First <= span.First; i++ {
+		bytes += int64(stored.BytesOf(&q.Blocks[i]))
+	}
+	for _, p := range t.history.Partitions[partition] {
+		bytes -= p.Bytes
+	}
+	return bytes
 }
 
 // enterHistory adds the piece, or joins it to the partition's last piece.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -14,6 +15,8 @@ func (t *topicState) trimHistory(now int64) {
 	h := t.history
 	if now >= h.firstEnd {
 		t.dropOldPieces(now)
+	} else { // only this copy may have seen a later time, and found that a group needed the piece
+		t.scheduleHistoryEnd(h.firstEnd)
 	}
 	for h.isOff() || h.MaxBytes != 0 && h.bytes > h.MaxBytes {
 		partition, found := t.nextToDrop()
@@ -84,11 +87,23 @@ func (t *topicState) dropPiece(partition int) {
 	h.Partitions[partition] = h.Partitions[partition][1:]
 	t.countHistory(-piece.Bytes)
 	if t.onDisk != nil {
-		q := &t.onDisk[partition]
-		q.DropBefore(min(piece.End, q.End))
+		dropFromDisk(&t.onDisk[partition], piece)
 	}
 	for log := &t.partitions[partition].log; log.Base() < piece.End; log.Shrink() {
 		log.TrimFront()
+	}
+}
+
+// dropFromDisk removes the first piece from a log in blocks, and keeps [block.Queue.Freed] right.
+func dropFromDisk(q *block.Queue, piece stored.Piece) {
+	freed := q.Freed + int(piece.Bytes)
+	for len(q.Blocks) > 0 && q.Blocks[0].End() <= piece.End {
+		freed -= stored.BytesOf(&q.Blocks[0])
+		q.DropBefore(q.Blocks[0].End())
+	}
+	if len(q.Blocks) > 0 {
+		q.First = piece.End
+		q.Freed = freed
 	}
 }
 

@@ -119,7 +119,7 @@ func (t *topicState) isAnyQuarantined(partition int) bool {
 // checkQuarantine fails a call that asks for records if all partitions are in quarantine. A member without rules has
 // no service that would log a quarantine, so its call also fails if it has nothing else to do. m may be nil.
 func (t *topicState) checkQuarantine(m *member, settles bool, now int64) error {
-	if m == nil || t.quarantined(m.group) == 0 {
+	if m == nil || t.quarantined(m.group) == 0 || m.group.isPaused() {
 		return nil
 	}
 	g := m.group

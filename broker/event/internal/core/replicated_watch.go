@@ -62,7 +62,7 @@ func (r *Replicated) IsOrderedByKey(topic, group string) bool {
 func (r *Replicated) ActiveKeyGroups(yield func(group string) bool) {
 	t := r.topic
 	for _, g := range t.groups {
-		if g.keys == nil {
+		if g.keys == nil || g.isPaused() {
 			continue
 		}
 		isActive := len(g.keys.suspects) > 0 || t.delays != nil || t.windowsReadyAt(g) != base.Never

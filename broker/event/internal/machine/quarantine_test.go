@@ -27,6 +27,7 @@ type failingFile struct {
 	t       *testing.T
 	machine remote.FileMachine
 	state   []byte
+	options broker.Options
 	rules   *base.Rules
 	now     int64
 	damaged string   // the blocks with this text cannot be read; may be empty
@@ -49,7 +50,7 @@ func (f *failingFile) Get(b remote.Block) (string, error) {
 }
 
 func (f *failingFile) load() {
-	f.machine = block.Must(machine.NewFile(3, broker.Options{}, f, codec.Latest, f.state))
+	f.machine = block.Must(machine.NewFile(3, f.options, f, codec.Latest, f.state))
 }
 
 func (f *failingFile) checkpoint() {
