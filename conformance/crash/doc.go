@@ -8,6 +8,9 @@
 // The tests of ids have programs of their own, the tasks in task_test.go. In pipeline_test.go they repeat their sends,
 // in a file and on a cluster. In reminder_test.go they send, replace and cancel delayed records.
 //
+// In history_test.go, tasks send, read and replay records, while another pauses groups, ends their rests, and changes
+// the limits of the history. That also runs in a file and on a cluster.
+//
 // `go test` runs everything in Go, and `ci/test 'Event file: kills'` adds the other languages.
 // EVENTBROKER_ROUNDS=n selects the long form with n rounds of 100 kills, which also fails where the
 // short form skips: without Java, or if the system refuses a user namespace.

@@ -6,16 +6,11 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -38,37 +33,12 @@ func TestPipeline_InAFileWithCheckpoints(t *testing.T) {
 	testPipelineInAFile(t, true)
 }
 
-func testPipelineInAFile(t *testing.T, ids bool) {
-	r := newEmptyRig(t, filepath.Join(t.TempDir(), "broker"))
-	require.NoError(t, r.open(file.Options{Capacity: taskCapacity}).Close())
-	r.testPipeline(ids, func() {})
-}
+func testPipelineInAFile(t *testing.T, ids bool) { newTaskRig(t).testPipeline(ids, func() {}) }
 
 func TestPipeline_OnACluster(t *testing.T) {
 	withAndWithoutIDs(t, func(t *testing.T, ids bool) {
-		servers := 3
-		if rounds(t) == 0 {
-			servers = 1
-		}
-		r := newEmptyRig(t, natstest.New(t, servers, natstest.Options{}).URL())
-		program := os.Getenv("EVENTBROKER_REPLICA")
-		require.NotEmpty(t, program, "EVENTBROKER_REPLICA must have the path of eventbroker-replica")
-		replica := &natstest.Process{
-			Args: []string{program, "--server", r.path, "--name", clusterName, "--snapshot-bytes", "16384"},
-			Log:  filepath.Join(t.TempDir(), "log"),
-		}
-		t.Cleanup(replica.Kill)
-		restart := func() {
-			replica.Kill()
-			before := len(replica.WholeOutput())
-			require.NoError(t, replica.Start())
-			r.await(func() error {
-				output := replica.WholeOutput()[before:]
-				return expect(strings.Contains(output, "INFO ready"), "the replica is not ready: "+output)
-			})
-		}
-		restart()
-		r.testPipeline(ids, restart)
+		r, restartReplica := newClusterRig(t)
+		r.testPipeline(ids, restartReplica)
 	})
 }
 
@@ -99,7 +69,7 @@ func (r *rig) testPipeline(ids bool, restartHome func()) {
 	for i := range 2 * (len(stages) - 1) {
 		workers = append(workers, &job{task: task{Role: "worker", Stage: i / 2, IDs: ids}})
 	}
-	kills := r.killJobs(slices.Concat(senders, workers))
+	kills := r.killJobs(slices.Concat(senders, workers), 100*rounds(r.t))
 
 	var records []event.ProducerRecord
 	worstKills := make([]int, len(stages)) // of the jobs that send to each topic
@@ -131,13 +101,6 @@ func (r *rig) testPipeline(ids bool, restartHome func()) {
 		assert.GreaterOrEqual(r.t, n-before, worstKills[stage], "new duplicates in %s", stageTopic(stage))
 		before = n
 	}
-}
-
-func (r *rig) connect() *event.Broker {
-	b, err := connect(r.path, time.Hour)
-	require.NoError(r.t, err)
-	r.t.Cleanup(func() { _ = b.Close() })
-	return b
 }
 
 func (r *rig) createStages(b *event.Broker) {

@@ -70,7 +70,7 @@ func killSelf() {
 }
 
 func orderOf(group string) event.Order {
-	if group == byKey {
+	if strings.HasSuffix(group, byKey) {
 		return event.ByKey
 	}
 	return event.ByPartition

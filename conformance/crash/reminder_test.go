@@ -36,7 +36,7 @@ func testReminders(t *testing.T) {
 	for i := range 4 {
 		jobs = append(jobs, &job{task: task{Role: "planner", Key: fmt.Sprint("p", i)}})
 	}
-	kills := r.killJobs(jobs)
+	kills := r.killJobs(jobs, 100*rounds(t))
 	r.kill(r.running...)
 
 	r.startJob(jobs[0])

@@ -3,7 +3,6 @@
 package crash
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -12,27 +11,18 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
-	"strings"
 	"sync/atomic"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/stretchr/testify/require"
-)
-
-const (
-	taskCapacity = 50 // small, so that senders also wait
-	clusterName  = "crash"
-	shortLease   = 2 * time.Second // the minimum
 )
 
 // A task is a program in Go that runs until it is killed. After the end of its input, it kills itself at the
 // worst point: when its next call has had its effect, and before the task has reported or acknowledged that.
 type task struct {
 	Role    string // a key of roles
-	Key     string // of a sender or planner; it is the same after a restart
+	Key     string // of a sender or planner, or the group of a reader or replayer; it is the same after a restart
 	Batches bool   // a sender calls SendMany
 	Stage   int    // of a worker
 	IDs     bool   // a sender or worker gives its records ids
@@ -47,6 +37,10 @@ var roles = map[string]func(task, *event.Broker) error{
 	"worker":   task.forward,
 	"planner":  task.plan,
 	"notifier": task.notify,
+	"recorder": task.record,
+	"reader":   task.read,
+	"replayer": task.replay,
+	"operator": task.operate,
 }
 
 // inputEnded is only set in the process of a task.
@@ -77,15 +71,6 @@ func worstPoint() {
 	}
 }
 
-// connect opens a file, or connects to a cluster.
-func connect(path string, lease time.Duration) (*event.Broker, error) {
-	if !strings.HasPrefix(path, "nats://") {
-		return file.Open(path, file.Options{Timeout: patience})
-	}
-	o := natscluster.Options{Timeout: patience, Lease: lease}
-	return natscluster.Connect(context.Background(), path, clusterName, taskCapacity, o)
-}
-
 // serve handles the records of a group. Without a limit of attempts, no kill makes a dead letter.
 func (t task) serve(b *event.Broker, topic, group string, handler event.Handler) error {
 	s, err := b.Serve(topic, group, handler, event.ServeOptions{
@@ -106,6 +91,7 @@ func (t task) serve(b *event.Broker, topic, group string, handler event.Handler)
 type job struct {
 	task
 	process    *process
+	lines      int // the most lines that a process may print before the wait for its random kill begins
 	worstKills int // kills at the worst point
 }
 
@@ -127,18 +113,18 @@ func (r *rig) startJob(j *job) {
 }
 
 // killJobs starts the jobs. It then kills and restarts each job once in each pass, and returns the number of kills.
-// The first and every fifth pass kill at the worst point. The short form has two passes.
-func (r *rig) killJobs(jobs []*job) (kills int) {
+// The first and every fifth pass kill at the worst point. There are at least two passes.
+func (r *rig) killJobs(jobs []*job, atLeast int) (kills int) {
 	for _, j := range jobs {
 		r.startJob(j)
 	}
-	for pass := 0; kills < cmp.Or(100*rounds(r.t), 2*len(jobs)); pass++ {
+	for pass := 0; kills < max(atLeast, 2*len(jobs)); pass++ {
 		left := map[*job]func() bool{}
 		for _, j := range jobs {
 			if pass%5 == 0 {
 				left[j] = r.atWorstPoint(j)
 			} else {
-				left[j] = r.atRandomMoment(j.process)
+				left[j] = r.atRandomMoment(j.process, rand.N(j.lines+1))
 			}
 		}
 		r.await(func() error {
@@ -167,9 +153,10 @@ func (r *rig) atWorstPoint(j *job) (isDue func() bool) {
 }
 
 // atRandomMoment returns a function that reports whether it is time to kill the process. Mostly that is soon after the
-// process has made progress, so that it is busy. Sometimes it may still be connecting.
-func (r *rig) atRandomMoment(p *process) (isDue func() bool) {
-	before, hasty := r.account(p).records, chance(10)
+// process has printed more than this many lines, so that it is busy.
+// Sometimes it may still be connecting.
+func (r *rig) atRandomMoment(p *process, lines int) (isDue func() bool) {
+	before, hasty := r.account(p).records+lines, chance(10)
 	var due time.Time
 	return func() bool {
 		if due.IsZero() && (hasty || r.account(p).records > before) {

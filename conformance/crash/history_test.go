@@ -1,0 +1,109 @@
+//go:build linux || darwin || windows
+
+package crash
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/stretchr/testify/require"
+)
+
+// The live groups get every record once, and are paused. The others replay the history again and again.
+var (
+	liveGroups   = []string{"a", byKey}
+	replayGroups = []string{"replay", "replay-" + byKey}
+)
+
+func TestHistory_InAFile(t *testing.T) { newTaskRig(t).testHistory(func() {}) }
+
+func TestHistory_InAFileWithCheckpoints(t *testing.T) {
+	t.Setenv(switches, "small")
+	newTaskRig(t).testHistory(func() {})
+}
+
+func TestHistory_OnACluster(t *testing.T) {
+	r, restartReplica := newClusterRig(t)
+	r.testHistory(restartReplica)
+}
+
+// testHistory kills two senders, an operator, and the reader of each group. From time to time it kills them all, and
+// calls restartHome. Before that, it waits until the ledger has seen each situation that it checks.
+func (r *rig) testHistory(restartHome func()) {
+	began, kills := time.Now(), 0
+	l := newHistoryLedger(r.ledger)
+	r.createLiveGroups()
+	newJob := func(role, group string) *job { return &job{task: task{Role: role, Key: group}, lines: 150} }
+	readers := []*job{newJob("reader", liveGroups[0]), newJob("reader", liveGroups[1])}
+	jobs := []*job{
+		readers[0], readers[1], newJob("replayer", replayGroups[0]), newJob("replayer", replayGroups[1]),
+		newJob("recorder", ""), newJob("recorder", ""), newJob("operator", ""),
+	}
+	for kills == 0 || kills < 100*rounds(r.t) {
+		kills += r.killJobs(jobs, min(100*rounds(r.t), 50))
+		r.await(l.missing)
+		r.kill(r.running...)
+		restartHome()
+	}
+	l.balance(r.drainLiveGroups(l, readers))
+	r.check()
+	fmt.Printf("%s: %d kills in %v; none of %d records was lost or reordered; %v\n",
+		r.t.Name(), kills, time.Since(began).Round(time.Second), len(l.log), l.seen)
+}
+
+func (r *rig) createLiveGroups() {
+	b := r.connect()
+	_, err := b.Create(topic, partitions)
+	require.NoError(r.t, err)
+	for _, group := range liveGroups {
+		_, err = b.CreateGroup(topic, group, orderOf(group))
+		require.NoError(r.t, err)
+	}
+	require.NoError(r.t, b.Close())
+}
+
+// drainLiveGroups lets the readers settle all records, and returns the offset of each partition's next record.
+func (r *rig) drainLiveGroups(l *historyLedger, readers []*job) (ends []int64) {
+	b := r.connect()
+	for _, j := range readers {
+		l.locked(func() { l.pauses(pauseCall{Group: j.Key}) })
+		_, err := b.Resume(topic, j.Key)
+		require.NoError(r.t, err)
+		r.startJob(j)
+	}
+	for _, group := range liveGroups {
+		r.await(func() error {
+			_, err := b.RetryNow(topic, group)
+			require.NoError(r.t, err)
+			lag := r.lag(b, topic, group)
+			return expect(lag == 0, fmt.Sprintf("%d records are left in group %s", lag, group))
+		})
+	}
+	r.kill(r.running...)
+	r.flush()
+	return describeOffsets(b, "").next
+}
+
+// offsets has an offset for each partition in each list.
+type offsets struct {
+	earliest, next []int64
+	committed      []int64 // of a group; nil if it does not exist
+	lag            int     // of the group, in all partitions
+}
+
+func describeOffsets(b *event.Broker, group string) (o offsets) {
+	d := must(b.Describe(topic))
+	for _, p := range d.Partitions {
+		o.earliest, o.next = append(o.earliest, p.Earliest), append(o.next, p.Next)
+	}
+	for _, g := range d.Groups {
+		for _, p := range g.Partitions {
+			if g.Name == group {
+				o.committed, o.lag = append(o.committed, p.Committed), o.lag+p.Lag
+			}
+		}
+	}
+	return o
+}
