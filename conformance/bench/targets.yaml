@@ -247,6 +247,31 @@ tables:
       - {what: "ten million ids: longest call of their sender", ours: ids 10000000 -> filler-longest, unit: ms}
       - {what: "ten million ids: size of the file", ours: ids 10000000 -> file, unit: MB}
 
+  # A service handles the records, and the history drops one for each that enters.
+  - name: retain
+    group: files
+    rounds: 3
+    rows:
+      - {what: "Go, CPU with a history, in memory", ours: serve go memory+retain 3 -> cpu, peer: serve go memory 3 -> cpu, against: without it, at_most: 1.5}
+      - {what: "Go, CPU with a history, in a file", ours: serve go file+retain 3 -> cpu, peer: serve go file 3 -> cpu, against: without it, at_most: 1.5}
+
+  # A Go process sends and handles records in 64 partitions of a file, which keeps them. A later process sends and
+  # handles more, seeks to random times, and replays. In the last rows, six times the limit passes through a history.
+  - name: history
+    group: files
+    rounds: 1
+    rows:
+      - {what: "ten million kept: extra memory of their sender", ours: history 10000000 -> keeper-more, unit: MB, at_most: 40}
+      - {what: "ten million kept: extra memory of a later process", ours: history 10000000 -> visitor-more, unit: MB, at_most: 40}
+      - {what: "ten million kept: CPU of a seek by time", ours: history 10000000 -> seek, peer: history 1000000 -> seek, against: a million, at_most: 2}
+      - {what: "ten million kept: CPU to open, seek and close", ours: history 10000000 -> first-seek, peer: history 1000000 -> first-seek, against: a million}
+      - {what: "ten million kept: longest call of their sender", ours: history 10000000 -> keeper-longest, unit: ms}
+      - {what: "ten million kept: longest call of a later process", ours: history 10000000 -> visitor-longest, unit: ms}
+      - {what: "ten million kept: size of the file", ours: history 10000000 -> file, unit: MB}
+      - {what: "a limit of 156 MB: size of the history", ours: trimmed 1000000 -> kept, peer: trimmed 1000000 -> limit, against: the limit, unit: MB, at_least: 0.95}
+      - {what: "a limit of 156 MB: largest size of the file", ours: trimmed 1000000 -> late, peer: trimmed 1000000 -> limit, against: the limit, unit: MB, at_most: 1.25}
+      - {what: "a limit of 156 MB: the same", ours: trimmed 1000000 -> late, peer: trimmed 1000000 -> early, against: after half of the records, unit: MB, at_most: 1.05}
+
   # The groups are ordered by key. First, 100 workers handle 2,000 records with different keys, and a handler takes
   # 100 ms; the formula is workers ÷ handler time. Then 3 workers run handlers of 12 µs in memory, while a sender keeps
   # the partitions full with 10,000 keys. A bad record fails 5 times.

@@ -31,22 +31,35 @@ const (
 func backlog(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"publisher", "reader", "worker"} {
-		var empty, peak, longest float64
-		c, err := start(childCommand(role, "file", path, records), &empty, &peak, &longest)
+		err := result.addProcess(role, path, records)
+		if err == nil {
+			result[role+"-file"], err = fileSize(path)
+		}
 		if err != nil {
 			return nil, err
 		}
-		if err := c.stop(); err != nil {
-			return nil, err
-		}
-		info, err := os.Stat(path)
-		if err != nil {
-			return nil, err
-		}
-		result[role+"-peak"], result[role+"-more"] = peak, peak-empty
-		result[role+"-longest"], result[role+"-file"] = longest/1e6, float64(info.Size())/megabyte
 	}
 	return result, nil
+}
+
+// addProcess runs the process of a role, and adds its figures peak, more and longest.
+func (f figures) addProcess(role, path string, records int) error {
+	var empty, peak, longest float64
+	c, err := start(childCommand(role, "file", path, records), &empty, &peak, &longest)
+	if err != nil {
+		return err
+	}
+	f[role+"-peak"], f[role+"-more"], f[role+"-longest"] = peak, peak-empty, longest/1e6
+	return c.stop()
+}
+
+// fileSize returns the size in MB.
+func fileSize(path string) (float64, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return 0, err
+	}
+	return float64(info.Size()) / megabyte, nil
 }
 
 // roles maps the name of a process to what it does with the records. Each function returns the duration
@@ -57,6 +70,8 @@ var roles = map[string]func(b *event.Broker, records int) (time.Duration, error)
 	"worker":    drain,
 	"filler":    fillIDs,
 	"sender":    sendMoreIDs,
+	"keeper":    keep,
+	"visitor":   visit,
 }
 
 // useBacklog is a process of backlog. It first uses an empty file. Then it prints its peak of memory with

@@ -28,21 +28,14 @@ const (
 func ids(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"filler", "sender"} {
-		var empty, peak, longest float64
-		c, err := start(childCommand(role, "file", path, records), &empty, &peak, &longest)
-		if err == nil {
-			err = c.stop()
-		}
-		if err != nil {
+		if err := result.addProcess(role, path, records); err != nil {
 			return nil, err
 		}
-		result[role+"-more"], result[role+"-longest"] = peak-empty, longest/1e6
 	}
-	info, err := os.Stat(path)
-	if err != nil {
+	var err error
+	if result["file"], err = fileSize(path); err != nil {
 		return nil, err
 	}
-	result["file"] = float64(info.Size()) / megabyte
 	paths := map[string]string{"": path, "-empty": path + "-sender"}
 	if err := timeOpens(paths, result); err != nil {
 		return nil, err

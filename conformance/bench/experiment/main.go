@@ -8,6 +8,8 @@
 //	wake                           wake, and idle CPU in percent
 //	backlog RECORDS                memory and file size in MB, and the longest calls in ms
 //	ids RECORDS                    what so many ids cost in a file; see ids.go
+//	history RECORDS                what a history of so many records costs in a file; see history.go
+//	trimmed RECORDS                the size of a file whose history is limited to so many records
 //	replica RECORDS                memory in MB
 //	slow HOME                      time and ideal for a record; see keys.go
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
@@ -92,6 +94,10 @@ func experiment(path string, args []string) (figures, error) {
 			return backlog(path, scaled(n))
 		case len(args) == 2 && args[0] == "ids":
 			return ids(path, scaled(n))
+		case len(args) == 2 && args[0] == "history":
+			return history(path, scaled(n))
+		case len(args) == 2 && args[0] == "trimmed":
+			return trimmed(path, scaled(n))
 		case len(args) == 2 && args[0] == "replica":
 			return replica(scaled(n))
 		case len(args) == 3 && (args[0] == "hot" || args[0] == "delayed"):

@@ -25,6 +25,7 @@ import (
 //	HOME+keys, HOME+bykey   with 1,000 keys, for a group in order of partitions or of keys
 //	HOME+many               with send_many, a step at a time; only in Go
 //	HOME+ids                with a new id for each record; only in Go
+//	HOME+retain             with a history of 4 MB, which is full after the warm-up; only in Go
 //	HOME+async              with asend and aserve; only in Python
 //	calls, handles          publish, poll and ack in memory, without workers
 //	plain                   the queue of the standard library, for 6,000 records
@@ -43,7 +44,7 @@ const (
 
 // ways has what each language knows behind the + of a queue.
 var ways = map[string][]string{
-	"go":     {"keys", "bykey", "many", "ids", "prefetch"},
+	"go":     {"keys", "bykey", "many", "ids", "retain", "prefetch"},
 	"cpp":    {"keys", "bykey"},
 	"java":   {"keys", "bykey"},
 	"python": {"keys", "bykey", "async"},

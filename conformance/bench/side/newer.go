@@ -37,6 +37,8 @@ func openNewer(queue string, workers int, place string) sender {
 		return inBatches(b)
 	case "ids":
 		return withIDs(b)
+	case "retain":
+		must(b.Retain(topic, event.Retention{MaxBytes: 4_000_000}))
 	}
 	return send
 }
