@@ -1,10 +1,12 @@
 package faults_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -42,6 +44,7 @@ func TestModelPassesTheCorpus(t *testing.T) {
 
 func TestEveryFaultIsCaught(t *testing.T) {
 	cases := sequentialCases(t)
+	sortByCost(cases)
 	for _, fault := range all {
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
 			t.Parallel()
@@ -49,6 +52,20 @@ func TestEveryFaultIsCaught(t *testing.T) {
 				"No case fails with this fault. Add a case.")
 		})
 	}
+}
+
+// sortByCost puts the cases first that the model runs fastest, because the search for a fault ends with the first case
+// that fails.
+func sortByCost(cases []corpus.Case) {
+	cost := map[string]time.Duration{}
+	for _, c := range cases {
+		began := time.Now()
+		judge(&c, correct(c))
+		cost[c.System+c.ID] = time.Since(began)
+	}
+	slices.SortStableFunc(cases, func(a, b corpus.Case) int {
+		return cmp.Compare(cost[a.System+a.ID], cost[b.System+b.ID])
+	})
 }
 
 // A case that needs more features than the operation does not count, because some surfaces skip it.
