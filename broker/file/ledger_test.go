@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -17,9 +18,12 @@ import (
 // clock, so that each has a millisecond of its own.
 type ledger struct {
 	random  *rand.Rand
+	groups  map[string]event.Order
 	sent    []sentRecord
 	fates   map[string]map[int]fate // by group, and by the number of the record
 	hasDied map[string]map[int]bool // likewise
+
+	lateSince time.Time // when the group "late" was created
 }
 
 type sentRecord struct {
@@ -39,24 +43,28 @@ const (
 
 const ledgerPartitions = 3
 
-var ledgerGroups = map[string]event.Order{"log": event.ByPartition, "keys": event.ByKey, "slow": event.ByKey}
-
 func newLedger(seed int, b *event.Broker) *ledger {
 	l := &ledger{random: rand.New(rand.NewPCG(uint64(seed), 1)), fates: map[string]map[int]fate{}}
 	l.hasDied = map[string]map[int]bool{}
+	l.groups = map[string]event.Order{}
 	must(b.Create("t", ledgerPartitions))
-	for group, order := range ledgerGroups {
-		must(b.CreateGroup("t", group, order))
-		l.fates[group] = map[int]fate{}
-		l.hasDied[group] = map[int]bool{}
-	}
+	l.addGroup(b, "log", event.ByPartition)
+	l.addGroup(b, "keys", event.ByKey)
+	l.addGroup(b, "slow", event.ByKey)
 	return l
 }
 
-func joinAll(b *event.Broker) {
-	for group, order := range ledgerGroups {
-		must(b.JoinWith("t", group, "m", event.Rules{Order: order}))
-	}
+// addGroup adds a group that is owed all records. So the topic must have them, if need be in its history.
+func (l *ledger) addGroup(b *event.Broker, group string, order event.Order) {
+	l.groups[group] = order
+	l.fates[group] = map[int]fate{}
+	l.hasDied[group] = map[int]bool{}
+	l.join(b, group)
+}
+
+func (l *ledger) join(b *event.Broker, group string) {
+	must(b.CreateGroupAt("t", group, event.Oldest, l.groups[group]))
+	must(b.JoinWith("t", group, "m", event.Rules{Order: l.groups[group]}))
 }
 
 func numberOf(payload string) (number int) {
@@ -64,7 +72,6 @@ func numberOf(payload string) (number int) {
 	return number
 }
 
-// step needs joinAll.
 func (l *ledger) step(b *event.Broker) {
 	time.Sleep(time.Millisecond)
 	group := []string{"log", "keys", "keys", "slow"}[l.random.IntN(4)]
@@ -119,14 +126,29 @@ func (l *ledger) take(b *event.Broker, group string) {
 }
 
 // A handout has what a group gets: its dead letters, and then its records in their order.
-type handout struct{ dead, taken []event.ConsumerRecord }
+type handout struct {
+	dead, taken []event.ConsumerRecord
+	history     []event.ConsumerRecord // that the group could have replayed
+	wasPaused   bool
+}
+
+func historyOf(b *event.Broker) (records []event.ConsumerRecord) {
+	for i, p := range must(b.Describe("t")).Partitions {
+		log := must(b.Peek("t", "", i, 0, event.MaxPage))
+		records = append(records, log[:len(log)-p.Retained]...)
+	}
+	return records
+}
 
 // drainAll takes all records, also those of the far future.
-func drainAll(b *event.Broker) map[string]handout {
-	joinAll(b)
+func (l *ledger) drainAll(b *event.Broker) map[string]handout {
+	for group := range l.groups {
+		l.join(b, group)
+	}
 	all := map[string]handout{}
-	for _, group := range []string{"keys", "log", "slow"} {
-		h := handout{dead: must(b.DeadLetters("t", group))}
+	history := historyOf(b)
+	for _, group := range slices.Sorted(maps.Keys(l.groups)) {
+		h := handout{dead: must(b.DeadLetters("t", group)), history: history, wasPaused: must(b.Resume("t", group))}
 		var acks []event.Settlement
 		for idle := 0; idle < 3; { // a call may only move records
 			records := must(b.NextAt("t", group, "m", acks, 64, time.Now().AddDate(1, 0, 0))).Records
@@ -186,7 +208,7 @@ func (l *ledger) compare(group string, got handout, d *remote.Damage) (missing [
 		}
 	}
 	for _, loss := range d.Losses {
-		if cmp.Or(loss.Group, group) == group {
+		if cmp.Or(loss.Group, group) == group && loss.Kind != remote.LostHistory {
 			unexplained[loss.Partition] -= loss.Count
 		}
 	}
@@ -194,6 +216,32 @@ func (l *ledger) compare(group string, got handout, d *remote.Damage) (missing [
 		return nil, fmt.Errorf("by partition, %v more records are missing than counted", unexplained)
 	}
 	return missing, nil
+}
+
+// compareHistory returns an error unless the report lists exactly the records that are missing from the history.
+func compareHistory(want, got []event.ConsumerRecord, d *remote.Damage) error {
+	var listed int64
+	for _, loss := range d.Losses {
+		if loss.Kind == remote.LostHistory {
+			listed += loss.Count
+		}
+	}
+	left := slices.DeleteFunc(slices.Clone(want), func(r event.ConsumerRecord) bool {
+		return slices.ContainsFunc(d.Losses, func(loss remote.Loss) bool {
+			return loss.Kind == remote.LostHistory && loss.Partition == r.Partition && hasOffset(loss, r.Offset)
+		})
+	})
+	isSame := func(a, b event.ConsumerRecord) bool {
+		return a.Payload == b.Payload && (a.Offset == b.Offset || isRenumbered(d, b))
+	}
+	if int64(len(want)-len(left)) != listed || !slices.EqualFunc(left, got, isSame) {
+		return fmt.Errorf("the history has %d of %d records, and %d are listed", len(got), len(want), listed)
+	}
+	return nil
+}
+
+func hasOffset(loss remote.Loss, offset int64) bool {
+	return slices.ContainsFunc(loss.Offsets, func(r remote.Range) bool { return r.First <= offset && offset <= r.Last })
 }
 
 func isRenumbered(d *remote.Damage, r event.ConsumerRecord) bool {
@@ -210,9 +258,8 @@ func isInGap(d *remote.Damage, sent time.Time) bool {
 }
 
 func isListed(d *remote.Damage, group string, r sentRecord) bool {
-	hasOffset := func(o remote.Range) bool { return o.First <= r.Offset && r.Offset <= o.Last }
 	return slices.ContainsFunc(d.Losses, func(loss remote.Loss) bool {
 		return loss.Group == group && loss.Partition == r.Partition && cmp.Or(loss.Key, r.key) == r.key &&
-			slices.ContainsFunc(loss.Offsets, hasOffset)
+			hasOffset(loss, r.Offset)
 	})
 }

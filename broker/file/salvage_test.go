@@ -53,13 +53,26 @@ func writeLedgerFile(t *testing.T, seed int) (l *ledger, content []byte) {
 	path := tempPath(t)
 	b, c := connect(t, path, Options{MaxBytes: int64(seed%2) << 30}, ledgerTuning())
 	l = newLedger(seed, b)
-	joinAll(b)
+	hasHistory := seed%3 != 1
+	if hasHistory {
+		must(b.Retain("t", event.Retention{Duration: time.Hour}))
+	}
 	for i := range 1000 {
 		l.step(b)
+		time.Sleep(time.Millisecond)
+		switch {
+		case !hasHistory:
+		case i == 940:
+			l.lateSince = time.Now()
+			l.addGroup(b, "late", []event.Order{event.ByKey, event.ByPartition}[seed/2%2])
+		case i > 940 && i%5 == 0:
+			l.take(b, "late")
+		}
 		if i%100 == 50 {
 			require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 		}
 	}
+	must(b.Pause("t", "slow"))
 	switch seed % 4 {
 	case 0:
 		require.NoError(t, b.Close())
@@ -112,13 +125,13 @@ func (s *store) checkpointAt(seg segment) (checkpoint, error) {
 }
 
 // drainCopy opens a file with this content, and takes all that it has.
-func drainCopy(t *testing.T, content []byte) map[string]handout {
+func (l *ledger) drainCopy(t *testing.T, content []byte) map[string]handout {
 	path := tempPath(t)
 	require.NoError(t, os.WriteFile(path, content, 0o600))
 	b, c := connect(t, path, Options{}, ledgerTuning())
 	defer os.RemoveAll(filepath.Dir(path)) //nolint:errcheck // the test removes the rest
 	defer kill(b, c)
-	return drainAll(b)
+	return l.drainAll(b)
 }
 
 // MV-06. Each round damages a file in 25 ways.
@@ -127,7 +140,7 @@ func TestSalvage_AfterRandomDamage(t *testing.T) {
 	for seed := range rounds() {
 		bubble.Test(t, func(t *testing.T) {
 			l, whole := writeLedgerFile(t, seed)
-			want := drainCopy(t, whole)
+			want := l.drainCopy(t, whole)
 			for range 25 {
 				damaged, how, at := l.spoil(t, whole)
 				name := fmt.Sprintf("seed %d, %s at %d", seed, how, at)
@@ -160,9 +173,18 @@ func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit boo
 	require.Empty(t, must(check(path+".new")), name)
 
 	missing := map[int]bool{}
-	for group, got := range drainCopy(t, must(os.ReadFile(path+".new"))) {
+	for group, got := range l.drainCopy(t, must(os.ReadFile(path+".new"))) {
+		if group == "late" && isInGap(&d, l.lateSince) { // the report cannot know the group
+			continue
+		}
 		numbers, err := l.compare(group, got, &d)
 		require.NoError(t, err, "%s, group %s: %+v", name, group, d)
+		if len(d.Gaps) == 0 {
+			require.Equal(t, want[group].wasPaused, got.wasPaused, name)
+		}
+		if len(d.Gaps) == 0 && d.Undone == nil {
+			require.NoError(t, compareHistory(want[group].history, got.history, &d), "%s: %+v", name, d)
+		}
 		for _, n := range numbers {
 			missing[n] = true
 		}
@@ -171,7 +193,7 @@ func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit boo
 	switch {
 	case len(d.Faults) == 0:
 		require.Empty(t, d, name)
-		require.Empty(t, cmp.Diff(want, drainCopy(t, damaged), cmp.AllowUnexported(handout{})), name)
+		require.Empty(t, cmp.Diff(want, l.drainCopy(t, damaged), cmp.AllowUnexported(handout{})), name)
 		return "sound"
 	case isOneBit && len(missing) > ledgerBlock/shortestItem+1:
 		require.FailNow(t, "one bit has cost more than a block", "%s: %d records", name, len(missing))
@@ -179,6 +201,8 @@ func (l *ledger) salvage(t *testing.T, name string, damaged []byte, isOneBit boo
 		return "calls lost"
 	case len(missing) > 0:
 		return "records lost"
+	case len(d.Losses) > 0:
+		return "only history lost"
 	}
 	return "nothing lost"
 }
@@ -276,6 +300,61 @@ func TestSalvage_AfterAGapKeepsOnlyWhatWasAccepted(t *testing.T) {
 	assert.Len(t, d.Gaps, 1)
 	assert.EqualValues(t, 3, d.Dropped)
 	assert.Equal(t, []string{"first", "second", "third"}, payloadsOf(t, path+".new"))
+}
+
+// MV-06. The search for the start needs the damaged block, so the salvage cannot repeat it.
+func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
+	start := time.UnixMilli(1e9)
+	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
+		must(b.Retain("t", event.Retention{MaxBytes: 1 << 20}))
+		for _, payload := range []string{"needle", "second", "third"} {
+			must(b.Send(t.Context(), "t", fmt.Sprintf("%20000s", payload), event.SendOptions{Time: start}))
+			must(b.SeekTo("t", "g", event.End))
+		}
+		must(b.Publish("t", 0, fmt.Sprintf("%20000s", "retained")))
+		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+		must(b.CreateGroupAt("t", "report", event.StartAt(start)))
+		must(b.CreateGroupAt("t", "new", event.End))
+		must(b.Pause("t", "report"))
+		must(b.Retain("t", event.Retention{Duration: time.Hour}))
+	}, "noodle")
+	d := must(salvageTo(path, path+".new"))
+	require.NotNil(t, d.Undone)
+	assert.Empty(t, d.Renumbered)
+	b := openQuietly(t, path+".new")
+	status := must(b.Inspect("t"))
+	assert.Equal(t, []int{1, 1, 3}, []int{status.Groups[0].Lag, status.Groups[1].Lag, status.Groups[2].Lag})
+	assert.True(t, must(b.IsPaused("t", "report")))
+	assert.Equal(t, time.Hour, status.History.Duration)
+}
+
+// The history is so long that its pieces have several records, and begin in the middle of blocks.
+func TestSalvage_OfAHoleInTheHistory(t *testing.T) {
+	const records = 600
+	send := func(b *event.Broker, n int) event.Receipt {
+		payload := fmt.Sprintf("%100s", map[int]string{400: "needle"}[n])
+		return must(b.SendWithReceipt(t.Context(), "t", payload, event.SendOptions{ID: fmt.Sprint(n)}))
+	}
+	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
+		must(b.Retain("t", event.Retention{MaxBytes: 1 << 20}))
+		must(b.SetIDWindow("t", 0))
+		for n := range records {
+			must(b.SeekTo("t", "g", event.End))
+			send(b, n)
+		}
+		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
+	}, "noodle")
+	d := must(salvageTo(path, path+".new"))
+	require.Len(t, d.Losses, 1)
+	assert.Equal(t, remote.LostHistory, d.Losses[0].Kind)
+	b := openQuietly(t, path+".new")
+	left := records - 1 - d.Losses[0].Count
+	assert.Equal(t, left, must(b.History("t")).Records)
+	assert.Equal(t, event.Receipt{Offset: records + left, Duplicate: true}, send(b, records-1))
+	assert.False(t, send(b, records-2).Duplicate)
+
+	must(openQuietly(t, path).Retain("t", event.Retention{MaxBytes: 10_000})) // instead of a salvage
+	assert.Empty(t, must(check(path)))
 }
 
 // MV-06. Each record is in a checkpoint of its own, and the header names none of these.

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -83,8 +84,17 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 		one, first := startReplica(t, small, name)
 		three, second := startReplica(t, large, name)
 
+		must(b.Retain("large", event.Retention{Duration: time.Hour}))
+		must(b.CreateGroupAt("large", "g", event.End))
+		_, err := Copy(t.Context(), source, one, Changes{}, Options{Timeout: testTimeout, Progress: func(p Progress) {
+			assert.NotEqual(t, Writing, p.Step)
+		}})
+		require.ErrorIs(t, err, broker.ErrInvalidArgument)
+		require.ErrorContains(t, err, `the history of topic "large" is limited only by time`)
+		must(b.Retain("large", event.Retention{Duration: time.Hour, MaxBytes: 1 << 20}))
+
 		wanted := must(Copy(t.Context(), source, one, Changes{}, Options{Timeout: testTimeout})).Event
-		require.Positive(t, min(wanted.Records, wanted.Delayed, wanted.DeadLetters))
+		require.Positive(t, min(wanted.Records, wanted.Delayed, wanted.DeadLetters, wanted.History))
 		require.NoError(t, b.Close())
 		fillMessages(t, connectMessages(t, one))
 		copyTo(t, one, three, Changes{})

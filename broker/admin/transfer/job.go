@@ -161,6 +161,11 @@ func (j *job) checkTarget(wanted map[string]remote.Settings) error {
 
 // fit gives a broker its new partitions, checks that it fits the wanted settings, and adds it to the summary.
 func (j *job) fit(name string, m remote.Copyable, had, wanted remote.Settings) (err error) {
+	if f, ok := m.(remote.ClusterFitter); ok && j.to.URL != "" {
+		if err := f.FitCluster(); err != nil {
+			return ofTarget(err)
+		}
+	}
 	if r, ok := m.(remote.Repartitioner); ok && j.changes.Partitions != nil {
 		if j.summary.Repartitioned, err = r.Repartition(*j.changes.Partitions, wanted); err != nil {
 			return ofTarget(err)
@@ -254,5 +259,5 @@ func (c *Contents) size() int64 {
 		return 0
 	}
 	const storedRecordBytes = 4
-	return max(c.Bytes-(broker.RecordBytes-storedRecordBytes)*(c.Records+c.Delayed), 0)
+	return max(c.Bytes+c.HistoryBytes-(broker.RecordBytes-storedRecordBytes)*(c.Records+c.Delayed+c.History), 0)
 }

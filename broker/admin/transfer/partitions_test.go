@@ -50,6 +50,9 @@ func newScene(t *testing.T, b *event.Broker, seed int) *scene {
 	for i := range s.IntN(5) + seed%2 {
 		s.orders[fmt.Sprint("g", i)] = []event.Order{event.ByPartition, event.ByKey}[s.IntN(2)]
 	}
+	if seed%3 > 0 {
+		must(b.Retain("t", event.Retention{MaxBytes: []int64{1: 1500, 2: 1 << 20}[seed%3]}))
+	}
 	s.join(b)
 	groups := slices.Sorted(maps.Keys(s.orders))
 	for range 50 + s.IntN(250) {
@@ -63,7 +66,28 @@ func newScene(t *testing.T, b *event.Broker, seed int) *scene {
 		i := s.IntN(s.partitions)
 		must(b.Seek("t", group, i, must(b.Describe("t")).Partitions[i].Next))
 	}
+	for _, group := range groups[:min(seed%3*s.IntN(2), len(groups))] {
+		s.replay(group)
+	}
+	if len(groups) > 0 && s.IntN(2) == 0 {
+		must(b.Pause("t", groups[0]))
+	}
+	if s.IntN(8) == 0 { // the history stays while a group needs it
+		must(b.Retain("t", event.Retention{}))
+	}
 	return s
+}
+
+// replay moves the group into the history of some partitions, and handles a part of it.
+func (s *scene) replay(group string) {
+	must(s.b.Discard("t", group, event.Deliveries(must(s.b.DeadLetters("t", group)))))
+	oldest := must(s.b.History("t")).Oldest
+	for i := range 1 + s.IntN(s.partitions) {
+		must(s.b.Seek("t", group, i, oldest[i]))
+	}
+	for range s.IntN(10) {
+		s.handle(group)
+	}
 }
 
 func (s *scene) join(b *event.Broker) {
@@ -150,19 +174,32 @@ func (s *scene) destination(r event.ConsumerRecord, partitions int) int {
 type outcome struct {
 	Lists    map[string][]string // what has an order
 	attempts map[string]int      // by group and payload
+	history  map[string]bool     // by payload
 }
 
 // finish sends a new record of each key, and lets the groups handle everything, with their dead letters at the end.
 func (s *scene) finish(h Home, partitions int) outcome {
 	b := open(s.t, h)
 	defer b.Close() //nolint:errcheck // always nil
-	o := outcome{map[string][]string{}, map[string]int{}}
+	o := outcome{map[string][]string{}, map[string]int{}, map[string]bool{}}
 	note := func(list string, values ...any) { o.Lists[list] = append(o.Lists[list], fmt.Sprint(values...)) }
 	status := must(b.Inspect("t"))
 	require.Equal(s.t, partitions, status.Partitions)
 	note("delayed", status.Delayed, status.NextDue)
 	for _, g := range status.Groups {
 		note("counters", g.Name, g.Order, g.Lag, g.DeadLetters, g.Acknowledged, g.Failed, g.Reason, g.FailedAt)
+		note("paused", g.PausedSince)
+		must(b.Resume("t", g.Name))
+	}
+	note("limits", status.History.Duration, status.History.MaxBytes)
+	for i := 0; i < partitions && status.History.MaxBytes > 0; i++ {
+		for _, r := range must(b.Peek("t", "", i, 0, event.MaxPage)) {
+			require.Equal(s.t, s.destination(r, partitions), i, r.Payload)
+			if r.Offset < must(b.Describe("t")).Partitions[i].Earliest {
+				o.history[r.Payload] = true
+			}
+			note(fmt.Sprint("log", s.sentTo[r.Payload], r.Key()), r.Payload, r.Attributes)
+		}
 	}
 	for _, key := range sceneKeys {
 		must(b.Send(s.t.Context(), "t", "new "+key, event.SendOptions{Key: key, Time: sceneTime}))
@@ -239,6 +276,11 @@ func TestCopy_ToOtherPartitionsKeepsKeysAndProgress(t *testing.T) {
 				copied++
 				got := s.finish(to, n)
 				require.Equal(t, wanted.Lists, got.Lists, "%d to %d partitions", s.partitions, n)
+				for payload := range wanted.history {
+					require.True(t, got.history[payload], "%s is retained again", payload)
+				}
+				require.True(t, len(got.history) == len(wanted.history) || n%s.partitions != 0)
+				require.Empty(t, must(Check(t.Context(), to.Path, Options{})).Faults)
 				var restarted int64
 				for record, attempt := range wanted.attempts {
 					if got.attempts[record] != attempt {
@@ -367,6 +409,51 @@ func TestCopy_ToOtherPartitionsKeepsIDs(t *testing.T) {
 	}
 	assert.False(t, send("handled", 0).Duplicate)
 	assert.True(t, must(b.Cancel("t", "delayed")))
+}
+
+// The second copy must know as well as the first which records have come from the history.
+func TestCopy_ToOtherPartitionsKeepsNoIDOfTheHistory(t *testing.T) {
+	groups := map[string]event.Order{"g": event.ByKey}
+	source, b := withTopic(t, file.Options{}, 1, groups)
+	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
+	must(b.SetIDWindow("t", 0))
+	isDuplicate := func(id string) bool {
+		return must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: id, Key: "b"})).Duplicate
+	}
+	for _, id := range []string{"settled", "replayed", "held back"} {
+		isDuplicate(id)
+		settleNext(b, "g", event.Ack, 0)
+	}
+	must(b.Seek("t", "g", 0, 1))
+	isDuplicate("new")
+	settleNext(b, "g", event.Retry, time.Hour)
+	must(b.NextAt("t", "g", "m", nil, 1, sceneTime))
+
+	first := copyTo(t, source, newFile(t), Changes{Partitions: &Partitions{"t": 3}})
+	b = withPartitions(t, first, 2, groups)
+	for _, id := range []string{"settled", "replayed", "held back", "new"} {
+		assert.Equal(t, id == "new", isDuplicate(id), id)
+	}
+}
+
+func TestCopy_ToFewerPartitionsPutsTheHistoryBetweenOlderAndRetainedRecords(t *testing.T) {
+	source, b := withTopic(t, file.Options{}, 3, map[string]event.Order{"g": event.ByPartition})
+	must(b.Publish("t", 2, "dead"))
+	settleNext(b, "g", event.Reject, 0)
+	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
+	for _, partition := range []int{1, 0} {
+		must(b.Publish("t", partition, fmt.Sprint("settled in ", partition)))
+		settleNext(b, "g", event.Ack, 0)
+	}
+	must(b.Publish("t", 0, "retained"))
+
+	b = withPartitions(t, source, 1, nil)
+	var got []string
+	for _, r := range must(b.Peek("t", "", 0, 0, 9)) {
+		got = append(got, r.Payload)
+	}
+	assert.Equal(t, []string{"settled in 1", "settled in 0", "retained"}, got)
+	assert.EqualValues(t, 2, must(b.History("t")).Records)
 }
 
 func TestCopy_ToFewerPartitionsPutsAFailingRecordFirst(t *testing.T) {

@@ -1,9 +1,9 @@
 // Package transfer backs up, restores and copies brokers between files and clusters, while they are in use. It also
 // checks and salvages damaged files.
 //
-// A copy has the state of one instant: the records with their offsets, delayed records, the progress, attempts and
-// counters of the groups, and their dead letters. It has no members and no deliveries in flight, and no attempt
-// has counted for them. What happens in the source later is not in the copy, so stop senders and workers
+// A copy has the state of one instant: the records with their offsets, delayed records, histories, the progress,
+// attempts, pauses and counters of the groups, and their dead letters. It has no members and no deliveries in flight,
+// and no attempt has counted for them. What happens in the source later is not in the copy, so stop senders and workers
 // before you move a broker.
 //
 // The target gets everything or nothing. A broker that has topics is never overwritten.
@@ -60,7 +60,8 @@ type Changes struct {
 //
 // A record moves to the new partition of its key. A record without a key, or in another partition than its key's, moves
 // to its old partition modulo the new number. Each key keeps its order, and each group gets exactly the records that it
-// has not settled. Records and dead letters get new offsets, above their partition's old offsets.
+// has not settled. The history moves likewise. Records and dead letters get new offsets, above their partition's old
+// offsets.
 type Partitions map[string]int
 
 // Repartitioned says what [Partitions] has changed.
@@ -104,6 +105,11 @@ type Contents struct {
 	Delayed     int64 `json:"delayed"`
 	DeadLetters int64 `json:"dead_letters"` // including those that are being redelivered
 	Bytes       int64 `json:"bytes"`        // the bytes that count for the option MaxBytes
+
+	// History counts the settled records that the topics keep. They are not part of Records and Bytes.
+	History      int64 `json:"history"`
+	HistoryBytes int64 `json:"history_bytes"`
+	Paused       int   `json:"paused"` // the number of paused groups
 }
 
 // A TargetError is an error of the target, or of its settings. All other errors are those of the source.
@@ -131,8 +137,8 @@ func Backup(ctx context.Context, from Home, path string, o Options) (Summary, er
 //
 // Beside the errors of the connections and of ctx, it fails with
 //   - [broker.ErrInvalidArgument] if the target has topics, if it has an empty broker with other settings, if the data
-//     does not fit the settings, if a file would have to hold messages, or if new partitions cannot keep the
-//     progress of every group, which a multiple of the old number always can;
+//     does not fit the settings, if a file would have to hold messages, or a cluster a history without a size, or if
+//     new partitions cannot keep the progress of every group, which a multiple of the old number always can;
 //   - [broker.ErrInUse] if the target is a file that is open;
 //   - [broker.ErrDiskFull] if the copy exceeds the target's disk, or a quota that its NATS servers report;
 //   - [broker.ErrDamaged] if the source is damaged.

@@ -181,6 +181,11 @@ func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
 		"not valid UTF-8": {func(b *event.Broker) {
 			send(b, 1, "\xff", event.SendOptions{})
 		}, Changes{Binary: new(false)}},
+		`a record in the history of topic "t" does not fit`: {func(b *event.Broker) {
+			must(b.Retain("t", event.Retention{MaxBytes: 1000}))
+			send(b, 1, "\xff", event.SendOptions{})
+			must(b.CreateGroupAt("t", "g", event.End))
+		}, Changes{Binary: new(false)}},
 		"wrong character": {func(b *event.Broker) { must(b.CreateGroup("t", "a.b")) },
 			Changes{KafkaLimits: new(false)}},
 		"is 56, but the source stores 57": {func(b *event.Broker) {
@@ -202,6 +207,24 @@ func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
 			require.ErrorContains(t, err, text)
 			require.Empty(t, filesOf(to), text)
 		}
+	}
+}
+
+// MV-03
+func TestCopy_CountsTheHistoryForNoLimit(t *testing.T) {
+	source, b := withTopic(t, file.Options{}, 1, nil)
+	must(b.Retain("t", event.Retention{Duration: time.Hour}))
+	for range 3 {
+		must(b.Publish("t", 0, "x"))
+	}
+	must(b.CreateGroupAt("t", "g", event.End))
+	must(b.Pause("t", "g"))
+	must(b.Publish("t", 0, "x"))
+	const size = broker.RecordBytes + 1
+	want := &Contents{Topics: 1, Groups: 1, Records: 1, Bytes: size, History: 3, HistoryBytes: 3 * size, Paused: 1}
+	for _, from := range []Home{source, asArchive(t, source)} {
+		changes := Changes{Capacity: new(1), MaxBytes: new(int64(size))}
+		assert.Equal(t, want, must(Copy(t.Context(), from, newFile(t), changes, Options{})).Event)
 	}
 }
 

@@ -89,11 +89,15 @@ type workload struct {
 	results []string
 }
 
-// work makes the calls of a phase, and returns their results. It leaves members with records in flight.
+// work makes the calls of a phase, and returns their results. It leaves members with records in flight, and a
+// paused group.
 func work(b *event.Broker, seed, phase int) []string {
 	w := &workload{b, rand.New(rand.NewPCG(uint64(seed), uint64(phase))), time.UnixMilli(int64(1e6 + phase*steps*5)),
 		map[string][]event.ConsumerRecord{}, nil}
 	w.note(b.Create("t", partitions))
+	if phase == 0 {
+		w.note(b.Retain("t", event.Retention{MaxBytes: 2000}))
+	}
 	for _, group := range []string{"plain", "keyed", "slow"} {
 		w.describe(group)
 		w.note(b.JoinWith("t", group, "m",
@@ -101,8 +105,12 @@ func work(b *event.Broker, seed, phase int) []string {
 	}
 	for range steps {
 		w.now = w.now.Add(5 * time.Millisecond)
-		w.step([]string{"plain", "plain", "keyed", "keyed", "slow"}[w.IntN(5)])
+		group := []string{"plain", "plain", "keyed", "keyed", "slow"}[w.IntN(5)]
+		if w.step(group); w.IntN(10) == 0 {
+			w.operate(group)
+		}
 	}
+	w.note(b.Pause("t", "slow"))
 	return w.results
 }
 
@@ -162,12 +170,37 @@ func (w *workload) step(group string) {
 	}
 }
 
+// operate keeps the history so small that its pieces do not depend on the blocks of a file (EX-46).
+func (w *workload) operate(group string) {
+	start := []event.Start{event.Oldest, event.End, event.StartAt(w.now.Add(-300 * time.Millisecond))}[w.IntN(3)]
+	switch n := w.IntN(20); {
+	case n < 2:
+		w.note(w.Pause("t", group))
+	case n < 11:
+		w.note(w.Resume("t", group))
+		w.note(w.Resume("t", "slow"))
+	case n < 13:
+		w.note(w.Retain("t", []event.Retention{{}, {MaxBytes: 1000}, {Duration: time.Hour, MaxBytes: 8000}}[w.IntN(3)]))
+	case n < 16:
+		w.note(w.SeekTo("t", group, start))
+	case n < 17:
+		w.note(w.Seek("t", group, 1, must(w.History("t")).Oldest[1]))
+	case n < 18:
+		w.note(w.CreateGroupAt("t", "late", start))
+	default:
+		w.note(w.DeleteGroup("t", "late"))
+	}
+}
+
 // nextPhase returns what the next phase gets from a broker, and what is left after it.
 func nextPhase(t *testing.T, h Home, seed int) []string {
 	b := open(t, h)
 	defer b.Close() //nolint:errcheck // always nil
 	w := &workload{Broker: b, results: work(b, seed, 1)}
 	for _, group := range []string{"plain", "keyed", "slow"} {
+		w.note(b.Resume("t", group)) // the time of a new pause differs
+	}
+	for _, group := range []string{"plain", "keyed", "slow", ""} {
 		w.describe(group)
 		for partition := range partitions {
 			for _, r := range must(b.Peek("t", group, partition, 0, event.MaxPage)) {

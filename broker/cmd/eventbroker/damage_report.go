@@ -38,15 +38,22 @@ func describeDamage(h home, d transfer.Damage) string {
 		faults = append(faults[:shownFaults:shownFaults], "and "+figure.Number(len(faults)-shownFaults)+" more")
 	}
 	text := paragraph(h.String()+" is damaged:", faults)
-	if lost := listLost(d); len(lost) > 0 {
+	lost, ofHistory := listLost(d)
+	switch {
+	case len(lost) > 0:
 		text += "\n" + paragraph("Lost (a record is listed for each group that still needed it):", lost)
-	} else {
+	case len(ofHistory) > 0:
+		text += "\nNo record that a group still needs is lost.\n"
+	default:
 		text += "\nNo record is lost.\n"
+	}
+	if len(ofHistory) > 0 {
+		text += "\n" + paragraph("Lost from the history, so they cannot be replayed:", ofHistory)
 	}
 	var changes []string
 	if d.Undone != nil {
 		changes = append(changes, fmt.Sprintf("%s, only new topics, groups and records are kept; "+
-			"records that were settled then come again, and those that were sent then may get other offsets",
+			"records that were settled or skipped then come again, and those that were sent then may get other offsets",
 			describePeriod(*d.Undone)))
 	}
 	for _, r := range d.Renumbered {
@@ -63,7 +70,7 @@ func paragraph(heading string, lines []string) string {
 	return heading + "\n  " + strings.Join(lines, "\n  ") + "\n"
 }
 
-func listLost(d transfer.Damage) (lines []string) {
+func listLost(d transfer.Damage) (lines, ofHistory []string) {
 	for _, loss := range d.Losses {
 		where := fmt.Sprintf("topic %s, partition %d", loss.Topic, loss.Partition)
 		if loss.Kind == transfer.LostIDs {
@@ -72,7 +79,11 @@ func listLost(d transfer.Damage) (lines []string) {
 		if loss.Group != "" {
 			where += ", group " + loss.Group
 		}
-		lines = append(lines, where+": "+describeLoss(loss))
+		if line := where + ": " + describeLoss(loss); loss.Kind == transfer.LostHistory {
+			ofHistory = append(ofHistory, line)
+		} else {
+			lines = append(lines, line)
+		}
 	}
 	for _, gap := range d.Gaps {
 		lines = append(lines, fmt.Sprintf("whatever was sent or changed %s", describePeriod(gap)))
@@ -80,7 +91,7 @@ func listLost(d transfer.Damage) (lines []string) {
 	if d.Dropped > 0 {
 		lines = append(lines, figure.Count(d.Dropped, "later record")+" that waited for room, or lack their topic")
 	}
-	return lines
+	return lines, ofHistory
 }
 
 func describeLoss(loss transfer.Loss) string {

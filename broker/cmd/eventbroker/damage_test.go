@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/event"
 )
 
 // The payloads are so long that each block has two of them.
@@ -52,6 +53,30 @@ func TestCheckAndSalvage(t *testing.T) {
 
 	ok(t, "seek", "orders.db", "orders", "billing", "--to", "2", "--yes")
 	assert.Regexp(t, `(?s)problems:\n\nDAMAGED: .* eventbroker check orders.db\n`, ok(t, "status", "orders.db"))
+}
+
+func TestSalvage_TellsTheHistoryApart(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	_, err := f.Retain("orders", event.Retention{MaxBytes: 1 << 20})
+	require.NoError(t, err)
+	for i := range 6 {
+		f.send("", fmt.Sprint("order ", i, strings.Repeat(".", 40_000)))
+	}
+	ok(t, "seek", f.home, "orders", "billing", "--to", "5", "--yes")
+	_, err = f.Pause("orders", "billing")
+	require.NoError(t, err)
+	require.NoError(t, f.Close())
+	content, err := os.ReadFile(f.home)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(f.home, bytes.ReplaceAll(content, []byte("order 1"), []byte("order 7")), 0))
+
+	out := ok(t, "salvage", f.home, f.home+".new")
+	assert.Contains(t, out, "\nNo record that a group still needs is lost.\n\n"+
+		"Lost from the history, so they cannot be replayed:\n"+
+		"  topic orders, partition 0: 2 records, offsets 0 through 1")
+	assert.NotContains(t, out, "Different in the new broker")
+	assert.Contains(t, out, " 1 record, 0 delayed, 0 dead letters\n"+
+		"  history:        3 settled records\n  paused:         1 group\n")
 }
 
 func TestCheck_OfOtherFiles(t *testing.T) {

@@ -25,9 +25,9 @@ func (a *app) backupCommand() *cobra.Command {
 		Use:   "backup BROKER FILE",
 		Short: "save one instant of a broker that is in use",
 		Long: `backup saves the state of one instant while the broker is in use: records,
-offsets, attempts, delayed records and dead letters, and the message broker of a
-cluster. Records in flight count as not yet taken. The file of a broker grows
-meanwhile, because it reuses no space during a backup.
+offsets, attempts, delayed records, dead letters and histories, and the message
+broker of a cluster. Records in flight count as not yet taken. The file of a broker
+grows meanwhile, because it reuses no space during a backup.
 
 It replaces an earlier backup at FILE when the new one is complete, and no other file.
 If FILE is -, the backup goes to standard output, and the report to standard error.
@@ -221,6 +221,12 @@ func listContents(s transfer.Summary) (lines string) {
 		lines += fmt.Sprintf("\n  event broker:   %s, %s, %s, %s delayed, %s",
 			figure.Count(c.Topics, "topic"), figure.Count(c.Groups, "group"),
 			figure.Count(c.Records, "record"), figure.Number(c.Delayed), figure.Count(c.DeadLetters, "dead letter"))
+		if c.History > 0 {
+			lines += "\n  history:        " + figure.Count(c.History, "settled record")
+		}
+		if c.Paused > 0 {
+			lines += "\n  paused:         " + figure.Count(c.Paused, "group")
+		}
 	}
 	if n := s.Repartitioned.Topics; n > 0 {
 		lines += fmt.Sprintf("\n  new partitions and offsets in %s", figure.Count(n, "topic"))

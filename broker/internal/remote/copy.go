@@ -21,6 +21,9 @@ type Counts struct {
 	Topics, Groups                int
 	Records, Delayed, DeadLetters int64
 	Bytes                         int64 // that count for the option MaxBytes
+
+	History, HistoryBytes int64 // are not in Records and Bytes
+	Paused                int   // the part of Groups that is paused
 }
 
 // A Copyable is a state machine whose topics can be copied to another home.
@@ -34,8 +37,8 @@ type Copyable interface {
 	// [broker.ErrDamaged], and the state machine is unchanged.
 	Import(snapshot any) error
 	// Fit reads all records, and fails with [broker.ErrInvalidArgument] unless a broker with these settings can hold
-	// them. It leaves MaxBytes to the caller, because a broker may exceed that limit. A [FileMachine] then saves its
-	// state for these settings, and must get no further call.
+	// them. It leaves MaxBytes to the caller, because a broker may exceed that limit. It fails like Import if a history
+	// contradicts its records. A [FileMachine] then saves its state for these settings, and must get no further call.
 	Fit(Settings) (Counts, error)
 }
 
@@ -70,6 +73,12 @@ func CatchBlockError(err *error) {
 	default:
 		panic(p)
 	}
+}
+
+// A ClusterFitter is a [FileMachine] that is being copied.
+type ClusterFitter interface {
+	// FitCluster fails with [broker.ErrInvalidArgument] if the state has something that only a file can hold.
+	FitCluster() error
 }
 
 // A Repartitioner is a [FileMachine] that is being copied.

@@ -61,8 +61,8 @@ type Damage struct {
 	Losses []Loss `json:"losses"`
 	// Gaps are the periods whose calls may be lost. The records that these calls have sent cannot be listed.
 	Gaps []Period `json:"gaps"`
-	// Undone is the period of which only new topics, groups and records are kept, or nil. So the groups get again
-	// what they have settled in this period, and its records may get other offsets.
+	// Undone is the period of which only new topics, groups and records, pauses, and limits are kept, or nil. So the
+	// groups get again what they have settled or skipped in this period, and its records may get other offsets.
 	Undone *Period `json:"undone"`
 	// Dropped counts the records of that period that are lost, because they had to wait for room and may have been
 	// refused, or because their topic is lost.
@@ -81,7 +81,7 @@ type Period struct {
 type Loss struct {
 	Kind      LossKind `json:"kind"`
 	Topic     string   `json:"topic"`
-	Group     string   `json:"group,omitempty"` // empty for delayed records, and if the topic has no group
+	Group     string   `json:"group,omitempty"` // empty for delayed records and the history, and without groups
 	Partition int      `json:"partition"`
 	Count     int64    `json:"count"`
 
@@ -97,6 +97,7 @@ type LossKind string
 // The kinds of losses.
 const (
 	LostRecords     LossKind = "records"      // exactly those with the Offsets
+	LostHistory     LossKind = "history"      // likewise, but all groups had settled them
 	LostHeldBack    LossKind = "held_back"    // records of one key that are among the Offsets
 	LostDelayed     LossKind = "delayed"      // records that are due within a period
 	LostDeadLetters LossKind = "dead_letters" // including those that were being redelivered

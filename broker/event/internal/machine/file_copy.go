@@ -1,6 +1,8 @@
 package machine
 
 import (
+	"time"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/snapshot"
@@ -26,6 +28,9 @@ func (m *fileMachine) Import(from any) error {
 	return nil
 }
 
+// FitCluster implements [remote.ClusterFitter].
+func (m *fileMachine) FitCluster() error { return snapshot.FitCluster(m.core.Snapshot()) }
+
 // Repartition implements [remote.Repartitioner]. The other topics stay in their blocks.
 func (m *fileMachine) Repartition(partitions map[string]int, wanted remote.Settings) (remote.Repartitioned, error) {
 	replicated, err := core.NewReplicated(wanted.Limit, broker.Options(wanted.Limits), m.blocks)
@@ -33,7 +38,9 @@ func (m *fileMachine) Repartition(partitions map[string]int, wanted remote.Setti
 		return remote.Repartitioned{}, err
 	}
 	file := m.core.SnapshotFile()
-	r := snapshot.Repartitioning{Partitions: partitions, Capacity: wanted.Limit, PartitionOf: core.PartitionOf}
+	r := snapshot.Repartitioning{
+		Partitions: partitions, Capacity: wanted.Limit, PartitionOf: core.PartitionOf, Now: time.Now().UnixMilli(),
+	}
 	if err := r.Apply(file, m.blocks); err != nil {
 		return remote.Repartitioned{}, err
 	}

@@ -26,6 +26,7 @@ func richSnapshot(t *testing.T) []byte {
 	b, d, _ := connectDirectly(importSettings.Limit, event.Options(importSettings.Limits))
 	now := time.UnixMilli(1000)
 	block.Must(b.Create("t", 2))
+	block.Must(b.Retain("t", event.Retention{Duration: time.Hour, MaxBytes: 300}))
 	block.Must(b.JoinWith("t", "p", "m", event.Rules{}))
 	block.Must(b.JoinWith("t", "k", "m", event.Rules{Order: event.ByKey}))
 	for i := range 8 {
@@ -45,6 +46,9 @@ func richSnapshot(t *testing.T) []byte {
 		block.Must(b.Redeliver("t", group, event.Deliveries(block.Must(b.DeadLetters("t", group)))[1:]))
 		block.Must(b.NextAt("t", group, "m", nil, 4, now))
 	}
+	block.Must(b.Seek("t", "p", 1, 0))
+	block.Must(b.Pause("t", "p"))
+	require.Positive(t, block.Must(b.Describe("t")).Partitions[1].Earliest, "the group is in the history")
 	return codec.Latest.Append(nil, d.machine.Snapshot())
 }
 
@@ -109,6 +113,7 @@ func useUp(t *testing.T, b *event.Broker, m remote.Machine) {
 			_, _ = b.Send(t.Context(), topic, "", event.SendOptions{ID: id}) // the topic may be full
 		}
 		for _, g := range status.Groups {
+			block.Must(b.Resume(topic, g.Name))
 			block.Must(b.Pending(topic, g.Name, event.MaxPage))
 			block.Must(b.JoinWith(topic, g.Name, "m", event.Rules{Order: g.Order}))
 			block.Must(b.Redeliver(topic, g.Name, event.Deliveries(block.Must(b.Failures(topic, g.Name)))))
@@ -122,6 +127,10 @@ func useUp(t *testing.T, b *event.Broker, m remote.Machine) {
 				require.NoError(t, machine.CheckInvariants(m))
 			}
 		}
+		block.Must(b.CreateGroupAt(topic, "new", 1))
+		block.Must(b.Retain(topic, event.Retention{}))
+		block.Must(b.SeekTo(topic, "new", event.End))
+		require.NoError(t, machine.CheckInvariants(m))
 	}
 }
 
@@ -149,4 +158,10 @@ func TestImport_RefusesAMalformedSnapshotOrKeepsTheInvariants(t *testing.T) {
 	require.Equal(t, 1, accepted)
 	eachFault(reflect.ValueOf(&rich).Elem(), "snapshot", try)
 	require.Positive(t, refused)
+
+	rich.Topics["t"].History.MaxBytes = 0
+	_, d, _ := connectDirectly(importSettings.Limit, event.Options(importSettings.Limits))
+	require.NoError(t, d.machine.Import(&rich))
+	_, err := d.machine.Fit(importSettings)
+	require.ErrorContains(t, err, `topic "t" is limited only by time`)
 }

@@ -104,5 +104,9 @@ func (m *stateMachine) Import(from any) error {
 }
 
 func (m *stateMachine) Fit(wanted remote.Settings) (remote.Counts, error) {
-	return snapshot.Fit(m.core.SnapshotFile(), nil, wanted, false)
+	file := m.core.SnapshotFile()
+	if err := snapshot.FitCluster(file.Image); err != nil {
+		return remote.Counts{}, err
+	}
+	return snapshot.Fit(file, nil, wanted, false)
 }

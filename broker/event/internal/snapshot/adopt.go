@@ -75,6 +75,9 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 	if len(t.Arrivals) != 0 && len(t.Arrivals) != s.partitions {
 		return malformed("list of arrivals")
 	}
+	if t.History != nil && !validHistory(t.History, s.partitions) {
+		return malformed("history")
+	}
 	t.CrampedUntil = 0
 	for _, name := range slices.Sorted(maps.Keys(t.Groups)) {
 		if err := anyName.CheckName("group", name); err != nil {
@@ -87,7 +90,7 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 		t.Groups[name] = g
 	}
 	for i := range t.Partitions {
-		if err := checkPartition(t, i, blocks.Log(i).Len()); err != nil {
+		if err := checkPartition(&topicReader{topic: *t, blocks: blocks}, i); err != nil {
 			return fmt.Errorf("partition %d: %w", i, err)
 		}
 	}
@@ -104,18 +107,27 @@ func adoptTopic(t *stored.Topic, blocks stored.TopicBlocks, s scope) error {
 	return nil
 }
 
-func checkPartition(t *stored.Topic, partition, inBlocks int) error {
-	p := t.Partitions[partition]
-	if slices.ContainsFunc(p.Records, isMalformed) {
+func checkPartition(t *topicReader, partition int) error {
+	first := t.first(partition)
+	switch {
+	case slices.ContainsFunc(t.topic.Partitions[partition].Records, isMalformed):
 		return malformed("record")
+	case !areCounts(first):
+		return malformed("offset")
+	case !t.validPieces(partition):
+		return malformed("history")
 	}
-	var committed []int64
-	for _, g := range t.Groups {
-		committed = append(committed, g.Places[partition].Committed)
+	earliest := t.earliest(partition)
+	isNeeded := len(t.topic.Groups) == 0 // the earliest retained record
+	for _, g := range t.topic.Groups {
+		committed := g.Places[partition].Committed
+		hasLateReplays := len(g.Windows) > 0 && g.Windows[partition].Replays > earliest
+		if committed < first || committed > t.end(partition) || hasLateReplays {
+			return malformed("offset")
+		}
+		isNeeded = isNeeded || committed <= earliest
 	}
-	end := p.Base + int64(len(p.Records))
-	first := p.Base - int64(inBlocks)
-	if !areCounts(first) || len(committed) > 0 && (slices.Min(committed) != first || slices.Max(committed) > end) {
+	if !isNeeded {
 		return malformed("offset")
 	}
 	return nil
@@ -190,6 +202,9 @@ func adoptGroup(g *stored.Group, s scope) error {
 	if c := g.Tally; c != nil && (!areCounts(c.Acknowledged, c.Failed, c.FailedAt) || !isReason(c.Reason)) {
 		return malformed("counter")
 	}
+	if !areCounts(g.PausedSince) {
+		return malformed("pause")
+	}
 	return nil
 }
 
@@ -255,7 +270,7 @@ func adoptWindow(w *stored.Window, p *stored.Progress) error {
 			w.Bytes += h.Record.Size()
 		}
 	}
-	if len(w.Slots) > base.MaxEntries || last > w.Last || !areCounts(w.Last) {
+	if len(w.Slots) > base.MaxEntries || last > w.Last || !areCounts(w.Last, w.Replays) {
 		return malformed("number of records in its window")
 	}
 	return nil

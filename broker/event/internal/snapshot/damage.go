@@ -69,9 +69,8 @@ func (s *salvager) lose(loss remote.Loss) {
 	}
 }
 
-// loseRecords reports the records with these offsets, which are sorted.
-func (s *salvager) loseRecords(group string, partition int, offsets []remote.Range, sent remote.Period) {
-	loss := remote.Loss{Kind: remote.LostRecords, Group: group, Partition: partition, Sent: sent}
+// loseRecords reports the loss with these offsets, which are sorted.
+func (s *salvager) loseRecords(loss remote.Loss, offsets []remote.Range) {
 	for _, r := range offsets {
 		loss.Offsets = appendRange(loss.Offsets, r)
 		loss.Count += size(r)
@@ -80,6 +79,19 @@ func (s *salvager) loseRecords(group string, partition int, offsets []remote.Ran
 }
 
 func size(r remote.Range) int64 { return r.Last - r.First + 1 }
+
+// splitRanges returns the numbers of sorted ranges that are below the limit, and the rest.
+func splitRanges(ranges []remote.Range, limit int64) (below, rest []remote.Range) {
+	for _, r := range ranges {
+		if r.First < limit {
+			below = append(below, remote.Range{First: r.First, Last: min(r.Last, limit-1)})
+		}
+		if r.Last >= limit {
+			rest = append(rest, remote.Range{First: max(r.First, limit), Last: r.Last})
+		}
+	}
+	return below, rest
+}
 
 // appendRange joins the range to the last one if they touch.
 func appendRange(ranges []remote.Range, r remote.Range) []remote.Range {
@@ -120,7 +132,8 @@ func endAt(q *block.Queue, end int64) {
 	}
 }
 
-// salvageLog keeps the offsets of the partition if it loses only its earliest records.
+// salvageLog keeps the offsets of the partition if it loses only its first records. That also holds for the history:
+// to close a hole, its older records would need offsets that windows, dead letters and users know for other records.
 func (s *salvager) salvageLog(partition int, groups []string) {
 	old := s.blocks.Records[partition]
 	log, lost := s.salvageQueue(&old)
@@ -131,27 +144,72 @@ func (s *salvager) salvageLog(partition int, groups []string) {
 		From:  s.timeAt(partition, lost[0].First-1),
 		Until: s.timeAt(partition, lost[len(lost)-1].Last+1),
 	}
+	ofHistory, retained := splitRanges(lost, s.earliest(partition))
+	s.loseRecords(remote.Loss{Kind: remote.LostHistory, Partition: partition, Sent: sent}, ofHistory)
+	loss := remote.Loss{Kind: remote.LostRecords, Partition: partition, Sent: sent}
 	if len(groups) == 0 {
-		s.loseRecords("", partition, lost, sent)
+		s.loseRecords(loss, retained)
 	}
 	p := &s.topic.Partitions[partition]
-	var shift int64
+	move := offsetMove{lost: lost}
 	if lost[len(lost)-1].First != old.First {
-		end := p.Base + int64(len(p.Records))
+		end := s.end(partition)
 		from := old.First
 		if lost[0].First == from {
 			from = lost[0].Last + 1
 		}
 		s.report.Renumbered = append(s.report.Renumbered,
 			remote.Renumbering{Topic: s.name, Partition: partition, From: from, To: end})
-		shift = end - log.First
-		endAt(&log, log.End+shift)
-		p.Base += shift
+		move.shift = end - log.First
+		endAt(&log, log.End+move.shift)
+		p.Base += move.shift
 	}
 	s.blocks.Records[partition] = log
+	s.movePieces(partition, old.First, move)
 	for _, name := range groups {
-		s.loseRecords(name, partition, s.moveGroup(name, partition, lost, shift), sent)
+		loss.Group = name
+		s.loseRecords(loss, s.moveGroup(name, partition, move))
 	}
+}
+
+// An offsetMove says how the offsets of a partition change.
+type offsetMove struct {
+	lost  []remote.Range // sorted
+	shift int64          // of the partition's end
+}
+
+// newOffset returns the new offset of the first record that is left from an old offset on.
+func (m offsetMove) newOffset(old int64) int64 {
+	offset := old + m.shift
+	for _, r := range m.lost {
+		offset += max(r.Last+1-max(r.First, old), 0)
+	}
+	return offset
+}
+
+// movePieces fits the history to the partition's new log. first is the offset at which the old log began.
+func (s *salvager) movePieces(partition int, first int64, move offsetMove) {
+	if s.topic.History == nil {
+		return
+	}
+	var left []stored.Piece
+	for _, p := range s.pieces(partition) {
+		oldCount := p.End - first
+		begin := move.newOffset(first)
+		first = p.End
+		if p.End = move.newOffset(p.End); p.End == begin {
+			continue
+		}
+		if p.End-begin < oldCount {
+			p.Bytes = 0
+			for record := range s.records(partition, begin, p.End) {
+				p.Bytes += int64(record.Size())
+			}
+		}
+		left = append(left, p)
+	}
+	s.topic.History.Partitions[partition] = left
+	s.topic.History = unlessUnused(s.topic.History)
 }
 
 // timeAt returns the time of an intact record of the partition's blocks, or zero if they have no such offset.
@@ -164,22 +222,19 @@ func (s *salvager) timeAt(partition int, offset int64) time.Time {
 }
 
 // moveGroup gives the group the new offset of its next record, and returns the lost records that it has not passed.
-func (s *salvager) moveGroup(name string, partition int, lost []remote.Range, shift int64) (ahead []remote.Range) {
+func (s *salvager) moveGroup(name string, partition int, move offsetMove) (ahead []remote.Range) {
 	g := s.topic.Groups[name]
 	p := &g.Places[partition]
-	for _, r := range lost {
-		if r.Last >= p.Committed {
-			r.First = max(r.First, p.Committed)
-			ahead = append(ahead, r)
-			shift += size(r)
-		}
-	}
+	_, ahead = splitRanges(move.lost, p.Committed)
 	if len(ahead) > 0 && ahead[0].First == p.Committed {
 		p.Failures = 0
 		g.Suspects &^= base.Bit(partition)
 		g.Resting &^= base.Bit(partition)
 	}
-	p.Committed += shift
+	if len(g.Windows) > 0 && g.Windows[partition].Replays > p.Committed {
+		g.Windows[partition].Replays = move.newOffset(g.Windows[partition].Replays)
+	}
+	p.Committed = move.newOffset(p.Committed)
 	s.topic.Groups[name] = g
 	return ahead
 }

@@ -120,7 +120,7 @@ func (s *salvager) salvageWindow(name string, g *stored.Group, partition int) (h
 		return false
 	}
 	slices.SortFunc(lost, func(a, b remote.Range) int { return cmp.Compare(a.First, b.First) })
-	s.loseRecords(name, partition, lost, remote.Period{})
+	s.loseRecords(remote.Loss{Kind: remote.LostRecords, Group: name, Partition: partition}, lost)
 	w.Slots = left
 	s.recountWindow(w)
 	return true

@@ -24,12 +24,13 @@ func (s *salvager) salvageIDs(losses []remote.Loss, firstKept []int64) {
 			hasLostRecords[loss.Partition] = true
 			isIntact = false
 		}
+		isIntact = isIntact && loss.Kind != remote.LostHistory // the retained records may have new offsets
 	}
 	if isIntact {
 		return
 	}
 	s.readIDs(firstKept, func(b stored.IDBlock) bool { return s.isDamaged(b.Block) })
-	lost, restored := s.relocateIDs(func(p stored.IDPlace) bool {
+	lost, restored := relocateIDs(ids, s.keptIDs(), func(p stored.IDPlace) bool {
 		return !p.Gone && hasLostRecords[p.Partition] && p.Offset >= firstKept[p.Partition]
 	})
 	s.addDelayedIDs()

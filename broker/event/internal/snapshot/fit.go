@@ -38,12 +38,27 @@ func Fit(
 		if c.err != nil {
 			return remote.Counts{}, fmt.Errorf("a record of topic %q does not fit: %w", t.name, c.err)
 		}
+		if err := c.addHistory(t); err != nil {
+			return remote.Counts{}, err
+		}
 		t.countFreed()
 		t.blocks.Bytes = c.bytes
 		t.blocks.OfLetters = c.deadLetterBytes
 		file.Shelved[t.name] = t.blocks
 	}
 	return counts, nil
+}
+
+// FitCluster fails if the state has something that only a file can hold (EX-46). It reads no record.
+func FitCluster(state *stored.State) error {
+	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
+		if h := state.Topics[name].History; h != nil && h.Duration != 0 && h.MaxBytes == 0 {
+			return base.Invalid("target", "is a cluster, whose replicas hold a history in memory, but the history of "+
+				"topic %q is limited only by time; first give it a size with retain, in the source or in a file "+
+				"that you restore from it", name)
+		}
+	}
+	return nil
 }
 
 func checkNames(topics []*topicReader, limits *broker.Limits) error {
@@ -74,7 +89,7 @@ func checkCapacity(topics []*topicReader, capacity int) error {
 			}
 		}
 		for i := range t.topic.Partitions {
-			check(t.retained(i), i, "records")
+			check(int(t.end(i)-t.earliest(i)), i, "records")
 			check(t.delayedCount(i), i, "delayed records")
 		}
 		for _, name := range slices.Sorted(maps.Keys(t.topic.Groups)) {
@@ -102,7 +117,7 @@ type counter struct {
 
 func (c *counter) addTopic(t *topicReader) {
 	for i := range t.topic.Partitions {
-		for record := range t.log(i) {
+		for record := range t.records(i, t.earliest(i), t.end(i)) {
 			c.counts.Records++
 			c.add(record, false)
 		}
@@ -120,11 +135,38 @@ func (c *counter) addTopic(t *topicReader) {
 	c.counts.Bytes += c.bytes
 }
 
+// addHistory fails if a piece contradicts its records, or if a record does not fit.
+func (c *counter) addHistory(t *topicReader) error {
+	for i := range t.topic.Partitions {
+		first := t.first(i)
+		for _, p := range t.pieces(i) {
+			var found stored.Piece
+			for record := range t.records(i, first, p.End) {
+				addToPiece(&found, record)
+				c.check(record)
+			}
+			if found.Bytes != p.Bytes || found.Latest > p.Latest {
+				return damaged(fmt.Errorf("topic %q: partition %d: %w", t.name, i, malformed("history")))
+			}
+			c.counts.History += p.End - first
+			c.counts.HistoryBytes += p.Bytes
+			first = p.End
+		}
+	}
+	if c.err != nil {
+		return fmt.Errorf("a record in the history of topic %q does not fit: %w", t.name, c.err)
+	}
+	return nil
+}
+
 func (c *counter) addGroup(t *topicReader, name string) {
 	for f := range t.deadLetters(name) {
 		c.add(stored.RecordOf(&f.Record), true)
 	}
 	g := t.topic.Groups[name]
+	if g.PausedSince != 0 {
+		c.counts.Paused++
+	}
 	for i := range g.Places {
 		c.counts.DeadLetters += int64(g.Places[i].Letters)
 		for record := range t.redeliveries(name, i) {
@@ -136,7 +178,7 @@ func (c *counter) addGroup(t *topicReader, name string) {
 	}
 }
 
-// addWindow counts a window. The records from the offset earliest on are also in the log, so they are counted already.
+// addWindow counts a window. The records from the offset earliest on are also retained, so they are counted already.
 func (c *counter) addWindow(t *topicReader, w *stored.Window, earliest int64) {
 	for i := range w.Slots {
 		e := &w.Slots[i]
@@ -159,6 +201,10 @@ func (c *counter) add(record stored.Record, isDeadLetter bool) {
 	if isDeadLetter {
 		c.deadLetterBytes += int64(record.Size())
 	}
+	c.check(record)
+}
+
+func (c *counter) check(record stored.Record) {
 	if c.err != nil {
 		return
 	}
@@ -174,12 +220,6 @@ func (r *topicReader) countFreed() {
 	r.blocks.Records = slices.Clone(r.blocks.Records) // a running broker shares the list
 	for i := range r.blocks.Records {
 		log := &r.blocks.Records[i]
-		log.Freed = 0
-		if len(log.Blocks) == 0 {
-			continue
-		}
-		for offset := log.Blocks[0].First; offset < log.First; offset++ {
-			log.Freed += stored.ReadRecord(r.from, log, r.name, i, offset).Size()
-		}
+		log.Freed = stored.BytesBefore(r.from, log, r.name, i)
 	}
 }

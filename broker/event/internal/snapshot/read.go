@@ -29,13 +29,14 @@ func readersOf(file *stored.File, from remote.BlockReader) (topics []*topicReade
 	return topics
 }
 
-// readAll puts all records and dead letters into the topic. After that, the reader must get no further call.
+// readAll puts all records and dead letters into the topic.
 func (r *topicReader) readAll() {
 	r.readAllButLogs()
 	for i := range r.topic.Partitions {
-		log := slices.AppendSeq(make([]stored.Record, 0, r.retained(i)), r.log(i))
-		r.topic.Partitions[i] = stored.Partition{Base: r.earliest(i), Records: log}
+		log := slices.AppendSeq(make([]stored.Record, 0, r.end(i)-r.first(i)), r.log(i))
+		r.topic.Partitions[i] = stored.Partition{Base: r.first(i), Records: log}
 	}
+	r.blocks = stored.TopicBlocks{}
 }
 
 // readAllButLogs puts the ids, the delayed records, the windows and the dead letters into the topic. After that, the
@@ -74,21 +75,49 @@ func (r *topicReader) wholeGroup(name string) stored.Group {
 	return g
 }
 
-// earliest returns the offset of the partition's earliest record, or its end if it is empty.
-func (r *topicReader) earliest(partition int) int64 {
+// first returns the offset at which the partition's log begins. The log has the history, and then the retained records.
+func (r *topicReader) first(partition int) int64 {
 	return r.topic.Partitions[partition].Base - int64(r.blocks.Log(partition).Len())
 }
 
-// retained returns the number of records in the partition.
-func (r *topicReader) retained(partition int) int {
-	return r.blocks.Log(partition).Len() + len(r.topic.Partitions[partition].Records)
+// earliest returns the offset of the partition's earliest retained record, or its end if it retains none.
+func (r *topicReader) earliest(partition int) int64 {
+	if pieces := r.pieces(partition); len(pieces) > 0 {
+		return pieces[len(pieces)-1].End
+	}
+	return r.first(partition)
 }
 
-// log yields the records of the partition in their order.
+// end returns the offset of the partition's next record.
+func (r *topicReader) end(partition int) int64 {
+	p := &r.topic.Partitions[partition]
+	return p.Base + int64(len(p.Records))
+}
+
+// pieces returns the history of the partition.
+func (r *topicReader) pieces(partition int) []stored.Piece {
+	if r.topic.History == nil {
+		return nil
+	}
+	return r.topic.History.Partitions[partition]
+}
+
+// record returns a record of the partition's log.
+func (r *topicReader) record(partition int, offset int64) stored.Record {
+	if p := &r.topic.Partitions[partition]; offset >= p.Base {
+		return p.Records[offset-p.Base]
+	}
+	return stored.ReadRecord(r.from, r.blocks.Log(partition), r.name, partition, offset)
+}
+
+// records yields the records of the partition's log from the offset first up to, but not including, end.
+func (r *topicReader) records(partition int, first, end int64) iter.Seq[stored.Record] {
+	return between(first, end, func(offset int64) stored.Record { return r.record(partition, offset) })
+}
+
+// log yields all records of the partition's log in their order.
 func (r *topicReader) log(partition int) iter.Seq[stored.Record] {
-	q := r.blocks.Log(partition)
-	read := func(offset int64) stored.Record { return stored.ReadRecord(r.from, q, r.name, partition, offset) }
-	return concat(between(q.First, q.End, read), slices.Values(r.topic.Partitions[partition].Records))
+	return r.records(partition, r.first(partition), r.end(partition))
 }
 
 // delayedCount returns the number of the partition's delayed records.

@@ -27,7 +27,7 @@ func (r *topicReader) mayBeRemembered(firstKept []int64) func(stored.IDPlace) bo
 	}
 }
 
-// firstKept returns for each partition an offset below which no record is in the log or in a window.
+// firstKept returns for each partition an offset below which no record keeps its id.
 func (r *topicReader) firstKept() []int64 {
 	first := make([]int64, len(r.topic.Partitions))
 	for i := range first {
@@ -38,9 +38,9 @@ func (r *topicReader) firstKept() []int64 {
 			for k := range w.Slots {
 				switch e := &w.Slots[k]; {
 				case !e.State.Letter:
-					first[i] = min(first[i], e.State.Offset)
+					first[i] = min(first[i], max(e.State.Offset, w.Replays))
 				case e.Shelved != nil || len(e.Backlog) > 0: // only a block may know the offsets
-					first[i] = 0
+					first[i] = min(first[i], w.Replays)
 				}
 			}
 		}
@@ -77,20 +77,23 @@ func newestIDs(all []stored.ID) []stored.ID {
 	return slices.CompactFunc(all, func(a, b stored.ID) bool { return a.Hash == b.Hash })
 }
 
-// relocateIDs gives the ids the positions that their records have now, after records were moved or lost. The topic
-// must have all ids in memory. An id whose record is not kept any more is forgotten if isLost is true for its old
-// place. relocateIDs returns how many those were, and how many ids it has added because their records had none.
-func (r *topicReader) relocateIDs(isLost func(stored.IDPlace) bool) (lost, added int64) {
-	ids := r.topic.IDs
-	if ids == nil {
-		return 0, 0
-	}
+// keptIDs returns the positions of the records that keep their ids.
+func (r *topicReader) keptIDs() map[stored.IDHash]position {
 	positions := map[stored.IDHash]position{}
 	for at, record := range r.keptRecords {
 		if hash := record.IDHash(); !hash.IsZero() {
 			positions[hash] = at
 		}
 	}
+	return positions
+}
+
+// relocateIDs gives the ids, which must all be in memory, the positions that their records have after a move or a loss.
+// An id without a position is forgotten if isLost is true for its old place. relocateIDs returns how many those were,
+// and how many ids it has added because their records had none. It uses up positions.
+func relocateIDs(
+	ids *stored.IDs, positions map[stored.IDHash]position, isLost func(stored.IDPlace) bool,
+) (lost, added int64) {
 	var all []stored.ID
 	add := func(id stored.ID, at position) {
 		id.Place.Partition = int32(at.partition)
@@ -119,17 +122,18 @@ func (r *topicReader) relocateIDs(isLost func(stored.IDPlace) bool) (lost, added
 	return lost, added
 }
 
-// keptRecords yields the records of the windows, without dead letters, and then those of the logs.
+// keptRecords yields the records of the windows, without dead letters and replays, and then the retained records.
 func (r *topicReader) keptRecords(yield func(position, stored.Record) bool) {
 	for _, name := range slices.Sorted(maps.Keys(r.topic.Groups)) {
 		for i, w := range r.topic.Groups[name].Windows {
 			for k := range w.Slots {
 				e := &w.Slots[k]
-				if !e.State.Letter && !yield(position{i, e.State.Offset}, r.entryRecord(e)) {
+				isKept := !e.State.Letter && e.State.Offset >= w.Replays
+				if isKept && !yield(position{i, e.State.Offset}, r.entryRecord(e)) {
 					return
 				}
 				for held := range r.heldBack(e) {
-					if !yield(position{i, held.Number}, held.Record) {
+					if held.Number >= w.Replays && !yield(position{i, held.Number}, held.Record) {
 						return
 					}
 				}
@@ -137,12 +141,10 @@ func (r *topicReader) keptRecords(yield func(position, stored.Record) bool) {
 		}
 	}
 	for i := range r.topic.Partitions {
-		offset := r.earliest(i)
-		for record := range r.log(i) {
-			if !yield(position{i, offset}, record) {
+		for offset := r.earliest(i); offset < r.end(i); offset++ {
+			if !yield(position{i, offset}, r.record(i, offset)) {
 				return
 			}
-			offset++
 		}
 	}
 }

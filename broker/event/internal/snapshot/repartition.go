@@ -17,6 +17,7 @@ type Repartitioning struct {
 	Partitions  map[string]int // by topic
 	Capacity    int            // of the new partitions
 	PartitionOf func(key string, partitions int) int
+	Now         int64 // in milliseconds since 1970, for the records that enter a history
 
 	Report remote.Repartitioned
 }
@@ -29,22 +30,20 @@ func (r *Repartitioning) Apply(file *stored.File, from remote.BlockReader) error
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(wanted)) {
-		old := topicReader{name, file.Image.Topics[name], file.Shelved[name], from}
+		old := &topicReader{name, file.Image.Topics[name], file.Shelved[name], from}
 		if len(old.topic.Partitions) == wanted[name] {
 			continue
 		}
 		old.readAll()
-		t, err := newTopicMove(r, name, old.topic, wanted[name]).run()
+		t, err := newTopicMove(r, old, wanted[name]).run()
 		if err != nil {
 			return err
 		}
-		moved := topicReader{name: name, topic: t}
-		moved.relocateIDs(func(stored.IDPlace) bool { return false })
 		s := scope{name, wanted[name], file.Image.Deliveries}
 		if err := adoptTopic(&t, stored.TopicBlocks{}, s); err != nil { // derives the counts
 			return damaged(fmt.Errorf("topic %q: %w", name, err))
 		}
-		if err := checkCapacity([]*topicReader{&moved}, r.Capacity); err != nil {
+		if err := checkCapacity([]*topicReader{{name: name, topic: t}}, r.Capacity); err != nil {
 			return fmt.Errorf("with the new number of partitions: %w", err)
 		}
 		file.Image.Topics[name] = t
@@ -97,12 +96,13 @@ func listNames(topics []string) string {
 // groups have read must come first. That order also keeps the order of each old partition.
 type topicMove struct {
 	*Repartitioning
-	topicName string
-	topic     stored.Topic // with the old partitions
+	source *topicReader // of the old partitions
 
 	lists  [][]movedRecord       // by new partition, in the new order
 	starts []int64               // by new partition: the offset of the first element of its list
-	copies map[position]position // old => new, for each record of which a group has a copy
+	copies map[position]position // old => new, for each record of which a group has a copy, or that keeps an id
+
+	periodBytes int64 // the most bytes of a period of the new history
 }
 
 // A position is the place of a record in the old topic or in the new topic.
@@ -114,6 +114,7 @@ type position struct {
 // A movedRecord is a record of a log, or an older record of which a window or a dead letter has a copy.
 type movedRecord struct {
 	from         position
+	period       int64 // in which it has entered the history, or beforeHistory or afterHistory
 	time         int64 // the latest time of the old partition's records up to this record
 	readByOwners int32 // number of groups ordered by partition that have settled it
 	readByKey    int32 // number of groups ordered by key that have settled it, or have it in a window
@@ -132,39 +133,53 @@ func compareMoved(a, b movedRecord) int {
 	}
 	return cmp.Or(
 		cmp.Compare(b.readByKey, a.readByKey),
+		cmp.Compare(a.period, b.period),
 		cmp.Compare(a.time, b.time),
 		cmp.Compare(a.from.partition, b.from.partition),
 		cmp.Compare(a.from.offset, b.from.offset),
 	)
 }
 
-func newTopicMove(r *Repartitioning, name string, old stored.Topic, partitions int) *topicMove {
-	m := &topicMove{Repartitioning: r, topicName: name, topic: old, copies: map[position]position{}}
+func newTopicMove(r *Repartitioning, source *topicReader, partitions int) *topicMove {
+	m := &topicMove{Repartitioning: r, source: source, copies: map[position]position{}}
 	m.lists = make([][]movedRecord, partitions)
 	// The offsets go on, so no record gets a position that another has had, and the number of sent records never falls.
 	m.starts = make([]int64, partitions)
-	for i, p := range old.Partitions {
-		m.starts[i%partitions] += p.Base + int64(len(p.Records))
+	for i := range source.topic.Partitions {
+		m.starts[i%partitions] += source.end(i)
 	}
 	return m
 }
 
 func (m *topicMove) run() (stored.Topic, error) {
-	m.listRecords()
-	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed(), IDs: m.topic.IDs}
-	for _, name := range slices.Sorted(maps.Keys(m.topic.Groups)) {
+	if h := m.source.topic.History; h != nil {
+		m.joinPeriods(h)
+	}
+	ids := m.source.keptIDs()
+	m.listRecords(ids)
+	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed(), IDs: m.source.topic.IDs}
+	if t.IDs != nil {
+		for hash, at := range ids {
+			ids[hash] = m.copies[at]
+		}
+		relocateIDs(t.IDs, ids, func(stored.IDPlace) bool { return false })
+	}
+	for _, name := range slices.Sorted(maps.Keys(m.source.topic.Groups)) {
 		g, err := m.moveGroup(name)
 		if err != nil {
 			return t, err
 		}
 		t.Groups[name] = g
 	}
+	t.Partitions = make([]stored.Partition, len(m.lists))
+	earliest := make([]int64, len(m.lists))
 	for i := range m.lists {
-		t.Partitions = append(t.Partitions, m.newLog(i, t.Groups))
-		if len(m.topic.Arrivals) > 0 {
+		t.Partitions[i], earliest[i] = m.newLog(i, t.Groups)
+		if len(m.source.topic.Arrivals) > 0 {
 			t.Arrivals = append(t.Arrivals, m.newArrivals(i))
 		}
 	}
+	t.History = m.newHistory(t.Partitions, earliest)
 	return t, nil
 }
 
@@ -178,7 +193,7 @@ func (m *topicMove) destination(from int, key string) int {
 }
 
 func (m *topicMove) isPinned(from int, key string) bool {
-	return key != "" && m.PartitionOf(key, len(m.topic.Partitions)) != from
+	return key != "" && m.PartitionOf(key, len(m.source.topic.Partitions)) != from
 }
 
 // place returns the record's destination, and counts the record for the report. Call it once for each record.
@@ -189,22 +204,26 @@ func (m *topicMove) place(from int, key string) int {
 	return m.destination(from, key)
 }
 
-// listRecords puts each record into the list of its new partition, and finds the new positions of the copies.
-func (m *topicMove) listRecords() {
-	for i, p := range m.topic.Partitions {
+// listRecords puts each record into the list of its new partition, and finds the new positions of the copies, and
+// of the records with these ids.
+func (m *topicMove) listRecords(ids map[stored.IDHash]position) {
+	for i, p := range m.source.topic.Partitions {
 		var latest int64
 		for k, record := range p.Records {
 			latest = max(latest, record.Frame().Time().UnixMilli())
 			m.list(position{i, p.Base + int64(k)}, record.Frame().Key(), latest)
 		}
 	}
-	for _, g := range m.topic.Groups {
+	for _, g := range m.source.topic.Groups {
 		for at, key := range copiesOf(&g) {
 			if _, isListed := m.copies[at]; !isListed && !m.isInLog(at) {
 				m.list(at, key, 0)
 			}
 			m.copies[at] = position{}
 		}
+	}
+	for _, at := range ids {
+		m.copies[at] = position{}
 	}
 	for i, list := range m.lists {
 		slices.SortFunc(list, compareMoved)
@@ -217,8 +236,8 @@ func (m *topicMove) listRecords() {
 }
 
 func (m *topicMove) list(at position, key string, time int64) {
-	r := movedRecord{from: at, time: time}
-	for _, g := range m.topic.Groups {
+	r := movedRecord{from: at, period: m.periodOf(at), time: time}
+	for _, g := range m.source.topic.Groups {
 		switch p := &g.Places[at.partition]; {
 		case !m.hasRead(&g, at):
 			r.isFailing = r.isFailing || at.offset == p.Committed && p.Failures > 0
@@ -233,8 +252,7 @@ func (m *topicMove) list(at position, key string, time int64) {
 }
 
 func (m *topicMove) isInLog(at position) bool {
-	p := &m.topic.Partitions[at.partition]
-	return p.Base <= at.offset && at.offset < p.Base+int64(len(p.Records))
+	return m.source.first(at.partition) <= at.offset && at.offset < m.source.end(at.partition)
 }
 
 // hasRead reports whether a group of the old topic has settled the record, or has it in a window.
@@ -244,33 +262,34 @@ func (m *topicMove) hasRead(g *stored.Group, at position) bool {
 
 // record returns a record that is in an old log.
 func (m *topicMove) record(at position) stored.Record {
-	p := &m.topic.Partitions[at.partition]
-	return p.Records[at.offset-p.Base]
+	return m.source.record(at.partition, at.offset)
 }
 
-// newLog returns the records of a new partition that a group has not read, or all if the topic has no groups.
-func (m *topicMove) newLog(partition int, groups map[string]stored.Group) stored.Partition {
+// newLog returns the log of a new partition, and its earliest retained offset. The log has the history, and the records
+// that a group has not read, or all records if the topic has no groups.
+func (m *topicMove) newLog(partition int, groups map[string]stored.Group) (log stored.Partition, earliest int64) {
 	list := m.lists[partition]
-	log := stored.Partition{Base: m.starts[partition]}
+	start := m.starts[partition]
+	passed := 0
 	if len(groups) > 0 {
-		log.Base += int64(len(list))
+		passed = len(list)
 	}
 	for _, g := range groups {
-		log.Base = min(log.Base, g.Places[partition].Committed)
+		passed = min(passed, int(g.Places[partition].Committed-start))
 	}
-	list = list[log.Base-m.starts[partition]:]
-	log.Records = make([]stored.Record, len(list))
-	for i, r := range list {
+	first, retained := m.historyBounds(partition, passed)
+	log = stored.Partition{Base: start + int64(first), Records: make([]stored.Record, len(list)-first)}
+	for i, r := range list[first:] {
 		log.Records[i] = m.record(r.from)
 	}
-	return log
+	return log, start + int64(retained)
 }
 
 // newArrivals returns the arrivals of a new partition. An arrival also holds for all later records, so it has the
 // earliest of their times.
 func (m *topicMove) newArrivals(partition int) (arrivals []stored.Arrival) {
 	for k, r := range slices.Backward(m.lists[partition]) {
-		due := stored.NotBefore(m.topic.Arrivals, r.from.partition, r.from.offset)
+		due := stored.NotBefore(m.source.topic.Arrivals, r.from.partition, r.from.offset)
 		if len(arrivals) == 0 || due < arrivals[len(arrivals)-1].Due {
 			arrivals = append(arrivals, stored.Arrival{Due: due})
 		}
@@ -282,11 +301,11 @@ func (m *topicMove) newArrivals(partition int) (arrivals []stored.Arrival) {
 
 // moveDelayed returns nil if no record is delayed.
 func (m *topicMove) moveDelayed() *stored.Delays {
-	if m.topic.Delays == nil {
+	if m.source.topic.Delays == nil {
 		return nil
 	}
-	moved := &stored.Delays{Partitions: make([]stored.DelayQueue, len(m.lists)), Last: m.topic.Delays.Last}
-	for i, old := range m.topic.Delays.Partitions {
+	moved := &stored.Delays{Partitions: make([]stored.DelayQueue, len(m.lists)), Last: m.source.topic.Delays.Last}
+	for i, old := range m.source.topic.Delays.Partitions {
 		for _, delayed := range old.Records {
 			q := &moved.Partitions[m.place(i, delayed.Record.Frame().Key())]
 			q.Records = append(q.Records, delayed)

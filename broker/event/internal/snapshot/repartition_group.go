@@ -58,8 +58,9 @@ type groupMove struct {
 }
 
 func (m *topicMove) moveGroup(name string) (stored.Group, error) {
-	g := &groupMove{topicMove: m, name: name, old: m.topic.Groups[name]}
+	g := &groupMove{topicMove: m, name: name, old: m.source.topic.Groups[name]}
 	g.new = stored.Group{Places: make([]stored.Progress, len(m.lists)), Causes: g.old.Causes, Tally: g.old.Tally}
+	g.new.PausedSince = g.old.PausedSince
 	for i, list := range m.lists {
 		end := len(list)
 		for end > 0 && !g.hasRead(&g.old, list[end-1].from) {
@@ -160,8 +161,8 @@ func (g *groupMove) moveAttempts(first position) int {
 // settled. Then another group has settled the first record, and not the second.
 func (g *groupMove) conflict(unsettled, settled position) error {
 	var other string
-	for _, name := range slices.Sorted(maps.Keys(g.topic.Groups)) {
-		o := g.topic.Groups[name]
+	for _, name := range slices.Sorted(maps.Keys(g.source.topic.Groups)) {
+		o := g.source.topic.Groups[name]
 		if len(o.Windows) == 0 && g.hasRead(&o, unsettled) && !g.hasRead(&o, settled) {
 			other = name
 		}
@@ -177,7 +178,7 @@ func (g *groupMove) refuse(reason string) error {
 	if old := len(g.old.Places); 2*old <= base.MaxPartitions {
 		reason += fmt.Sprintf(", or choose a multiple of %d", old)
 	}
-	return base.Invalid("partitions", "topic %q cannot have %d: %s", g.topicName, len(g.lists), reason)
+	return base.Invalid("partitions", "topic %q cannot have %d: %s", g.source.name, len(g.lists), reason)
 }
 
 // moveWindows fills the windows of a group ordered by key. They get all records before the new committed offsets that
@@ -197,6 +198,7 @@ func (g *groupMove) moveWindows() error {
 		}
 	}
 	for i := range windows {
+		hasOnlyReplays := true
 		for k, r := range g.beforeCommitted(i) {
 			e, isUnsettled := unsettled[r.from]
 			if !g.hasRead(&g.old, r.from) {
@@ -204,8 +206,12 @@ func (g *groupMove) moveWindows() error {
 			} else if !isUnsettled {
 				continue
 			}
-			if isHeldBack := windows[i].add(e, g.starts[i]+int64(k)); isHeldBack && e.State.Failures > 0 {
+			offset := g.starts[i] + int64(k)
+			if isHeldBack := windows[i].add(e, offset); isHeldBack && e.State.Failures > 0 {
 				g.Report.Restarted++
+			}
+			if hasOnlyReplays = hasOnlyReplays && g.isReplay(r); hasOnlyReplays {
+				windows[i].Replays = offset + 1
 			}
 		}
 	}
@@ -221,6 +227,14 @@ func (g *groupMove) moveWindows() error {
 		g.new.Windows = append(g.new.Windows, w.Window)
 	}
 	return nil
+}
+
+// isReplay reports whether the group gets a record that it has not settled from the history.
+func (g *groupMove) isReplay(r movedRecord) bool {
+	if g.hasRead(&g.old, r.from) {
+		return r.from.offset < g.old.Windows[r.from.partition].Replays
+	}
+	return r.period != afterHistory
 }
 
 // A windowBuilder fills a new window. The zero value is empty.

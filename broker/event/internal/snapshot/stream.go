@@ -68,7 +68,7 @@ func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 	for _, r := range topics {
 		write(r.name, len(r.topic.Partitions))
 		for i := range r.topic.Partitions {
-			write(r.earliest(i), r.retained(i))
+			write(r.first(i), r.end(i)-r.first(i))
 			for record := range r.log(i) {
 				write(&record)
 			}

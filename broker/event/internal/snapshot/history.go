@@ -1,0 +1,48 @@
+package snapshot
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+)
+
+// validHistory validates all but the pieces.
+func validHistory(h *stored.History, partitions int) bool {
+	return len(h.Partitions) == partitions &&
+		areCounts(h.Duration, h.Period.Number, h.Period.Began, h.Period.Bytes) &&
+		h.Duration <= base.MaxDelay.Milliseconds() &&
+		h.MaxBytes >= 0
+}
+
+// validPieces reports whether the pieces divide a first part of the partition's log. [Fit] compares them with their
+// records, because a file has those in blocks.
+func (r *topicReader) validPieces(partition int) bool {
+	first := r.first(partition)
+	var period int64
+	for _, p := range r.pieces(partition) {
+		isInOrder := first < p.End && period <= p.Period && p.Period <= r.topic.History.Period.Number
+		if !isInOrder || !areCounts(p.Bytes, p.Entered) {
+			return false
+		}
+		first = p.End
+		period = p.Period
+	}
+	return first <= r.end(partition)
+}
+
+// addToPiece counts the size and the time of a record.
+func addToPiece(p *stored.Piece, record stored.Record) {
+	p.Bytes += int64(record.Size())
+	p.Latest = max(p.Latest, record.Time())
+}
+
+func hasLimit(h *stored.History) bool { return h != nil && (h.Duration != 0 || h.MaxBytes != 0) }
+
+// unlessUnused returns nil for a history without limits and records.
+func unlessUnused(h *stored.History) *stored.History {
+	if hasLimit(h) || slices.ContainsFunc(h.Partitions, func(pieces []stored.Piece) bool { return len(pieces) > 0 }) {
+		return h
+	}
+	return nil
+}
