@@ -30,12 +30,9 @@ func (m *fileMachine) ReplayAdditions(e remote.Entry) (dropped int64) {
 	}
 	switch protocol.Find(c.Op, e.Level) {
 	case protocol.Create, protocol.CreateGroup, protocol.Join, protocol.JoinNew, protocol.JoinWith:
-	case protocol.Cancel, protocol.SetIDWindow, protocol.Pause, protocol.Resume: // they name no delivery
-	case protocol.Retain:
-		if c.Retention == nil || *c.Retention == (base.Retention{}) { // like a deletion, it may need a damaged block
-			return 0
-		}
-	case protocol.CreateGroupAt: // the start may need a damaged block, too, so the group begins early enough for any
+	case protocol.Cancel, protocol.SetIDWindow: // they name no delivery
+	case protocol.Pause, protocol.Resume, protocol.Retain: // likewise
+	case protocol.CreateGroupAt: // the start may need a damaged block, so the group begins early enough for any
 		if c.Offset == base.End {
 			c.Op = protocol.CreateGroup.Name
 		}
