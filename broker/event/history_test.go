@@ -111,6 +111,68 @@ func TestHistory_InPieces(t *testing.T) {
 }
 
 // EX-46
+func TestHistory_KeepsItsPiecesShort(t *testing.T) {
+	payload := strings.Repeat("x", 32<<10-32)
+	for _, c := range []struct{ limit, size, piece int }{{1000, 100, 100}, {30 << 20, 32 << 10, 128 << 10}} {
+		b := must(New(1000, Options{MaxPayload: len(payload)}))
+		must(b.Create("t", 1))
+		must(b.Retain("t", Retention{MaxBytes: int64(c.limit)}))
+		must(b.CreateGroup("t", "g"))
+		for _, records := range []int{1000, 1000, 1, 1, 1, 1, 1, 1, 1, 1} {
+			for range records {
+				must(b.Publish("t", 0, payload[:c.size-32]))
+			}
+			must(b.SeekTo("t", "g", End))
+			require.Greater(t, must(b.History("t")).Bytes, int64(c.limit-c.piece))
+		}
+	}
+}
+
+// EX-47
+func TestSeekTo_LetsTheHistoryDropNoTarget(t *testing.T) {
+	s := newShop(t, Retention{MaxBytes: 200})
+	s.handle(SendOptions{Partition: new(1), Time: time.UnixMilli(20)})
+	must(s.Send(t.Context(), "t", "passed", SendOptions{Partition: new(0), Time: time.UnixMilli(10)}))
+	assert.EqualValues(t, 1, must(s.SeekTo("t", "g", 15)))
+	assert.Equal(t, []int64{1, 0, 0}, must(s.History("t")).Oldest)
+}
+
+// EX-47
+func TestCreateGroupAt_MakesRoomForAWaitingSend(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := newBroker(t, 1)
+		must(b.Create("t", 1))
+		must(b.Publish("t", 0, "passed"))
+		go func() { _, _ = b.Send(t.Context(), "t", "waits", SendOptions{Timeout: time.Hour}) }()
+		synctest.Wait()
+		must(b.CreateGroupAt("t", "g", End))
+		assert.Equal(t, 1, must(b.Inspect("t")).Groups[0].Lag)
+	})
+}
+
+// EX-36, EX-44
+func TestHistory_AReplayKeepsTheIDOfTheFirstRetainedRecord(t *testing.T) {
+	s := newShop(t, Retention{MaxBytes: 1000})
+	must(s.SetIDWindow("t", 0))
+	s.handle(SendOptions{Partition: new(0)})
+	o := SendOptions{Partition: new(0), ID: "a"}
+	must(s.Send(t.Context(), "t", "x", o))
+	must(s.CreateGroupAt("t", "keys", Oldest, ByKey))
+	must(s.DeleteGroup("t", "g"))
+	must(s.JoinWith("t", "keys", "m", Rules{Order: ByKey}))
+	require.Len(t, must(s.NextAt("t", "keys", "m", nil, 2, time.Now())).Records, 2)
+	must(s.Send(t.Context(), "t", "x", o))
+	assert.EqualValues(t, 2, must(s.Inspect("t")).Sent)
+}
+
+func TestRetain_RoundsItsDurationUp(t *testing.T) {
+	r := Retention{Duration: time.Microsecond, MaxBytes: 1}
+	s := newShop(t, r)
+	assert.Equal(t, time.Millisecond, must(s.History("t")).Duration)
+	assert.False(t, must(s.Retain("t", r)))
+}
+
+// EX-46
 func TestRetain_NeedsASizeInMemory(t *testing.T) {
 	s := newShop(t, Retention{})
 	_, err := s.Retain("t", Retention{Duration: time.Hour})

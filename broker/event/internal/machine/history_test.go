@@ -45,6 +45,8 @@ func TestMoveWaits_History(t *testing.T) {
 	f.now += time.Hour.Milliseconds()
 	assert.EqualValues(t, 1, f.history().Records)
 	f.now++
+	f.call(protocol.Call{Op: "expire_sends"}, nil)
+	assert.Equal(t, remote.Changed, f.effect, "the other copies must drop the record, too")
 	assert.Zero(t, f.history().Records)
 }
 
@@ -52,7 +54,10 @@ func TestMoveWaits_History(t *testing.T) {
 func TestFileMachine_EstimatesTheHistory(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
 	f.retain(time.Hour, 0)
-	f.handle(16)
+	for offset := range int64(200) {
+		f.call(protocol.Call{Op: "publish"}, nil)
+		f.call(protocol.Call{Op: "seek", Group: "g", Offset: offset + 1}, nil)
+	}
 	f.checkpoint()
 	f.send(20, func(int) base.SendOptions { return base.SendOptions{} })
 	f.retain(time.Second, 0)
@@ -85,19 +90,42 @@ func TestHistory_ACallWithoutAnEffectLeavesNoTrace(t *testing.T) {
 	assert.Zero(t, f.history().Records)
 }
 
-// newDamagedHistory returns a file whose group g is held up at the last of three records in a block. The first record
-// is gone, and the second is in the history.
+func (f *failingFile) retain(maxBytes int64) {
+	f.call(protocol.Call{Op: "retain", Retention: &base.Retention{MaxBytes: maxBytes}}, nil)
+}
+
+func (f *failingFile) seek(offset int64) {
+	f.call(protocol.Call{Op: "seek", Group: "g", Offset: offset}, nil)
+}
+
+func (f *failingFile) history() (h base.History) {
+	f.call(protocol.Call{Op: "history"}, &h)
+	return h
+}
+
+// sendBlock sends records to partition 0 that share a block.
+func (f *failingFile) sendBlock(payloads ...string) {
+	f.complete = 1 << 20
+	c := protocol.Call{Op: "send_many"}
+	for _, payload := range payloads {
+		c.Records = append(c.Records, base.ProducerRecord{Payload: payload, Partition: new(0)})
+	}
+	f.call(c, nil)
+}
+
+// newDamagedHistory returns a file whose group g is held up within a block. Of its earlier records, the first has left
+// an earlier history, the second was never in one, and the third is in the history.
 func newDamagedHistory(t *testing.T, maxBytes int64) *failingFile {
 	f := newFailingFile(t, &base.Rules{})
+	f.capacity = 5
 	f.options.MaxBytes = maxBytes
-	f.complete = 1000
 	f.load()
-	f.call(protocol.Call{Op: "publish_many", Messages: []base.Message{
-		{Payload: "1"}, {Payload: "22"}, {Payload: "damaged"},
-	}}, nil)
-	f.call(protocol.Call{Op: "seek", Group: "g", Offset: 1}, nil)
-	f.call(protocol.Call{Op: "retain", Retention: &base.Retention{MaxBytes: 1000}}, nil)
-	f.call(protocol.Call{Op: "seek", Group: "g", Offset: 2}, nil)
+	f.sendBlock("1", "22", "333", "damaged")
+	f.sendBlock("later")
+	for i, limit := range []int64{1, 0, 1000} {
+		f.retain(limit)
+		f.seek(int64(i + 1))
+	}
 	f.damaged = "damaged"
 	assert.EqualValues(t, 1, f.take().Quarantined)
 	return f
@@ -105,15 +133,16 @@ func newDamagedHistory(t *testing.T, maxBytes int64) *failingFile {
 
 // FI-10, FI-12
 func TestHistory_KeepsNoGroupFromPassingDamage(t *testing.T) {
+	const all = int64(3*56 + len("333"+"damaged"+"later"))
 	skip := protocol.Call{Op: "seek_to", Group: "g", Offset: base.End}
 	for name, c := range map[string]struct {
 		calls []protocol.Call
 		bytes int64
 	}{
-		"seek": {[]protocol.Call{skip}, 2*32 + 9},
+		"seek": {[]protocol.Call{skip}, all},
 		"delete": {[]protocol.Call{
 			{Op: "create_group_at", Group: "h", Offset: base.End}, {Op: "delete_group", Group: "g"},
-		}, 2*32 + 9},
+		}, all},
 		"drop":     {[]protocol.Call{{Op: "retain", Retention: &base.Retention{MaxBytes: 1}}, skip}, 0},
 		"turn off": {[]protocol.Call{{Op: "retain"}, skip}, 0},
 	} {
@@ -123,15 +152,60 @@ func TestHistory_KeepsNoGroupFromPassingDamage(t *testing.T) {
 				for _, call := range c.calls {
 					f.call(call, nil)
 				}
-				var h base.History
-				f.call(protocol.Call{Op: "history"}, &h)
-				assert.Equal(t, c.bytes, h.Bytes)
+				assert.Equal(t, c.bytes, f.history().Bytes)
 				assert.Zero(t, usageOf(f.machine))
 				f.damaged = ""
 				assert.NoError(t, machine.CheckInvariants(f.machine))
 			}
 		})
 	}
+}
+
+// EX-47
+func TestHistory_SeeksReadOnlyTheBlocksThatTheyNeed(t *testing.T) {
+	f := newFailingFile(t, &base.Rules{})
+	f.options.MaxPayload = 20_000
+	f.load()
+	f.retain(1 << 20)
+	f.sendBlock(strings.Repeat("long", 5000))
+	f.seek(1)
+	f.sendBlock("a", "b")
+	f.seek(2)
+	assert.EqualValues(t, 2, f.history().Records, "the block is passed only in part")
+	f.now++
+	f.sendBlock("c", "passed")
+	f.damaged = "passed"
+	f.seek(5)
+	f.damaged = "long"
+	var lag int64
+	f.call(protocol.Call{Op: "seek_to", Group: "g", Offset: f.now}, &lag)
+	assert.EqualValues(t, 2, lag)
+}
+
+// EX-45
+func TestHistory_LeavesTheStateAfterItsLastReplay(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByPartition)
+	f.retain(time.Hour, 0)
+	f.handle(1)
+	f.call(protocol.Call{Op: "seek_to", Group: "g"}, nil)
+	f.retain(0, 0)
+	f.settle(f.take(), base.Ack)
+	assert.Nil(t, stateOf(f.whole).Topics["t"].History)
+}
+
+// EX-43, CL-05
+func TestRetryNow_EndsTheBackoffOfASuspect(t *testing.T) {
+	f := newFailingFile(t, &base.Rules{Order: base.ByKey, HandOver: time.Minute, MaxAttempts: 2})
+	f.send(0, 0, "a")
+	f.take()
+	f.machine.End(f.entry(nil), true)
+	f.join("m")
+	release := nextCall(0, base.Release, f.take().Records...)
+	release.Settlements[0].Rest = time.Hour
+	f.call(release, nil)
+	assert.Empty(t, f.take().Records)
+	f.call(protocol.Call{Op: "retry_now", Group: "g"}, nil)
+	assert.Len(t, f.take().Records, 1)
 }
 
 // EX-42, FI-10

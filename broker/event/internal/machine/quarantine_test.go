@@ -24,14 +24,15 @@ import (
 // the topic t with two partitions, and the member m of the group g.
 type failingFile struct {
 	mapBlocks
-	t       *testing.T
-	machine remote.FileMachine
-	state   []byte
-	options broker.Options
-	rules   *base.Rules
-	now     int64
-	damaged string   // the blocks with this text cannot be read; may be empty
-	calls   []string // the quarantines
+	t        *testing.T
+	machine  remote.FileMachine
+	state    []byte
+	capacity int
+	options  broker.Options
+	rules    *base.Rules
+	now      int64
+	damaged  string   // the blocks with this text cannot be read; may be empty
+	calls    []string // the quarantines
 }
 
 func newFailingFile(t *testing.T, rules *base.Rules) *failingFile {
@@ -50,7 +51,7 @@ func (f *failingFile) Get(b remote.Block) (string, error) {
 }
 
 func (f *failingFile) load() {
-	f.machine = block.Must(machine.NewFile(3, f.options, f, codec.Latest, f.state))
+	f.machine = block.Must(machine.NewFile(cmp.Or(f.capacity, 3), f.options, f, codec.Latest, f.state))
 }
 
 func (f *failingFile) checkpoint() {
