@@ -23,8 +23,8 @@ type FileMachine interface {
 	// Quarantine follows a [BlockError] of Try or End. It returns a call of the level [codec.Latest] after which the
 	// failed call may succeed without that block, or nil.
 	Quarantine() []byte
-	// ShedHistory returns a call of the level [codec.Latest] that drops a part of the histories (FI-12). Its result is a
-	// bool that says whether it could.
+	// ShedHistory returns a call of the level [codec.Latest] that drops a part of the histories (FI-12). Its result
+	// is a bool that says whether it could.
 	ShedHistory() []byte
 	// Watch is [Machine.Watch].
 	Watch(level codec.Level, condition []byte) (due func() int64)

@@ -131,7 +131,7 @@ func (h *history) stopTimer() {
 	}
 }
 
-// expireHistories does for a replicated broker what the timers do in memory, and reports whether it has dropped a piece.
+// expireHistories does for a replicated broker what the timers do in memory, and reports whether a piece is gone.
 func (r *Replicated) expireHistories() (hasDropped bool) {
 	if r.time() < r.firstHistoryEnd {
 		return false

@@ -88,7 +88,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 	positions := t.describeGroup(g).Partitions
 	for _, plan := range s.Agreed {
 		i := plan.Partition
-		if t.history != nil && s.To != remote.ToOffset { // a busy history drops records while the operator reads the plan
+		if t.history != nil && s.To != remote.ToOffset { // it may drop records while the operator reads the plan
 			plan.To = max(plan.To, t.oldest(i))
 		}
 		step := t.countStep(g, i, positions[i].Committed, plan.To)

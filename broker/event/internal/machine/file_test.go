@@ -87,7 +87,8 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 	case n == 94 && step%4 == 0: // a larger history would have other pieces if it is in blocks
 		c = protocol.Call{Op: "retain", Topic: "t", Retention: &base.Retention{}}
 		if r.IntN(3) > 0 {
-			c.Retention = &base.Retention{Duration: oneOf(r, 0, 9*time.Second, time.Hour), MaxBytes: r.Int64N(15_000) + 1}
+			c.Retention.Duration = oneOf(r, 0, 9*time.Second, time.Hour)
+			c.Retention.MaxBytes = r.Int64N(15_000) + 1
 		}
 	case n == 94 && step%4 == 1:
 		c.Op = "seek_to"

@@ -13,8 +13,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-func (f *savedFile) retain(duration time.Duration, maxBytes int64) {
-	f.call(protocol.Call{Op: "retain", Retention: &base.Retention{Duration: duration, MaxBytes: maxBytes}}, nil)
+func (f *savedFile) retain(duration time.Duration) {
+	f.call(protocol.Call{Op: "retain", Retention: &base.Retention{Duration: duration}}, nil)
 }
 
 // history follows a change, because only a change drops the records whose time is over.
@@ -36,7 +36,7 @@ func (f *savedFile) handle(count int) {
 // EX-46, FI-11
 func TestMoveWaits_History(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
-	f.retain(time.Hour, 0)
+	f.retain(time.Hour)
 	f.handle(1)
 	f.checkpoint()
 	f.now -= 5 * time.Hour.Milliseconds()
@@ -53,14 +53,14 @@ func TestMoveWaits_History(t *testing.T) {
 // FI-06
 func TestFileMachine_EstimatesTheHistory(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
-	f.retain(time.Hour, 0)
+	f.retain(time.Hour)
 	for offset := range int64(200) {
 		f.call(protocol.Call{Op: "publish"}, nil)
 		f.call(protocol.Call{Op: "seek", Group: "g", Offset: offset + 1}, nil)
 	}
 	f.checkpoint()
 	f.send(20, func(int) base.SendOptions { return base.SendOptions{} })
-	f.retain(time.Second, 0)
+	f.retain(time.Second)
 	f.now += 2000
 	assert.Zero(t, f.history().Records)
 	f.checkpoint()
@@ -78,7 +78,7 @@ func TestFileMachine_EstimatesTheHistory(t *testing.T) {
 // A call without an effect reaches only one copy. If the clock is then set back, no wait moves (FI-11).
 func TestHistory_ACallWithoutAnEffectLeavesNoTrace(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
-	f.retain(time.Minute, 0)
+	f.retain(time.Minute)
 	f.handle(1)
 	f.call(protocol.Call{Op: "seek_to", Group: "g"}, nil)
 	late := remote.Entry{Time: time.UnixMilli(f.now).Add(time.Hour), Level: remote.ClockLevel}
@@ -185,10 +185,10 @@ func TestHistory_SeeksReadOnlyTheBlocksThatTheyNeed(t *testing.T) {
 // EX-45
 func TestHistory_LeavesTheStateAfterItsLastReplay(t *testing.T) {
 	f := newSavedFile(t, 1, base.ByPartition)
-	f.retain(time.Hour, 0)
+	f.retain(time.Hour)
 	f.handle(1)
 	f.call(protocol.Call{Op: "seek_to", Group: "g"}, nil)
-	f.retain(0, 0)
+	f.retain(0)
 	f.settle(f.take(), base.Ack)
 	assert.Nil(t, stateOf(f.whole).Topics["t"].History)
 }
