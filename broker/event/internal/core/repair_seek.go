@@ -75,6 +75,10 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 		if fault := t.offsetFault(i, to); fault != "" {
 			return nil, base.Invalid("offset", "%s", fault)
 		}
+		err := t.checkRewind(g, positions[i].Committed, base.Position{Partition: i, Offset: to})
+		if err != nil && (s.To == remote.ToTime || s.To == remote.ToEarliest && t.history != nil) { // a release skips
+			return nil, err
+		}
 		step := t.countStep(g, i, positions[i].Committed, to)
 		if movesGroup(step) || s.To == remote.ToOffset && g.isFailing(positions[i]) {
 			steps = append(steps, step)

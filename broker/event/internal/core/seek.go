@@ -57,16 +57,25 @@ func (b *Broker) SeekTo(topic, group string, start int64) (lag int64, err error)
 	defer t.mu.Unlock()
 	to := t.findStart(start)
 	for i, p := range t.describeGroup(g).Partitions {
-		if start != base.End && to[i].Offset == t.oldest(i) && p.Committed < to[i].Offset {
-			const format = "would skip offset %d of partition %d, which group %q has not settled, " +
-				"and which only this group still has"
-			return 0, base.Invalid("start", format, p.Committed, i, g.name)
+		if err := t.checkRewind(g, p.Committed, to[i]); err != nil && start != base.End {
+			return 0, err
 		}
 	}
 	t.seek(g, to...)
 	lag = int64(t.lag(g) - t.delays.len())
 	t.finish(g)
 	return lag, nil
+}
+
+// checkRewind fails if a seek to the partition's oldest record would skip a record that only the group's window has.
+// committed is the offset that describeGroup returns.
+func (t *topicState) checkRewind(g *group, committed int64, to base.Position) error {
+	if to.Offset != t.oldest(to.Partition) || committed >= to.Offset {
+		return nil
+	}
+	const format = "would lose offset %d of partition %d, which group %q has not settled, and the topic no longer " +
+		"has; settle it first, or skip it with a seek to offset %d"
+	return base.Invalid("start", format, committed, to.Partition, g.name, to.Offset)
 }
 
 // findStart returns the position that the start stands for in each partition.
