@@ -50,10 +50,10 @@ TEST_F(Histories, RefusesWhatOnlyCppCanPass) {
 }
 
 TEST_F(Histories, PrintsAndCompares) {
-    const eventbroker::History history = broker.history("t");
+    const eventbroker::TopicHistory history = broker.history("t");
     std::ostringstream out;
     out << history;
-    EXPECT_EQ(out.str(), "History(duration=86400000, max_bytes=10000, records=2, bytes=" +
+    EXPECT_EQ(out.str(), "TopicHistory(duration=86400000, max_bytes=10000, records=2, bytes=" +
                              std::to_string(history.bytes) + ", oldest=[0])");
     EXPECT_EQ(broker.history("t"), history);
     broker.retain("t", 1h, 10'000);

@@ -122,7 +122,7 @@ static void to_json(adapter::json &value, const DelayedRecord &d) {
     value = {{"record", d.record}, {"due", d.due.time_since_epoch().count()}, {"sequence", d.sequence}};
 }
 
-static void to_json(adapter::json &value, const History &h) {
+static void to_json(adapter::json &value, const TopicHistory &h) {
     value = {{"duration", h.duration.count()},
              {"max_bytes", h.max_bytes},
              {"records", h.records},

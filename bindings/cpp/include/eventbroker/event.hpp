@@ -240,7 +240,7 @@ class EventBroker : public detail::Owner<EventBroker, detail::close_event_broker
 
     /// Returns the limits and the size of the topic's history. On a cluster it may miss the latest calls of other
     /// connections.
-    [[nodiscard]] History history(Text topic) {
+    [[nodiscard]] TopicHistory history(Text topic) {
         return detail::with_buffer<std::int64_t>(
             [&](std::int64_t *frame, std::int64_t size) {
                 return eb_event_history(handle(), topic.data(), topic.size(), frame, size);

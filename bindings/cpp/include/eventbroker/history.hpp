@@ -1,4 +1,4 @@
-/// history.hpp - History: what EventBroker::history returns.
+/// history.hpp - TopicHistory: what EventBroker::history returns.
 #pragma once
 
 #include <eventbroker/print.hpp>
@@ -14,7 +14,7 @@
 namespace eventbroker {
 
 /// The limits and the size of a topic's history; see EventBroker::retain. A later version may add fields.
-struct History : private detail::Extensible {
+struct TopicHistory : private detail::Extensible {
     std::chrono::milliseconds duration{0}; ///< how long a record is kept; 0 if this limit is not set
     std::int64_t max_bytes = 0;            ///< 0 if this limit is not set
     std::int64_t records = 0;              ///< number of records in the history
@@ -22,27 +22,27 @@ struct History : private detail::Extensible {
     std::vector<std::int64_t> oldest;      ///< for each partition, the offset that Start::oldest() stands for
 };
 
-[[nodiscard]] inline bool operator==(const History &a, const History &b) {
-    const auto fields = [](const History &h) {
+[[nodiscard]] inline bool operator==(const TopicHistory &a, const TopicHistory &b) {
+    const auto fields = [](const TopicHistory &h) {
         return std::tie(h.duration, h.max_bytes, h.records, h.bytes, h.oldest);
     };
     return fields(a) == fields(b);
 }
 
-[[nodiscard]] inline bool operator!=(const History &a, const History &b) { return !(a == b); }
+[[nodiscard]] inline bool operator!=(const TopicHistory &a, const TopicHistory &b) { return !(a == b); }
 
-/// Prints History(duration=3600000, max_bytes=1000000, records=2, bytes=140, oldest=[0, 5]).
-inline std::ostream &operator<<(std::ostream &out, const History &h) {
-    return out << "History(duration=" << h.duration.count() << ", max_bytes=" << h.max_bytes
+/// Prints TopicHistory(duration=3600000, max_bytes=1000000, records=2, bytes=140, oldest=[0, 5]).
+inline std::ostream &operator<<(std::ostream &out, const TopicHistory &h) {
+    return out << "TopicHistory(duration=" << h.duration.count() << ", max_bytes=" << h.max_bytes
                << ", records=" << h.records << ", bytes=" << h.bytes << ", oldest=" << detail::Printed{h.oldest} << ")";
 }
 
 namespace detail {
 
 /// Reads the frame that eb_event_history writes.
-inline History read_history(const std::int64_t *words, std::int64_t) {
+inline TopicHistory read_history(const std::int64_t *words, std::int64_t) {
     WordReader frame(words);
-    History history;
+    TopicHistory history;
     history.duration = std::chrono::milliseconds(frame.number());
     history.max_bytes = frame.number();
     history.records = frame.number();
