@@ -456,6 +456,31 @@ func TestCopy_ToFewerPartitionsPutsTheHistoryBetweenOlderAndRetainedRecords(t *t
 	assert.EqualValues(t, 2, must(b.History("t")).Records)
 }
 
+// The failing record must stay first, so it enters the history. That history is over its limit at once.
+func TestCopy_ToFewerPartitionsLosesNoRetainedRecordThatEntersTheHistory(t *testing.T) {
+	groups := map[string]event.Order{"g": event.ByPartition}
+	source, b := withTopic(t, file.Options{}, 2, groups)
+	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
+	must(b.Publish("t", 0, "replayed"))
+	settleNext(b, "g", event.Ack, 0)
+	must(b.Send(t.Context(), "t", "failing", event.SendOptions{Partition: new(1), ID: "id"}))
+	settleNext(b, "g", event.Retry, 0)
+	must(b.Publish("t", 1, "retained"))
+	must(b.Seek("t", "g", 0, 0))
+	must(b.Retain("t", event.Retention{MaxBytes: 1}))
+
+	b = withPartitions(t, source, 1, groups)
+	status := must(b.Inspect("t"))
+	assert.EqualValues(t, 2, status.History.Records)
+	assert.Equal(t, []int{1, 3}, []int{status.Retained, status.Groups[0].Lag})
+	assert.True(t, must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: "id"})).Duplicate)
+	for _, want := range []string{"failing 2", "replayed 1", "retained 1"} {
+		r := settleNext(b, "g", event.Ack, 0)
+		assert.Equal(t, want, fmt.Sprint(r.Payload, " ", r.Attempt))
+	}
+	assert.Zero(t, must(b.History("t")).Bytes)
+}
+
 func TestCopy_ToFewerPartitionsPutsAFailingRecordFirst(t *testing.T) {
 	groups := map[string]event.Order{"g": event.ByPartition}
 	source, b := withTopic(t, file.Options{}, 2, groups)
