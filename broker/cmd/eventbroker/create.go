@@ -61,7 +61,7 @@ func (a *app) createCommand() *cobra.Command {
 		Long: `create adds groups to a topic. With --partitions it also creates the topic, and with
 --new-broker the file or the cluster's broker. What exists already stays as it is,
 except that --id-window, --retain and --retain-bytes also change an existing topic.
-It asks before the topic forgets ids or drops history.
+It asks before the topic forgets ids or drops records.
 
 Without a history, a topic deletes a record when all its groups have acknowledged it,
 so create every group before you send. A new group begins at the first record that
@@ -173,7 +173,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	return a.createMissing(b, f, &plan)
 }
 
-// confirmCreate completes the plan with the retention, and asks once if the topic would lose ids or history.
+// confirmCreate completes the plan with the retention, and asks once if the topic would lose ids or records.
 func (a *app) confirmCreate(ctx context.Context, h home, f *createFlags, plan *createPlan) (err error) {
 	var losses []string
 	if s := plan.status; f.given("id-window") && f.idWindow < s.IDWindow && s.IDs > 0 {
@@ -188,6 +188,11 @@ func (a *app) confirmCreate(ctx context.Context, h home, f *createFlags, plan *c
 		if loss := describeDrop(plan.topic, plan.status.History, plan.retention); loss != "" {
 			losses = append(losses, loss)
 		}
+	}
+	if s := plan.status; plan.start != nil && *plan.start != event.Oldest && len(s.Groups) == 0 && s.Retained > 0 {
+		losses = append(losses, fmt.Sprintf("The topic %s has %s, but no group yet.\nSo the records "+
+			"before the start are deleted, unless a history keeps them.", plan.topic,
+			figure.Count(s.Retained, "record")))
 	}
 	if len(losses) == 0 {
 		return nil

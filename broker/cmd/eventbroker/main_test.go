@@ -170,6 +170,8 @@ func TestWrongCommandLines(t *testing.T) {
 		"create DB orders --retain-bytes 10 GB":             "write --retain-bytes '10 GB'",
 		"create DB orders --retain=1h 30m":                  "write --retain '1h 30m'",
 		"create DB orders mail --start 2h ago":              "write --start '2h ago'",
+		"create DB orders mail --start 2:30 pm":             "write --start '2:30 pm'",
+		"create DB orders mail --start yesterday 2pm":       "write --start 'yesterday 2pm'",
 		"peek DB orders --since 17":                         "must be a time such as",
 		"peek DB orders --since 1h --offset 3":              "--since excludes",
 		"metrics DB --listen 9464":                          "HOST:PORT",

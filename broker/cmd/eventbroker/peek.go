@@ -145,6 +145,9 @@ func (t *target) offsetBefore(partition int, from time.Time) int64 {
 	if err != nil {
 		return 0
 	}
+	if t.group != "" && len(next) > 0 && t.isOnlyInWindow(partition, next[0].Offset) {
+		return 0 // the index does not know this record
+	}
 	s := remote.Seek{Partition: &partition, To: remote.ToTime, Offset: from.UnixMilli()}
 	plan, err := remote.RepairerOf(t.Broker).PlanSeek(t.topic, group, s)
 	switch {

@@ -22,7 +22,7 @@ func withHistory(t *testing.T) *fixture {
 		f.send("", fmt.Sprint(hours, "h"))
 	}
 	f.moveGroup("billing", 0, 3)
-	f.then = time.Now()
+	f.then = time.Now().Add(-time.Minute)
 	f.send("", "new")
 	return f
 }
@@ -98,6 +98,28 @@ func TestCreate_WithAHistoryAndAStart(t *testing.T) {
 	assert.Equal(t, []string{"new"}, f.payloads("plain"))
 }
 
+func TestCreate_AsksBeforeTheFirstGroupSkipsRecords(t *testing.T) {
+	f := newFixture(t, 1)
+	f.send("", "a", "b")
+	for _, start := range []string{"end", "1h"} {
+		assert.Contains(t, run(t, f.on("create", "first", "--start", start)...).err, "has 2 records, but no group yet")
+	}
+	ok(t, f.on("create", "first", "--start", "oldest")...)
+	ok(t, f.on("create", "second", "--start", "end")...)
+	assert.Equal(t, []string{"a", "b"}, f.payloads())
+}
+
+func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
+	f := newFixture(t, 1)
+	ok(t, f.on("create", "billing", "--order", "key")...)
+	f.send("a", "in flight")
+	f.take("billing")
+	ok(t, f.on("retain", "--for", "7d")...)
+	f.send("b", "waits")
+	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing", "--since", "1d"))
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1d")...).err, "older than the history for good")
+}
+
 func TestSeek_ToATime(t *testing.T) {
 	f := withHistory(t)
 	fourHoursAgo := time.Now().Add(-4 * time.Hour).Truncate(time.Minute)
@@ -111,7 +133,7 @@ func TestSeek_ToATime(t *testing.T) {
 		lag      int
 	}{
 		{"30m", "(30 min ago)", 1},
-		{"0m", "is the offset 0; for minutes, write 0min", 4},
+		{"0m", "(0 s ago)", 0},
 		{"2", "", 2},
 		{"earliest", "", 4},
 		{"9999-01-01", "in the future", 0},
@@ -183,7 +205,6 @@ func TestPeek_FindsATimeWithoutReadingTheHistory(t *testing.T) {
 
 func TestStatus_AReplayIsNotBehind(t *testing.T) {
 	f := withHistory(t)
-	f.take("billing")
 	ok(t, f.on("create", "report", "--start", "oldest")...)
 	f.settle("report", event.Ack, "")
 	assert.Regexp(t, `\norders +report +1 +3 +replay `, ok(t, f.on("status", "report", "--check")...))

@@ -66,18 +66,15 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 	}
 	const choices = "--to must be an offset, a time, end or oldest"
 	to = strings.TrimSpace(to)
-	allowsOffset := only != nil || t.status.Partitions == 1
 	offset, notOffset := cmdline.Number(to)
 	_, notTime := cmdline.Instant(to, time.Now())
+	isOffset := notOffset == nil && notTime != nil // 5m is five minutes
 	switch {
 	case to == "":
 		return s, usagef(choices)
-	case notOffset == nil && notTime == nil && allowsOffset && 0 <= offset && offset <= t.status.Sent:
-		a.warn("--to %s is the offset %s; for minutes, write %[1]sin", to, figure.Number(offset))
-		s.Offset = offset
-	case notOffset == nil && notTime != nil && !allowsOffset:
+	case isOffset && only == nil && t.status.Partitions > 1:
 		return s, usagef("an offset needs --partition, because %s has %d partitions", t.topic, t.status.Partitions)
-	case notOffset == nil && notTime != nil:
+	case isOffset:
 		s.Offset = offset
 	case strings.Trim(to, "0123456789.,") == "":
 		return s, usagef("%s; as an offset, %q %w", choices, to, notOffset)
@@ -181,15 +178,20 @@ func notSkipped(s remote.Seek, left remote.Backlog) (text string) {
 
 func (t *target) seekEffect(steps []remote.SeekStep) string {
 	var skipped, repeated int64
+	onlyInWindow := false
 	for _, s := range steps {
 		skipped += s.Skipped
 		repeated += s.Repeated
+		onlyInWindow = onlyInWindow || t.isOnlyInWindow(s.Partition, s.From)
 	}
 	var effects []string
 	if skipped > 0 {
 		skip := "skip " + figure.Count(skipped, "record")
-		if h := t.status.History; h.Duration == 0 && h.MaxBytes == 0 {
+		switch h := t.status.History; {
+		case h.Duration == 0 && h.MaxBytes == 0:
 			skip += " for good"
+		case onlyInWindow:
+			skip += " (those that are older than the history for good)"
 		}
 		effects = append(effects, skip)
 	}

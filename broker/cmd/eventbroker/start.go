@@ -52,7 +52,9 @@ func (a *app) readInstant(flag, text string) (time.Time, error) {
 // describeInstant returns the local time with its zone, and its distance from now.
 func describeInstant(t, now time.Time) string {
 	distance := admin.Age(now.Sub(t)) + " ago"
-	if t.After(now) {
+	if t.After(now.AddDate(100, 0, 0)) { // a Duration ends at 292 years
+		distance = "in more than 100 years"
+	} else if t.After(now) {
 		distance = "in " + admin.Age(t.Sub(now))
 	}
 	return fmt.Sprintf("%s (%s)", t.Local().Format(cmdline.InstantLayout), distance)
@@ -63,7 +65,7 @@ func (a *app) warnOfGap(t *target, start event.Start) {
 	h := t.status.History
 	since := t.status.HistorySince
 	switch {
-	case start == event.Oldest, start == event.End:
+	case start == event.Oldest, start > event.StartAt(time.Now()):
 	case !slices.ContainsFunc(h.Oldest, func(offset int64) bool { return offset > 0 }):
 	case h.Records == 0:
 		a.warn("%s has no history, so the records that all groups have settled are gone; see eventbroker retain",

@@ -190,7 +190,7 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic, order even
 	case admin.Stuck:
 		return []suggestion{line("see more", "peek", "--pending")}
 	case admin.Failing:
-		commands := []suggestion{line("see more", "peek", "--pending"), line("pause", "pause")}
+		commands := []suggestion{line("see more", "peek", "--pending")}
 		if r := p.Record; r != nil {
 			partition := strconv.Itoa(r.Partition)
 			if t.seekSkipsOnly(p, order) {
@@ -202,7 +202,7 @@ func (a *app) suggest(t *target, p admin.Problem, topic *admin.Topic, order even
 					line("try now", "retry", "--partition", partition, "--offset", fmt.Sprint(r.Offset)))
 			}
 		}
-		return commands
+		return append(commands, line("pause", "pause"))
 	case admin.Full:
 		commands := []suggestion{line("see more", "peek")}
 		for _, g := range topic.PausedCauses() {

@@ -146,3 +146,9 @@ func sharedPrefix(x, y string) (n int) {
 	}
 	return n
 }
+
+// isOnlyInWindow reports whether the topic no longer has a record that a group has not settled.
+func (t *target) isOnlyInWindow(partition int, offset int64) bool {
+	oldest := t.status.History.Oldest // empty from a replica of an earlier version
+	return partition < len(oldest) && offset < oldest[partition]
+}

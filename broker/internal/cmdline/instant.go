@@ -20,18 +20,19 @@ var (
 	// calendar matches a day, a time of day and the rest, each of which may be missing.
 	calendar = regexp.MustCompile(`(?i)^(\d{4}-\d\d?-\d\d?|today|yesterday)?` +
 		`(?:(?:^|T|_| +)(\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?))?(.*)$`)
-	utcOffset = regexp.MustCompile(`(?i)^(?:UTC|GMT)?([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?$`)
+	amOrPM    = regexp.MustCompile(`(?i)(^| )(1[0-2]|0?[1-9])((?::\d\d){0,2}) ?([ap])m\b`)
+	utcOffset = regexp.MustCompile(`(?i)^(?:UTC|GMT)?([+-])(0?\d|1[0-4])(?::?([0-5]\d))?$`)
 )
 
 // Instant reads a point in time, to the millisecond:
 //
 //   - a duration before now, such as 2h, -2h or "90 min ago", or now itself
-//   - a day, a time of today, or both, such as 2026-03-01, 14:00, "yesterday 14:00:30" or RFC 3339
+//   - a day, a time of today, or both, such as 2026-03-01, 14:00, 2pm, "yesterday 14:00:30" or RFC 3339
 //
 // A zone such as Z, UTC, +01:00 or Europe/Berlin may follow the second form; the default is the zone of now. Instant
 // refuses a time that this zone skips or repeats. Its error completes a sentence about the text.
 func Instant(text string, now time.Time) (t time.Time, err error) {
-	text = strings.TrimSpace(strings.Map(plain, text))
+	text = amOrPM.ReplaceAllStringFunc(strings.TrimSpace(strings.Map(plain, text)), to24Hours)
 	parts := calendar.FindStringSubmatch(text)
 	switch {
 	case strings.EqualFold(text, "now"):
@@ -49,6 +50,17 @@ func Instant(text string, now time.Time) (t time.Time, err error) {
 		return time.Time{}, errors.New("must be in the years 1970 through 9999")
 	}
 	return t.Truncate(time.Millisecond), nil
+}
+
+// to24Hours converts a match of amOrPM.
+func to24Hours(clock string) string {
+	parts := amOrPM.FindStringSubmatch(clock)
+	hour, _ := strconv.Atoi(parts[2])
+	hour %= 12
+	if strings.EqualFold(parts[4], "p") {
+		hour += 12
+	}
+	return parts[1] + strconv.Itoa(hour) + cmp.Or(parts[3], ":00")
 }
 
 func ago(text string, now time.Time) (time.Time, error) {
@@ -108,7 +120,7 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 			return location, nil
 		}
 	}
-	return nil, errors.New("must end with a time of 24 hours such as 14:00, " +
+	return nil, errors.New("must end with a time such as 14:00, " +
 		"or with a zone such as UTC, +01:00 or Europe/Berlin")
 }
 
