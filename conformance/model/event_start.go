@@ -35,7 +35,8 @@ func (e *Event) judgeSeekTo(c eventCall, topic *EventTopic) error {
 	for p, log := range topic.Partitions {
 		oldest := e.Rules.StartOffset(log, 0)
 		isSkipped := func(entry EventEntry) bool { return !entry.Again && entry.Offset < oldest }
-		if e.Rules.StartOffset(log, c.start) == oldest && slices.ContainsFunc(topic.Groups[c.group].window(p), isSkipped) {
+		window := topic.Groups[c.group].window(p)
+		if e.Rules.StartOffset(log, c.start) == oldest && slices.ContainsFunc(window, isSkipped) {
 			return &InvalidArgument{"start", "would skip records that only the window has"}
 		}
 	}

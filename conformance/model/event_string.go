@@ -25,7 +25,7 @@ func (t *EventTopic) String() string {
 		fmt.Fprintf(&b, "  id window %d ms, with the ids %.20q\n", t.IDWindow, slices.Sorted(maps.Keys(t.RecentIDs)))
 	}
 	if t.Retention != (EventRetention{}) || len(t.Entered) > 0 {
-		fmt.Fprintf(&b, "  history %+v, has %d bytes from the partitions %d\n", t.Retention, t.HistoryBytes(), t.Entered)
+		fmt.Fprintf(&b, "  history %+v: %d bytes, from partitions %d\n", t.Retention, t.HistoryBytes(), t.Entered)
 	}
 	for p, partition := range t.Partitions {
 		fmt.Fprintf(&b, "  partition %d: %s\n", p, partition)
