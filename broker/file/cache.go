@@ -1,7 +1,7 @@
 package file
 
 import (
-	"maps"
+	"iter"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -30,6 +30,16 @@ func (c *cache) Get(b remote.Block) (string, error) { return c.read(&c.got, cach
 
 func (c *cache) Hold(b remote.Block) (string, error) { return c.read(&c.held, heldBytes, b) }
 
+// ReadOnce is for [remote.ReadOnce].
+func (c *cache) ReadOnce(b remote.Block) (string, error) {
+	data, err := c.store.readBlock(b)
+	if err != nil {
+		c.failures++
+		return "", err
+	}
+	return unsafe.String(unsafe.SliceData(data), len(data)), nil
+}
+
 func (c *cache) read(g *generations, limit int64, b remote.Block) (string, error) {
 	text, found := g.young[b]
 	if found {
@@ -37,12 +47,10 @@ func (c *cache) read(g *generations, limit int64, b remote.Block) (string, error
 	}
 	text, found = g.old[b]
 	if !found {
-		data, err := c.store.readBlock(b)
-		if err != nil {
-			c.failures++
+		var err error
+		if text, err = c.ReadOnce(b); err != nil {
 			return "", err
 		}
-		text = unsafe.String(unsafe.SliceData(data), len(data))
 	}
 	g.size += b.Size
 	if g.young == nil || g.size > limit {
@@ -54,15 +62,26 @@ func (c *cache) read(g *generations, limit int64, b remote.Block) (string, error
 	return text, nil
 }
 
-// keepOnly drops the blocks that a checkpoint no longer uses.
-func (c *cache) keepOnly(used space) {
+// keepOnly drops the blocks that a checkpoint no longer uses, and those that it has passed.
+func (c *cache) keepOnly(used space, passed iter.Seq[remote.Block]) {
 	for _, g := range []*generations{&c.got, &c.held} {
-		maps.DeleteFunc(g.old, func(b remote.Block, _ string) bool { return !used.has(b.Offset) })
-		for b := range g.young {
-			if !used.has(b.Offset) {
-				delete(g.young, b)
-				g.size -= b.Size
+		for _, blocks := range []map[remote.Block]string{g.old, g.young} {
+			for b := range blocks {
+				if !used.has(b.Offset) {
+					g.drop(b)
+				}
 			}
 		}
 	}
+	for b := range passed {
+		c.got.drop(b)
+	}
+}
+
+func (g *generations) drop(b remote.Block) {
+	if _, isYoung := g.young[b]; isYoung {
+		delete(g.young, b)
+		g.size -= b.Size
+	}
+	delete(g.old, b)
 }

@@ -134,6 +134,25 @@ func TestHistory_ASeekPassesADamagedBlock(t *testing.T) {
 	assert.EqualValues(t, recordsOfAPartition, must(b.History("t")).Records)
 }
 
+// EX-47. The damage shows which blocks the search reads.
+func TestSeekTo_ReadsOnlyTheBlockWithTheTime(t *testing.T) {
+	b := openQuietly(t, damagedFile(t, 1, event.ByPartition, func(b *event.Broker) {
+		for i := range recordsOfAPartition {
+			o := event.SendOptions{Time: time.UnixMilli(int64(i))}
+			must(b.Send(t.Context(), "t", fmt.Sprintf("0/%03d%90s", i, ""), o))
+		}
+		must(b.CreateGroup("t", "keeps-all"))
+	}))
+	for _, start := range []int64{1, 2, 3, 4, 5, 30, 31, 32, 33, 34, 39, 40} {
+		assert.Equal(t, recordsOfAPartition-start, must(b.SeekTo("t", "g", event.Start(start))))
+	}
+	_, err := b.SeekTo("t", "g", 20)
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	_, err = b.CreateGroupAt("t", "new", 20)
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	assert.Equal(t, []string{"g", "keeps-all"}, must(b.Groups("t")))
+}
+
 // EX-42, EX-43, SV-06
 func TestResume_WakesTheWorkersOfAnotherConnection(t *testing.T) {
 	var log syncLog

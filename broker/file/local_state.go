@@ -29,7 +29,7 @@ func newLocalState(blocks *cache, seg segment, saved checkpoint, level codec.Lev
 	}
 	saved.State = nil
 	saved.Added = nil
-	blocks.keepOnly(saved.Used)
+	blocks.keepOnly(saved.Used, m.PassedBlocks)
 	return &localState{newJournal(blocks.store, seg), saved, level, m}, nil
 }
 

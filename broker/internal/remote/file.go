@@ -26,6 +26,8 @@ type FileMachine interface {
 	// ShedHistory returns a call of the level [codec.Latest] that drops a part of the histories (FI-12). Its result
 	// is a bool that says whether it could.
 	ShedHistory() []byte
+	// PassedBlocks yields the blocks that are in use, but are not worth a place in a cache.
+	PassedBlocks(yield func(Block) bool)
 	// Watch is [Machine.Watch].
 	Watch(level codec.Level, condition []byte) (due func() int64)
 	// WakeUpFor returns the wake-up that is sent when the result of Watch may have changed.
@@ -121,6 +123,14 @@ type BlockHolder interface {
 func Hold(from BlockReader, b Block) (string, error) {
 	if holder, ok := from.(BlockHolder); ok {
 		return holder.Hold(b)
+	}
+	return from.Get(b)
+}
+
+// ReadOnce is Get for a block that is not worth a place in a cache. It calls the reader's ReadOnce if there is one.
+func ReadOnce(from BlockReader, b Block) (string, error) {
+	if reader, ok := from.(interface{ ReadOnce(Block) (string, error) }); ok {
+		return reader.ReadOnce(b)
 	}
 	return from.Get(b)
 }

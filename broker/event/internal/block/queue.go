@@ -19,6 +19,8 @@ type Span struct {
 	remote.Block
 	First int64 // number of its first item
 	Count int   // number of items
+
+	Bound int64 `level:"5"` // above the rank of each item, or 0 if that is unknown; see [Writer.Rank]
 }
 
 // End returns the number of the first item after the block.
@@ -79,14 +81,22 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 	}
 	rewritten := int(q.End - first)
 	next := first
+	var bound int64
 	w.Write(rewritten+count, func(dst []byte, i int) []byte {
+		item := len(dst)
 		if i < rewritten {
-			return append(dst, Must(q.At(w.From, first+int64(i)))...)
+			dst = append(dst, Must(q.At(w.From, first+int64(i)))...)
+		} else {
+			dst = appendItem(dst, i-rewritten)
 		}
-		return appendItem(dst, i-rewritten)
+		if w.Rank != nil {
+			bound = max(bound, w.Rank(dst[item:])+1)
+		}
+		return dst
 	}, func(b remote.Block, items int) {
-		extended.Blocks = append(extended.Blocks, Span{Block: b, First: next, Count: items})
+		extended.Blocks = append(extended.Blocks, Span{Block: b, First: next, Count: items, Bound: bound})
 		next += int64(items)
+		bound = 0
 	})
 	return extended
 }

@@ -10,6 +10,7 @@ import (
 type Writer struct {
 	From remote.BlockReader // reads the blocks of the old state
 	To   remote.BlockWriter
+	Rank func(item []byte) int64 // from 0; with it, a search can pass blocks without reading them; may be nil
 
 	data, ends []byte                        // the two parts of the block that is being filled
 	kept       map[remote.Block]remote.Block // an old block => where it is now

@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // Seek makes the group continue at the offset, and reports whether the group exists (EX-09).
@@ -87,19 +88,24 @@ func (t *topicState) findStart(start int64) []base.Position {
 	return positions
 }
 
-// offsetAt returns the offset of the partition's first record whose time is at least the start, or its end. Of the
-// history, it reads only the pieces that may have such a record.
+// offsetAt returns the offset of the partition's first record whose time is at least the start, or its end. It reads
+// only the blocks and the pieces that may have such a record.
 func (t *topicState) offsetAt(partition int, start int64) int64 {
-	offset := t.oldest(partition)
-	end := t.partitions[partition].log.Next()
-	switch start {
-	case 0:
-		return offset
-	case base.End:
-		return end
+	log := &t.partitions[partition].log
+	switch {
+	case start == 0:
+		return t.oldest(partition)
+	case start == base.End:
+		return log.Next()
+	case t.onDisk != nil:
+		blocks := t.useBlocks(partition, 0)
+		if offset, found := stored.FindTime(blocks, &t.onDisk[partition], t.name, partition, start); found {
+			return offset
+		}
 	}
+	offset := log.Base()
 	isFoundBefore := func(limit int64) bool {
-		for offset < limit && t.readRecord(partition, offset).Time() < start {
+		for offset < limit && log.At(offset).content().Time() < start {
 			offset++
 		}
 		return offset < limit
@@ -108,9 +114,9 @@ func (t *topicState) offsetAt(partition int, start int64) int64 {
 		if piece.Latest >= start && isFoundBefore(piece.End) {
 			return offset
 		}
-		offset = piece.End
+		offset = max(offset, piece.End)
 	}
-	isFoundBefore(end)
+	isFoundBefore(log.Next())
 	return offset
 }
 

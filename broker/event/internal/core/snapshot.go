@@ -231,6 +231,20 @@ func (r *Replicated) BlockBytes() int64 {
 	return size
 }
 
+// PassedBlocks yields the blocks of the histories that no group has yet to read.
+func (r *Replicated) PassedBlocks(yield func(remote.Block) bool) {
+	for _, t := range r.Broker.topics.all() {
+		for i := 0; t.history != nil && i < len(t.onDisk); i++ {
+			needed := min(t.firstCommitted(i), t.earliest(i))
+			for _, s := range t.onDisk[i].Blocks {
+				if s.End() <= needed && !yield(s.Block) {
+					return
+				}
+			}
+		}
+	}
+}
+
 // blockBytes returns the size of the runs. d may be nil.
 func (d *delays) blockBytes() int64 {
 	if d == nil {

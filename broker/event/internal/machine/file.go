@@ -206,6 +206,8 @@ func (*fileMachine) ShedHistory() []byte {
 	return codec.Latest.Append(nil, &protocol.Call{Op: protocol.ShedHistory.Name})
 }
 
+func (m *fileMachine) PassedBlocks(yield func(remote.Block) bool) { m.core.PassedBlocks(yield) }
+
 func (m *fileMachine) Stored() int64 { return m.core.BlockBytes() }
 
 func (m *fileMachine) Unsaved() int64 { return m.core.Estimate.Unsaved }

@@ -67,6 +67,15 @@ func (r Record) AppendItem(dst []byte) []byte {
 	return append(dst, r.Text...)
 }
 
+// ItemTime is [Record.Time] for the result of [Record.AppendItem].
+func ItemTime(item []byte) int64 {
+	attributes := int(binary.LittleEndian.Uint32(item))
+	if attributes == 0 {
+		return 0
+	}
+	return int64(binary.LittleEndian.Uint64(item[len(item)-attributes:]))
+}
+
 func decodeRecord(item string) Record {
 	attributes := binary.LittleEndian.Uint32([]byte(item[:lengthBytes]))
 	return Record{Text: item[lengthBytes:], Attributes: int32(attributes)}
@@ -77,11 +86,33 @@ func decodeRecord(item string) Record {
 func ReadRecord(from remote.BlockReader, log *block.Queue, topic string, partition int, offset int64) Record {
 	item, err := log.At(from, offset)
 	if err != nil {
-		span := log.SpanOf(offset)
-		err = remote.WithContent(err, "the offsets %d through %d of partition %d of topic %q",
-			max(span.First, log.First), span.End()-1, partition, topic)
+		err = withOffsets(err, log, log.SpanOf(offset), topic, partition)
 	}
 	return decodeRecord(block.Must(item, err))
+}
+
+func withOffsets(err error, log *block.Queue, s *block.Span, topic string, partition int) error {
+	return remote.WithContent(err, "the offsets %d through %d of partition %d of topic %q",
+		max(s.First, log.First), s.End()-1, partition, topic)
+}
+
+// FindTime returns the offset of the log's first record whose time is at least this time, and whether there is one. It
+// reads only the blocks that may have such a record, and fails like [ReadRecord].
+func FindTime(from remote.BlockReader, log *block.Queue, topic string, partition int, at int64) (int64, bool) {
+	for i := range log.Blocks {
+		s := &log.Blocks[i]
+		if s.Bound != 0 && s.Bound <= at {
+			continue
+		}
+		content, err := remote.ReadOnce(from, s.Block)
+		block.Must(content, withOffsets(err, log, s, topic, partition))
+		for offset := max(s.First, log.First); offset < s.End(); offset++ {
+			if decodeRecord(block.Item(content, s.Count, int(offset-s.First))).Time() >= at {
+				return offset, true
+			}
+		}
+	}
+	return 0, false
 }
 
 // BytesOf returns the sum of [Record.Size] for a block of a log, without reading it.
