@@ -93,10 +93,10 @@ func TestHistory_InPieces(t *testing.T) {
 		s.handle(SendOptions{Time: timeOf(i)})
 		bytes := must(s.History("t")).Bytes
 		require.LessOrEqual(t, bytes, int64(limit))
-		require.GreaterOrEqual(t, bytes, int64(min(200*i, limit-limit/64)))
+		require.GreaterOrEqual(t, bytes, int64(min(200*i, limit-limit/16)))
 	}
 	oldest := must(s.History("t")).Oldest
-	assert.InDelta(t, oldest[0], oldest[2], limit/64/200/3+1, "the partitions reach back alike")
+	assert.InDelta(t, oldest[0], oldest[2], limit/16/200/3+1, "the partitions reach back alike")
 	must(s.CreateGroupAt("t", "keeps-all", Oldest))
 	for start := records - 6000; start < records+2000; start += 97 {
 		must(s.SeekTo("t", "g", Start(start)))
@@ -113,7 +113,7 @@ func TestHistory_InPieces(t *testing.T) {
 // EX-46
 func TestHistory_KeepsItsPiecesShort(t *testing.T) {
 	payload := strings.Repeat("x", 32<<10-32)
-	for _, c := range []struct{ limit, size, piece int }{{1000, 100, 100}, {30 << 20, 32 << 10, 128 << 10}} {
+	for _, c := range []struct{ limit, size, piece int }{{1000, 100, 100}, {30 << 20, 32 << 10, 30 << 20 / 16}} {
 		b := must(New(1000, Options{MaxPayload: len(payload)}))
 		must(b.Create("t", 1))
 		must(b.Retain("t", Retention{MaxBytes: int64(c.limit)}))

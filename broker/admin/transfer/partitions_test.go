@@ -441,8 +441,9 @@ func TestCopy_ToFewerPartitionsPutsTheHistoryBetweenOlderAndRetainedRecords(t *t
 	must(b.Publish("t", 2, "dead"))
 	settleNext(b, "g", event.Reject, 0)
 	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
-	for _, partition := range []int{1, 0} {
-		must(b.Publish("t", partition, fmt.Sprint("settled in ", partition)))
+	for partition := range 2 { // a start by time needs the order of their times, and not that of their settlements
+		o := event.SendOptions{Partition: &partition, Time: time.UnixMilli(int64(9 - partition))}
+		must(b.Send(t.Context(), "t", fmt.Sprint("settled in ", partition), o))
 		settleNext(b, "g", event.Ack, 0)
 	}
 	must(b.Publish("t", 0, "retained"))

@@ -139,7 +139,8 @@ func ReadOnce(from BlockReader, b Block) (string, error) {
 type BlockWriter interface {
 	// Put writes a new block.
 	Put(data []byte) (Block, error)
-	// Keep tells that the new state needs an old block, and returns where the block is now.
+	// Keep tells that the new state needs an old block, and returns where the block is now. It may be repeated
+	// for a block that has not moved.
 	Keep(Block) (Block, error)
 	// Sizes returns the size at which a block is complete, and the size below which an old block
 	// should be written anew together with the items after it.

@@ -13,7 +13,7 @@ type Writer struct {
 	Rank func(item []byte) int64 // from 0; with it, a search can pass blocks without reading them; may be nil
 
 	data, ends []byte                        // the two parts of the block that is being filled
-	kept       map[remote.Block]remote.Block // an old block => where it is now
+	kept       map[remote.Block]remote.Block // an old block that has moved => where it is now
 }
 
 // Keep says that the new state needs an old block, and returns where the block is now. It may be repeated for a block.
@@ -21,11 +21,14 @@ func (w *Writer) Keep(old remote.Block) remote.Block {
 	if now, found := w.kept[old]; found {
 		return now
 	}
-	if w.kept == nil {
-		w.kept = map[remote.Block]remote.Block{}
+	now := Must(w.To.Keep(old))
+	if now != old {
+		if w.kept == nil {
+			w.kept = map[remote.Block]remote.Block{}
+		}
+		w.kept[old] = now
 	}
-	w.kept[old] = Must(w.To.Keep(old))
-	return w.kept[old]
+	return now
 }
 
 // ShouldRewrite reports whether the items of an old block should be written again, together with the items after

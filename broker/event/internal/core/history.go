@@ -9,13 +9,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// Sizes of the pieces (EX-46).
-const (
-	exactBytes        = 16 << 10  // up to this size, a history has a piece for each record
-	periodsPerHistory = 64        // a period has at most this part of the history's bytes
-	maxPieceBytes     = 128 << 10 // on average; it limits what a search by time must read
-)
-
 // A history is the state of [stored.History]. This file lets records enter it, and history_drop.go drops them.
 type history struct {
 	stored.History
@@ -151,7 +144,7 @@ func (t *topicState) nextPiece(partition int, passed int64) stored.Piece {
 			q.Freed = stored.BytesBefore(t.useBlocks(partition, 0), q, t.name, partition)
 		}
 		span := q.SpanOf(offset)
-		isWorthSkipping := span.First == offset && span.Count > 1 && t.history.bytes > exactBytes
+		isWorthSkipping := span.First == offset && span.Count > 1 && stored.MaxPeriodBytes(t.history.bytes) > 0
 		if span.End() <= passed && (isWorthSkipping || t.isAnyQuarantined(partition)) {
 			return stored.Piece{End: span.End(), Bytes: t.retainedBytesOf(partition, span), Latest: base.Never}
 		}
@@ -202,9 +195,8 @@ func (t *topicState) enterHistory(partition int, p stored.Piece, now int64) {
 
 // isPeriodOver reports whether records with this many bytes begin a new period.
 func (h *history) isPeriodOver(bytes, now int64) bool {
-	return h.bytes <= exactBytes ||
-		h.Period.Bytes+bytes > min(h.bytes/periodsPerHistory, int64(maxPieceBytes*len(h.Partitions))) ||
-		h.Duration != 0 && now > h.Period.Began+h.Duration/periodsPerWindow
+	return h.Period.Bytes+bytes > stored.MaxPeriodBytes(h.bytes) ||
+		h.Duration != 0 && now > h.Period.Began+h.Duration/stored.PeriodsPerHistory
 }
 
 // History sums up the topic's history (EX-48).

@@ -10,7 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// periodsPerWindow says how exactly the window of an id ends (EX-37), and the duration of a history (EX-46).
+// periodsPerWindow says how exactly the window of an id ends (EX-37).
 const periodsPerWindow = 16
 
 // SetIDWindow sets the id window of the topic, and returns the earlier one (EX-36).

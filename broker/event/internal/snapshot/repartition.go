@@ -101,8 +101,6 @@ type topicMove struct {
 	lists  [][]movedRecord       // by new partition, in the new order
 	starts []int64               // by new partition: the offset of the first element of its list
 	copies map[position]position // old => new, for each record of which a group has a copy, or that keeps an id
-
-	periodBytes int64 // the most bytes of a period of the new history
 }
 
 // A position is the place of a record in the old topic or in the new topic.
@@ -114,11 +112,11 @@ type position struct {
 // A movedRecord is a record of a log, or an older record of which a window or a dead letter has a copy.
 type movedRecord struct {
 	from         position
-	period       int64 // in which it has entered the history, or beforeHistory or afterHistory
 	time         int64 // the latest time of the old partition's records up to this record
 	readByOwners int32 // number of groups ordered by partition that have settled it
 	readByKey    int32 // number of groups ordered by key that have settled it, or have it in a window
 	isFailing    bool  // a group ordered by partition counts its failed attempts
+	stage        stage
 }
 
 // compareMoved gives the order of a new partition.
@@ -133,7 +131,7 @@ func compareMoved(a, b movedRecord) int {
 	}
 	return cmp.Or(
 		cmp.Compare(b.readByKey, a.readByKey),
-		cmp.Compare(a.period, b.period),
+		cmp.Compare(a.stage, b.stage),
 		cmp.Compare(a.time, b.time),
 		cmp.Compare(a.from.partition, b.from.partition),
 		cmp.Compare(a.from.offset, b.from.offset),
@@ -152,9 +150,6 @@ func newTopicMove(r *Repartitioning, source *topicReader, partitions int) *topic
 }
 
 func (m *topicMove) run() (stored.Topic, error) {
-	if h := m.source.topic.History; h != nil {
-		m.joinPeriods(h)
-	}
 	ids := m.source.keptIDs()
 	m.listRecords(ids)
 	t := stored.Topic{Groups: map[string]stored.Group{}, Delays: m.moveDelayed(), IDs: m.source.topic.IDs}
@@ -236,7 +231,7 @@ func (m *topicMove) listRecords(ids map[stored.IDHash]position) {
 }
 
 func (m *topicMove) list(at position, key string, time int64) {
-	r := movedRecord{from: at, period: m.periodOf(at), time: time}
+	r := movedRecord{from: at, stage: m.stageOf(at), time: time}
 	for _, g := range m.source.topic.Groups {
 		switch p := &g.Places[at.partition]; {
 		case !m.hasRead(&g, at):

@@ -234,7 +234,7 @@ func (g *groupMove) isReplay(r movedRecord) bool {
 	if g.hasRead(&g.old, r.from) {
 		return r.from.offset < g.old.Windows[r.from.partition].Replays
 	}
-	return r.period != afterHistory
+	return r.stage != afterHistory
 }
 
 // A windowBuilder fills a new window. The zero value is empty.

@@ -12,38 +12,29 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// The old history has 4 partitions and 640 periods, each with one record in each partition.
+// The old history has 4 partitions with 4 pieces each. Its records have no times, so each partition stays together.
 func TestRepartitioning_MakesPiecesOfASensibleSize(t *testing.T) {
-	const periods = 640
+	const periods, records = 4, 160
 	record := stored.Record{Text: strings.Repeat("x", 100)}
-	size := int64(record.Size())
-	for _, c := range []struct{ partitions, duration, pieces int }{
-		{partitions: 1, pieces: 64},
-		{partitions: 8, pieces: 4 * 64},
-		{partitions: 8, duration: 16 * 5, pieces: 4 * periods / 5},
-	} {
-		h := &stored.History{Duration: int64(c.duration), MaxBytes: 1 << 30}
-		h.Period.Number = periods
-		var topic stored.Topic
-		for range 4 {
-			var pieces []stored.Piece
-			for n := int64(1); n <= periods; n++ {
-				pieces = append(pieces, stored.Piece{End: n, Bytes: size, Latest: base.Never, Entered: n, Period: n})
-			}
-			h.Partitions = append(h.Partitions, pieces)
-			log := stored.Partition{Records: slices.Repeat([]stored.Record{record}, periods)}
-			topic.Partitions = append(topic.Partitions, log)
+	bytes := int64(records * record.Size())
+	topic := stored.Topic{History: &stored.History{MaxBytes: 1 << 30, Period: stored.HistoryPeriod{Number: periods}}}
+	for range 4 {
+		var pieces []stored.Piece
+		for n := int64(1); n <= periods; n++ {
+			pieces = append(pieces, stored.Piece{End: n * records, Bytes: bytes, Latest: base.Never, Entered: n, Period: n})
 		}
-		topic.History = h
-		file := &stored.File{Image: &stored.State{Topics: map[string]stored.Topic{"t": topic}}}
-		require.NoError(t, (&Repartitioning{Partitions: map[string]int{"t": c.partitions}}).Apply(file, nil))
-		partitions := file.Image.Topics["t"].History.Partitions
-		require.Len(t, slices.Concat(partitions...), c.pieces, "%+v", c)
-		for i, p := range partitions[0] {
-			assert.Equal(t, int64((i+1)*periods/len(partitions[0])), p.Entered)
-			assert.Equal(t, 4*periods*size/int64(c.pieces), p.Bytes)
-			assert.Zero(t, p.Latest)
-		}
+		topic.History.Partitions = append(topic.History.Partitions, pieces)
+		log := stored.Partition{Records: slices.Repeat([]stored.Record{record}, periods*records)}
+		topic.Partitions = append(topic.Partitions, log)
+	}
+	file := &stored.File{Image: &stored.State{Topics: map[string]stored.Topic{"t": topic}}}
+	require.NoError(t, (&Repartitioning{Partitions: map[string]int{"t": 1}}).Apply(file, nil))
+	pieces := file.Image.Topics["t"].History.Partitions[0]
+	require.Len(t, pieces, stored.PeriodsPerHistory)
+	for i, p := range pieces {
+		assert.EqualValues(t, min(i+1, periods), p.Entered, "no record gets older")
+		assert.Equal(t, bytes, p.Bytes)
+		assert.Zero(t, p.Latest)
 	}
 }
 

@@ -25,3 +25,15 @@ type HistoryPeriod struct {
 	Began  int64 // in milliseconds since 1970
 	Bytes  int64 // of the records that have entered since then
 }
+
+// PeriodsPerHistory says how exactly a history keeps its limits of size and time (EX-46).
+const PeriodsPerHistory = 16
+
+// MaxPeriodBytes returns the most bytes of a period with several records, in a history of this size. A small history
+// has a period for each record.
+func MaxPeriodBytes(historyBytes int64) int64 {
+	if historyBytes <= 16<<10 {
+		return 0
+	}
+	return historyBytes / PeriodsPerHistory
+}
