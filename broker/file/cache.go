@@ -2,6 +2,7 @@ package file
 
 import (
 	"iter"
+	"slices"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -11,7 +12,8 @@ import (
 type cache struct {
 	store     *store
 	got, held generations
-	failures  int // counts the blocks that could not be read
+	failures  int    // counts the blocks that could not be read
+	buffer    []byte // of ReadOnce
 }
 
 // The sizes of a generation.
@@ -32,7 +34,12 @@ func (c *cache) Hold(b remote.Block) (string, error) { return c.read(&c.held, he
 
 // ReadOnce is for [remote.ReadOnce].
 func (c *cache) ReadOnce(b remote.Block) (string, error) {
-	data, err := c.store.readBlock(b)
+	c.buffer = slices.Grow(c.buffer[:0], int(b.Size))
+	return c.load(c.buffer[:b.Size], b)
+}
+
+func (c *cache) load(buffer []byte, b remote.Block) (string, error) {
+	data, err := c.store.readBlockInto(buffer, b)
 	if err != nil {
 		c.failures++
 		return "", err
@@ -48,7 +55,7 @@ func (c *cache) read(g *generations, limit int64, b remote.Block) (string, error
 	text, found = g.old[b]
 	if !found {
 		var err error
-		if text, err = c.ReadOnce(b); err != nil {
+		if text, err = c.load(make([]byte, b.Size), b); err != nil {
 			return "", err
 		}
 	}

@@ -174,6 +174,7 @@ func (s *saver) save(local *localState) (next segment, err error) {
 		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
 	}
 	data := bytes.NewBuffer([]byte{byte(local.level)})
+	data.Grow(len(saved.State) + len(saved.State)/8)
 	if err := local.level.Write(data, &saved); err != nil {
 		return next, err
 	}

@@ -90,7 +90,12 @@ func (s *store) writeBlock(data []byte, offset int64) (remote.Block, error) {
 }
 
 func (s *store) readBlock(b remote.Block) ([]byte, error) {
-	data, err := s.read(make([]byte, b.Size), b.Offset)
+	return s.readBlockInto(make([]byte, b.Size), b)
+}
+
+// readBlockInto needs a buffer of the block's size.
+func (s *store) readBlockInto(buffer []byte, b remote.Block) ([]byte, error) {
+	data, err := s.read(buffer, b.Offset)
 	switch {
 	case err != nil:
 		return nil, err

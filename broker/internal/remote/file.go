@@ -127,7 +127,8 @@ func Hold(from BlockReader, b Block) (string, error) {
 	return from.Get(b)
 }
 
-// ReadOnce is Get for a block that is not worth a place in a cache. It calls the reader's ReadOnce if there is one.
+// ReadOnce is Get for a block that is not worth a place in a cache. The content is valid only until the next ReadOnce.
+// It calls the reader's ReadOnce if there is one.
 func ReadOnce(from BlockReader, b Block) (string, error) {
 	if reader, ok := from.(interface{ ReadOnce(Block) (string, error) }); ok {
 		return reader.ReadOnce(b)

@@ -19,11 +19,12 @@ import (
 // A fileMachine is a [remote.FileMachine].
 type fileMachine struct {
 	stateMachine
-	capacity int
-	blocks   remote.BlockReader
-	call     protocol.Call   // the current call; it is reused, because each process decodes the calls of all
-	wakeUps  []remote.WakeUp // that the last Try or End causes
-	leftOut  bool            // of the last Try
+	capacity   int
+	blocks     remote.BlockReader
+	loadedSize int             // of the state with which it began
+	call       protocol.Call   // the current call; it is reused, because each process decodes the calls of all
+	wakeUps    []remote.WakeUp // that the last Try or End causes
+	leftOut    bool            // of the last Try
 
 	foundDuplicates bool // in the last Try
 }
@@ -44,7 +45,9 @@ func NewFile(
 		}
 		replicated.RestoreFile(&file)
 	}
-	return &fileMachine{stateMachine: stateMachine{core: replicated}, capacity: capacity, blocks: blocks}, nil
+	return &fileMachine{
+		stateMachine: stateMachine{core: replicated}, capacity: capacity, blocks: blocks, loadedSize: len(state),
+	}, nil
 }
 
 func (m *fileMachine) Try(e remote.Entry) (remote.Result, remote.Effect) {
@@ -219,6 +222,7 @@ func (m *fileMachine) Save(level codec.Level, to remote.BlockWriter) (_ []byte, 
 	file := m.core.SnapshotFile()
 	snapshot.WriteBlocks(file, &block.Writer{From: m.blocks, To: to}, level)
 	var state bytes.Buffer
+	state.Grow(m.loadedSize + m.loadedSize/8) // doubling would add to the peak of a large file's memory
 	err = level.Write(&state, file)
 	return state.Bytes(), err
 }

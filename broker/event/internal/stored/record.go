@@ -45,7 +45,12 @@ func (r Record) Frame() base.Attributes {
 func (r Record) Size() int { return broker.RecordBytes + len(r.Text) }
 
 // Time returns the record's time in milliseconds since 1970, or 0 if it has no attributes.
-func (r Record) Time() int64 { return max(r.Frame().Time().UnixMilli(), 0) }
+func (r Record) Time() int64 {
+	if r.Attributes == 0 {
+		return 0
+	}
+	return decodeNumber(string(r.Frame()))
+}
 
 // KeyHash returns the FNV-1a hash of the record's key, or 0 if it has no key. A window keeps only the hash,
 // because keys may be long. Keys with the same hash wait for each other, which keeps both in order.
