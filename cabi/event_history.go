@@ -23,6 +23,7 @@ func shim_go_event_history(handle C.uint64_t, topic string, buf unsafe.Pointer, 
 		var w wordWriter
 		w.addNumbers(h.Duration.Milliseconds(), h.MaxBytes, h.Records, h.Bytes, int64(len(h.Oldest)))
 		w.addNumbers(h.Oldest...)
+		w.addNumbers(milliseconds(h.Since))
 		return putBytes(buf, room, w.bytes, err)
 	})
 }

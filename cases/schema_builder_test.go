@@ -193,7 +193,7 @@ var fieldOf = map[string]string{
 	"delayed":          "The number of delayed records.",
 	"next_due":         "When the earliest delayed record is due, in milliseconds since 1970. 0 without delayed records.",
 	"order":            "The order of the group: partition or key.",
-	"since":            "When next_at began the delivery, in milliseconds. 0 if it is unknown. In inspect, the earliest of the group.",
+	"since":            "When next_at began the delivery, in milliseconds. 0 if it is unknown. In inspect, the earliest of the group; in history, the earliest time of the first records.",
 	"capacity":         "The number of records that a partition can retain.",
 	"full":             "The number of partitions that have reached their capacity.",
 	"sent":             "The number of records that were ever published.",

@@ -46,10 +46,9 @@ type History struct {
 	Since    *time.Time `json:"since"` // the earliest time of the partitions' first records
 }
 
-// NewHistory returns the history in the status of a topic.
-func NewHistory(s event.TopicStatus) History {
-	h := s.History
-	return History{h.Duration.Milliseconds(), h.MaxBytes, h.Records, h.Bytes, optional(s.HistorySince)}
+// NewHistory converts a history.
+func NewHistory(h event.History) History {
+	return History{h.Duration.Milliseconds(), h.MaxBytes, h.Records, h.Bytes, optional(h.Since)}
 }
 
 // Blocked is an [event.Blocked].
@@ -148,7 +147,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		Groups:     []Group{},
 		Blocked:    Blocked(s.Blocked),
 		IDs:        s.IDs,
-		History:    NewHistory(s),
+		History:    NewHistory(s.History),
 	}
 	if s.IDs > 0 || s.IDWindow != event.DefaultIDWindow {
 		t.IDWindow = new(s.IDWindow.Milliseconds())

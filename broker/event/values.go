@@ -225,19 +225,18 @@ type GroupDetails = base.GroupDetails
 
 // A TopicStatus sums up a topic at one instant. A time that is missing is zero. Its fields are:
 //
-//	Partitions   int
-//	Capacity     int           // of each partition
-//	Full         int           // number of partitions that have reached the capacity
-//	Retained     int           // number of records, without the history
-//	Sent         int64         // number of records that were ever published
-//	Delayed      int           // number of delayed records
-//	NextDue      time.Time     // when the earliest is due
-//	Groups       []GroupStatus // sorted by name
-//	Blocked      Blocked       // the partitions that refuse records for other causes
-//	IDs          int64         // number of IDs whose window is not over
-//	IDWindow     time.Duration // see [Broker.SetIDWindow]
-//	History      History
-//	HistorySince time.Time     // the earliest time of the partitions' first records in the history
+//	Partitions int
+//	Capacity   int           // of each partition
+//	Full       int           // number of partitions that have reached the capacity
+//	Retained   int           // number of records, without the history
+//	Sent       int64         // number of records that were ever published
+//	Delayed    int           // number of delayed records
+//	NextDue    time.Time     // when the earliest is due
+//	Groups     []GroupStatus // sorted by name
+//	Blocked    Blocked       // the partitions that refuse records for other causes
+//	IDs        int64         // number of IDs whose window is not over
+//	IDWindow   time.Duration // see [Broker.SetIDWindow]
+//	History    History
 type TopicStatus = base.TopicStatus
 
 // A Retention has the limits of a history; see [Broker.Retain]. A limit of 0 is none, but the zero Retention keeps
@@ -254,6 +253,7 @@ type Retention = base.Retention
 //	Records  int64
 //	Bytes    int64
 //	Oldest   []int64       // by partition: the offset that the start Oldest stands for
+//	Since    time.Time     // the earliest time of the partitions' first records in it; zero if none has a time
 type History = base.History
 
 // Blocked counts the partitions of a topic that refuse records, although they are below their capacity. Its fields are:

@@ -38,14 +38,14 @@ cases:
       - {call: [create_group_at, t, h, 20], returns: true}
       - {call: [backup, copy], returns: null}
       - {call: [reopen, first], returns: null}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 171, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 171, oldest: [0, 0], since: 10}}
       - {call: [seek_to, t, g, 15], returns: 1}
       - {call: [reopen, copy], returns: null}
       - {call: [retain, t, 0, 114], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [0, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [0, 1], since: 10}}
       - {call: [retain, t, 0, 0], returns: true}
       - {call: [reopen, copy], returns: null}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 57, oldest: [1, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 57, oldest: [1, 1], since: 20}}
       - {call: [join, t, h, m], returns: [0, 1]}
       - {call: [poll, t, h, m, 2], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
 
@@ -59,7 +59,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
       - {call: [reopen, first], returns: null}
-      - {call: [history, t], returns: {duration: 600000, max_bytes: 0, records: 1, bytes: 33, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 600000, max_bytes: 0, records: 1, bytes: 33, oldest: [0], since: 0}}
 
   - id: file-keeps-no-id-of-a-replayed-record
     spec: [FI-02, FI-09, EX-44]

@@ -11,11 +11,11 @@ cases:
       - {call: [retain, t, 0, 1000], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b], [0, c]]], returns: [0, 1, 2]}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 99, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 99, oldest: [0], since: 0}}
       - {call: [publish, t, 0, d], returns: 3}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1], since: 0}}
       - {call: [publish_many, t, [[0, e], [0, f], [0, g]]], returns: [4, 5, -1]}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [3]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [3], since: 0}}
 
   - id: history-stays-just-below-max-bytes
     spec: [EX-45]
@@ -27,7 +27,7 @@ cases:
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
       - {call: [publish, t, 0, {repeat: x, times: 100}], returns: 2}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
 
   - id: history-gives-way-to-each-record-of-send-many
     spec: [EX-45, EX-33]
@@ -39,7 +39,7 @@ cases:
       - {call: [publish_many, t, [[0, a], [0, b], [0, c], [0, d]]], returns: [0, 1, 2, 3]}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
       - {call: [send_many, t, [{payload: e, time: 5}, {payload: f, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 4}, {partition: 0, offset: 5}]}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [2]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [2], since: 0}}
 
   - id: history-gives-way-to-a-delayed-record-only-once
     spec: [EX-45, EX-28]
@@ -52,9 +52,9 @@ cases:
       - {call: [publish_many, t, [[0, a], [0, b], [0, c]]], returns: [0, 1, 2]}
       - {call: [seek, t, g, 0, 3], returns: true}
       - {call: [send, t, d, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1], since: 0}}
       - {call: [next_at, t, g, m, [], 1, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 3, payload: d, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1], since: 0}}
 
   - id: history-does-not-give-way-in-vain
     spec: [EX-45, EX-35]
@@ -69,9 +69,9 @@ cases:
       - {call: [publish, t, 0, d], returns: -1}
       - {call: [send, t, d, {time: 5, partition: 0}], raises: full}
       - {call: [send, t, d, {time: 5, id: x, partition: 1}], returns: {partition: 0, offset: 1, duplicate: true}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0, 0], since: 0}}
       - {call: [publish, t, 1, d], returns: 1}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [1, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [1, 0], since: 0}}
 
   - id: largest-history-gives-way
     spec: [EX-45]
@@ -87,11 +87,11 @@ cases:
       - {call: [create_group_at, u, g, 253402300800000], returns: true}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
       - {call: [publish, t, 0, x], returns: 2}
-      - {call: [history, u], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0]}}
+      - {call: [history, u], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1], since: 0}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
       - {call: [publish, u, 0, x], returns: 3}
-      - {call: [history, u], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [1]}}
+      - {call: [history, u], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [1], since: 0}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [1], since: 0}}
 
   - id: history-that-is-replayed-does-not-give-way
     spec: [EX-44, EX-45]
@@ -108,8 +108,8 @@ cases:
       - {call: [create_group_at, u, g, 253402300800000], returns: true}
       - {call: [seek_to, t, g, 0], returns: 2}
       - {call: [publish_many, u, [[0, b], [0, c], [0, d], [0, e]]], returns: [1, 2, 3, -1]}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0]}}
-      - {call: [history, u], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
+      - {call: [history, u], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [1], since: 0}}
 
   - id: replayed-record-counts-in-its-window
     spec: [EX-44, EX-24, OP-03]

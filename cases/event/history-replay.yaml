@@ -23,9 +23,9 @@ cases:
       - {call: [ack, t, h, m, 0, 0], returns: true}
       - {call: [next_at, t, h, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 1}]}}
       - {call: [next_at, t, h, m, [[0, 1, ack, 0]], 1, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: c, attempt: 1, delivery: 2}]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
       - {call: [next_at, t, h, m, [[0, 2, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 99, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 99, oldest: [0], since: 0}}
 
   - id: replay-has-attempts-and-dead-letters
     spec: [EX-44, EX-07, EX-29, EX-30]
@@ -47,7 +47,7 @@ cases:
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2, attributes: {time: 5, key: k, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 1, 0], returns: {settled: [1], records: []}}
       - {call: [retain, t, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [1], since: 0}}
       - {call: [dead_letters, t, g], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2, attributes: {time: 5, key: k, headers: []}}]}
 
   - id: replay-by-key-keeps-the-order-of-each-key
@@ -82,13 +82,13 @@ cases:
       - {call: [seek_to, t, g, 253402300800000], returns: 0}
       - {call: [seek, t, g, 0, 0], returns: true}
       - {call: [retain, t, 0, 33], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 3, bytes: 99, oldest: [0, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 3, bytes: 99, oldest: [0, 1], since: 0}}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 3, bytes: 99, oldest: [0, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 3, bytes: 99, oldest: [0, 1], since: 0}}
       - {call: [ack, t, g, m, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 2, bytes: 66, oldest: [1, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 2, bytes: 66, oldest: [1, 1], since: 0}}
       - {call: [seek, t, g, 0, 3], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [2, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [2, 1], since: 0}}
 
   - id: replay-goes-on-after-the-history-is-turned-off
     spec: [EX-45]
@@ -104,14 +104,14 @@ cases:
       - {call: [seek, t, slow, 0, 1], returns: true}
       - {call: [seek, t, g, 0, 2], returns: true}
       - {call: [retain, t, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 66, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 66, oldest: [1], since: 0}}
       - {call: [delete_group, t, slow], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 33, oldest: [2]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 33, oldest: [2], since: 0}}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 2, payload: c}]}
       - {call: [ack, t, g, m, 0, 2], returns: true}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 3, payload: d}]}
       - {call: [ack, t, g, m, 0, 3], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [4]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [4], since: 0}}
 
   - id: replay-by-key-holds-only-what-has-not-entered-the-window
     spec: [EX-45, EX-24]
@@ -125,8 +125,8 @@ cases:
       - {call: [seek_to, t, g, 253402300800000], returns: 0}
       - {call: [seek_to, t, g, 0], returns: 2}
       - {call: [retain, t, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 66, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 66, oldest: [0], since: 0}}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 33, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 1, bytes: 33, oldest: [1], since: 0}}
       - {call: [next_at, t, g, m, [[0, 1, retry, 0]], 2, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 3}]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [2]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [2], since: 0}}

@@ -8,14 +8,14 @@ cases:
     new: [2]
     steps:
       - {call: [create, t, 2], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [0, 0], since: 0}}
       - {call: [retain, t, 0, 0], returns: false}
       - {call: [retain, t, 600001, 1000], returns: true}
       - {call: [retain, t, 600001, 1000], returns: false}
-      - {call: [history, t], returns: {duration: 600001, max_bytes: 1000, records: 0, bytes: 0, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 600001, max_bytes: 1000, records: 0, bytes: 0, oldest: [0, 0], since: 0}}
       - {call: [retain, t, 315360000000, 1000], returns: true}
       - {call: [retain, t, 315360000000, 9223372036854775807], returns: true}
-      - {call: [history, t], returns: {duration: 315360000000, max_bytes: 9223372036854775807, records: 0, bytes: 0, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 315360000000, max_bytes: 9223372036854775807, records: 0, bytes: 0, oldest: [0, 0], since: 0}}
       - {call: [retain, t, 315360000001, 1000], raises: invalid_argument}
       - {call: [retain, t, 0, 0], returns: true}
 
@@ -30,7 +30,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [retain, t, 0, 1000], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [1], since: 0}}
       - {call: [seek, t, g, 0, 0], raises: invalid_argument}
 
   - id: history-takes-removed-records-and-makes-no-partition-full
@@ -45,15 +45,37 @@ cases:
       - {call: [send, t, a, {time: 5, key: k}], returns: {partition: 0, offset: 0}}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 0, bytes: 0, oldest: [0], since: 0}}
       - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, h, m, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 65, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 65, oldest: [0], since: 5}}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [peek, t, "", 0, 0, 9], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: k, headers: []}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 0, delivery: 0}]}
       - {call: [peek, t, "", 0, 0, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: k, headers: []}}]}
       - {call: [peek, t, "", 0, 1, 9], returns: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 0, delivery: 0}]}
       - {call: [peek, t, g, 0, 0, 9], returns: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 0, delivery: 0}]}
+
+  - id: history-says-how-far-back-it-reaches
+    spec: [EX-48]
+    why: since looks only at each partition's first record in the history, and ignores one without a time
+    new: [9]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [retain, t, 0, 1000], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [send, t, b, {time: 1001, partition: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, c, {time: 7001, partition: 1}], returns: {partition: 1, offset: 0}}
+      - {call: [send, t, d, {time: 2001, partition: 1}], returns: {partition: 1, offset: 1}}
+      - {call: [send, t, e, {time: 5001, partition: 2}], returns: {partition: 2, offset: 0}}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 90, oldest: [0, 0, 0], since: 0}}
+      - {call: [seek, t, g, 1, 2], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 4, bytes: 204, oldest: [0, 0, 0], since: 7001}}
+      - {call: [seek, t, g, 2, 1], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 5, bytes: 261, oldest: [0, 0, 0], since: 5001}}
+      - {call: [retain, t, 0, 228], returns: true}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 228, records: 4, bytes: 228, oldest: [1, 0, 0], since: 1001}}
 
   - id: history-is-not-where-a-new-group-begins
     spec: [EX-44, EB-07]
@@ -78,15 +100,15 @@ cases:
       - {call: [join, t, g, m], returns: [0]}
       - {call: [publish_many, t, [[0, a], [0, b], [0, c], [0, d]]], returns: [0, 1, 2, 3]}
       - {call: [seek, t, g, 0, 3], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 3, bytes: 99, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 3, bytes: 99, oldest: [0], since: 0}}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 3, payload: d}]}
       - {call: [ack, t, g, m, 0, 3], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 3, bytes: 99, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 3, bytes: 99, oldest: [1], since: 0}}
       - {call: [retain, t, 0, 98], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 98, records: 2, bytes: 66, oldest: [2]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 98, records: 2, bytes: 66, oldest: [2], since: 0}}
       - {call: [seek, t, g, 0, 1], raises: invalid_argument}
       - {call: [retain, t, 0, 1], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1, records: 0, bytes: 0, oldest: [4]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1, records: 0, bytes: 0, oldest: [4], since: 0}}
 
   - id: history-drops-the-record-that-entered-first
     spec: [EX-45]
@@ -103,9 +125,9 @@ cases:
       - {call: [seek, t, g, 1, 1], returns: true}
       - {call: [seek, t, g, 0, 1], returns: true}
       - {call: [seek, t, g, 0, 2], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [0, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [0, 1], since: 1}}
       - {call: [seek, t, g, 1, 2], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [1, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 114, records: 2, bytes: 114, oldest: [1, 1], since: 2}}
 
   - id: history-takes-the-lowest-partition-first
     spec: [EX-44, EX-45, EB-19]
@@ -117,9 +139,9 @@ cases:
       - {call: [create_group, t, slow], returns: true}
       - {call: [publish_many, t, [[2, a], [1, b], [0, c], [1, d], [0, e]]], returns: [0, 0, 0, 1, 1]}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 0, bytes: 0, oldest: [0, 0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 0, bytes: 0, oldest: [0, 0, 0], since: 0}}
       - {call: [delete_group, t, slow], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 3, bytes: 99, oldest: [2, 0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 99, records: 3, bytes: 99, oldest: [2, 0, 0], since: 0}}
 
   - id: history-takes-the-records-of-a-batch-in-its-order
     spec: [EX-45, EB-17, EX-01]
@@ -132,10 +154,10 @@ cases:
       - {call: [publish_many, t, [[0, a], [1, b], [0, c], [1, d]]], returns: [0, 0, 1, 1]}
       - {call: [poll, t, g, m, 2], returns: [{topic: t, partition: 0, offset: 0, payload: a}, {topic: t, partition: 1, offset: 0, payload: b}]}
       - {call: [ack_many, t, g, m, [[1, 0], [0, 0]]], returns: [true, true]}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [0, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [0, 1], since: 0}}
       - {call: [next_at, t, g, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: c, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 1, payload: d, attempt: 1, delivery: 2}]}}
       - {call: [next_at, t, g, m, [[1, 2, ack, 0], [0, 1, reject, 0]], 0, 0], returns: {settled: [1, 1], records: []}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [1, 2]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [1, 2], since: 0}}
 
   - id: history-takes-records-as-they-enter-a-window
     spec: [EX-44, EX-45, EX-23]
@@ -147,7 +169,7 @@ cases:
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [publish_many, t, [[0, a], [0, b], [1, c], [1, d]]], returns: [0, 1, 0, 1]}
       - {call: [next_at, t, g, m, [], 4, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: c, attempt: 1, delivery: 2}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 3}, {topic: t, partition: 1, offset: 1, payload: d, attempt: 1, delivery: 4}]}}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 66, records: 2, bytes: 66, oldest: [1, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 66, records: 2, bytes: 66, oldest: [1, 1], since: 0}}
 
   - id: history-outlasts-the-groups-but-not-the-topic
     spec: [EX-44, EX-45, EX-10]
@@ -160,12 +182,12 @@ cases:
       - {call: [create_group, t, g], returns: true}
       - {call: [seek, t, g, 0, 2], returns: true}
       - {call: [delete_group, t, g], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
       - {call: [retain, t, 0, 33], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 33, records: 1, bytes: 33, oldest: [1], since: 0}}
       - {call: [delete_topic, t], returns: true}
       - {call: [create, t, 1], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [0], since: 0}}
 
   - id: history-does-not-keep-ids
     spec: [EX-44, EX-36]

@@ -527,4 +527,4 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [1, {for: i, from: 1, to: 63, each: [0]}]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 0, bytes: 0, oldest: [1, {for: i, from: 1, to: 63, each: [0]}], since: 0}}

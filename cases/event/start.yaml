@@ -13,7 +13,7 @@ cases:
       - {call: [send, t, b, {time: 1700000000002, partition: 1}], returns: {partition: 1, offset: 1}}
       - {call: [send, t, c, {time: 253402300799999, partition: 1}], returns: {partition: 1, offset: 2}}
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 171, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 3, bytes: 171, oldest: [0, 0], since: 1700000000001}}
       - {call: [seek_to, t, g, 0], returns: 3}
       - {call: [seek_to, t, g, 1700000000001], returns: 3}
       - {call: [seek_to, t, g, 1700000000002], returns: 2}
@@ -27,7 +27,7 @@ cases:
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 1, retrying: 0, held_back: 0}, {name: k, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [retain, t, 0, 0], returns: true}
       - {call: [delete_group, t, k], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 114, oldest: [0, 1]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 114, oldest: [0, 1], since: 1700000000002}}
 
   - id: start-among-times-that-are-not-in-order
     spec: [EX-47]

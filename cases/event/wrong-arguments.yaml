@@ -122,4 +122,4 @@ cases:
       - {call: [retain, t, 0, 1000], returns: true}
       - {call: [seek_to, t, g, 5], returns: 0}
       - {call: [create_group_at, t, h, 0, key], returns: true}
-      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0, 0]}}
+      - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 1, bytes: 33, oldest: [0, 0], since: 0}}

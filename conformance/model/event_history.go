@@ -34,12 +34,17 @@ func (e *Event) retain(c eventCall) any {
 func (e *Event) history(c eventCall) any {
 	topic := e.Topics[c.topic]
 	oldest := []any{}
+	var times []int64
 	for _, log := range topic.Partitions {
 		oldest = append(oldest, e.Rules.StartOffset(log, 0))
+		if len(log.History) > 0 && log.History[0].Attributes != "" {
+			times = append(times, log.History[0].Time)
+		}
 	}
 	return map[string]any{
 		"duration": topic.Retention.Duration, "max_bytes": topic.Retention.MaxBytes,
 		"records": int64(len(topic.Entered)), "bytes": topic.HistoryBytes(), "oldest": oldest,
+		"since": earliest(times),
 	}
 }
 

@@ -358,6 +358,7 @@ bindings/cpp/include/eventbroker/history.hpp:
   - {what: history drops records, at: 'records = «frame.number()»', to: «» * 0}
   - {what: history drops bytes, at: '.bytes = «frame.number()»', to: «» * 0}
   - {what: history drops oldest, at: 'return «frame.number()»', to: «» * 0}
+  - {what: history since is in seconds, at: 'optional_time(«frame.number()»)', to: «» / 1000}
 
 bindings/cpp/include/eventbroker/start.hpp:
   - {what: a start at a time is in seconds, at: '«time.since_1970().count()»', to: '«» > 0 && «» < EB_EVENT_START_END ? «» / 1000 : «»'}

@@ -357,6 +357,7 @@ bindings/java/src/main/java/io/github/eventbroker/TopicHistory.java:
   - {what: history drops records, at: '«in.int64()», in.int64(), in.list', to: «» * 0}
   - {what: history drops bytes, at: '«in.int64()», in.list', to: «» * 0}
   - {what: history drops oldest, at: '«in.list(in::int64)»', to: 'in.list(() -> in.int64() * 0)'}
+  - {what: history drops since, at: '«in.timeOrNull()»', to: 'null'}
 bindings/java/src/main/java/io/github/eventbroker/Watching.java:
   - {what: inspect drops partitions, at: 'new TopicStatus( «(int) in.int64()»', to: 'Math.min(«», 1)'}
   - {what: inspect drops capacity, at: '«in.int64()», (int)', to: «» * 0}

@@ -393,11 +393,12 @@ bindings/python/src/eventbroker/_values/details.py:
   - {what: details next_due is too late, at: '«next_due / 1000»', to: next_due}
 
 bindings/python/src/eventbroker/_values/history.py:
-  - {what: history duration is too long, at: 'words.number() / «1000»', to: '1'}
+  - {what: history duration is too long, at: 'seconds=words.number() / «1000»', to: '1'}
   - {what: history loses max_bytes, at: 'max_bytes=«words.number()»', to: '0 * «»'}
   - {what: history loses records, at: 'records=«words.number()»', to: '0 * «»'}
   - {what: history loses bytes, at: 'records=words.number(), bytes=«words.number()»', to: '0 * «»'}
   - {what: history loses oldest, at: 'oldest=[«words.number()»', to: '0 * «»'}
+  - {what: history loses since, at: 'since=«words.number()»', to: '0 * «»'}
   - {what: the start oldest is a time, at: '"oldest": «EVENT_START_OLDEST»', to: '1'}
   - {what: the start end is the oldest, at: '"end": «EVENT_START_END»', to: '0'}
   - {what: a start is a millisecond late, at: 'return «milliseconds» -', to: «» + 1}

@@ -86,6 +86,7 @@ var (
 	// TopicHistory is the result of history. Its field oldest has an offset for each partition.
 	TopicHistory = &Struct{"topic history", []Param{
 		{"duration", Time}, {"max_bytes", Int64}, {"records", Int64}, {"bytes", Int64}, {"oldest", List{Int64}},
+		{"since", Time},
 	}}
 
 	Delivery = &Struct{"delivery", []Param{

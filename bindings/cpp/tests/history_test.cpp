@@ -54,7 +54,7 @@ TEST_F(Histories, PrintsAndCompares) {
     std::ostringstream out;
     out << history;
     EXPECT_EQ(out.str(), "TopicHistory(duration=86400000, max_bytes=10000, records=2, bytes=" +
-                             std::to_string(history.bytes) + ", oldest=[0])");
+                             std::to_string(history.bytes) + ", oldest=[0], since=3600000)");
     EXPECT_EQ(broker.history("t"), history);
     broker.retain("t", 1h, 10'000);
     EXPECT_NE(broker.history("t"), history);

@@ -12,9 +12,9 @@ if TYPE_CHECKING:
 
 def test_a_missing_limit_is_none(broker: EventBroker) -> None:
     assert broker.retain("t", max_bytes=100)
-    assert broker.history("t") == (None, 100, 0, 0, [0, 0])
+    assert broker.history("t") == (None, 100, 0, 0, [0, 0], None)
     assert broker.retain("t")
-    assert broker.history("t") == (None, None, 0, 0, [0, 0])
+    assert broker.history("t") == (None, None, 0, 0, [0, 0], None)
 
 
 def test_a_duration_is_rounded_up(broker: EventBroker) -> None:

@@ -47,8 +47,10 @@ func withGroup(g event.GroupStatus, due time.Time) func() (map[string]event.Topi
 			Blocked:    event.Blocked{ByBytes: 2, ByBatch: 3, ForDelays: 4},
 			Groups:     []event.GroupStatus{g},
 
-			History:      event.History{Duration: 90 * time.Second, MaxBytes: 5000, Records: 31, Bytes: 4100},
-			HistorySince: time.Now().Add(-80 * time.Second),
+			History: event.History{
+				Duration: 90 * time.Second, MaxBytes: 5000, Records: 31, Bytes: 4100,
+				Since: time.Now().Add(-80 * time.Second),
+			},
 		}}, nil
 	}
 }

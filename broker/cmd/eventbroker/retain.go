@@ -100,15 +100,15 @@ func (a *app) reportHistory(t *target, changed bool) {
 	}))
 	if h.Records > 0 {
 		text += "\nIts history has " + describeSize(h)
-		if since := t.status.HistorySince; !since.IsZero() {
-			text += ", since " + describeInstant(since.Truncate(time.Second), time.Now())
+		if !h.Since.IsZero() {
+			text += ", since " + describeInstant(h.Since.Truncate(time.Second), time.Now())
 		}
 		text += "."
 	}
 	if h.Records > 0 && h.Duration == 0 && h.MaxBytes == 0 || h.MaxBytes > 0 && h.Bytes > h.MaxBytes {
 		text += "\nA group replays it, and each record stays until that group has passed it."
 	}
-	a.report(retainResult{changed, admin.NewHistory(t.status)}, "%s", text)
+	a.report(retainResult{changed, admin.NewHistory(h)}, "%s", text)
 }
 
 func (f *retentionFlags) add(flags *pflag.FlagSet, duration, maxBytes string) {

@@ -63,15 +63,14 @@ func describeInstant(t, now time.Time) string {
 // warnOfGap warns if the topic may have deleted records that a group would get from a time on.
 func (a *app) warnOfGap(t *target, start event.Start) {
 	h := t.status.History
-	since := t.status.HistorySince
 	switch {
 	case start == event.Oldest, start > event.StartAt(time.Now()):
 	case !slices.ContainsFunc(h.Oldest, func(offset int64) bool { return offset > 0 }):
 	case h.Records == 0:
 		a.warn("%s has no history, so the records that all groups have settled are gone; see eventbroker retain",
 			t.topic)
-	case time.UnixMilli(int64(start)).Before(since):
+	case time.UnixMilli(int64(start)).Before(h.Since):
 		a.warn("the history of %s begins at %s, and earlier records are gone", t.topic,
-			describeInstant(since.Truncate(time.Second), time.Now()))
+			describeInstant(h.Since.Truncate(time.Second), time.Now()))
 	}
 }

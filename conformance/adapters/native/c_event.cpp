@@ -415,7 +415,8 @@ const ordered_json description = ordered_json::parse(R"({
 const ordered_json details = ordered_json::parse(R"({"delayed": "number", "next_due": "number", "groups": [{
     "name": "text", "order": "order", "in_flight": "number", "retrying": "number", "held_back": "number"}]})");
 const ordered_json history = ordered_json::parse(R"({
-    "duration": "number", "max_bytes": "number", "records": "number", "bytes": "number", "oldest": ["number"]})");
+    "duration": "number", "max_bytes": "number", "records": "number", "bytes": "number", "oldest": ["number"],
+    "since": "number"})");
 const ordered_json status = ordered_json::parse(R"({
     "partitions": "number", "capacity": "number", "full": "number", "retained": "number", "sent": "number",
     "delayed": "number", "next_due": "number", "groups": [{"frame": {

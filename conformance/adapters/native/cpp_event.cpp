@@ -127,7 +127,8 @@ static void to_json(adapter::json &value, const TopicHistory &h) {
              {"max_bytes", h.max_bytes},
              {"records", h.records},
              {"bytes", h.bytes},
-             {"oldest", h.oldest}};
+             {"oldest", h.oldest},
+             {"since", since_1970(h.since)}};
 }
 
 } // namespace eventbroker

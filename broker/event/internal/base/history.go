@@ -14,7 +14,8 @@ type History struct {
 	MaxBytes int64
 	Records  int64
 	Bytes    int64
-	Oldest   []int64 // by partition: the offset of the first record, in the history or retained, or else of the next
+	Oldest   []int64   // by partition: the offset of the first record, in the history or retained, or else of the next
+	Since    time.Time // the earliest time of the partitions' first records in the history
 }
 
 // End is the start that comes after every record (EX-47).

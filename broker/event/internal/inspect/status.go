@@ -27,7 +27,7 @@ func Status(b *core.Broker, topic string) (base.TopicStatus, error) {
 
 // History sums up the topic's history (EX-48).
 func History(b *core.Broker, topic string) (base.History, error) {
-	return read(b, topic, core.View.History)
+	return read(b, topic, func(v core.View) base.History { return history(v, v.Describe()) })
 }
 
 // StatusOfAll returns [Status] of all topics, by name.
@@ -58,13 +58,10 @@ func topicStatus(v core.View) base.TopicStatus {
 		Delayed:    details.Delayed,
 		NextDue:    details.NextDue,
 		Blocked:    v.Blocked(),
-		History:    v.History(),
+		History:    history(v, description),
 	}
 	s.IDs, s.IDWindow = v.IDs()
-	for i, p := range description.Partitions {
-		if s.History.Oldest[i] < p.Earliest {
-			s.HistorySince = earlier(s.HistorySince, oldestTime(v, i))
-		}
+	for _, p := range description.Partitions {
 		s.Retained += p.Retained
 		s.Sent += p.Next
 		if p.Retained >= s.Capacity {
@@ -76,6 +73,17 @@ func topicStatus(v core.View) base.TopicStatus {
 		s.Groups = append(s.Groups, groupStatus(v, g, &description.Groups[i], &details.Groups[i]))
 	}
 	return s
+}
+
+// history adds the field Since, for which it reads records, to what the view knows.
+func history(v core.View, description base.TopicDescription) base.History {
+	h := v.History()
+	for i, p := range description.Partitions {
+		if h.Oldest[i] < p.Earliest {
+			h.Since = earlier(h.Since, oldestTime(v, i))
+		}
+	}
+	return h
 }
 
 func groupStatus(

@@ -27,6 +27,8 @@ class TopicHistory(NamedTuple):
     """Their size, counted as for max_bytes."""
     oldest: list[int]
     """For each partition, the offset at which the start "oldest" is."""
+    since: float | None
+    """The earliest time of the partitions' first records in it, or None if none has a time."""
 
 
 def read_history(frame: bytes) -> TopicHistory:
@@ -38,6 +40,7 @@ def read_history(frame: bytes) -> TopicHistory:
         records=words.number(),
         bytes=words.number(),
         oldest=[words.number() for _ in range(words.number())],
+        since=words.number() / 1000 or None,
     )
 
 

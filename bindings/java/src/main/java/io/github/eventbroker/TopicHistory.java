@@ -1,6 +1,7 @@
 package io.github.eventbroker;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -11,14 +12,17 @@ import java.util.List;
  * @param records the number of records in the history
  * @param bytes their size, as it counts for {@code maxBytes}
  * @param oldest for each partition, the offset that {@link EventBroker#OLDEST} stands for
+ * @param since the earliest time of the partitions' first records in the history, or null if none has a time
  */
-public record TopicHistory(Duration duration, long maxBytes, long records, long bytes, List<Long> oldest) {
+public record TopicHistory(
+        Duration duration, long maxBytes, long records, long bytes, List<Long> oldest, Instant since) {
     /** Copies the list. */
     public TopicHistory {
         oldest = Check.list("oldest", oldest);
     }
 
     static TopicHistory read(FrameReader in) {
-        return new TopicHistory(Duration.ofMillis(in.int64()), in.int64(), in.int64(), in.int64(), in.list(in::int64));
+        return new TopicHistory(
+                Duration.ofMillis(in.int64()), in.int64(), in.int64(), in.int64(), in.list(in::int64), in.timeOrNull());
     }
 }
