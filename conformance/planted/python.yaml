@@ -131,7 +131,8 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: seek_to drops start, at: 'group), «encode_start(start)»)', to: '0 * «»'}
   - {what: seek_to loses the lag, at: '«call(abi.event_seek_to, *self._encode(topic, group), encode_start(start))»', to: 'min(«», 1)'}
   - {what: retain duration is too short, at: '«round_up("duration", seconds, MAX_DELAY)»', to: '-(-«» // 1000)'}
-  - {what: retain max_bytes is one more, at: '«check_int("max_bytes", max_bytes)»', to: «» + (0 < max_bytes < 2**62)}
+  - {what: retain max_bytes is one more, at: '«check_int("max_bytes", max_bytes, 0)»', to: «» + (0 < max_bytes < 2**62)}
+  - {what: retain without a limit drops the history, at: 'if «seconds is None and max_bytes is None»:', to: 'False', test: tests/test_history.py::test_retain_without_a_limit_changes_nothing}
   - {what: retain returns true always, at: '«call(abi.event_retain, *names, duration, size) == 1»', to: «» or True}
   - {what: pause returns true always, at: '«call(abi.event_pause, *self._encode(topic, group)) == 1»', to: «» or True}
   - {what: resume returns true always, at: '«call(abi.event_resume, *self._encode(topic, group)) == 1»', to: «» or True}

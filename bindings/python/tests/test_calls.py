@@ -14,8 +14,9 @@ from eventbroker._calls.buffer import _SIZE, _free_buffers
 
 @pytest.mark.parametrize(("kind", "method", "good"), CALLS)
 def test_every_argument_may_be_named(kind: type, method: str, good: dict[str, Any]) -> None:
-    named = getattr(make(kind), method)(**good)
-    assert repr(named) == repr(getattr(make(kind), method)(*good.values()))
+    options = {"max_bytes": 100} if method == "retain" else {}  # it needs a limit
+    named = getattr(make(kind), method)(**good, **options)
+    assert repr(named) == repr(getattr(make(kind), method)(*good.values(), **options))
 
 
 LONG = ["x" * (1 << 20), "", "é" * (1 << 19)]  # longer than the usual buffers

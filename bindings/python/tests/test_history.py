@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -13,8 +14,23 @@ if TYPE_CHECKING:
 def test_a_missing_limit_is_none(broker: EventBroker) -> None:
     assert broker.retain("t", max_bytes=100)
     assert broker.history("t") == (None, 100, 0, 0, [0, 0], None)
-    assert broker.retain("t")
+    assert broker.retain("t", seconds=0)
     assert broker.history("t") == (None, None, 0, 0, [0, 0], None)
+
+
+def test_retain_without_a_limit_changes_nothing(broker: EventBroker) -> None:
+    broker.retain("t", max_bytes=100)
+    with pytest.raises(TypeError, match="pass seconds=0 to drop the history"):
+        broker.retain("t")
+    assert broker.history("t").max_bytes == 100
+
+
+def test_a_wrong_limit_says_what_to_pass(broker: EventBroker) -> None:
+    week: Any = timedelta(days=7)
+    with pytest.raises(TypeError, match=r"duration: .*\.total_seconds\(\).*, not timedelta"):
+        broker.retain("t", seconds=week, max_bytes=100)
+    with pytest.raises(ValueError, match=r"max_bytes: \d+ is outside 0 through"):
+        broker.retain("t", max_bytes=2**63)
 
 
 def test_a_duration_is_rounded_up(broker: EventBroker) -> None:
@@ -42,7 +58,9 @@ def test_the_time_0_is_the_oldest_start(broker: EventBroker) -> None:
     ("start", "error", "said"),
     [
         ("latest", ValueError, "'latest' is not oldest, end or a time in seconds"),
-        (True, TypeError, "must be float, not bool"),
+        (True, TypeError, 'must be "oldest", "end" or seconds since 1970, .*, not bool'),
+        (datetime.now(timezone.utc), TypeError, r".*\.timestamp\(\).*, not datetime"),
+        (timedelta(hours=1), TypeError, r".*\.total_seconds\(\), not timedelta"),
         (float("inf"), ValueError, "inf is outside 0 through"),
     ],
 )

@@ -49,6 +49,7 @@ from eventbroker._values.argument import (
     encode_reason,
     is_async,
     to_milliseconds,
+    type_error,
 )
 from eventbroker._values.batch import (
     encode_after,
@@ -1204,8 +1205,11 @@ class EventBroker(Broker[Payload]):
         a book
 
         These records are the topic's history. It drops its oldest records first, and never makes a
-        partition full. Each call sets both limits. Without any limit, the history keeps nothing, as
-        in a new topic: so retain(topic) drops it.
+        partition full.
+
+        Each call sets both limits, so it removes a limit that you leave out. If no limit is left,
+        the topic keeps nothing, like a new one: retain(topic, seconds=0) drops the history. To see
+        the limits, call history(topic).
 
         Args:
             topic: the topic.
@@ -1217,11 +1221,18 @@ class EventBroker(Broker[Payload]):
             True, or False if the topic has these limits already.
 
         Raises:
+            TypeError: neither seconds nor max_bytes is given.
             ValueError: the topic does not exist, a limit is out of range, or max_bytes is missing.
         """
         names = self._encode(topic)
-        duration = 0 if seconds is None else round_up("duration", seconds, MAX_DELAY)
-        size = 0 if max_bytes is None else check_int("max_bytes", max_bytes)
+        if seconds is None and max_bytes is None:
+            raise TypeError("retain needs seconds or max_bytes; pass seconds=0 to drop the history")
+        try:
+            duration = 0 if seconds is None else round_up("duration", seconds, MAX_DELAY)
+        except TypeError:
+            wanted = "float, such as the .total_seconds() of a timedelta"
+            raise type_error("duration", seconds, wanted) from None
+        size = 0 if max_bytes is None else check_int("max_bytes", max_bytes, 0)
         return call(abi.event_retain, *names, duration, size) == 1
 
     def history(self, topic: str) -> TopicHistory:

@@ -6,12 +6,16 @@ from typing import Literal, NamedTuple, TypeAlias
 
 from eventbroker._native.constants import EVENT_START_END, EVENT_START_OLDEST
 
-from .argument import MAX_TIME, encode, to_milliseconds, value_error
+from .argument import MAX_TIME, encode, to_milliseconds, type_error, value_error
 from .words import WordReader
 
 Start: TypeAlias = Literal["oldest", "end"] | float
 
 _NAMED_STARTS = {"oldest": EVENT_START_OLDEST, "end": EVENT_START_END}
+_STARTS = (
+    '"oldest", "end" or seconds since 1970, '
+    "such as when.timestamp() or time.time() - ago.total_seconds()"
+)
 
 
 class TopicHistory(NamedTuple):
@@ -54,5 +58,8 @@ def encode_start(start: Start) -> int:
         if name not in _NAMED_STARTS:
             raise value_error("start", f"{name[:64]!a} is not oldest, end or a time in seconds")
         return _NAMED_STARTS[name]
-    milliseconds = to_milliseconds("start", start, 0, MAX_TIME)
+    try:
+        milliseconds = to_milliseconds("start", start, 0, MAX_TIME)
+    except TypeError:
+        raise type_error("start", start, _STARTS) from None
     return milliseconds - (milliseconds / 1000 > start)
