@@ -130,9 +130,9 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		if len(groups) == 0 {
 			return usagef("--start needs a GROUP")
 		}
-		start, err := a.readStart("--start", f.start)
+		start, err := a.readStart("--start", f.start, "oldest, end")
 		if err != nil {
-			return usagef("--start must be oldest, end or a time; as a time, %w", err)
+			return err
 		}
 		plan.start = &start
 	}
@@ -185,7 +185,7 @@ func (a *app) confirmCreate(ctx context.Context, h home, f *createFlags, plan *c
 		if plan.retention, err = f.retention.apply(h, plan.status.History); err != nil {
 			return err
 		}
-		if loss := describeDrop(plan.topic, plan.status.History, plan.retention); loss != "" {
+		if loss := describeDrop(plan.topic, plan.status, plan.retention); loss != "" {
 			losses = append(losses, loss)
 		}
 	}

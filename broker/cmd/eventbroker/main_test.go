@@ -164,7 +164,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"retain DB orders --for 1h --off":                   "--off excludes",
 		"create DB orders mail --retain 0":                  "retain --off",
 		"create DB orders --start end":                      "needs a GROUP",
-		"create DB orders mail --start 17":                  "must be a time such as",
+		"create DB orders mail --start 17":                  "must be oldest, end, or a time such as",
 		"seek DB orders billing --to 2026-02-30":            "not in the calendar",
 		"seek DB orders billing --to 1.000":                 "as an offset",
 		"create DB orders --retain-bytes 10 GB":             "write --retain-bytes '10 GB'",

@@ -2,11 +2,13 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -78,13 +80,22 @@ func (a *app) resume(t *target) error {
 		text = fmt.Sprintf("Resumed the group %s of %s, with a lag of %s.", t.group, t.topic,
 			figure.Count(g.Lag, "record"))
 	}
-	if g.Retrying > 0 {
+	if t.hasBackoff() {
 		text += fmt.Sprintf("\nIt is retrying %s. To end the back-offs: %s", figure.Count(g.Retrying, "record"),
 			a.commandLine("retry", t.home, t.names()))
 	}
 	a.report(pauseResult{Changed: changed}, "%s", text)
 	a.noteNoMembers(t)
 	return nil
+}
+
+// hasBackoff reports whether a record of the group waits for the end of a back-off.
+func (t *target) hasBackoff() bool {
+	if t.groupStatus.Retrying == 0 {
+		return false
+	}
+	records, _ := t.Pending(t.topic, t.group, event.MaxPage) // an error costs only a hint
+	return slices.ContainsFunc(records, func(r event.PendingRecord) bool { return r.RestsUntil.After(time.Now()) })
 }
 
 // notePause tells the user if the group of a command is paused.

@@ -56,6 +56,16 @@ func TestPauseAndResume(t *testing.T) {
 	assert.NotContains(t, strings.ToLower(ok(t, f.on("status")...)), "paused:")
 }
 
+func TestResume_SuggestsRetryOnlyForABackoff(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	f.send("", "a")
+	f.rest("billing")
+	assert.Contains(t, ok(t, f.on("resume", "billing")...), "To end the back-offs: eventbroker retry ")
+	ok(t, f.on("retry", "billing")...)
+	require.Equal(t, 1, f.group("billing").Retrying)
+	assert.NotContains(t, ok(t, f.on("resume", "billing")...), "eventbroker retry")
+}
+
 func TestStatus_SuggestsResumeForAFullPartition(t *testing.T) {
 	t.Chdir(t.TempDir())
 	ok(t, "create", "orders.db", "orders", "billing", "--partitions", "1", "--new-broker", "--capacity", "1")

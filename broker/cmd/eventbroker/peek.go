@@ -69,6 +69,9 @@ for another attempt. With --json it prints one line for each record.
 				first = *partition
 				last = *partition
 			}
+			if !from.IsZero() && t.group == "" {
+				a.warnOfGap(t, event.StartAt(from))
+			}
 			err := t.checkPartition(first)
 			for p := first; p <= last && err == nil; p++ {
 				err = a.peekPartition(cmd.Context(), t, list, p, *offset, from)

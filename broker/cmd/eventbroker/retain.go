@@ -77,7 +77,7 @@ func (a *app) retain(ctx context.Context, t *target, f *retentionFlags) (err err
 			return err
 		}
 	}
-	if loss := describeDrop(t.topic, t.status.History, limits); loss != "" {
+	if loss := describeDrop(t.topic, t.status, limits); loss != "" {
 		if err := a.confirm(ctx, loss); err != nil {
 			return err
 		}
@@ -103,10 +103,7 @@ func (a *app) reportHistory(t *target, changed bool) {
 		if !h.Since.IsZero() {
 			text += ", since " + describeInstant(h.Since.Truncate(time.Second), time.Now())
 		}
-		text += "."
-	}
-	if h.Records > 0 && h.Duration == 0 && h.MaxBytes == 0 || h.MaxBytes > 0 && h.Bytes > h.MaxBytes {
-		text += "\nA group replays it, and each record stays until that group has passed it."
+		text += "." + describeReplays(t.status)
 	}
 	a.report(retainResult{changed, admin.NewHistory(h)}, "%s", text)
 }
@@ -152,7 +149,8 @@ func (f *retentionFlags) apply(h home, current event.History) (event.Retention, 
 
 // describeDrop returns a sentence if the new limits may drop records of the history at once. Every shorter duration
 // may, because it counts from when a record has entered the history, and the status does not have that time.
-func describeDrop(topic string, h event.History, next event.Retention) string {
+func describeDrop(topic string, s event.TopicStatus, next event.Retention) string {
+	h := s.History
 	var dropped []string
 	if next.Duration > 0 && (h.Duration == 0 || next.Duration < h.Duration) {
 		dropped = append(dropped, "the records that were settled more than "+describeDuration(next.Duration)+" ago")
@@ -161,13 +159,24 @@ func describeDrop(topic string, h event.History, next event.Retention) string {
 		dropped = append(dropped, "the oldest records, down to "+figure.Count(next.MaxBytes, "byte"))
 	}
 	if next == (event.Retention{}) {
-		dropped = append(dropped, "all of them, as soon as no group replays them")
+		dropped = append(dropped, "all of them")
 	}
 	if h.Records == 0 || len(dropped) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("The history of %s has %s.\nThis drops %s.", topic, describeSize(h),
-		strings.Join(dropped, ", and "))
+	return fmt.Sprintf("The history of %s has %s.\nThis drops %s.%s", topic, describeSize(h),
+		strings.Join(dropped, ", and "), describeReplays(s))
+}
+
+// describeReplays returns a line for each group that keeps records in the history, whatever its limits are. Each line
+// begins with a line feed.
+func describeReplays(s event.TopicStatus) (text string) {
+	for _, g := range s.Groups {
+		if g.Replaying {
+			text += "\nThe group " + g.Name + " replays the history, so the records that it has yet to read stay."
+		}
+	}
+	return text
 }
 
 func describeSize(h event.History) string {
@@ -194,15 +203,19 @@ func describeLimits(duration time.Duration, maxBytes int64) string {
 	return strings.Join(limits, ", ")
 }
 
-// describeDuration writes a duration exactly, and as a flag takes it.
+// describeDuration writes a duration exactly, and as a flag takes it, for example "1d 12h".
 func describeDuration(d time.Duration) string {
-	switch {
-	case d%day == 0:
-		return fmt.Sprintf("%dd", d/day)
-	case d%time.Hour == 0:
-		return fmt.Sprintf("%dh", d/time.Hour)
-	case d%time.Minute == 0:
-		return fmt.Sprintf("%dmin", d/time.Minute)
+	var terms []string
+	add := func(unit time.Duration, name string) {
+		if d >= unit {
+			terms = append(terms, fmt.Sprintf("%d%s", d/unit, name))
+			d %= unit
+		}
 	}
-	return d.String()
+	add(day, "d")
+	add(time.Hour, "h")
+	add(time.Minute, "min")
+	add(time.Second, "s")
+	add(time.Millisecond, "ms")
+	return strings.Join(terms, " ")
 }

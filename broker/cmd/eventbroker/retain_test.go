@@ -54,7 +54,7 @@ func TestRetain_AsksBeforeItDrops(t *testing.T) {
 	}{
 		"retain --off":            {"This drops all of them", 0},
 		"retain --max-bytes 1":    {"down to 1 byte.", 0},
-		"retain --for 90min":      {"settled more than 90min ago", 3},
+		"retain --for 90min":      {"settled more than 1h 30min ago", 3},
 		"create --retain-bytes 1": {"down to 1 byte.", 0},
 	} {
 		f := withHistory(t)
@@ -74,15 +74,25 @@ func TestRetain_AsksBeforeItDrops(t *testing.T) {
 func TestRetain_OffLeavesWhatAGroupReplays(t *testing.T) {
 	f := withHistory(t)
 	ok(t, f.on("create", "report", "--start", "oldest")...)
-	assert.Regexp(t, `(?s)keeps no history.*3 records.*A group replays it`, ok(t, f.on("retain", "--off", "--yes")...))
+	const stays = `\.\nThe group report replays the history, so the records that it has yet to read stay`
+	assert.Regexp(t, `down to 1 byte`+stays, run(t, f.on("retain", "--max-bytes", "1")...).err)
+	assert.Regexp(t, `keeps no history.\n.*3 records.*`+stays, ok(t, f.on("retain", "--off", "--yes")...))
 	assert.Regexp(t, `ago\) +off\n`, ok(t, "status", f.home))
+}
+
+func TestStatus_ShowsARetentionAsAFlagTakesIt(t *testing.T) {
+	f := newFixture(t, 1)
+	ok(t, f.on("retain", "--for", "1000000005ms")...)
+	const shown = "11d 13h 46min 40s 5ms"
+	assert.Contains(t, ok(t, "status", f.home), " for "+shown+"\n")
+	assert.Contains(t, ok(t, f.on("retain", "--for", shown, "--json")...), `"changed":false`)
 }
 
 func TestCreate_WithAHistoryAndAStart(t *testing.T) {
 	f := withHistory(t)
 	assert.Contains(t,
 		ok(t, "create", f.home, "other", "--partitions", "1", "--retain", "36h", "--retain-bytes", "1kB"),
-		"It keeps settled records for 36h, up to 1,000 bytes.")
+		"It keeps settled records for 1d 12h, up to 1,000 bytes.")
 	for _, order := range []string{"partition", "key"} {
 		for start, want := range map[string][]string{
 			"oldest": {"5h", "3h", "1h", "new"}, "4h": {"3h", "1h", "new"}, "end": nil,
@@ -117,7 +127,49 @@ func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
 	ok(t, f.on("retain", "--for", "7d")...)
 	f.send("b", "waits")
 	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing", "--since", "1d"))
-	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1d")...).err, "older than the history for good")
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "end")...).err, "older than the history for good")
+	for _, to := range []string{"oldest", "1d"} {
+		for _, yes := range []string{"--yes", "--yes=false"} {
+			r := run(t, f.seekArgs("billing", "--to", to, yes)...)
+			assert.Equal(t, exitFailed, r.code)
+			assert.Regexp(t, `eventbroker: nothing was changed, because this seek would lose offset 0 of partition 0`+
+				`.* a seek to offset 1\nTo see the record: eventbroker peek .* orders billing\n$`, r.err)
+		}
+	}
+	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing"))
+	ok(t, f.seekArgs("billing", "--to", "1", "--yes")...)
+	assert.Equal(t, []string{"waits"}, f.payloads("billing"))
+}
+
+func TestSeek_WithoutAHistoryOnlyEarliestSkipsAWindow(t *testing.T) {
+	f := newFixture(t, 1)
+	ok(t, f.on("create", "billing", "--order", "key")...)
+	f.send("a", "in flight")
+	f.take("billing")
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1d", "--yes")...).err, "would lose offset 0")
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "earliest", "--yes")...), "skip 1 record for good")
+	assert.Empty(t, f.payloads("billing"))
+}
+
+func TestSeek_ToATimeNamesWhatItDoesNotSkip(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	ok(t, f.on("retain", "--for", "7d")...)
+	f.deadLetters("declined")
+	ok(t, f.on("redeliver", "billing")...)
+	f.send("", "waits")
+	const note = "\nNot skipped: 1 redelivered dead letter."
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1h")...).err, "skip 1 record."+note)
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1h", "--yes")...), "skip 1 record."+note)
+	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1h")...), "already there."+note)
+	assert.NotContains(t, ok(t, f.seekArgs("billing", "--to", "1d", "--yes")...), note)
+}
+
+func TestStart_SaysWhatItTakes(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "oldset")...).err,
+		`eventbroker: --to "oldset" must be oldest, end, an offset, or a time such as 2h (ago), `)
+	assert.Contains(t, run(t, f.on("create", "report", "--start", "2026-13-01")...).err,
+		`eventbroker: --start "2026-13-01" is not in the calendar`)
 }
 
 func TestSeek_ToATime(t *testing.T) {
@@ -136,7 +188,7 @@ func TestSeek_ToATime(t *testing.T) {
 		{"0m", "(0 s ago)", 0},
 		{"2", "", 2},
 		{"earliest", "", 4},
-		{"9999-01-01", "in the future", 0},
+		{"9999-01-01", "in the future, so it means the end: the group skips its whole backlog", 0},
 		{"1d", "(24 h ago)", 4},
 	} {
 		r := run(t, f.seekArgs("billing", "--to", c.to, "--yes")...)
@@ -150,7 +202,7 @@ func TestSeek_ToATime(t *testing.T) {
 		`"time":"2026-03-01T13:00:00Z"`)
 }
 
-func TestSeek_WarnsOfRecordsThatAreGone(t *testing.T) {
+func TestSeekAndPeek_WarnOfRecordsThatAreGone(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.send("", "gone", "kept")
 	f.moveGroup("billing", 0, 1)
@@ -160,6 +212,9 @@ func TestSeek_WarnsOfRecordsThatAreGone(t *testing.T) {
 	assert.Regexp(t, `begins at .*\(3 h ago\), and earlier records are gone`,
 		run(t, f.seekArgs("billing", "--to", "1d")...).err)
 	assert.NotContains(t, run(t, f.seekArgs("billing", "--to", "2h")...).err, "gone")
+	assert.Contains(t, run(t, f.on("peek", "--since", "1d")...).err, "earlier records are gone")
+	assert.NotContains(t, run(t, f.on("peek", "--since", "2h")...).err, "gone")
+	assert.NotContains(t, run(t, f.on("peek", "billing", "--since", "1d")...).err, "gone")
 }
 
 func TestPeek_IntoTheHistory(t *testing.T) {

@@ -3,12 +3,15 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
@@ -79,9 +82,9 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 	case strings.Trim(to, "0123456789.,") == "":
 		return s, usagef("%s; as an offset, %q %w", choices, to, notOffset)
 	default:
-		start, err := a.readStart("--to", to)
+		start, err := a.readStart("--to", to, "oldest, end, an offset")
 		if err != nil {
-			return s, usagef("%s; as a time, %w", choices, err)
+			return s, err
 		}
 		s.To, s.Offset = seekTarget(start)
 		a.warnOfGap(t, start)
@@ -105,14 +108,14 @@ func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
 	if !a.yes {
 		plan, err := repairer.PlanSeek(t.topic, t.group, s)
 		if err != nil {
-			return err
+			return a.explainSeek(t, err)
 		}
 		if len(plan.Steps) == 0 {
 			a.reportSeek(t, s, plan)
 			return nil
 		}
 		consequence := fmt.Sprintf("The group %s of %s will %s.", t.group, t.topic, t.seekEffect(plan.Steps))
-		if err := a.confirm(ctx, consequence+notSkipped(s, plan.Left)); err != nil {
+		if err := a.confirm(ctx, consequence+notSkipped(s, plan)); err != nil {
 			return err
 		}
 		s.Agreed = plan.Steps
@@ -122,7 +125,7 @@ func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
 	}
 	done, err := repairer.Seek(t.topic, t.group, s)
 	if err != nil {
-		return err
+		return a.explainSeek(t, err)
 	}
 	if done.Refusal != "" {
 		return fmt.Errorf("nothing was changed, because the count no longer holds: %s\n%s", done.Refusal,
@@ -130,6 +133,15 @@ func (a *app) seek(ctx context.Context, t *target, s remote.Seek) error {
 	}
 	a.reportSeek(t, s, done)
 	return nil
+}
+
+// explainSeek rewords the broker's refusal to lose a record, which names an argument that the command does not have.
+func (a *app) explainSeek(t *target, err error) error {
+	if invalid, is := errors.AsType[*broker.ArgumentError](err); is && invalid.Argument == "start" {
+		return fmt.Errorf("nothing was changed, because this seek %s\nTo see the record: %s", invalid.Reason,
+			a.commandLine("peek", t.home, t.names()))
+	}
+	return err
 }
 
 func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
@@ -151,16 +163,19 @@ func (a *app) reportSeek(t *target, s remote.Seek, done remote.SeekResult) {
 			text += fmt.Sprintf("\nNot skipped: %s that came after the count.", figure.Count(n, "record"))
 		}
 	}
-	a.report(result, "%s", text+notSkipped(s, done.Left))
+	a.report(result, "%s", text+notSkipped(s, done))
 	a.notePause(t)
 }
 
-// notSkipped returns a line for each kind of record that a seek to the end leaves to the group. Each line begins
-// with a line feed.
-func notSkipped(s remote.Seek, left remote.Backlog) (text string) {
-	if s.To != remote.ToEnd {
+// notSkipped returns a line for each kind of record that a seek to the end, or forwards to a time, leaves to the
+// group. Each line begins with a line feed.
+func notSkipped(s remote.Seek, r remote.SeekResult) (text string) {
+	skips := slices.ContainsFunc(r.Steps, func(step remote.SeekStep) bool { return step.Skipped > 0 })
+	onlyRewinds := len(r.Steps) > 0 && !skips
+	if s.To != remote.ToEnd && (s.To != remote.ToTime || onlyRewinds) {
 		return ""
 	}
+	left := r.Left
 	if left.Redeliveries > 0 {
 		text += fmt.Sprintf("\nNot skipped: %s. A worker must settle a redelivery, and until then it counts as lag.",
 			figure.Count(left.Redeliveries, "redelivered dead letter"))

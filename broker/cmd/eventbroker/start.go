@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,7 +22,8 @@ var completeStart = cobra.FixedCompletions([]string{"end", "oldest", "earliest",
 	cobra.ShellCompDirectiveNoFileComp)
 
 // readStart reads the value of a flag as a word for the oldest record or the end, or else like [app.readInstant].
-func (a *app) readStart(flag, text string) (event.Start, error) {
+// others names what the flag takes besides a time.
+func (a *app) readStart(flag, text, others string) (event.Start, error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "end", "latest", "newest":
 		return event.End, nil
@@ -29,11 +31,13 @@ func (a *app) readStart(flag, text string) (event.Start, error) {
 		return event.Oldest, nil
 	}
 	t, err := a.readInstant(flag, text)
-	if err != nil {
-		return 0, err
-	}
-	if t.After(time.Now()) {
-		a.warn("this time is in the future, but the group gets every record that is sent from now on")
+	switch {
+	case errors.Is(err, cmdline.ErrInstant):
+		return 0, usagef("%s %q must be %s, or %s", flag, text, others, cmdline.InstantExamples)
+	case err != nil:
+		return 0, usagef("%s %w", flag, err)
+	case t.After(time.Now()):
+		a.warn("this time is in the future, so it means the end: the group skips its whole backlog")
 	}
 	return event.StartAt(t), nil
 }
@@ -60,7 +64,7 @@ func describeInstant(t, now time.Time) string {
 	return fmt.Sprintf("%s (%s)", t.Local().Format(cmdline.InstantLayout), distance)
 }
 
-// warnOfGap warns if the topic may have deleted records that a group would get from a time on.
+// warnOfGap warns if the topic may have deleted records that were sent at the start or later.
 func (a *app) warnOfGap(t *target, start event.Start) {
 	h := t.status.History
 	switch {

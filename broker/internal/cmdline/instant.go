@@ -14,7 +14,11 @@ import (
 // InstantLayout writes a time so that [Instant] reads it back.
 const InstantLayout = "2006-01-02 15:04:05.999 -07:00"
 
-var errInstant = errors.New("must be a time such as 2h (ago), yesterday, 2026-03-01 or '2026-03-01 14:00'")
+// InstantExamples shows the forms that [Instant] reads.
+const InstantExamples = "a time such as 2h (ago), yesterday, 2026-03-01 or '2026-03-01 14:00'"
+
+// ErrInstant is the error of [Instant] for a text that does not look like a time.
+var ErrInstant = errors.New("must be " + InstantExamples)
 
 var (
 	// calendar matches a day, a time of day and the rest, each of which may be missing.
@@ -68,7 +72,7 @@ func ago(text string, now time.Time) (time.Time, error) {
 	d, err := Duration(text)
 	switch {
 	case errors.Is(err, duration.form), text == "0", d < 0, strings.HasPrefix(text, "+"):
-		return time.Time{}, errInstant
+		return time.Time{}, ErrInstant
 	case err != nil:
 		return time.Time{}, err
 	case d >= time.Minute:
@@ -79,7 +83,7 @@ func ago(text string, now time.Time) (time.Time, error) {
 
 func onCalendar(day, clock, zone string, now time.Time) (time.Time, error) {
 	if clock == "" && strings.HasPrefix(zone, "-") { // 2026-03-01-14:00 probably has no offset
-		return time.Time{}, errInstant
+		return time.Time{}, ErrInstant
 	}
 	location, err := readZone(strings.TrimSpace(zone), now.Location())
 	if err != nil {
