@@ -26,8 +26,7 @@ func timeOf(n int) time.Time { return time.UnixMilli(1_800_000_000_000 + int64(n
 //	keeper-more, keeper-longest     as in backlog, for the process that sends and handles these records
 //	visitor-more, visitor-longest   the same for a later process that sends and handles more, seeks, and replays
 //	file                            the size of the file in MB
-//	seek                            the CPU time of a seek to a random time
-//	first-seek                      the same for a new connection, with opening and closing it
+//	first-seek                      the CPU time to open the file, seek to a random time, and close it
 func history(path string, records int) (figures, error) {
 	result := figures{}
 	for _, role := range []string{"keeper", "visitor"} {
@@ -46,15 +45,32 @@ func history(path string, records int) (figures, error) {
 		}
 		return errors.Join(seekAnywhere(b, records), b.Close())
 	})
-	if err != nil {
-		return nil, err
-	}
+	return result, err
+}
+
+// search makes a file keep this many handled records. Its figure seek is the CPU time of a seek to a random time. Each
+// seek is made twice, and the second counts, because the system may cache only the smaller of two files whole.
+func search(path string, partitions, records int) (_ figures, err error) {
 	b, err := file.Open(path, file.Options{})
 	if err != nil {
 		return nil, err
 	}
-	result["seek"], err = meanCPU(seeks, func() error { return seekAnywhere(b, records) })
-	return result, errors.Join(err, b.Close())
+	defer func() { err = errors.Join(err, b.Close()) }()
+	if _, err := b.Create(topic, partitions); err != nil {
+		return nil, err
+	}
+	if _, err := keep(b, records); err != nil { // its first join creates the group
+		return nil, err
+	}
+	result := figures{}
+	for range 2 {
+		same := rand.New(rand.NewPCG(1, 1))
+		result["seek"], err = meanCPU(seeks, func() error { return seekToRecord(b, same.IntN(records), records) })
+		if err != nil {
+			return nil, err
+		}
+	}
+	return result, nil
 }
 
 // meanCPU returns the CPU time of this process for one call of do.

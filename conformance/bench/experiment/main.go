@@ -9,6 +9,7 @@
 //	backlog RECORDS                memory and file size in MB, and the longest calls in ms
 //	ids RECORDS                    what so many ids cost in a file; see ids.go
 //	history RECORDS                what a history of so many records costs in a file; see history.go
+//	search PARTITIONS RECORDS      CPU for a seek by time in such a history
 //	trimmed RECORDS                the size of a file whose history is limited to so many records
 //	replica RECORDS                memory in MB
 //	slow HOME                      time and ideal for a record; see keys.go
@@ -96,6 +97,12 @@ func experiment(path string, args []string) (figures, error) {
 			return ids(path, scaled(n))
 		case len(args) == 2 && args[0] == "history":
 			return history(path, scaled(n))
+		case len(args) == 3 && args[0] == "search":
+			count, err := strconv.Atoi(args[1])
+			if err != nil {
+				return nil, err
+			}
+			return search(path, count, scaled(n))
 		case len(args) == 2 && args[0] == "trimmed":
 			return trimmed(path, scaled(n))
 		case len(args) == 2 && args[0] == "replica":
