@@ -21,7 +21,8 @@ func TestRepartitioning_MakesPiecesOfASensibleSize(t *testing.T) {
 	for range 4 {
 		var pieces []stored.Piece
 		for n := int64(1); n <= periods; n++ {
-			pieces = append(pieces, stored.Piece{End: n * records, Bytes: bytes, Latest: base.Never, Entered: n, Period: n})
+			p := stored.Piece{End: n * records, Bytes: bytes, Latest: base.Never, Entered: n, Period: n}
+			pieces = append(pieces, p)
 		}
 		topic.History.Partitions = append(topic.History.Partitions, pieces)
 		log := stored.Partition{Records: slices.Repeat([]stored.Record{record}, periods*records)}
