@@ -20,6 +20,7 @@ GOOD: dict[str, Any] = {
     "id": "x",
     "window": 1,
     "start": "oldest",
+    "max_bytes": 1000,
     "partition_count": 1,
     "partition": 0,
     "offset": 0,
@@ -51,14 +52,15 @@ _NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
 def arguments_of(kind: type) -> dict[str, dict[str, Any]]:
     """Return the arguments of each public method that is not async, without options.
 
-    A Consumer has all of them, so that next does not wait.
+    A Consumer has all of them, so that next does not wait, and retain has a limit.
     """
     methods = inspect.getmembers(kind, inspect.isroutine)
     return {
         name: {
             p.name: "joined" if p.name == "group" and name in _NEED_A_GROUP else GOOD[p.name]
             for p in inspect.signature(method).parameters.values()
-            if p.name != "self" and (p.default is p.empty or kind is Consumer)
+            if (p.name != "self" and (p.default is p.empty or kind is Consumer))
+            or (name, p.name) == ("retain", "max_bytes")
         }
         for name, method in methods
         if name[0] != "_" and name not in _NOT_CALLED and not inspect.iscoroutinefunction(method)

@@ -95,12 +95,22 @@ func (s *Service) awaitIdle(ctx context.Context, backlog Backlog) error {
 			unlogged.Paused = false
 			s.notify(s.warning("drain waits for a paused group", slog.Int("records", left)))
 		}
-		if isHeldUp, err := s.member.WaitIdleUnless(ctx, unlogged); !isHeldUp {
+		if isHeldUp, err := s.waitIdleUnless(ctx, unlogged); !isHeldUp {
 			return err
 		}
 		backlog, _ = s.member.Backlog(ctx) // the holdup may be over by now
 	}
 	return s.member.WaitIdle(ctx)
+}
+
+func (s *Service) waitIdleUnless(ctx context.Context, unless Holdups) (isHeldUp bool, err error) {
+	if m, isPausable := s.member.(PausableMember); isPausable {
+		return m.WaitIdleUnless(ctx, unless)
+	}
+	if unless.Delayed {
+		return s.member.WaitIdleOrDelayed(ctx)
+	}
+	return false, s.member.WaitIdle(ctx)
 }
 
 // countLeft adds to the result of a drain what the group has not settled.

@@ -31,8 +31,8 @@ type Member interface {
 	WatchDeliveries(ctx context.Context) <-chan struct{}
 	// WaitIdle waits until the group has settled every record.
 	WaitIdle(ctx context.Context) error
-	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these holdups.
-	WaitIdleUnless(ctx context.Context, unless Holdups) (isHeldUp bool, err error)
+	// WaitIdleOrDelayed is WaitIdle, but returns true as soon as the topic has a delayed record.
+	WaitIdleOrDelayed(ctx context.Context) (delayed bool, err error)
 	// Backlog returns what the group has not settled.
 	Backlog(ctx context.Context) (Backlog, error)
 	// BackoffAfter returns the back-off that the broker chooses after this failed attempt.
@@ -45,6 +45,13 @@ type Member interface {
 	Leave() error
 	// Closed reports whether the broker is closed.
 	Closed() bool
+}
+
+// A PausableMember is a [Member] whose group can be paused.
+type PausableMember interface {
+	Member
+	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these holdups.
+	WaitIdleUnless(ctx context.Context, unless Holdups) (isHeldUp bool, err error)
 }
 
 // ErrAlone says that the available records cannot join a batch that has begun.
