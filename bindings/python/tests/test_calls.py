@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 from typing import Any
 
 import pytest
@@ -14,9 +15,9 @@ from eventbroker._calls.buffer import _SIZE, _free_buffers
 
 @pytest.mark.parametrize(("kind", "method", "good"), CALLS)
 def test_every_argument_may_be_named(kind: type, method: str, good: dict[str, Any]) -> None:
-    options = {"max_bytes": 100} if method == "retain" else {}  # it needs a limit
-    named = getattr(make(kind), method)(**good, **options)
-    assert repr(named) == repr(getattr(make(kind), method)(*good.values(), **options))
+    named = getattr(make(kind), method)(**good)
+    bound = inspect.signature(getattr(make(kind), method)).bind(**good)
+    assert repr(named) == repr(getattr(make(kind), method)(*bound.args, **bound.kwargs))
 
 
 LONG = ["x" * (1 << 20), "", "é" * (1 << 19)]  # longer than the usual buffers

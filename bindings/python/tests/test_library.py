@@ -89,7 +89,7 @@ ends = set()
 for kind, method, good in CALLS:
     if kind in (EventBroker, MessageBroker):
         if os.fork() == 0:
-            try: getattr(kind.from_handle(1), method)(*good.values())
+            try: getattr(kind.from_handle(1), method)(**good)
             except ClosedError: os._exit(7)
             finally: os._exit(1)
         ends.add(os.waitstatus_to_exitcode(os.wait()[1]))
