@@ -192,7 +192,7 @@ def alarm(*_):
     b.publish("u", "x")
     b.drain()
     b.unsubscribe("u", "inner")
-    signal.setitimer(signal.ITIMER_REAL, 0.0003)
+    if count < 300: signal.setitimer(signal.ITIMER_REAL, 0.0003)
 signal.signal(signal.SIGALRM, alarm)
 signal.setitimer(signal.ITIMER_REAL, 0.0003)
 while count < 300:
@@ -200,7 +200,6 @@ while count < 300:
     b.publish("t", "x"); b.drain()
     assert b.offset("t", "outer") > 0
     b.unsubscribe("t", "outer")
-signal.setitimer(signal.ITIMER_REAL, 0)
 print(len(b._handlers._subscribers))
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("0\n", "", 0)
