@@ -265,7 +265,7 @@ tables:
       - {what: "ten million kept: extra memory of a later process", ours: history 10000000 -> visitor-more, unit: MB, at_most: 40}
       - {what: "ten million kept: CPU of a seek by time, 6 partitions", ours: search 6 10000000 -> seek, peer: search 6 1000000 -> seek, against: a million, at_most: 2}
       - {what: "ten million kept: CPU of a seek by time", ours: search 64 10000000 -> seek, peer: search 64 1000000 -> seek, against: a million, at_most: 2,
-         reason: "Both read one block of each partition. With 64 partitions, the blocks of the smaller file are a third as long."}
+         reason: "Both read one block of each partition. With 64 partitions, the blocks of the smaller file are shorter."}
       - {what: "ten million kept: CPU to open, seek and close", ours: history 10000000 -> first-seek, peer: history 1000000 -> first-seek, against: a million}
       - {what: "ten million kept: longest call of their sender", ours: history 10000000 -> keeper-longest, unit: ms}
       - {what: "ten million kept: longest call of a later process", ours: history 10000000 -> visitor-longest, unit: ms}
