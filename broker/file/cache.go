@@ -69,7 +69,7 @@ func (c *cache) read(g *generations, limit int64, b remote.Block) (string, error
 	return text, nil
 }
 
-// keepOnly drops the blocks that a checkpoint no longer uses, and those that it has passed.
+// keepOnly drops the blocks that a checkpoint no longer uses. It also drops the blocks that all groups have passed.
 func (c *cache) keepOnly(used space, passed iter.Seq[remote.Block]) {
 	for _, g := range []*generations{&c.got, &c.held} {
 		for _, blocks := range []map[remote.Block]string{g.old, g.young} {

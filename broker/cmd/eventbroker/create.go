@@ -119,8 +119,8 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if order != event.ByPartition && order != event.ByKey {
 		return usagef("--order must be partition or key")
 	}
-	if f.idWindow < 0 || f.idWindow > event.MaxDelay || f.idWindow%time.Millisecond != 0 {
-		return usagef("--id-window must be whole milliseconds from 0 through %dd", event.MaxDelay/day)
+	if err := checkLongDuration("id-window", f.idWindow); err != nil {
+		return err
 	}
 	if err := f.retention.check(); err != nil {
 		return err

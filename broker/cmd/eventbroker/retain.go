@@ -119,16 +119,24 @@ func (f *retentionFlags) isGiven() bool { return f.duration.Changed || f.maxByte
 
 // check validates the ranges, so that a command fails before it asks or changes anything.
 func (f *retentionFlags) check() error {
-	switch d := f.limits.Duration; {
-	case d < 0 || d > event.MaxDelay || d%time.Millisecond != 0:
-		return usagef("--%s must be whole milliseconds from 0 through %dd", f.duration.Name, event.MaxDelay/day)
-	case f.limits.MaxBytes < 0:
+	if err := checkLongDuration(f.duration.Name, f.limits.Duration); err != nil {
+		return err
+	}
+	if f.limits.MaxBytes < 0 {
 		return usagef("--%s must be at least 0", f.maxBytes.Name)
 	}
 	return nil
 }
 
-// apply returns the limits of the history after the flags have replaced those that they name.
+// checkLongDuration validates a flag for the duration of a history or for an id window.
+func checkLongDuration(flag string, d time.Duration) error {
+	if d < 0 || d > event.MaxDelay || d%time.Millisecond != 0 {
+		return usagef("--%s must be whole milliseconds from 0 through %dd", flag, event.MaxDelay/day)
+	}
+	return nil
+}
+
+// apply returns the new limits of the history. A limit without a flag keeps its current value.
 func (f *retentionFlags) apply(h home, current event.History) (event.Retention, error) {
 	r := f.limits
 	if !f.duration.Changed {

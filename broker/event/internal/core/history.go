@@ -70,9 +70,6 @@ func (h *history) retention() base.Retention {
 	return base.Retention{Duration: time.Duration(h.Duration) * time.Millisecond, MaxBytes: h.MaxBytes}
 }
 
-// isOff reports whether the history exists only until no group needs its records.
-func (h *history) isOff() bool { return h.Duration == 0 && h.MaxBytes == 0 }
-
 // pieces returns those of the partition. h may be nil.
 func (h *history) pieces(partition int) []stored.Piece {
 	if h == nil {
@@ -86,15 +83,11 @@ func (t *topicState) openHistory(saved stored.History) {
 	if t.budget != nil {
 		t.budget.histories[t] = true
 	}
-	for _, pieces := range saved.Partitions {
-		for i := range pieces {
-			t.countHistory(pieces[i].Bytes)
-		}
-	}
+	t.countHistory(saved.Size())
 }
 
 func (t *topicState) closeHistoryIfUnused() {
-	if !t.history.isOff() || t.history.bytes > 0 {
+	if t.history.HasLimit() || t.history.bytes > 0 {
 		return
 	}
 	t.history.stopTimer()
@@ -198,6 +191,9 @@ func (h *history) isPeriodOver(bytes, now int64) bool {
 	return h.Period.Bytes+bytes > stored.MaxPeriodBytes(h.bytes) ||
 		h.Duration != 0 && now > h.Period.Began+h.Duration/stored.PeriodsPerHistory
 }
+
+// HasHistory reports whether the partition has a record in the history.
+func (v View) HasHistory(partition int) bool { return len(v.topic.history.pieces(partition)) > 0 }
 
 // History sums up the topic's history (EX-48).
 func (v View) History() base.History {

@@ -18,7 +18,7 @@ func (t *topicState) trimHistory(now int64) {
 	} else { // only this copy may have seen a later time, and found that a group needed the piece
 		t.scheduleHistoryEnd(h.firstEnd)
 	}
-	for h.isOff() || h.MaxBytes != 0 && h.bytes > h.MaxBytes {
+	for !h.HasLimit() || h.MaxBytes != 0 && h.bytes > h.MaxBytes {
 		partition, found := t.nextToDrop()
 		if !found {
 			return
@@ -162,12 +162,13 @@ func (b *budget) dropHistories() {
 	}
 }
 
-// dropFromLargest drops a piece of the largest history that can drop one, and returns its bytes, or 0.
+// dropFromLargest drops a piece of the largest history that can drop one, and returns its bytes, or 0. All topics
+// must have a history.
 func dropFromLargest(topics iter.Seq[*topicState]) int64 {
 	var largest *topicState
 	var partition int
 	for t := range topics {
-		if t.history == nil || largest != nil && !t.hasLargerHistory(largest) {
+		if largest != nil && !t.hasLargerHistory(largest) {
 			continue
 		}
 		if i, found := t.nextToDrop(); found {

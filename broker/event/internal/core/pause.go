@@ -38,8 +38,8 @@ func (b *Broker) IsPaused(topic, group string) (bool, error) {
 
 func (g *group) isPaused() bool { return g.pausedSince != 0 }
 
-// RetryNow ends the back-offs of the group, and returns their number (EX-43). If only is not nil, it ends only
-// those of the record at this position.
+// RetryNow ends the back-offs of the group, and returns their number (EX-43). If only is not nil, just the record
+// at that position is retried.
 func (b *Broker) RetryNow(topic, group string, only *base.Position) (ended int, err error) {
 	t, g, err := b.lockKnownGroup(topic, group)
 	if err != nil {

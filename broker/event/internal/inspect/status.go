@@ -27,7 +27,7 @@ func Status(b *core.Broker, topic string) (base.TopicStatus, error) {
 
 // History sums up the topic's history (EX-48).
 func History(b *core.Broker, topic string) (base.History, error) {
-	return read(b, topic, func(v core.View) base.History { return history(v, v.Describe()) })
+	return read(b, topic, history)
 }
 
 // StatusOfAll returns [Status] of all topics, by name.
@@ -58,7 +58,7 @@ func topicStatus(v core.View) base.TopicStatus {
 		Delayed:    details.Delayed,
 		NextDue:    details.NextDue,
 		Blocked:    v.Blocked(),
-		History:    history(v, description),
+		History:    history(v),
 	}
 	s.IDs, s.IDWindow = v.IDs()
 	for _, p := range description.Partitions {
@@ -76,10 +76,10 @@ func topicStatus(v core.View) base.TopicStatus {
 }
 
 // history adds the field Since, for which it reads records, to what the view knows.
-func history(v core.View, description base.TopicDescription) base.History {
+func history(v core.View) base.History {
 	h := v.History()
-	for i, p := range description.Partitions {
-		if h.Oldest[i] < p.Earliest {
+	for i := range h.Oldest {
+		if v.HasHistory(i) {
 			h.Since = earlier(h.Since, oldestTime(v, i))
 		}
 	}

@@ -37,11 +37,9 @@ func addToPiece(p *stored.Piece, record stored.Record) {
 	p.Latest = max(p.Latest, record.Time())
 }
 
-func hasLimit(h *stored.History) bool { return h != nil && (h.Duration != 0 || h.MaxBytes != 0) }
-
 // unlessUnused returns nil for a history without limits and records.
 func unlessUnused(h *stored.History) *stored.History {
-	if hasLimit(h) || slices.ContainsFunc(h.Partitions, func(pieces []stored.Piece) bool { return len(pieces) > 0 }) {
+	if h.HasLimit() || slices.ContainsFunc(h.Partitions, func(pieces []stored.Piece) bool { return len(pieces) > 0 }) {
 		return h
 	}
 	return nil

@@ -205,7 +205,7 @@ func (m *topicMove) listRecords(ids map[stored.IDHash]position) {
 	for i, p := range m.source.topic.Partitions {
 		var latest int64
 		for k, record := range p.Records {
-			latest = max(latest, record.Frame().Time().UnixMilli())
+			latest = max(latest, record.Time())
 			m.list(position{i, p.Base + int64(k)}, record.Frame().Key(), latest)
 		}
 	}

@@ -1,7 +1,6 @@
 package snapshot
 
 import (
-	"slices"
 	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
@@ -38,12 +37,12 @@ func (m *topicMove) pieceOf(at position) stored.Piece {
 // historyBounds returns the indexes in a new partition's list at which its history begins and ends. The first passed
 // records of the list are settled by all groups, or in their windows.
 //
-// A history has no holes. So it also gets the retained records that the groups' progress puts before one of its
-// records. It keeps them as long as a group needs them.
+// The new order may put a retained record before a record of the history. A history has no holes, so the retained
+// record joins it. It stays there as long as a group needs it.
 func (m *topicMove) historyBounds(partition, passed int) (first, end int) {
 	list := m.lists[partition]
 	first = passed
-	if hasLimit(m.source.topic.History) {
+	if m.source.topic.History.HasLimit() {
 		for first > 0 && list[first-1].stage != beforeHistory {
 			first--
 		}
@@ -61,13 +60,10 @@ func (m *topicMove) newHistory(logs []stored.Partition, earliest []int64) *store
 		return nil
 	}
 	h := *m.source.topic.History
-	var bytes int64
-	for _, p := range slices.Concat(h.Partitions...) {
-		bytes += p.Bytes
-	}
+	maxBytes := stored.MaxPeriodBytes(h.Size())
 	h.Partitions = make([][]stored.Piece, len(logs))
 	for i, log := range logs {
-		h.Partitions[i] = m.newPieces(i, log.Base, earliest[i], stored.MaxPeriodBytes(bytes))
+		h.Partitions[i] = m.newPieces(i, log.Base, earliest[i], maxBytes)
 	}
 	return unlessUnused(&h)
 }

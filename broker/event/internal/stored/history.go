@@ -9,6 +9,19 @@ type History struct {
 	Period     HistoryPeriod
 }
 
+// HasLimit reports whether the history keeps more than the records that a group needs. h may be nil.
+func (h *History) HasLimit() bool { return h != nil && (h.Duration != 0 || h.MaxBytes != 0) }
+
+// Size returns the bytes of all pieces.
+func (h *History) Size() (bytes int64) {
+	for _, pieces := range h.Partitions {
+		for i := range pieces {
+			bytes += pieces[i].Bytes
+		}
+	}
+	return bytes
+}
+
 // A Piece is a part of a partition's history that is dropped whole. It has all that is needed to drop its records
 // without reading them, and to pass them in a search by time.
 type Piece struct {
