@@ -19,7 +19,11 @@ type Entry struct {
 }
 
 // Log writes the entry, with further attributes, to [slog.Default]. It does nothing if e is nil.
-func (e *Entry) Log(more ...slog.Attr) { e.LogTo(slog.Default(), more...) }
+func (e *Entry) Log(more ...slog.Attr) {
+	if e != nil { // workers call this for each record
+		e.LogTo(slog.Default(), more...)
+	}
+}
 
 // LogTo is [Entry.Log] with another logger.
 func (e *Entry) LogTo(logger *slog.Logger, more ...slog.Attr) {

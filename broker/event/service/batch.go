@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -54,12 +55,7 @@ func (s *Service) Batch(number int64) []*Delivery {
 }
 
 // BatchNumber returns the number that stands for the batch of the delivery.
-func (d *Delivery) BatchNumber() int64 {
-	if d.batch == nil {
-		return d.Delivery
-	}
-	return d.batch[0].Delivery
-}
+func (d *Delivery) BatchNumber() int64 { return cmp.Or(d.first, d.Delivery) }
 
 // NextBatch is [Service.Next] for up to size records. When it has one, it waits for the others at most for wait, which
 // may take several calls with a slice. [Service.CheckBatches] must have succeeded.
@@ -191,7 +187,8 @@ func (s *Service) holdBatch(thread Thread, p *partialBatch, size int) Step {
 	surplus := batch[count:]
 	batch = batch[:count]
 	for _, d := range batch {
-		d.batch = batch
+		d.first = batch[0].Delivery
+		d.shared = count > 1
 		s.held = append(s.held, d)
 		if s.limits.limit != 0 {
 			d.began = s.now()
@@ -250,7 +247,7 @@ func (s *Service) dropBatch(number int64) (dropped []*Delivery) {
 func settlements(batch []*Delivery, outcome Outcome, reason string) (list []Settlement) {
 	for _, d := range batch {
 		if d.markSettled() {
-			list = append(list, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
+			list = append(list, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.shared})
 		}
 	}
 	return list

@@ -20,8 +20,9 @@ type Delivery struct {
 	Handler Handler // from Options.NewDelivery, or nil
 
 	thread Thread      // the thread that holds the record
-	batch  []*Delivery // the batch in which the record came, or nil
+	first  int64       // the first delivery of the batch in which the record came, or 0
 	late   atomic.Bool // a stop has given up on its handler; set under the service's lock
+	shared bool        // its batch has other records
 
 	measured bool // the prefetcher has counted its handler's time; guarded by the prefetcher's lock
 
@@ -145,7 +146,7 @@ func (s *Service) revoke(d *Delivery, outcome Outcome, reason string, cause erro
 	if d.late.Load() {
 		return late
 	}
-	return s.sendSettlement(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, len(d.batch) > 1})
+	return s.sendSettlement(s.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.shared})
 }
 
 // sendSettlement sends one settlement to the broker, and returns its result.

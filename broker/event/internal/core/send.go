@@ -92,8 +92,7 @@ func (b *Broker) newRecord(payload string, o *base.SendOptions) (stored.Record, 
 	at := o.Time
 	if at.IsZero() {
 		at = time.Now()
-	}
-	if err := base.CheckTime("time", at); err != nil {
+	} else if err := base.CheckTime("time", at); err != nil {
 		return stored.Record{}, err
 	}
 	if err := base.CheckTimeout(o.Timeout); err != nil {
