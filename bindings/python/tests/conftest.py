@@ -32,6 +32,12 @@ def broker(request: pytest.FixtureRequest) -> Iterator[EventBroker]:
 
 
 @pytest.fixture
+def path(tmp_path: Path) -> Path:
+    """A path at which there is no file yet."""
+    return tmp_path / "orders.db"
+
+
+@pytest.fixture
 def run_python() -> Callable[..., subprocess.CompletedProcess[str]]:
     """Run a program in a new interpreter with the same package. It can import these modules."""
 

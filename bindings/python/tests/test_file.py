@@ -60,11 +60,6 @@ while True:
 
 
 @pytest.fixture
-def path(tmp_path: Path) -> Path:
-    return tmp_path / "orders.db"
-
-
-@pytest.fixture
 def broker(path: Path) -> Iterator[EventBroker]:
     """The topic t has one partition with the record a."""
     with EventBroker.open(path, timeout=2 * HANG) as opened:

@@ -25,11 +25,6 @@ if TYPE_CHECKING:
 
 
 @pytest.fixture
-def path(tmp_path: Path) -> Path:
-    return tmp_path / "orders.db"
-
-
-@pytest.fixture
 def broker(path: Path) -> Iterator[EventBroker]:
     with EventBroker.open(path, timeout=2 * HANG) as opened:
         opened.create("t", 1)
