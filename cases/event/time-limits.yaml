@@ -21,6 +21,24 @@ cases:
       - {call: [send_many, v, [{payload: b, time: 0, partition: 1}, {payload: "y", time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 2}], {timeout: 8000}], returns: [{partition: 1, offset: 0}, {partition: 2, offset: 1}]}
       - {call: [peek, v, "", 2, 0, 9], returns: [{topic: v, partition: 2, offset: 1, payload: "y", attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}]}
 
+  - id: sends-that-wait-keep-their-ids
+    spec: [EX-17, EX-35, EX-40]
+    why: room comes after 30 ms
+    new: [1]
+    steps:
+      - {call: [create, u, 1], returns: true}
+      - {call: [join, u, g, m], returns: [0]}
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [start, [consume, first, t, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, first]]}]]], returns: null}
+      - {call: [send, t, b, {time: 5, id: x, timeout: 8000}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
+      - {call: [create, v, 1], returns: true}
+      - {call: [publish, v, 0, a], returns: 0}
+      - {call: [start, [consume, second, v, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, second]]}]]], returns: null}
+      - {call: [send_many, v, [{payload: b, time: 5, id: x}], {timeout: 8000}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send, v, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
+
   - id: sends-that-wait-keep-the-whole-binary-record
     spec: [EX-17, EX-33, OP-01]
     why: room comes after 30 ms

@@ -314,7 +314,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: next_at drops max_records, at: 'next_at, settled, «limit»', to: 'min(«», 1)'}
   - {what: next_at has two max_records by default, after: 'def next_at(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
   - {what: next_at now is too early, at: '«to_milliseconds("now", now, 0, MAX_TIME)»', to: «» // 1000}
-  - {what: async next_at drops now, at: 'self.next_at, «now»', to: time.time(), on: python-async}
+  - {what: async next_at drops now, at: 'self.next_at, «now»', to: '__import__("time").time()', on: python-async}
   - {what: async next_at drops settlements, at: 'now, «settlements», max_records)', to: '()', on: python-async}
   - {what: async next_at drops max_records, at: 'now, settlements, «max_records»)', to: 'min(«», 1)', on: python-async}
   - {what: async next_at has two max_records by default, after: 'def anext_at(', at: 'max_records: int = «1»', to: '2', test: tests/test_values.py::test_one_record}
