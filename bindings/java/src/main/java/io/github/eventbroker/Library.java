@@ -1,6 +1,5 @@
 package io.github.eventbroker;
 
-import java.io.InputStream;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
@@ -69,10 +68,9 @@ final class Library {
             return PLATFORM.load(Path.of(named).toAbsolutePath(), "EVENTBROKER_LIBRARY names this file");
         }
         String folder = PLATFORM.name() + "-" + Platform.processor();
-        try (InputStream packed = Library.class.getResourceAsStream(folder + "/" + PLATFORM.fileName())) {
-            if (packed != null) {
-                return PLATFORM.unpack(packed);
-            }
+        String packed = folder + "/" + PLATFORM.fileName();
+        if (Library.class.getResource(packed) != null) {
+            return PLATFORM.unpack(() -> Library.class.getResourceAsStream(packed));
         }
         return PLATFORM.load(
                 Path.of(PLATFORM.fileName()), "the jar has no library for " + folder + "; set EVENTBROKER_LIBRARY");

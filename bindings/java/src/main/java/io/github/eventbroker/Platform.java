@@ -1,7 +1,11 @@
 package io.github.eventbroker;
 
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * What differs between Linux, macOS and Windows. A library is the system's handle, and is never unloaded.
@@ -41,6 +45,14 @@ interface Platform {
         return failure(reason + " (" + advice + ")");
     }
 
+    /** Writes into the file, which keeps its permissions. Files.copy would make a new one. */
+    static void copy(Supplier<InputStream> packed, Path file) throws IOException {
+        try (InputStream in = packed.get();
+                OutputStream out = Files.newOutputStream(file)) {
+            in.transferTo(out);
+        }
+    }
+
     /** Returns the system's name in the folders of the jar. */
     String name();
 
@@ -53,8 +65,8 @@ interface Platform {
     /** Loads a file, or searches for a name without a folder. A failure has the system's reason and the advice. */
     long load(Path file, String advice) throws Throwable;
 
-    /** Writes the library to a file that other users cannot change, and loads it. */
-    long unpack(InputStream packed) throws Throwable;
+    /** Streams the library into a file that other users cannot change, and loads it. The heap may be smaller. */
+    long unpack(Supplier<InputStream> packed) throws Throwable;
 
     /** Returns the address of a function, or 0. */
     long find(long library, String function) throws Throwable;

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /** What Linux and macOS have in common. */
 abstract class Unix implements Platform {
@@ -43,14 +43,12 @@ abstract class Unix implements Platform {
     }
 
     @Override
-    public long unpack(InputStream packed) throws Throwable {
+    public long unpack(Supplier<InputStream> packed) throws Throwable {
         String advice = "set -Djava.io.tmpdir to a folder that is writable and allows programs";
         try {
             Path file = Files.createTempFile("libeventbroker.", ".so"); // Darwin.findLoaded looks for this prefix
             try {
-                try (OutputStream out = Files.newOutputStream(file)) {
-                    packed.transferTo(out);
-                }
+                Platform.copy(packed, file);
                 return load(file.toAbsolutePath(), advice);
             } finally {
                 Files.delete(file); // it stays mapped

@@ -10,6 +10,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -24,7 +25,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 
 /** Windows on x86-64. */
 final class Windows implements Platform {
@@ -32,6 +35,7 @@ final class Windows implements Platform {
     private static final int SEM_FAILCRITICALERRORS = 1;
     private static final int SYSTEM_MESSAGE = 0x1000 | 0x200; // FORMAT_MESSAGE_FROM_SYSTEM and _IGNORE_INSERTS
     private static final int MAX_MESSAGE = 1024; // characters
+    private static final int CHUNK = 64 * 1024; // bytes
 
     private static final SymbolLookup KERNEL = SymbolLookup.libraryLookup("kernel32.dll", Arena.global());
     private static final MemorySegment GET_PROC_ADDRESS = function("GetProcAddress");
@@ -81,23 +85,20 @@ final class Windows implements Platform {
      * folder, because the temporary folder may be open to other users.
      */
     @Override
-    public long unpack(InputStream packed) throws Throwable {
+    public long unpack(Supplier<InputStream> packed) throws Throwable {
         String advice = "set LOCALAPPDATA to a folder of this user that is writable and allows programs";
         String home = System.getenv("LOCALAPPDATA");
         if (home == null || home.isEmpty()) {
             throw Platform.failure("there is no folder for a copy", advice);
         }
-        byte[] content = packed.readAllBytes();
-        var checksum = new CRC32();
-        checksum.update(content);
-        Path folder = Path.of(home, "eventbroker", HexFormat.of().toHexDigits((int) checksum.getValue()));
+        Path folder = Path.of(home, "eventbroker", checksum(packed));
         Path file = folder.resolve(fileName()).toAbsolutePath();
         try (var lock = FileChannel.open(Files.createDirectories(folder).resolve("lock"), CREATE, WRITE)) {
             while (lock.tryLock() == null) { // lock() would fail if the thread is interrupted
                 LockSupport.parkNanos(10_000_000);
             }
-            if (!Files.exists(file) || !Arrays.equals(content, Files.readAllBytes(file))) {
-                Files.write(file, content);
+            if (!Files.exists(file) || !isCopy(packed, file)) {
+                Platform.copy(packed, file);
             }
         } catch (IOException e) {
             throw Platform.failure(e.toString(), advice);
@@ -124,6 +125,27 @@ final class Windows implements Platform {
             }
         }
         return encoded.toByteArray();
+    }
+
+    private static String checksum(Supplier<InputStream> packed) throws IOException {
+        try (var in = new CheckedInputStream(packed.get(), new CRC32())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().toHexDigits((int) in.getChecksum().getValue());
+        }
+    }
+
+    private static boolean isCopy(Supplier<InputStream> packed, Path file) throws IOException {
+        try (InputStream original = packed.get();
+                InputStream copy = Files.newInputStream(file)) {
+            byte[] chunk;
+            do {
+                chunk = original.readNBytes(CHUNK);
+                if (!Arrays.equals(chunk, copy.readNBytes(CHUNK))) {
+                    return false;
+                }
+            } while (chunk.length > 0);
+            return true;
+        }
     }
 
     /** Returns a name that LoadLibraryW accepts at any length. */

@@ -61,7 +61,7 @@ class WindowsTest {
     void programsThatStartTogetherShareOneCopy() throws Exception {
         var children = new ArrayList<Process>();
         for (int i = 0; i < 4; i++) {
-            children.add(startChild(WindowsTest.class, "", folder));
+            children.add(startChild(WindowsTest.class, "", folder, "-Xmx8m")); // smaller than the DLL
         }
         for (Process child : children) {
             assertContains("loaded, interrupted: true", outputOf(child));
