@@ -136,7 +136,7 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: send with id drops its options, at: 'RECEIPT.send(handle, topic, payload, «options»);', to: new SendOptions()}
   - {what: send with id drops timeout, at: 'RECEIPT.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO}
   - {what: send_many drops timeout, at: 'POSITION.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO}
-  - {what: send_many with id drops timeout, at: 'RECEIPT.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO}
+  - {what: send_many with id drops timeout, at: 'RECEIPT.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: cancel takes topic for id, at: 'c.eventCancel(topic, «id»)', to: topic}
   - {what: cancel is always true, at: '«c.eventCancel(topic, id) == 1»', to: «» || true}
   - {what: set_id_window window is too short, at: '«Check.delayMillis("window", window)»', to: «» / 1000}
@@ -456,7 +456,7 @@ bindings/java/src/main/java/io/github/eventbroker/Member.java:
   - {what: a handler's record has group for topic, at: 'read(«member.topic», in', to: member.group}
   - {what: a batch has group for topic, at: 'read(«member.topic», count', to: member.group}
   - {what: batch is reversed, at: '«ConsumerRecord.read(member.topic, count, c)»', to: «».reversed()}
-  - {what: batches drop timeout, at: 'wait, «timeout», slice', to: 'Math.min(timeout, 0)'}
+  - {what: batches drop timeout, at: 'wait, «timeout», slice', to: 'Math.min(timeout, 0)', test: TimeoutTest#taking}
 bindings/java/src/main/java/io/github/eventbroker/HeldRecord.java:
   - {what: handled drops topic, at: '«record.topic()»', to: '""'}
   - {what: handled drops partition, at: '«record.partition()»', to: '0'}

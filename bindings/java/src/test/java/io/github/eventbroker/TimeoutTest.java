@@ -78,7 +78,9 @@ class TimeoutTest {
         assertWaits(FullException.class, () -> broker.send("full", "b", options, TIMEOUT));
         assertWaits(FullException.class, () -> broker.sendBytes("full", new byte[1], options, TIMEOUT));
         assertWaits(FullException.class, () -> topic.sendBytes(new byte[1], options, TIMEOUT));
-        assertWaits(FullException.class, () -> topic.sendMany(List.of(new ProducerRecord("b")), TIMEOUT));
+        var records = List.of(new ProducerRecord("b"));
+        assertWaits(FullException.class, () -> topic.sendMany(records, TIMEOUT));
+        assertWaits(FullException.class, () -> topic.sendManyWithReceipts(records, TIMEOUT));
         try (var file = EventBroker.open(folder.resolve("broker"), new FileOptions().capacityPerPartition(1))) {
             fill(file);
             assertWaits(FullException.class, () -> file.send("full", "b", options, TIMEOUT));
@@ -96,6 +98,11 @@ class TimeoutTest {
         var options = new ConsumeOptions().timeout(TIMEOUT);
         assertWaits(() ->
                 assertFalse(broker.consume("empty", "h", options).iterator().hasNext()));
+        assertWaits(() -> {
+            try (var records = broker.consume("empty", "h", options)) {
+                assertFalse(records.batches(2).iterator().hasNext());
+            }
+        });
         assertWaits(() -> {
             try (var records = broker.consume("full", "g")) {
                 assertEquals(1, records.batches(2, TIMEOUT).iterator().next().size());
