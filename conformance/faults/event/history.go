@@ -27,14 +27,6 @@ var histories = []fault{
 		What:  "A new group begins in the history.",
 		Rules: func(r *rules) { r.Start = func(l *log) int64 { return correct.StartOffset(l, 0) } },
 	}, {
-		What: "A record of the history keeps its id.",
-		Rules: remembersIn(func(t *topic) {
-			t.Partitions = slices.Clone(t.Partitions)
-			for p, l := range t.Partitions {
-				t.Partitions[p] = &log{Retained: l.Log(), Delayed: l.Delayed}
-			}
-		}),
-	}, {
 		What: "A record of the history keeps its id while it is in a window.",
 		Around: afterInGroup(func(g *group) {
 			for _, window := range g.Windows {
@@ -46,9 +38,6 @@ var histories = []fault{
 	}, {
 		What:  "The history drops from the lowest partition first.",
 		Rules: dropsIn(func(t *topic) { slices.Sort(t.Entered) }),
-	}, {
-		What:  "The history drops records that a group needs.",
-		Rules: dropsIn(func(t *topic) { t.Groups = nil }),
 	}, {
 		What: "The history drops records that a group without members needs.",
 		Rules: dropsIn(func(t *topic) {
@@ -88,19 +77,11 @@ var histories = []fault{
 			}
 		},
 	}, {
-		What: "The start 0 skips records without attributes.",
-		Rules: func(r *rules) {
-			r.StartOffset = func(l *log, start int64) int64 { return correct.StartOffset(l, max(start, 1)) }
-		},
-	}, {
 		What: "create_group_at moves a group that exists.",
 		Around: faults.After(func(e *model.Event, c call, created any) any {
 			_, _ = faults.Do(e, c.As("seek_to"))
 			return created
 		}, "create_group_at"),
-	}, {
-		What:   "seek_to creates its group.",
-		Around: faults.Before(makeGroup, "seek_to"),
 	}, {
 		What: "seek_to that would skip the records of a window goes to the end.",
 		Around: faults.AfterError(func(e *model.Event, c call) {

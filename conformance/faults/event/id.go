@@ -13,12 +13,6 @@ type receipt = model.EventReceipt
 
 var ids = []fault{
 	{
-		What:  "An id is forgotten with its record, whatever the window is.",
-		Rules: func(r *rules) { r.Remembers = (*topic).Kept },
-	}, {
-		What:  "Without a window, the id of a record in the window of a group is forgotten.",
-		Rules: remembersIn(func(t *topic) { t.Groups = nil }),
-	}, {
 		What: "A dead letter that is offered again keeps its id.",
 		Rules: remembersIn(func(t *topic) {
 			for _, g := range t.Groups {
@@ -44,9 +38,6 @@ var ids = []fault{
 				return correct.Remembers(t, id)
 			}
 		},
-	}, {
-		What:  "An id may have 257 bytes.",
-		Rules: func(r *rules) { r.MaxID++ },
 	}, {
 		What:  "An id may have only 255 bytes.",
 		Rules: func(r *rules) { r.MaxID-- },

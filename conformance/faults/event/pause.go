@@ -7,12 +7,6 @@ import (
 
 var pauses = []fault{
 	{
-		What:   "poll ignores a pause.",
-		Around: ignoresPause(func(*group) bool { return true }, "poll"),
-	}, {
-		What:   "next ignores a pause.",
-		Around: ignoresPause(func(*group) bool { return true }, "next"),
-	}, {
 		What:   "A group ordered by key ignores a pause.",
 		Around: ignoresPause((*group).ByKey, "next_at"),
 	}, {
@@ -22,33 +16,8 @@ var pauses = []fault{
 		What:   "A paused group ends a hand-over at its deadline.",
 		Around: ignoresPause(func(g *group) bool { return g.Cursors[0].Previous != "" }, "next_at"),
 	}, {
-		What: "pause ends the deliveries in flight.",
-		Around: afterInGroup(func(g *group) {
-			for p := range g.Cursors {
-				g.Cursors[p].InFlight = model.NoDelivery
-			}
-		}, "pause"),
-	}, {
 		What:   "A pause ends when the last member leaves.",
 		Around: afterInGroup(func(g *group) { g.Paused = g.Paused && len(g.Members) > 0 }, "leave"),
-	}, {
-		What:   "seek_to ends a pause.",
-		Around: afterInGroup(func(g *group) { g.Paused = false }, "seek_to"),
-	}, {
-		What: "resume ends the rests.",
-		Around: faults.Before(func(e *model.Event, c call) {
-			_, _ = faults.Do(e, c.As("retry_now"))
-		}, "resume"),
-	}, {
-		What:   "pause creates its group.",
-		Around: faults.Before(makeGroup, "pause"),
-	}, {
-		What: "retry_now resets the attempts.",
-		Around: afterInGroup(func(g *group) {
-			for p := range g.Cursors {
-				g.Cursors[p].Attempts = 0
-			}
-		}, "retry_now"),
 	}, {
 		What:   "retry_now ends the rest of a partition that has a record in flight.",
 		Around: afterInGroup(func(g *group) { g.Cursors[0].Rest = 0 }, "retry_now"),

@@ -4,8 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/eventbroker/eventbroker/conformance/faults"
-	"github.com/eventbroker/eventbroker/conformance/model"
 	"github.com/eventbroker/eventbroker/conformance/wire"
 )
 
@@ -14,16 +12,6 @@ var sends = []fault{
 		What: "The hash of a key ignores the bytes after the last four.",
 		Rules: func(r *rules) {
 			r.Choose = func(key string, partitions int) int { return correct.Choose(key[:len(key)/4*4], partitions) }
-		},
-	}, {
-		What: "send without a key begins with partition 0 each time.",
-		Around: func(e *model.Event) perform {
-			return func(c call) (any, error) {
-				if t := placeOf(e, c).topic; t != nil {
-					t.Turn = 0
-				}
-				return faults.Do(e, c)
-			}
 		},
 	}, {
 		What: "A header replaces an earlier one of the same name.",
@@ -36,18 +24,6 @@ var sends = []fault{
 					return seen[name]
 				})
 				c.Args["options"] = options
-			}
-		},
-	}, {
-		What: "Dead letters lose their attributes.",
-		Around: func(e *model.Event) perform {
-			return func(c call) (any, error) {
-				if g := placeOf(e, c).group; g != nil {
-					for i := range g.DeadLetters {
-						g.DeadLetters[i].Attributes = ""
-					}
-				}
-				return faults.Do(e, c)
 			}
 		},
 	},

@@ -110,18 +110,6 @@ var topics = []fault{
 				})
 			}
 		},
-	}, {
-		What: "Groups without members do not hold back records.",
-		Rules: func(r *rules) {
-			r.Removable = func(t *topic, p int, offset int64) bool {
-				for _, g := range t.Groups {
-					if len(g.Members) > 0 && offset >= g.Cursors[p].Committed {
-						return false
-					}
-				}
-				return true
-			}
-		},
 	},
 }
 

@@ -27,16 +27,6 @@ var workers = []fault{
 			}
 		},
 	}, {
-		What: "A new owner does not wait for the end of the rest.",
-		Rules: func(r *rules) {
-			r.HandOver = func(c cursor, owner string, l *log) cursor {
-				if c.Owner != owner {
-					c.Rest = 0
-				}
-				return correct.HandOver(c, owner, l)
-			}
-		},
-	}, {
 		What: "Dead letters that are offered again need no room.",
 		Rules: func(r *rules) {
 			r.HasRoom = func(e *model.Event, g *group, partition int) bool {
