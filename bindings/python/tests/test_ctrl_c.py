@@ -92,3 +92,27 @@ def test_a_key_ends_a_wait(run_python: RunPython, key: str, program: str, waits:
     handler = f"key = {key!r}; signal.signal(KEYS[key], signal.default_int_handler)"
     done = run_python(HEAD + handler + program, OWN_CONSOLE)
     assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * waits, "", 0)
+
+
+BROKEN_START = """
+import threading
+from eventbroker import *
+
+def start(thread, start=threading.Thread.start):
+    start(thread)
+    try: raise KeyboardInterrupt
+    finally: threading.Lock().release()  # as in threading.Event.wait
+threading.Thread.start = start
+
+async def confirm(_): return True
+p = PubSub(); p.create_topic("t"); p.subscribe("t", "a", confirm); p.publish("t", "x")
+b = EventBroker(1); b.create("t", 1)
+for call in p.drain, lambda: b.serve("t", "g", print):
+    try: call()
+    except KeyboardInterrupt: print("interrupted")
+"""
+
+
+def test_a_key_is_not_lost_while_a_thread_starts(run_python: RunPython) -> None:
+    done = run_python(BROKEN_START)
+    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * 2, "", 0)

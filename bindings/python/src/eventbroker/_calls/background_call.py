@@ -24,6 +24,7 @@ from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import system
 
 from .cancellation import create_future, wake
+from .thread import Thread
 from .wait import SLICE
 
 if TYPE_CHECKING:
@@ -110,7 +111,7 @@ def _find_helper() -> SimpleQueue[BackgroundCall[Any]] | None:
         return _idle.pop()
     inbox: SimpleQueue[BackgroundCall[Any]] = SimpleQueue()
     try:
-        threading.Thread(target=_help, args=[inbox], name="eventbroker-call", daemon=True).start()
+        Thread(target=_help, args=[inbox], name="eventbroker-call", daemon=True).start()
     except RuntimeError:
         return None
     return inbox

@@ -17,6 +17,8 @@ from eventbroker._native.greenlets import require_threads
 from eventbroker._native.lazy import asyncio, inspect
 from eventbroker._native.system import system
 
+from .thread import Thread
+
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
 
@@ -28,7 +30,7 @@ inside: ContextVar[bool] = ContextVar("inside", default=False)
 """Whether the caller is a coroutine that run is running, or was started by one."""
 
 
-class _LoopThread(threading.Thread):
+class _LoopThread(Thread):
     def __init__(self) -> None:
         super().__init__(name="eventbroker-asyncio", daemon=True)
         self._new_loop = asyncio.new_event_loop  # the caller imports asyncio
@@ -99,7 +101,7 @@ def run(awaitable: Awaitable[_T], admit: Admit | None = None, follow: Follow | N
     """
     try:
         loop = _find_loop()
-    except RuntimeError:
+    except BaseException:
         _discard(awaitable)
         raise
     call = _Call(admit, follow)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import threading
 from contextlib import suppress
 from ctypes import byref, c_uint64
 from math import inf
@@ -18,6 +17,7 @@ from eventbroker._native.lazy import asyncio
 from eventbroker._native.system import system
 
 from .cancellation import create_future, wake
+from .thread import Thread
 from .wait import SLICE
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ _MAX_READY = 256
 _GRACE = 1.0  # s: how long the end of an event loop waits for the poller's thread
 _PAUSE = 0.01  # s: how often a poller looks if it has neither a pipe nor a thread
 
-_threads: dict[int, threading.Thread] = {}  # by the handle of their poller, until it is closed
+_threads: dict[int, Thread] = {}  # by the handle of their poller, until it is closed
 
 
 class Poller:
@@ -136,7 +136,7 @@ class _ThreadPoller(Poller):
     def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
         super().__init__(EVENT_NO_DESCRIPTOR)
         given = (self._handle, ref(loop), ref(self))
-        thread = threading.Thread(target=_forward, args=given, name="eventbroker-poller")
+        thread = Thread(target=_forward, args=given, name="eventbroker-poller")
         _threads[self._handle] = thread
         finalize(self, _end_thread, self._handle, _GRACE).atexit = False  # as above
         # A subinterpreter may forbid daemon threads, and the exit all new threads.

@@ -9,6 +9,7 @@ from contextvars import Context, ContextVar, copy_context
 from typing import TYPE_CHECKING, Any
 
 from . import coroutines
+from .thread import Thread
 
 if TYPE_CHECKING:
     from asyncio import Task
@@ -61,7 +62,7 @@ class ThreadWorker(Worker):
                 self.has_ended = True
                 threads.pop(thread, None)
 
-        thread = threading.Thread(target=run, name="eventbroker-service", daemon=True)
+        thread = Thread(target=run, name="eventbroker-service", daemon=True)
         threads[thread] = self
         try:
             thread.start()

@@ -13,6 +13,7 @@ from queue import SimpleQueue
 from typing import TYPE_CHECKING
 
 from eventbroker._calls import coroutines
+from eventbroker._calls.thread import Thread
 from eventbroker._calls.wait import SLICE
 from eventbroker._native import abi, ffi
 from eventbroker._native.constants import CLOSED, TIMED_OUT
@@ -36,7 +37,7 @@ _POOL_WAIT = 1_000  # ms: how soon an idle pool frees the handlers of ended subs
 open_pubsubs: set[int] = set()  # handles that the interpreter's exit closes
 
 
-class WorkerThread(threading.Thread):
+class WorkerThread(Thread):
     """A thread that receives deliveries and calls their handlers."""
 
     busy = False  # running the user's code, which may take forever
