@@ -116,3 +116,28 @@ for call in p.drain, lambda: b.serve("t", "g", print):
 def test_a_key_is_not_lost_while_a_thread_starts(run_python: RunPython) -> None:
     done = run_python(BROKEN_START)
     assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n" * 2, "", 0)
+
+
+EARLY_KEY = """
+import asyncio, threading
+from eventbroker import *
+
+schedule = asyncio.BaseEventLoop.call_soon_threadsafe
+cancelled = threading.Event()
+def start(loop, *call):
+    schedule(loop, cancelled.wait)
+    schedule(loop, *call)
+    loop.call_soon_threadsafe = lambda *call: (schedule(loop, *call), cancelled.set())
+    raise KeyboardInterrupt
+asyncio.BaseEventLoop.call_soon_threadsafe = start
+
+async def handle(_): print("begun")
+p = PubSub(); p.create_topic("t"); p.subscribe("t", "a", handle); p.publish("t", "x")
+try: p.drain()
+except KeyboardInterrupt: print("interrupted")
+"""
+
+
+def test_a_key_before_an_async_handler_begins_leaves_no_warning(run_python: RunPython) -> None:
+    done = run_python(EARLY_KEY)
+    assert (done.stdout, done.stderr, done.returncode) == ("interrupted\n", "", 0)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import threading
 from contextvars import ContextVar
+from functools import partial
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
@@ -140,7 +141,7 @@ class _Call:
 
     def start(self, work: Awaitable[Any]) -> None:
         self.tasks[:] = [asyncio.create_task(_protect(work, self._admit))]
-        self.tasks[0].add_done_callback(self._continue_after)
+        self.tasks[0].add_done_callback(partial(self._continue_after, work))
 
     def cancel(self, work: Awaitable[Any]) -> None:
         self._follow = None
@@ -150,9 +151,11 @@ class _Call:
             return
         self._ended.put(None)  # the exception may have come after the first get
 
-    def _continue_after(self, task: asyncio.Task[Any]) -> None:
-        if self._follow and _has_returned_none(task) and (work := self._follow()) is not None:
-            self.start(work)
+    def _continue_after(self, work: Awaitable[Any], task: asyncio.Task[Any]) -> None:
+        if task.cancelled():  # perhaps before its first step
+            _discard(work)
+        if self._follow and _has_returned_none(task) and (more := self._follow()) is not None:
+            self.start(more)
         else:
             self._ended.put(None)
 
