@@ -45,6 +45,11 @@ void operator delete(void *memory) noexcept {
 
 void operator delete(void *memory, std::size_t) noexcept { operator delete(memory); }
 
+// A sanitizer's versions of these do not call the ones above.
+void *operator new[](std::size_t size) { return operator new(size); }
+void operator delete[](void *memory) noexcept { operator delete(memory); }
+void operator delete[](void *memory, std::size_t) noexcept { operator delete(memory); }
+
 namespace {
 
 using eventbroker::EventBroker;
