@@ -8,13 +8,13 @@ import (
 var pauses = []fault{
 	{
 		What:   "A group ordered by key ignores a pause.",
-		Around: ignoresPause((*group).ByKey, "next_at"),
+		Around: ignoresPause((*group).ByKey),
 	}, {
 		What:   "A paused group delivers the dead letters that are offered again.",
-		Around: ignoresPause(func(g *group) bool { return len(g.Again) > 0 }, "next_at"),
+		Around: ignoresPause(func(g *group) bool { return len(g.Again) > 0 }),
 	}, {
 		What:   "A paused group ends a hand-over at its deadline.",
-		Around: ignoresPause(func(g *group) bool { return g.Cursors[0].Previous != "" }, "next_at"),
+		Around: ignoresPause(func(g *group) bool { return g.Cursors[0].Previous != "" }),
 	}, {
 		What:   "A pause ends when the last member leaves.",
 		Around: afterInGroup(func(g *group) { g.Paused = g.Paused && len(g.Members) > 0 }, "leave"),
@@ -59,11 +59,11 @@ var pauses = []fault{
 	},
 }
 
-// ignoresPause performs an operation as if the group were not paused, if when returns true.
-func ignoresPause(when func(*group) bool, op string) func(*model.Event) perform {
+// ignoresPause performs next_at as if the group were not paused, if when returns true.
+func ignoresPause(when func(*group) bool) func(*model.Event) perform {
 	return func(e *model.Event) perform {
 		return func(c call) (any, error) {
-			if g := placeOf(e, c).group; g != nil && g.Paused && c.Op == op && when(g) {
+			if g := placeOf(e, c).group; g != nil && g.Paused && c.Op == "next_at" && when(g) {
 				g.Paused = false
 				defer func() { g.Paused = true }()
 			}
