@@ -180,7 +180,6 @@ async def _protect(
     if admit and (task := asyncio.current_task()) and not admit(task):
         if asyncio.isfuture(awaitable):  # it has begun elsewhere
             awaitable.cancel()
-        _discard(awaitable)
         raise asyncio.CancelledError
     inside.set(True)
     try:
