@@ -136,8 +136,8 @@ func TestKiller_IsTheOnlyRecordToBeGivenUp(t *testing.T) {
 	}
 }
 
-// surviveKiller sends a killer among other records, and runs two workers until only its dead letter is left. It
-// restarts a worker each time the killer has killed it.
+// surviveKiller sends a killer among other records, and runs workers until only its dead letter is left. It restarts
+// a worker each time the killer has killed it.
 func (r *rig) surviveKiller(b *event.Broker, worker program) {
 	group, attempts := worker.role, worker.maxAttempts
 	r.sendBurst(b)
@@ -154,7 +154,8 @@ func (r *rig) surviveKiller(b *event.Broker, worker program) {
 			}
 		}
 		require.LessOrEqual(r.t, deaths, attempts+1)
-		for len(r.running) < 2 {
+		// The first worker is alone. One of two has no more partitions than handlers, so it takes no record ahead.
+		for len(r.running) < min(1+deaths, 2) {
 			r.doom(r.start(worker))
 		}
 		// A record must be a suspect before its last attempt, so it kills at least twice.
