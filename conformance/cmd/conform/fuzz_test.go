@@ -116,7 +116,7 @@ func TestProgress_ALineAMinute(t *testing.T) {
 func TestProgress_OfCases(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var b bytes.Buffer
-		p := progressOfCases(&b, 100)
+		p := progressOf(&b, 100, "cases")
 		time.Sleep(20 * time.Second)
 		p.at(20)
 		assert.Equal(t, "20s: 20 of 100 cases\n", b.String())

@@ -68,7 +68,7 @@ func mutateCommand() *cobra.Command {
 		Example: "  conform mutate --system event\n  conform mutate --path broker/assign/range.go\n  conform mutate --sample 20",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return f.run(cmd.Context(), cmd.OutOrStdout())
+			return f.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
 	flags := cmd.Flags()
@@ -103,7 +103,7 @@ func (f *mutateFlags) check() error {
 	return f.page.check(f)
 }
 
-func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
+func (f *mutateFlags) run(ctx context.Context, stdout, stderr io.Writer) error {
 	if err := f.check(); err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (f *mutateFlags) run(ctx context.Context, stdout io.Writer) error {
 	}
 	code := runner.ExitOK
 	for _, s := range sources {
-		score, err := f.system(ctx, stdout, root, s)
+		score, err := f.system(ctx, stdout, stderr, root, s)
 		switch {
 		case err != nil:
 			return err
@@ -181,22 +181,28 @@ func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
 
 // system tests the mutants of one system. It returns nil if a build or the unchanged broker
 // fails, because the results would not be reliable.
-func (f *mutateFlags) system(ctx context.Context, stdout io.Writer, root string, s mutatedSource) (*mutation.Score, error) {
+func (f *mutateFlags) system(
+	ctx context.Context, stdout, stderr io.Writer, root string, s mutatedSource,
+) (*mutation.Score, error) {
 	judge, err := f.judge(root, s)
 	if err != nil {
 		return nil, err
 	}
 	if f.verbose {
 		judge.Log = stdout
+		stderr = io.Discard // the lines show the progress
 	}
 	chosen := f.choose(stdout, s.mutants)
+	shown := progressOf(stderr, len(chosen), "changes")
 	var results []mutation.Result
 	err = judge.All(ctx, chosen, func(r mutation.Result) {
 		results = append(results, r)
+		shown.at(int64(len(results)))
 		if f.verbose {
 			fmt.Fprintf(stdout, "%-9s %s %s\n", r.Fate, r.Mutant, r.By)
 		}
 	})
+	shown.end()
 	if err != nil && ctx.Err() == nil {
 		_, err = fmt.Fprintf(stdout, "%s: no result: %v\n", s.system, err)
 		return nil, err

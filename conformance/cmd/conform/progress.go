@@ -26,11 +26,11 @@ func progressTo(w io.Writer, steps int64, within time.Duration) progress {
 	return newLines(w, "steps", time.Minute)
 }
 
-// progressOfCases returns a progress towards this number of cases.
-func progressOfCases(w io.Writer, cases int64) progress {
-	unit := fmt.Sprintf("of %d cases", cases)
+// progressOf returns a progress towards this number of things, such as "cases".
+func progressOf(w io.Writer, count int, things string) progress {
+	unit := fmt.Sprintf("of %d %s", count, things)
 	if isTerminal(w) {
-		return newBar(w, unit, cases, 0)
+		return newBar(w, unit, int64(count), 0)
 	}
 	return newLines(w, unit, 15*time.Second)
 }

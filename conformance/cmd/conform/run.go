@@ -176,7 +176,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 }
 
 func (p plan) runWithProgress(ctx context.Context, stderr io.Writer) []runner.Report {
-	shown := progressOfCases(stderr, int64(len(p.surfaces)*len(p.cases)))
+	shown := progressOf(stderr, len(p.surfaces)*len(p.cases), "cases")
 	defer shown.end()
 	var mu sync.Mutex // guards shown and done
 	var done int64
