@@ -41,6 +41,7 @@ broker/event:
     IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
     Topic.StartSend: {survivors: 1, why: "gap: StartSend on a full partition of a file or a cluster"}
+    StartAt: {survivors: 3, why: any time outside the range is refused}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
 
 broker/event/internal/base:
@@ -202,6 +203,25 @@ broker/event/internal/core:
     topicState.removeHead: {survivors: 2, why: "only frees memory, and saves an allocation"}
     topicState.popBacklog: {survivors: 2, why: only frees memory}
     topicState.clearWindow: {survivors: 1, why: "gap: a seek with several redeliveries of a key"}
+    Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
+    topicState.openHistory: {survivors: 1, why: only the keys of the map count}
+    topicState.closeHistoryIfUnused: {survivors: 2, why: no piece has 1 byte; a late timer finds no history}
+    topicState.nextPiece: {survivors: 6, why: "gap: exactly which blocks a seek passes without reading them"}
+    topicState.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
+    topicState.enterHistory: {survivors: 2, why: any higher number and any early time will do}
+    topicState.trimHistory: {survivors: 3, why: "gap: that the call drops an old piece itself, before the timer"}
+    topicState.dropOldPieces: {survivors: 2, why: only saves time}
+    topicState.nextToDrop: {survivors: 1, why: either of two pieces of one period will do}
+    topicState.dropPiece: {survivors: 1, why: only frees memory}
+    topicState.scheduleHistoryEnd: {survivors: 3, why: one more timer finds nothing to drop}
+    history.stopTimer: {survivors: 1, why: one more timer finds nothing to drop}
+    Replicated.expireHistories: {survivors: 1, why: only saves time}
+    budget.giveWay: {survivors: 2, why: only saves time; no piece has 1 byte}
+    topicState.hasLargerHistory: {survivors: 1, why: no two topics have the same name}
+    Replicated.ShedHistory: {survivors: 1, why: no piece has 1 byte}
+    Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
+    Broker.RetryNow: {survivors: 2, why: "a needless wake-up changes nothing; gap: a hand-over during the call"}
+    topicState.offsetAt: {survivors: 3, why: only saves time}
 
 broker/event/internal/inspect:
   functions:
