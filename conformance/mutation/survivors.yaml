@@ -222,6 +222,7 @@ broker/event/internal/core:
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
     Broker.RetryNow: {survivors: 2, why: "a needless wake-up changes nothing; gap: a hand-over during the call"}
     topicState.offsetAt: {survivors: 3, why: only saves time}
+    topicState.move: {survivors: 1, why: no record is below the earliest one}
 
 broker/event/internal/inspect:
   functions:

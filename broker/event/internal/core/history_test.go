@@ -52,10 +52,12 @@ func (r *replica) kept(topics ...string) (records []int64) {
 	return records
 }
 
-// lastPieces returns the ends of the last two pieces of the topic t.
-func (r *replica) lastPieces() [2]int64 {
-	pieces := block.Must(r.Broker.topics.find("t")).history.pieces(1)
-	return [2]int64{pieces[len(pieces)-2].End, pieces[len(pieces)-1].End}
+// pieceEnds returns the ends of the pieces of the topic t.
+func (r *replica) pieceEnds() (ends []int64) {
+	for _, p := range block.Must(r.Broker.topics.find("t")).history.pieces(1) {
+		ends = append(ends, p.End)
+	}
+	return ends
 }
 
 // EX-46
@@ -66,7 +68,7 @@ func TestHistory_APieceSpansASixteenthOfTheDuration(t *testing.T) {
 	for _, r.now = range []int64{1200, 1300, 1301} {
 		r.pass("t", 1, kib)
 	}
-	assert.Equal(t, [2]int64{4, 5}, r.lastPieces())
+	assert.Equal(t, []int64{1, 2, 4, 5}, r.pieceEnds())
 }
 
 // EX-46
@@ -78,7 +80,7 @@ func TestHistory_APieceCountsASixteenthOfTheBytes(t *testing.T) {
 		r.now += 1000 // without a duration, the time ends no piece
 		r.pass("t", 1, kib)
 	}
-	assert.Equal(t, [2]int64{3, 4}, r.lastPieces())
+	assert.Equal(t, []int64{1, 3, 4}, r.pieceEnds())
 }
 
 // EX-45

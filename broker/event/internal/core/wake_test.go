@@ -1,6 +1,7 @@
 package core
 
 import (
+	"context"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -110,4 +111,16 @@ func TestWaitIdle_EndsIfTheGroupIsIdleForAMoment(t *testing.T) {
 	r.settle(m, r.take(m, 1)[0], base.Ack)
 	assert.Nil(t, g.idle, "the wait has ended")
 	assert.False(t, wait.repeat)
+}
+
+func TestSetPaused_EndsAWaitThatAsksForIt(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b, topic := newTopic(t)
+		block.Must(b.CreateGroup("t", "g", base.ByPartition))
+		block.Must(topic.Publish(0, "x"))
+		time.AfterFunc(time.Second, func() { block.Must(b.SetPaused("t", "g", true)) })
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		assert.ErrorIs(t, b.WaitIdle(ctx, "t", "g", base.Holdups{Paused: true}), base.ErrHeldUp)
+	})
 }
