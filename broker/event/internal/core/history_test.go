@@ -17,9 +17,7 @@ import (
 const kib = 1 << 10
 
 func newHistoryReplica(t *testing.T, maxBytes int64) *replica {
-	r := &replica{t: t, now: 1000}
-	r.Replicated = block.Must(NewReplicated(1, broker.Options{MaxPayload: 64 * kib, MaxBytes: maxBytes}, nil))
-	return r
+	return newEmptyReplica(t, 1, broker.Options{MaxPayload: 64 * kib, MaxBytes: maxBytes})
 }
 
 // retain gives a topic with two partitions and the group g a history, and creates them if they are missing.

@@ -33,8 +33,7 @@ func (r *replica) setIDWindow(window time.Duration) {
 
 // EX-38. The sender begins to wait before the broker has any id.
 func TestIDs_ASenderLearnsWhenTheirRoomIsFree(t *testing.T) {
-	r := newReplica(t, 9, 1)
-	r.Replicated = block.Must(NewReplicated(9, broker.Options{MaxBytes: 128}, nil))
+	r := newEmptyReplica(t, 9, broker.Options{MaxBytes: 128})
 	r.call(1, func() {
 		block.Must(r.Broker.Create("t", 1))
 		block.Must(r.Broker.CreateGroup("t", "g", base.ByPartition))

@@ -29,9 +29,14 @@ type replica struct {
 	sessions map[string]remote.Session // by the name of a member
 }
 
-func newReplica(t *testing.T, capacity, partitions int) *replica {
+func newEmptyReplica(t *testing.T, capacity int, options broker.Options) *replica {
 	r := &replica{t: t, now: 1000, sessions: map[string]remote.Session{}}
-	r.Replicated = block.Must(NewReplicated(capacity, broker.Options{}, nil))
+	r.Replicated = block.Must(NewReplicated(capacity, options, nil))
+	return r
+}
+
+func newReplica(t *testing.T, capacity, partitions int) *replica {
+	r := newEmptyReplica(t, capacity, broker.Options{})
 	r.call(1, func() { block.Must(r.Broker.Create("t", partitions)) })
 	return r
 }
