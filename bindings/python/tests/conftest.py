@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import signal
 import subprocess
@@ -21,6 +22,18 @@ if TYPE_CHECKING:
 
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:  # in a background job of a shell
     signal.signal(signal.SIGINT, signal.default_int_handler)  # programs inherit it
+
+
+@pytest.fixture(autouse=True)
+def no_collection() -> Iterator[None]:
+    """Collect garbage only between tests, and where a test asks for it.
+
+    Otherwise the finalizers of earlier tests run at any moment. Python ignores a Ctrl-C that comes
+    in one of them, and Python 3.11 can deadlock if one runs in sys._current_frames.
+    """
+    gc.disable()
+    yield
+    gc.enable()
 
 
 @pytest.fixture(params=[EventBroker, ByHandles])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import gc
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -24,6 +25,7 @@ MUCH = 32 << 20  # if each call takes so much memory that the size of Go's heap 
 
 def check_size(call: Callable[[], object], times: int, allowed: int = ALLOWED) -> None:
     """Fail if the process grows in each of several rounds; garbage collectors may lag behind."""
+    gc.enable()  # as in a program; see no_collection
     for _ in range(times // 4):
         call()
     grown: list[int] = []

@@ -28,7 +28,7 @@ from eventbroker._native import abi, ffi
 from eventbroker._native.constants import CLOSED
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable
 
 BROKERS: list[Any] = [EventBroker, MessageBroker, PubSub]
 KINDS: list[Any] = [*BROKERS, Topic, Consumer]
@@ -57,14 +57,6 @@ def test_a_context_closes(kind: Any) -> None:
         assert repr(made) == f"<{kind.__name__} closed>"
 
 
-@pytest.fixture
-def no_collection() -> Iterator[None]:
-    """Switch off the garbage collector, because Python ignores an interrupt in a finalizer."""
-    gc.disable()
-    yield
-    gc.enable()
-
-
 def interrupt_at(line: int) -> Callable[..., Any]:
     """Return a trace function that raises KeyboardInterrupt before this line of Python."""
     lines = count(1)
@@ -78,7 +70,6 @@ def interrupt_at(line: int) -> Callable[..., Any]:
     return trace
 
 
-@pytest.mark.usefixtures("no_collection")
 @pytest.mark.parametrize("kind", [EventBroker, MessageBroker])  # for PubSub see test_pubsub_exit.py
 def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
     [good] = [good for k, method, good in CALLS if k is kind and method == "publish"]
@@ -103,7 +94,6 @@ def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
     assert line > 3
 
 
-@pytest.mark.usefixtures("no_collection")
 @pytest.mark.parametrize(
     ("kind", "new", "options"),
     [
