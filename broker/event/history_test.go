@@ -218,3 +218,17 @@ func TestResumeAndRetryNow_WakeAWaitingWorker(t *testing.T) {
 		})
 	}
 }
+
+func TestInspect_SaysWhetherAGroupReplays(t *testing.T) {
+	for _, order := range []Order{ByPartition, ByKey} {
+		s := newShop(t, Retention{MaxBytes: 1 << 20})
+		s.handle(SendOptions{Partition: new(0)})
+		must(s.CreateGroup("t", "late", order))
+		replays := func() bool { return must(s.Inspect("t")).Groups[1].Replaying }
+		assert.False(t, replays())
+		must(s.Seek("t", "late", 0, 0))
+		assert.True(t, replays())
+		must(s.Seek("t", "late", 0, 1))
+		assert.False(t, replays())
+	}
+}

@@ -30,3 +30,15 @@ func TestBudget_ADeletedTopicMakesRoomForTheSendersOfOthers(t *testing.T) {
 	block.Must(b.DeleteTopic("deleted"))
 	assert.Equal(t, []base.Receipt{{Offset: 1}}, block.Must(sender.Stop()))
 }
+
+// OP-03
+func TestBudget_ADeletedTopicFreesItsIDsAndItsHistory(t *testing.T) {
+	r := newHistoryReplica(t, 9*kib)
+	r.retain("t", base.Retention{MaxBytes: 1 << 30})
+	r.pass("t", 1, kib)
+	r.sendWith(base.SendOptions{ID: "a"})
+	assert.ErrorContains(t, r.Broker.budget.fullError(), "in remembered ids")
+	r.call(1, func() { block.Must(r.Broker.DeleteTopic("t")) })
+	assert.Zero(t, r.Broker.budget.usage)
+	assert.Empty(t, r.Broker.budget.histories)
+}

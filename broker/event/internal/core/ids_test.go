@@ -44,6 +44,7 @@ func TestIDs_ASenderLearnsWhenTheirRoomIsFree(t *testing.T) {
 	r.seekTo(0, 1)
 	require.Equal(t, never, r.SenderDue(second.Waiting))
 	assert.True(t, second.NeedsExpiry)
+	require.Less(t, r.ExpiryDue(), never)
 	r.expireAt(r.ExpiryDue())
 	assert.Zero(t, r.SenderDue(second.Waiting))
 	assert.Equal(t, never, r.ExpiryDue())
@@ -216,5 +217,16 @@ func BenchmarkDelayed(b *testing.B) {
 		for range (View{topic: t}).Delayed(5e8, 0, base.MaxPage) {
 			break
 		}
+	}
+}
+
+// A slot has only some bits of the hash.
+func TestIDTable_ComparesTheWholeHash(t *testing.T) {
+	var table idTable
+	for low := range uint64(200) {
+		id := stored.ID{Hash: stored.IDHash{Low: low * low * low}}
+		_, found := table.get(id.Hash)
+		require.False(t, found)
+		table.put(id, func() idFilter { return keepAll })
 	}
 }

@@ -192,3 +192,47 @@ func TestRepairDelete(t *testing.T) {
 		}
 	}
 }
+
+func TestRepairSeek_GoesIntoTheHistory(t *testing.T) {
+	r := newHistoryReplica(t, 0)
+	r.retain("t", base.Retention{MaxBytes: 3 * kib})
+	for _, r.now = range []int64{1000, 2000, 3000} {
+		r.pass("t", 1, kib)
+	}
+	assert.EqualValues(t, 3, block.Must(r.PlanDelete("t", "")).History)
+	assert.Equal(t, []remote.SeekStep{step(1, 3, 1, 0, 2)}, r.plan(remote.Seek{To: remote.ToTime, Offset: 1500}))
+	_, err := r.trySeek(remote.Seek{To: remote.ToTime, Offset: -5000}, true)
+	assert.ErrorContains(t, err, "start")
+
+	agreed := r.plan(remote.Seek{To: remote.ToEarliest})
+	r.pass("t", 1, kib) // drops the record at which the plan begins
+	assert.EqualValues(t, 3, block.Must(r.PlanDelete("t", "")).History)
+	assert.Equal(t, []remote.SeekStep{step(1, 4, 1, 0, 3)}, r.plan(remote.Seek{To: remote.ToEarliest, Agreed: agreed}))
+	assert.Contains(t, block.Must(r.trySeek(remote.Seek{Agreed: agreed}, true)).Refusal, "but not 0")
+}
+
+// A group by key still holds a record that the topic no longer has.
+func TestRepairSeek_LosesNoRecordOnTheWayBack(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(0, "a", "b")
+	r.take(m, 2)
+	skip := []remote.SeekStep{step(0, 0, 2, 2, 0)}
+	assert.Equal(t, skip, r.plan(remote.Seek{To: remote.ToEarliest}), "as in the releases")
+	_, err := r.trySeek(remote.Seek{To: remote.ToTime}, true)
+	assert.ErrorContains(t, err, "would lose offset 0")
+
+	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{MaxBytes: 1 << 30})) })
+	assert.Equal(t, skip, r.plan(remote.Seek{To: remote.ToEnd}))
+	_, err = r.trySeek(remote.Seek{To: remote.ToEarliest}, true)
+	assert.ErrorContains(t, err, "would lose offset 0")
+}
+
+func TestRepairSeek_MakesRoomForASender(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	r.join(1, "g", "m", base.Rules{})
+	r.send(0, "a")
+	sent := r.waitWith(1, 1, base.Forever)
+	block.Must(r.trySeek(remote.Seek{To: remote.ToEnd}, false))
+	assert.Zero(t, r.SenderDue(sent.Waiting))
+}
