@@ -96,3 +96,11 @@ func TestInspect_TellsRedeliveriesFromTheRestOfTheLag(t *testing.T) {
 		assert.Equal(t, [3]int{8, 3, 1}, [3]int{group.Lag, group.Redeliveries, group.DeadLetters}, order)
 	}
 }
+
+func TestInspect_CountsTheIDs(t *testing.T) {
+	b := newInspected(t, 2, event.Options{}, 1)
+	_, err := b.Send(t.Context(), "t", "", event.SendOptions{ID: "a"})
+	require.NoError(t, err)
+	assert.EqualValues(t, 1, statusOf(t, b).IDs)
+	assert.Positive(t, statusOf(t, b).IDWindow)
+}

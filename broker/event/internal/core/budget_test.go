@@ -42,3 +42,19 @@ func TestBudget_ADeletedTopicFreesItsIDsAndItsHistory(t *testing.T) {
 	assert.Zero(t, r.Broker.budget.usage)
 	assert.Empty(t, r.Broker.budget.histories)
 }
+
+// OP-03
+func TestBudget_TheSendersOfAllTopicsWaitInOneLine(t *testing.T) {
+	b := &Broker{}
+	require.NoError(t, b.Init(1, broker.Options{MaxBytes: 10_000}))
+	var last int
+	for _, name := range []string{"a", "b"} {
+		block.Must(b.Create(name, 1))
+		topic := block.Must(b.Topic(name))
+		block.Must(topic.Publish(0, "x"))
+		_, sender, err := topic.StartSend("waits", &base.SendOptions{})
+		require.NoError(t, err)
+		assert.Greater(t, sender.number, last)
+		last = sender.number
+	}
+}

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -135,4 +136,50 @@ func TestDropFromDisk_CountsTheFreedBytesOfTheFirstBlock(t *testing.T) {
 		dropFromDisk(&q, piece)
 		assert.Equal(t, want, q, "%+v", piece)
 	}
+}
+
+func TestPassedBlocks_AreThoseThatNoGroupNeeds(t *testing.T) {
+	r := newHistoryReplica(t, 0)
+	r.retain("t", base.Retention{MaxBytes: 1 << 30})
+	r.pass("t", 4, kib)
+	r.call(1, func() { block.Must(r.Broker.Seek("t", "g", 1, 2)) })
+	first, second := remote.Block{Size: 1}, remote.Block{Size: 2}
+	r.topic.onDisk = []block.Queue{
+		{Blocks: []block.Span{{Block: first}}},
+		{Blocks: []block.Span{{Block: second, Count: 2}, {First: 2, Count: 2}}},
+	}
+	assert.Equal(t, []remote.Block{first, second}, slices.Collect(r.PassedBlocks))
+	for range r.PassedBlocks {
+		break // it would panic if it went on
+	}
+}
+
+func TestHistory_AGroupByKeyStillReplaysAfterARestart(t *testing.T) {
+	r := newHistoryReplica(t, 0)
+	r.retain("t", base.Retention{MaxBytes: 1 << 30})
+	r.pass("t", 2, kib)
+	r.call(1, func() {
+		block.Must(r.Broker.CreateGroup("t", "late", base.ByKey))
+		block.Must(r.Broker.Seek("t", "late", 1, 0))
+	})
+	r.restart()
+	assert.EqualValues(t, 2, r.Snapshot().Topics["t"].Groups["late"].Windows[1].Replays)
+}
+
+func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
+	r := newHistoryReplica(t, 0)
+	r.retain("t", base.Retention{MaxBytes: 1 << 30})
+	r.pass("t", 1, kib)
+	r.send(1, "a")
+	r.call(1, func() {
+		block.Must(r.Broker.CreateGroup("t", "ahead", base.ByPartition))
+		block.Must(r.Broker.SeekTo("t", "ahead", base.End))
+		block.Must(r.Broker.CreateGroup("t", "last", base.ByPartition))
+	})
+	reason := func() string { return r.topic.fullError(1, "no room").Error() }
+	assert.Regexp(t, `group "g" has not acknowledged offset 1 of partition 1$`, reason())
+	r.call(1, func() { block.Must(r.Broker.Seek("t", "g", 1, 0)) })
+	assert.Contains(t, reason(), "because it replays the history")
+	r.call(1, func() { block.Must(r.Broker.SetPaused("t", "g", true)) })
+	assert.Contains(t, reason(), "because it is paused")
 }

@@ -230,3 +230,25 @@ func TestIDTable_ComparesTheWholeHash(t *testing.T) {
 		table.put(id, func() idFilter { return keepAll })
 	}
 }
+
+// A cluster writes a snapshot while it applies the next calls.
+func TestIDs_ASnapshotKeepsItsPeriods(t *testing.T) {
+	r := newReplica(t, 9, 1)
+	r.sendWith(base.SendOptions{ID: "a"})
+	periods := r.Snapshot().Topics["t"].IDs.Periods
+	r.sendWith(base.SendOptions{ID: "b"})
+	assert.EqualValues(t, 1, periods[0].Count)
+}
+
+func TestIDs_ABatchThatHasWaitedIsNoDuplicateOfItself(t *testing.T) {
+	r := newReplica(t, 2, 1)
+	r.join(1, "g", "m", base.Rules{})
+	r.send(0, "first", "second")
+	r.call(1, func() {
+		sent := block.Must(r.SendMany("t", []base.ProducerRecord{{ID: "a"}, {ID: "a"}}, true))
+		block.Must(r.Broker.SeekTo("t", "g", base.End))
+		receipts, _, err := r.StopSend(sent.Waiting)
+		require.NoError(t, err)
+		assert.Equal(t, []base.Receipt{{Offset: 2}, {Offset: 2, Duplicate: true}}, receipts)
+	})
+}
