@@ -33,20 +33,26 @@ broker/event:
     service_record.go: {why: it is about threads and time, tests: [broker/event]}
     service_worker.go: {why: it is about threads and time, tests: [broker/event]}
   functions:
-    Broker.CreateGroup: {survivors: 1, why: "gap: a call with two orders"}
+    Broker.Create: {survivors: 1, why: "gap: the logged warning, which the tests of file and cluster check"}
+    Broker.chooseOrder: {survivors: 1, why: "gap: a call with two orders"}
     Topic.Consumer: {survivors: 1, why: "gap: a handle for a deleted topic of a file or a cluster"}
     Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer"}
     Consumer.Hurry: {survivors: 1, why: "gap: its effect on a consumer of a cluster"}
     Broker.Backup: {survivors: 1, why: "gap: the refusal in memory and on a cluster"}
     IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
-    Topic.StartSend: {survivors: 1, why: "gap: StartSend on a full partition of a file or a cluster"}
+    init: {survivors: 1, why: "gap: the repairs, which the tests of the command check"}
+    Topic.StartSendWithin: {survivors: 1, why: "gap: the timeout 0 on a file or a cluster"}
+    Broker.StartSendWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
+    Broker.StartSendManyWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
     StartAt: {survivors: 3, why: any time outside the range is refused}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
 
 broker/event/internal/base:
   functions:
-    ValidAttributes: {survivors: 1, why: "gap: exactly one word too many"}
+    ValidAttributes: {survivors: 2, why: "gap: exactly one word too many"}
+    afterHeaders: {survivors: 1, why: only saves time}
+    Sent.Duplicates: {survivors: 1, why: any number above 0 will do}
     skipText: {survivors: 1, why: "gap: a wrong length in attributes that are otherwise valid"}
     Milliseconds: {survivors: 1, why: "gap: a duration that is 1 ns above a millisecond"}
     CheckSettlement: {survivors: 1, why: "gap: the text of the error"}
@@ -64,8 +70,10 @@ broker/event/internal/core:
     leastUseful: {survivors: 1, why: either of two equally useful arrivals will do}
     Broker.Unhandled: {survivors: 4, why: "gap: a second report"}
     budget.sendWaiting: {survivors: 1, why: only saves time}
-    topicState.leaveBudget: {survivors: 3, why: "only frees memory; gap: a call that races with the deletion of its topic"}
+    topicState.leaveBudget: {survivors: 4, why: "only frees memory; gap: a call that races with the deletion of its topic"}
     group.budgetSize: {survivors: 2, why: "gap: the exact bytes after the deletion of a group that only polls"}
+    Replicated.MoveWaits: {survivors: 3, why: any time in the past will do}
+    history.moveWaits: {survivors: 1, why: any time in the past will do}
     Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer of JoinNew"}
     Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
     Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
@@ -73,14 +81,15 @@ broker/event/internal/core:
     Broker.removeDeadLetters: {survivors: 1, why: callers ignore the result after an error}
     deadLetterList.remove: {survivors: 8, why: only when memory is freed}
     delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
+    delayQueue.isFirst: {survivors: 1, why: "gap: a later record of the first run, or the first of another run"}
     delayIndex.add: {survivors: 1, why: no two records have the same number}
     delayHeap.Pop: {survivors: 1, why: only frees memory}
     delayedRecord.Before: {survivors: 2, why: no two records have the same time and number}
     View.Delayed: {survivors: 4, why: no record has the highest number; its caller stops at the same limit}
     delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
     idShard.find: {survivors: 3, why: any first slot works; so does a search that skips a slot each time}
-    idTable.put: {survivors: 1, why: only how soon a rebuild happens}
-    idShard.rebuild: {survivors: 7, why: only the size of the table}
+    idTable.put: {survivors: 1, flaky: 1, why: only how soon a rebuild happens}
+    idShard.rebuild: {survivors: 7, flaky: 1, why: only the size of the table}
     idTable.sweep: {survivors: 2, why: only when memory is freed}
     appendSorted: {survivors: 5, why: they only take time or memory}
     Sender.newIDs: {survivors: 2, why: a single record needs no index; no caller stops early}
@@ -94,6 +103,8 @@ broker/event/internal/core:
     idState.stopTimer: {survivors: 1, why: a second timer changes nothing}
     topicState.isKept: {survivors: 1, why: an entry at the offset is found before}
     topicState.newIDFilter: {survivors: 7, why: the first kept offsets only save time}
+    topicState.isHeldUp: {survivors: 1, why: "gap: a paused group that has never had a delivery"}
+    topicState.watchIdle: {survivors: 1, why: isHeldUp has done the same before}
     topicState.delay: {survivors: 4, why: "a needless wake-up; gap: the estimate for a new run"}
     topicState.wakeGroups: {survivors: 1, why: only a needless wake-up}
     topicState.publishDue: {survivors: 1, why: any change of the count will do}
@@ -112,7 +123,7 @@ broker/event/internal/core:
     keyState.endDelivery: {survivors: 8, why: "gap: the count of suspects in flight, and the stored time and claim of an ended delivery"}
     keyState.inFlightWhere: {survivors: 1, why: "gap: the order of the dead letters of one loss"}
     topicState.windowsReadyAt: {survivors: 1, why: any time in the past will do}
-    topicState.takeByKey: {survivors: 7, why: "only capacity; gap: a smaller record after a record that does not fit, the turn after an empty call, and the exact deadline of a suspect"}
+    topicState.takeByKey: {survivors: 12, why: "only capacity; gap: a smaller record after a record that does not fit, the turn after an empty call, and the exact deadline of a suspect"}
     topicState.nextQueue: {survivors: 1, why: every record has more than one byte}
     topicState.settleByKey: {survivors: 5, why: "needless wake-ups; gap: the wake-up when a full window opens, or after a suspect"}
     turns.note: {survivors: 1, why: "gap: a call that takes a record before any client has asked when one is due"}
@@ -127,25 +138,25 @@ broker/event/internal/core:
     Consumer.Next: {survivors: 4, why: "an early wake-up only takes time; gap: a batch that closes during a wait"}
     topicState.take: {survivors: 5, why: "only capacity; gap: the records after a record that does not fit or cannot join the batch, and the turn after an empty call"}
     sooner: {survivors: 1, why: "gap: a wait of 1 ms"}
-    topicState.readyAt: {survivors: 1, why: any time in the past will do}
     partition.removeGroup: {survivors: 1, why: the log has no record at its end}
     topicState.append: {survivors: 1, why: only frees memory}
     topicState.commit: {survivors: 1, why: only frees memory}
     topicState.trim: {survivors: 1, why: only frees memory}
-    topicState.trimOnDisk: {survivors: 7, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
+    topicState.trimOnDisk: {survivors: 3, why: "a whole block only saves time; gap: whether records remain on the disk after a seek or the deletion of a group"}
     topicState.appendRecords: {survivors: 1, why: only capacity}
-    Replicated.Begin: {survivors: 6, why: "any change of the count will do; gap: times out of range, a call without a topic, and a block that an earlier query has read"}
-    Replicated.End: {survivors: 1, why: "gap: a damaged block that the checkpoint after a call reads"}
+    Replicated.Begin: {survivors: 5, why: "any change of the count will do; gap: times out of range, a call without a topic, and a block that an earlier query has read"}
+    Replicated.End: {survivors: 2, why: "only saves time; gap: a damaged block that the checkpoint after a call reads"}
     Replicated.LiftLimits: {survivors: 1, why: only frees memory}
     Replicated.Quarantine: {survivors: 1, why: "gap: a partition that seems to have moved"}
     topicState.useBlocks: {survivors: 1, why: "gap: an operator's call that reads a delayed record and then another block"}
+    topicState.isAnyQuarantined: {survivors: 2, why: "gap: exactly which blocks a seek passes without reading them"}
     topicState.checkQuarantine: {survivors: 1, why: "gap: a back-off that ends in the same millisecond"}
     topicState.firstRedelivery: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     topicState.readFromDisk: {survivors: 1, why: "gap: another record of the partition that is in flight, by key"}
     keyState.moveWaits: {survivors: 3, why: "the order changes only for times before 1970; gap: the turns of a cluster"}
-    Replicated.HasRevoked: {survivors: 1, why: "gap: a revocation in exactly one group"}
+    Replicated.RepairSeek: {survivors: 1, why: a seek without steps changes nothing}
     Replicated.EstimateNames: {survivors: 6, why: "gap: the estimates for names, counters and windows"}
-    Replicated.time: {survivors: 2, why: "gap: the time 0"}
+    Replicated.time: {survivors: 1, why: "gap: the time 0"}
     Replicated.Join: {survivors: 1, why: "gap: a buffer of the exact size"}
     Replicated.claimMember: {survivors: 1, why: "gap: the wake-up after a join that moves no partition"}
     Replicated.dropClaim: {survivors: 1, why: "gap: the wake-up after the claim of an absent member is dropped"}
@@ -153,29 +164,33 @@ broker/event/internal/core:
     Replicated.Next: {survivors: 3, why: "gap: the answer to a client with a large buffer, or for a record that is due just now"}
     Replicated.claimDelivery: {survivors: 1, why: "gap: that a group by key stores no claims of partitions"}
     Replicated.Send: {survivors: 1, flaky: 1, why: "gap: that a record gets the time of its call"}
-    Replicated.HasSenders: {survivors: 1, why: "gap: exactly one sender"}
+    Replicated.StopSend: {survivors: 1, why: "gap: the text of the error"}
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
     Replicated.ActiveKeyGroups: {survivors: 3, flaky: 1, why: "no caller stops early; gap: a group that has only a suspect, or that follows a group by partition"}
     topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
-    Broker.restoreSender: {survivors: 1, why: "gap: the room that a restored batch needs in each partition"}
+    topicState.restore: {survivors: 2, why: a new broker begins with that time}
+    topicState.restoreIDs: {survivors: 1, why: only frees memory}
+    topicState.restoreDelays: {survivors: 2, why: "gap: a state with delayed ids, but without other data of ids"}
     restoreDeliveries: {survivors: 1, why: "gap: the report of unhandled records of a restored group"}
     restoreEntry: {survivors: 1, why: an empty backlog is like none}
     topicState.roomFor: {survivors: 2, why: they only end the loop early}
     room.reserve: {survivors: 1, why: no room is left either way}
     topicState.reservedAgainst: {survivors: 1, why: "gap: the text of the error"}
-    topicState.nextAmongBatches: {survivors: 6, why: "only capacity; no two senders have the same number; gap: several single records among batches, and room for one record"}
+    topicState.nextAmongBatches: {survivors: 4, why: "only capacity; no two senders have the same number; gap: room for one record"}
     Topic.StartSend: {survivors: 1, why: an early wake-up only takes time}
     topicState.findRoom: {survivors: 1, why: callers ignore the partition if there is no room}
+    isPlain: {survivors: 1, why: "gap: a delay of 1 ns"}
+    topicState.sendSpecial: {survivors: 2, why: only a needless search for senders}
     murmur2: {survivors: 1, why: the array may be longer}
-    Broker.newSendBatch: {survivors: 3, why: "gap: that all records of a batch get the same time"}
+    Broker.newSendBatch: {survivors: 1, why: "gap: that all records of a batch get the same time"}
     sendBatch.needOf: {survivors: 1, why: an empty share only takes time}
     topicState.publishBatch: {survivors: 1, why: only frees memory}
     Sender.Stop: {survivors: 1, why: only a needless search for senders}
     topicState.enqueue: {survivors: 1, why: only the keys of the map count}
     topicState.sendWaiting: {survivors: 1, why: the budget has published all that have room}
     earlier: {survivors: 1, why: no two senders have the same number}
-    topicState.fullError: {survivors: 4, why: "gap: the text of the error"}
+    topicState.fullError: {survivors: 2, why: "gap: the text for a full window"}
     BackoffAfter: {survivors: 2, why: the bounds only end the loop early}
     group.snapshot: {survivors: 1, why: only capacity}
     table.add: {survivors: 4, why: "gap: the size at which the table grows"}
@@ -184,9 +199,10 @@ broker/event/internal/core:
     Topic.Publish: {survivors: 1, why: any valid offset will do}
     Topic.PublishMany: {survivors: 1, why: only capacity}
     topicState.newGroup: {survivors: 2, why: only capacity}
+    topicState.deleteGroup: {survivors: 2, why: "gap: the deletion of a group in quarantine, without a history or another group"}
     topicState.member: {survivors: 1, why: only saves time}
     topicState.finish: {survivors: 1, why: only a needless search for senders}
-    topicState.wakeAll: {survivors: 2, why: no call waits for a deleted topic}
+    topicState.wakeAll: {survivors: 4, why: "no call waits for a deleted topic, and its timers do nothing"}
     deliveryState.describe: {survivors: 1, why: "with one redelivery on the disk, the sum is the same"}
     topicState.describeWindow: {survivors: 3, why: "no two records have the same offset; gap: the attempts of a record behind a redelivery"}
     Broker.Progress: {survivors: 2, why: "gap: the records in flight of a group by key"}
@@ -200,7 +216,7 @@ broker/event/internal/core:
     topicState.admit: {survivors: 2, why: only frees memory; any change of the count will do}
     topicState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
     topicState.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
-    topicState.removeHead: {survivors: 2, why: "only frees memory, and saves an allocation"}
+    topicState.removeHead: {survivors: 1, why: only saves an allocation}
     topicState.popBacklog: {survivors: 2, why: only frees memory}
     topicState.clearWindow: {survivors: 1, why: "gap: a seek with several redeliveries of a key"}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}
@@ -209,7 +225,7 @@ broker/event/internal/core:
     topicState.nextPiece: {survivors: 6, why: "gap: exactly which blocks a seek passes without reading them"}
     topicState.retainedBytesOf: {survivors: 1, why: "gap: a quarantine in the last block of a partition"}
     topicState.enterHistory: {survivors: 2, why: any higher number and any early time will do}
-    topicState.trimHistory: {survivors: 3, why: "gap: that the call drops an old piece itself, before the timer"}
+    topicState.trimHistory: {survivors: 1, why: "gap: a piece whose time ends just now"}
     topicState.dropOldPieces: {survivors: 2, why: only saves time}
     topicState.nextToDrop: {survivors: 1, why: either of two pieces of one period will do}
     topicState.dropPiece: {survivors: 1, why: only frees memory}
@@ -229,7 +245,7 @@ broker/event/internal/inspect:
     Pending: {survivors: 1, why: choose has the same limit}
     choose: {survivors: 1, why: a longer list is cut afterwards}
     keepFirst: {survivors: 2, why: only saves time}
-    groupStatus: {survivors: 1, why: the two times are equal}
+    groupStatus: {survivors: 2, why: "the two times are equal; gap: a pause at the time 1"}
     trueFirst: {survivors: 2, why: only the sign counts}
 
 broker/event/internal/machine:

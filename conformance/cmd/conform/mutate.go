@@ -32,8 +32,8 @@ be detected: how many, and why. For other survivors, the command prints the
 entries, in which you only have to say why.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
-adapters. Without --sample and --path, the system event alone takes about 25
-minutes on two cores.
+adapters. Without --sample and --path, the system event alone takes about an
+hour on two cores.
 
 Exit codes:
 
