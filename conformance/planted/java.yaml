@@ -132,10 +132,10 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: ack_many offset has 32 bits, at: '.number(«position.offset»)', to: (int) «»}
   - {what: ack_many repeats its first result, at: 'results[«i»] == 1', to: '0'}
   - {what: send drops its options, at: 'POSITION.send(handle, topic, payload, «options»);', to: new SendOptions()}
-  - {what: send drops timeout, at: 'POSITION.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO}
+  - {what: send drops timeout, at: 'POSITION.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: send with id drops its options, at: 'RECEIPT.send(handle, topic, payload, «options»);', to: new SendOptions()}
-  - {what: send with id drops timeout, at: 'RECEIPT.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO}
-  - {what: send_many drops timeout, at: 'POSITION.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO}
+  - {what: send with id drops timeout, at: 'RECEIPT.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
+  - {what: send_many drops timeout, at: 'POSITION.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: send_many with id drops timeout, at: 'RECEIPT.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: cancel takes topic for id, at: 'c.eventCancel(topic, «id»)', to: topic}
   - {what: cancel is always true, at: '«c.eventCancel(topic, id) == 1»', to: «» || true}
@@ -267,10 +267,10 @@ bindings/java/src/main/java/io/github/eventbroker/Topic.java:
   - {what: topic publish drops partition, at: 'c.eventTopicPublish(«partition»', to: 'Math.min(partition, 0)', on: java-handles}
   - {what: topic publish drops offset, at: '«c.eventTopicPublish(partition, payload)»', to: 'Math.min(«», 0)', on: java-handles}
   - {what: topic send with timeout drops its options, at: 'send(name, payload, «options»', to: new SendOptions(), on: java-handles}
-  - {what: topic send drops timeout, at: 'send(name, payload, options, «timeout»', to: Duration.ZERO, on: java-handles}
-  - {what: topic send with id drops timeout, at: 'Receipt(name, payload, options, «timeout»', to: Duration.ZERO, on: java-handles}
-  - {what: topic send_many drops timeout, at: 'sendMany(name, records, «timeout»', to: Duration.ZERO, on: java-handles}
-  - {what: topic send_many with id drops timeout, at: 'Receipts(name, records, «timeout»', to: Duration.ZERO, on: java-handles}
+  - {what: topic send drops timeout, at: 'send(name, payload, options, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
+  - {what: topic send with id drops timeout, at: 'Receipt(name, payload, options, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
+  - {what: topic send_many drops timeout, at: 'sendMany(name, records, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
+  - {what: topic send_many with id drops timeout, at: 'Receipts(name, records, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: topic send_many without timeout reverses records, at: 'sendMany(name, «records»)', to: records.reversed(), test: SendManyTest#itNeedsNoTimeout}
   - {what: topic publish_bytes drops partition, at: 'publish(«partition», Bytes', to: '0', test: ApiTest#everyBrokerCarriesBytes}
   - {what: topic send_bytes drops its options, at: '(payload), «options»);', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}

@@ -75,7 +75,8 @@ class TimeoutTest {
     void sending(@TempDir Path folder) throws Throwable {
         var options = new SendOptions();
         Topic topic = broker.topic("full");
-        assertWaits(FullException.class, () -> broker.send("full", "b", options, TIMEOUT));
+        assertWaits(FullException.class, () -> topic.send("b", options, TIMEOUT));
+        assertWaits(FullException.class, () -> topic.sendWithReceipt("b", options, TIMEOUT));
         assertWaits(FullException.class, () -> broker.sendBytes("full", new byte[1], options, TIMEOUT));
         assertWaits(FullException.class, () -> topic.sendBytes(new byte[1], options, TIMEOUT));
         var records = List.of(new ProducerRecord("b"));
