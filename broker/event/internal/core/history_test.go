@@ -142,7 +142,7 @@ func TestPassedBlocks_AreThoseThatNoGroupNeeds(t *testing.T) {
 	r := newHistoryReplica(t, 0)
 	r.retain("t", base.Retention{MaxBytes: 1 << 30})
 	r.pass("t", 4, kib)
-	r.call(1, func() { block.Must(r.Broker.Seek("t", "g", 1, 2)) })
+	r.seekTo(1, 2)
 	first, second := remote.Block{Size: 1}, remote.Block{Size: 2}
 	r.topic.onDisk = []block.Queue{
 		{Blocks: []block.Span{{Block: first}}},
@@ -178,7 +178,7 @@ func TestFullError_SaysWhyTheFirstGroupIsBehind(t *testing.T) {
 	})
 	reason := func() string { return r.topic.fullError(1, "no room").Error() }
 	assert.Regexp(t, `group "g" has not acknowledged offset 1 of partition 1$`, reason())
-	r.call(1, func() { block.Must(r.Broker.Seek("t", "g", 1, 0)) })
+	r.seekTo(1, 0)
 	assert.Contains(t, reason(), "because it replays the history")
 	r.call(1, func() { block.Must(r.Broker.SetPaused("t", "g", true)) })
 	assert.Contains(t, reason(), "because it is paused")
