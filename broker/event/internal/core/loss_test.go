@@ -133,7 +133,7 @@ func TestLoss_ASeekEndsOnlyTheSuspicionOfItsPartition(t *testing.T) {
 		r.send(1, "b")
 		r.take(m, 2)
 		r.lose()
-		r.call(1, func() { block.Must(r.Broker.Seek("t", "g", 0, 0)) })
+		r.seekTo(0, 0)
 		suspect := r.take(m, 1)[0]
 		assert.Equal(t, "b", suspect.Payload)
 		r.settle(m, suspect, base.Ack)
