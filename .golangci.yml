@@ -148,7 +148,7 @@ linters:
     forbidigo:
       forbid:
         - pattern: ^synctest\.Test$
-          msg: call Test of conformance/bubble, or the race detector may crash
+          msg: call Test of conformance/kit/bubble, or the race detector may crash
     gocritic:
       disabled-checks:
         - mapKey # tests of a decoder have blanks in their keys

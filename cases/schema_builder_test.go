@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 type (
@@ -44,7 +44,7 @@ func schema() object {
 	})
 	top["$schema"] = "http://json-schema.org/draft-07/schema#"
 	top["title"] = "A file of cases"
-	top["description"] = "Generated from package conformance/surface by: go test ./cases -update"
+	top["description"] = "Generated from package conformance/kit/surface by: go test ./cases -update"
 	top["allOf"] = rules
 	top["definitions"] = definitions
 	return top

@@ -41,7 +41,7 @@ jobs:
         if: matrix.part == 'go'
         run: |
           go test -timeout 60m ./broker/...
-          EVENTBROKER_ROUNDS=3 go test -timeout 60m -run 'Kills|Delayed|Replacements' ./conformance/crash
+          EVENTBROKER_ROUNDS=3 go test -timeout 60m -run 'Kills|Delayed|Replacements' ./ci/suites/crash
 
       - name: The corpus, in memory, in a file and on a cluster
         if: matrix.part == 'corpus'
@@ -65,7 +65,7 @@ jobs:
         if: matrix.part == 'python'
         run: |
           python bindings/python/tests/first_use.py ./bindings/python
-          python -m pip install --constraint ci/requirements.txt --editable ./bindings/python gevent eventlet pytest pytest-xdist
+          python -m pip install --constraint ci/lib/requirements.txt --editable ./bindings/python gevent eventlet pytest pytest-xdist
           cd bindings/python
           EVENTBROKER_PURE=0 python -m pytest -n auto tests src
 

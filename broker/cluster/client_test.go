@@ -13,8 +13,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/message"
-	"github.com/eventbroker/eventbroker/conformance/fuzz/fuzztest"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

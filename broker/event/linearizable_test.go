@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
-	"github.com/eventbroker/eventbroker/conformance/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
 )
 
 // Several goroutines make calls at the same time. The results must equal those of the

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/conformance/fuzz/fuzztest"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
-	"github.com/eventbroker/eventbroker/conformance/model"
-	"github.com/eventbroker/eventbroker/conformance/wire"
+	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
 // check returns an error for the first invariant that does not hold.

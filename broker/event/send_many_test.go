@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const anyPartition = -1

@@ -17,7 +17,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A sampleReader makes calls on a sample, and notes the answers. The samples have recorded them, so its calls and

@@ -3,8 +3,8 @@ package message
 import (
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/fuzz/fuzztest"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 )
 
 // Random calls must have the same results on the broker and on the reference model,

@@ -12,7 +12,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // hangingHandler returns a handler that closes begun and then waits for release.

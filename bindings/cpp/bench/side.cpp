@@ -1,4 +1,4 @@
-// Sends records through one queue to workers in C++. conformance/bench/experiment/serve.go starts this program, and
+// Sends records through one queue to workers in C++. ci/suites/bench/experiment/serve.go starts this program, and
 // describes its arguments, input and output. With EARLIER defined, it uses only calls that every release has.
 #include <eventbroker/event.hpp>
 

@@ -1,5 +1,5 @@
 // Values that no case of the corpus can see: what reaches the library, and which exception a status becomes. This
-// program replaces some functions of the library with stubs. conformance/planted/cpp.yaml names its tests.
+// program replaces some functions of the library with stubs. conformance/strength/planted/cpp.yaml names its tests.
 #include "system.hpp"
 #include "throws.hpp"
 

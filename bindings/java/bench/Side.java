@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends records through one queue to workers in Java. conformance/bench/experiment/serve.go starts this program, and
+ * Sends records through one queue to workers in Java. ci/suites/bench/experiment/serve.go starts this program, and
  * describes its arguments, input and output. This class uses only calls that every release has; Newer has the others.
  */
 class Side {

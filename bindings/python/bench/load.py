@@ -1,4 +1,4 @@
-"""Answers the input of a side; conformance/bench/experiment/serve.go describes its lines."""
+"""Answers the input of a side; ci/suites/bench/experiment/serve.go describes its lines."""
 
 from __future__ import annotations
 

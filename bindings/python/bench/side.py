@@ -1,6 +1,6 @@
 """Sends records through one queue to workers in Python.
 
-conformance/bench/experiment/serve.go starts this program, and describes its arguments, input and
+ci/suites/bench/experiment/serve.go starts this program, and describes its arguments, input and
 output. It imports only the library that it measures, because the start counts.
 """
 

@@ -16,7 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/message"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 var longTimeouts = natscluster.Options{Timeout: testTimeout, Lease: testTimeout}

@@ -26,7 +26,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 // fileOfSize returns a closed file with this many megabytes of records.

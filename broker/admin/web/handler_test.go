@@ -24,7 +24,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin/web"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const (

@@ -80,7 +80,7 @@ func TestSalvage_TellsTheHistoryApart(t *testing.T) {
 }
 
 func TestCheck_OfOtherFiles(t *testing.T) {
-	const sample = "../../../conformance/released/testdata/a94940a/cluster/level-4.backup"
+	const sample = "../../../ci/suites/released/testdata/a94940a/cluster/level-4.backup"
 	assert.Contains(t, ok(t, "check", sample), "message broker:")
 	backup, err := os.ReadFile(sample)
 	require.NoError(t, err)

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
-	"github.com/eventbroker/eventbroker/conformance/textfile"
+	"github.com/eventbroker/eventbroker/broker/textfile"
 )
 
 var (

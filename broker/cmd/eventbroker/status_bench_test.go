@@ -16,7 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 // BenchmarkStatus runs status and loads the page beside a worker of the same topic. A tenth as many records as wait

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/windows"
 
-	"github.com/eventbroker/eventbroker/conformance/bubble"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 // mainVariable makes the test program act as the command.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
 	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestBackupRestoreAndCopy(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A slowMember needs a second for each call, as a cluster might, and always has a record. Cases check

@@ -9,7 +9,7 @@ import (
 // A Level is a version of the format. It stands for the fields, for the operations, and for what the
 // brokers do with each call. Every level from [First] through [Latest] stays readable for ever.
 //
-// Anything new needs a level that has no samples in conformance/released/testdata yet, because a replica that
+// Anything new needs a level that has no samples in ci/suites/released/testdata yet, because a replica that
 // does not know a level stops, but a replica that does not know an operation would skip it:
 //
 //   - A new field has the tag of its level, for example `level:"2"`. Lower levels leave the field out,

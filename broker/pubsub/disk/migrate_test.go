@@ -21,7 +21,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// These tests write layout 1 themselves. conformance/released opens files that a release wrote.
+// These tests write layout 1 themselves. ci/suites/released opens files that a release wrote.
 
 func numbers(values ...int64) []byte { return must(binary.Append(nil, binary.BigEndian, values)) }
 

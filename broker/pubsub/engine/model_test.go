@@ -15,7 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // Random calls must have the same results on the engine and on the model. After

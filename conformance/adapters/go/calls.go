@@ -9,7 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/cabi/overlap"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 )
 
 // inTurn makes all calls one after the other.

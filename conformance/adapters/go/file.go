@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/eventbroker/eventbroker/conformance/gocall"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // runOnFile answers requests on brokers in files. If there is a command, that adapter makes the calls.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // openOptions are the options of the step reopen.

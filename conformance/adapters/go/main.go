@@ -17,7 +17,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/eventbroker/eventbroker/conformance/wire"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
 func main() {

@@ -3,8 +3,8 @@ package main
 import (
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/fuzz/fuzztest"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // Random calls return the same through the adapter and on the reference model.

@@ -9,8 +9,8 @@ import (
 	"os/exec"
 	"slices"
 
-	"github.com/eventbroker/eventbroker/conformance/surface"
-	"github.com/eventbroker/eventbroker/conformance/wire"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
 // A child is a process that answers each line of its input with one line.

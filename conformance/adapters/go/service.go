@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // thrown is the adapter's own failure of a handler or callback.

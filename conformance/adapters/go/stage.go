@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 )
 
 // A stage has the services, loops, gates and notes of one case.

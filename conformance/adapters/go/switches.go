@@ -4,7 +4,7 @@ import (
 	"os"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // Switches that run the cases with options that must not change their results.

@@ -11,10 +11,10 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/history"
-	"github.com/eventbroker/eventbroker/conformance/report"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
 

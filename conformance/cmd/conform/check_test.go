@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -99,7 +99,7 @@ func TestCheck_FlagsThatDoNotGoTogether(t *testing.T) {
 		"--seed":      {stub("faithful"), "--seed=1", "concurrent-*"},
 		"--threads":   {stub("faithful"), "--threads=3", "concurrent-*"},
 		"--calls":     {stub("faithful"), "--calls=3", "concurrent-*"},
-		"--cases":     {stub("faithful"), "--cases=../../testdata/pass", "--histories=1"},
+		"--cases":     {stub("faithful"), "--cases=../../kit/testdata/pass", "--histories=1"},
 		"--surface":   {"--history=x.json", "--surface=go"},
 		"--histories": {"--history=x.json", "--histories=3"},
 	} {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/mutation"
+	"github.com/eventbroker/eventbroker/conformance/strength/mutation"
 	"github.com/spf13/pflag"
 )
 

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/mutation"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/strength/mutation"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

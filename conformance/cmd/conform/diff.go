@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/spf13/cobra"
 )
 

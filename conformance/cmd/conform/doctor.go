@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter"
-	"github.com/eventbroker/eventbroker/conformance/report"
-	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/textfile"
+	"github.com/eventbroker/eventbroker/broker/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
 

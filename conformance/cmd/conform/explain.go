@@ -3,7 +3,7 @@ package main
 import (
 	"errors"
 
-	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/spf13/cobra"
 )
 

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/textfile"
 	"github.com/eventbroker/eventbroker/cases"
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/report"
-	"github.com/eventbroker/eventbroker/conformance/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )

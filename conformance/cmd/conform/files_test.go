@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
-	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/textfile/textfiletest"
+	"github.com/eventbroker/eventbroker/broker/textfile/textfiletest"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/fuzz"
-	"github.com/eventbroker/eventbroker/conformance/report"
-	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/fuzz"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/spf13/cobra"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/bubble"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

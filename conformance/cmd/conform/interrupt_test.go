@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

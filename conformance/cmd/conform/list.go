@@ -15,7 +15,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/eventbroker/eventbroker/cases"
-	"github.com/eventbroker/eventbroker/conformance/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )

@@ -12,9 +12,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/mutation"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/strength/mutation"
 	"github.com/spf13/cobra"
 )
 
@@ -27,7 +27,7 @@ stages until one detects it, and runs only what reaches its statement:
   3  the cases on the surfaces go-handles, c and file
   4  for code that only services, files or clusters reach: the slow Go tests
 
-conformance/mutation/survivors.yaml lists the functions with changes that cannot
+conformance/strength/mutation/survivors.yaml lists the functions with changes that cannot
 be detected: how many, and why. For other survivors, the command prints the
 entries, in which you only have to say why.
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/eventbroker/eventbroker/conformance/mutation"
+	"github.com/eventbroker/eventbroker/conformance/strength/mutation"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

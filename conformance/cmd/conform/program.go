@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/program"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/program"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
 

@@ -3,8 +3,8 @@ package main
 import (
 	"testing"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter"
-	"github.com/eventbroker/eventbroker/conformance/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -32,11 +32,11 @@ func TestProgram_Refuses(t *testing.T) {
 
 // The report of a failure names the command only for the project's own surfaces.
 func TestRun_FailureNamesTheProgram(t *testing.T) {
-	c, err := caseNamed("../../testdata/fail", "fail-another-offset")
+	c, err := caseNamed("../../kit/testdata/fail", "fail-another-offset")
 	require.NoError(t, err)
-	f := runFlags{cases: "../../testdata/fail", targets: targets{timeout: defaultTimeout, adapters: []string{"mine=true", "c=true"}}}
+	f := runFlags{cases: "../../kit/testdata/fail", targets: targets{timeout: defaultTimeout, adapters: []string{"mine=true", "c=true"}}}
 	program := func(surface string) string { return f.programCommand(surface, c) }
-	assert.Contains(t, program("python"), " program --language python --cases ../../testdata/fail fail-another-offset")
+	assert.Contains(t, program("python"), " program --language python --cases ../../kit/testdata/fail fail-another-offset")
 	assert.Contains(t, program("python-c"), " program --language python --cases ")
 	assert.Empty(t, program("go-handles"), "a program makes its calls by names")
 	assert.Empty(t, program("mine"))
@@ -44,7 +44,7 @@ func TestRun_FailureNamesTheProgram(t *testing.T) {
 }
 
 func TestProgramOfAReport(t *testing.T) {
-	c, err := caseNamed("../../testdata/fail", "fail-another-offset")
+	c, err := caseNamed("../../kit/testdata/fail", "fail-another-offset")
 	require.NoError(t, err)
 	var own targets
 	assert.Contains(t, own.program("go", runner.Outcome{Case: c}), "package main")

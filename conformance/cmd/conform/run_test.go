@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter/adaptertest"
-	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -23,8 +23,8 @@ func TestMain(m *testing.M) { adaptertest.Main(m) }
 func stub(name string) string { return "--adapter=" + name + "=" + adaptertest.Line(name) }
 
 const (
-	pass = "--cases=../../testdata/pass"
-	fail = "--cases=../../testdata/fail"
+	pass = "--cases=../../kit/testdata/pass"
+	fail = "--cases=../../kit/testdata/fail"
 )
 
 func TestRun_Green(t *testing.T) {
@@ -148,10 +148,10 @@ func TestRun_FailureCanBeRunAgain(t *testing.T) {
 	_, again, found := strings.Cut(out, "  run again: ")
 	require.True(t, found, out)
 	command, _, _ := strings.Cut(again, "\n")
-	assert.True(t, strings.HasSuffix(command, " --cases ../../testdata/fail fail-another-offset"), command)
+	assert.True(t, strings.HasSuffix(command, " --cases ../../kit/testdata/fail fail-another-offset"), command)
 	assert.Contains(t, command, " run --adapter "+quote("faithful="+adaptertest.Line("faithful")))
-	assert.Contains(t, out, "(EB-05, ../../testdata/fail/event.yaml:4)")
-	assert.Contains(t, out, " show --cases ../../testdata/fail CASE\n")
+	assert.Contains(t, out, "(EB-05, ../../kit/testdata/fail/event.yaml:4)")
+	assert.Contains(t, out, " show --cases ../../kit/testdata/fail CASE\n")
 }
 
 func TestRun_ShuffleSaysItsSeed(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )

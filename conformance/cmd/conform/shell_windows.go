@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 )
 
 // inheritedLibraryPath is what a printed command keeps of the caller's folders for libraries. Programs are

@@ -4,8 +4,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/conformance/corpus"
-	"github.com/eventbroker/eventbroker/conformance/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/spf13/cobra"
 )
 

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/adapter"
-	"github.com/eventbroker/eventbroker/conformance/runner"
-	"github.com/eventbroker/eventbroker/conformance/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/spf13/pflag"
 )
 

@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/eventbroker/eventbroker/broker/assign"
-	"github.com/eventbroker/eventbroker/conformance/textfile"
+	"github.com/eventbroker/eventbroker/broker/textfile"
 )
 
 // maxLine is the maximum length of a line in bytes. A subscription of 8 MiB fits in

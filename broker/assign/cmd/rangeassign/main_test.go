@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/internal/version"
-	"github.com/eventbroker/eventbroker/conformance/textfile/textfiletest"
+	"github.com/eventbroker/eventbroker/broker/textfile/textfiletest"
 )
 
 // Subscriptions of version 0.

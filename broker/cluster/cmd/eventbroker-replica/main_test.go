@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/internal/version"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 func TestWrongArguments(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
-	"github.com/eventbroker/eventbroker/conformance/natstest"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 func TestListen_AnAddressInUse(t *testing.T) {

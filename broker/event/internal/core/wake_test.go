@@ -12,7 +12,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/conformance/bubble"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // newTopic returns a broker in memory and its topic t, which has one partition.

@@ -20,8 +20,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/fuzz/fuzztest"
-	"github.com/eventbroker/eventbroker/conformance/gocall"
+	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
+	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
 )
 
 // A directClient hands the calls of session 1 straight to a state machine.

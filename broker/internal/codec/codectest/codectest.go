@@ -21,7 +21,7 @@ import (
 
 // Record is the folder for new samples, or "". The folder must exist:
 //
-//	samples=$PWD/conformance/released/testdata
+//	samples=$PWD/ci/suites/released/testdata
 //	go test ./broker/{cluster,event/internal/machine,message} -run Released -record "$samples/COMMIT/cluster"
 //	go test ./broker/admin/transfer -run RecordSample -record "$samples/COMMIT/cluster"
 //	go test ./broker/{event/internal/machine,file} -run FileFormat -record "$samples/file-LEVEL"
@@ -38,7 +38,7 @@ const maxDepth = 4
 
 func find(t *testing.T, pattern string) []string {
 	for depth := range maxDepth + 1 {
-		paths, err := filepath.Glob(strings.Repeat("../", depth) + "conformance/released/testdata/" + pattern)
+		paths, err := filepath.Glob(strings.Repeat("../", depth) + "ci/suites/released/testdata/" + pattern)
 		require.NoError(t, err)
 		if len(paths) > 0 {
 			return paths

@@ -1,0 +1,89 @@
+# Builds the kit, and the library and bindings that it tests; sourced, not run.
+# shellcheck shell=bash disable=SC2154
+source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+
+library() { for_target "$root/cabi/build.sh" "$kit/lib"; }
+
+# The concurrent cases use a library that counts the calls that overlap.
+counting_library() { for_target "$root/cabi/build.sh" "$kit/lib-ebtest" -tags ebtest; }
+
+# go_program builds with the flags of the library, so that Go compiles their common packages once.
+go_program() { for_target go build -buildmode=pie -trimpath -ldflags=-w "$@"; }
+
+kit_programs() {
+    cd "$root"
+    go_program -o "$kit/bin/conform$exe" ./conformance/cmd/conform
+    go_program -o "$kit/bin/adapter-go$exe" ./conformance/adapters/go
+    native_adapters
+}
+
+# native_adapters [TARGET]: builds the adapters for C and C++. The target `objects` needs no library.
+native_adapters() {
+    [[ -e $kit/native/build.ninja ]] || for_target cmake -S "$root/conformance/adapters" -B "$kit/native" "${cmake_options[@]}"
+    cmake --build "$kit/native" --target "${1:-all}"
+}
+
+accelerator() {
+    cd "$root"
+    CC="${CC:-gcc} -Werror" bindings/python/accel/build.sh bindings/python/src/eventbroker "$python"
+}
+
+# java_adapter compiles the binding and its adapter if they have changed, and writes the file
+# that starts them. Without a JDK it removes that file, and conform leaves Java out.
+java_adapter() {
+    local classes=$kit/adapter-java sources hashes
+    find_jdk || { rm -f "$kit"/bin/adapter-java* && return; }
+    mkdir -p "$kit/bin"
+    cd "$root"
+    lines sources < <(find bindings/java/src/main/java/io conformance/adapters/java -name '*.java' | sort)
+    hashes=$(cksum "${sources[@]}" "$GSON_JAR")
+    if [[ $hashes != "$(cat "$classes/hashes" 2>/dev/null)" ]]; then
+        rm -rf "$classes"
+        # Exempt: the jar of Gson is not ours (path, classfile).
+        javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 22 -Xlint:all,-restricted,-path,-classfile -Werror \
+            -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
+        echo "$hashes" >"$classes/hashes"
+    fi
+    # -Xlog keeps warnings of the JVM out of the protocol. The -XX options make short runs faster.
+    write_java_starter --enable-native-access=ALL-UNNAMED -Xlog:disable -Xlog:all=warning:stderr \
+        -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+}
+
+# cluster_programs takes the server from the module of the benchmarks, so that users of the
+# project do not download it.
+cluster_programs() {
+    cd "$root"
+    for_target go build -C ci/suites/bench -o "$kit/bin/nats-server$exe" github.com/nats-io/nats-server/v2
+    for_target go build -o "$kit/bin/eventbroker-replica$exe" ./broker/cluster/cmd/eventbroker-replica
+    for_target go build -o "$kit/bin/adapter-cluster$exe" -tags cluster ./conformance/adapters/go
+}
+
+# The surfaces that open a file from the other languages.
+# shellcheck disable=SC2034 # ci/test and ci/prove use it
+bindings_on_file=c-file,python-file,python-c-file,python-async-file,cpp-file,java-file
+
+# with_cluster COMMAND...: runs tests that start servers and replicas. Without these variables,
+# such tests are skipped. It requires `needs cluster`.
+with_cluster() {
+    cluster_programs
+    NATS_SERVER=$kit/bin/nats-server$exe EVENTBROKER_REPLICA=$kit/bin/eventbroker-replica$exe "$@"
+}
+
+# together FIRST SECOND: runs two commands at the same time, and fails if either fails. It is a pipe,
+# because Ctrl-C does not reach a job in the background.
+together() { "$1" >&2 | "$2"; }
+
+# bindings compiles all that needs no library.
+bindings() {
+    native_adapters objects
+    for_target accelerator
+    java_adapter
+}
+
+# build_kit prints to standard error, because standard output belongs to its caller.
+build_kit() {
+    {
+        step 'build: the library and the bindings' together library bindings
+        step 'build: the kit and its adapters' together counting_library kit_programs
+    } >&2
+}

@@ -1,0 +1,74 @@
+# Tests the Python package with other interpreters and with servers; sourced after lib.sh. Requires `needs kit venv`.
+# shellcheck shell=bash disable=SC2154
+
+# The oldest version, the newest, and its free-threaded build. release.yaml has the same list.
+python_versions=(3.10 3.14 3.14t)
+
+# find_python VERSION: prints the path of this Python. It looks in the PATH and in pyenv, and then takes it
+# from conda-forge if the machine has micromamba.
+find_python() {
+    local python tool=$build/tools/python-$1 package='python-gil'
+    local show='import sys; print("%d.%d%s" % (*sys.version_info[:2], sys.abiflags))'
+    for python in "python$1" "${PYENV_ROOT:-$HOME/.pyenv}/versions/${1%t}"*/bin/python "$tool/bin/python"; do
+        [[ $("$python" -c "import ctypes, ensurepip; $show" 2>/dev/null) != "$1" ]] || { command -v "$python" && return; }
+    done
+    case $1 in
+        *t) package='python-freethreading' ;;
+        3.10) package=python ;; # it has only one build
+    esac
+    command -v micromamba >/dev/null &&
+        micromamba create --yes --quiet --prefix "$tool" --override-channels --channel conda-forge "$package=${1%t}" >&2 &&
+        echo "$tool/bin/python"
+}
+
+# python_environment PYTHON FOLDER PACKAGE...: creates a virtual environment with pytest and these packages.
+python_environment() {
+    "$1" -m venv "$2"
+    "$2/bin/pip" install --quiet --disable-pip-version-check --constraint "$root/ci/lib/requirements.txt" pytest "${@:3}"
+}
+
+# python_interpreters builds one wheel and tests it with each version. Its last line names those that it left out.
+python_interpreters() {
+    local version python tested=() with_gil=() missing=()
+    folder=$(mktemp -d)
+    trap 'rm -rf "$folder"' EXIT # runs at the end of the step, which is a subshell
+    cd "$root/bindings/python" || return
+    "$build/venv/bin/pip" wheel --quiet --no-build-isolation --no-deps --wheel-dir "$folder" .
+    for version in "${python_versions[@]}"; do
+        python=$(find_python "$version") || { missing+=("$version") && continue; }
+        python_environment "$python" "$folder/$version" pyinstaller pytest-xdist
+        tests/installed.sh "$folder/$version" "$folder"/eventbroker-*.whl
+        case $version in
+            # All tests, because only here threads run at once. gevent has no wheel for this build.
+            *t) "$folder/$version/bin/pytest" -q -n auto --ignore tests/test_greenlets.py ;;
+            *) with_gil+=("$version") ;;
+        esac
+        tested+=("$version")
+    done
+    [[ ${#tested[@]} -gt 0 ]] || { echo "needs Python ${missing[*]}, or micromamba to install them" && exit "$exit_skipped"; }
+    python_headers "${with_gil[@]}"
+    echo "tested with Python ${tested[*]}; left out: ${missing[*]:-none}"
+}
+
+# python_headers VERSION...: builds the accelerator with the headers of each version, and tests it with each.
+python_headers() {
+    local builder runner
+    mkdir "$folder/copy"
+    cp -r src tests pyproject.toml "$folder/copy"
+    export EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.1 EVENTBROKER_PURE=0 PYTHONPATH=$root/conformance/adapters/python
+    for builder in "$@"; do
+        CC="${CC:-gcc} -Werror" accel/build.sh "$folder/copy/src/eventbroker" "$folder/$builder/bin/python"
+        for runner in "$@"; do "$folder/$runner/bin/pytest" -q "$folder"/copy/tests/test_{accelerator,calls}.py; done
+    done
+}
+
+# With setproctitle, the servers overwrite the arguments of the process before the Go runtime reads them.
+python_servers() {
+    python_environment python3 "$build/venv-servers" celery==5.7.0 gunicorn==27.0.1 setproctitle==1.3.8
+    cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -q tests/forking_servers.py
+}
+
+python_shop() {
+    python_environment python3 "$build/venv-servers" gunicorn==27.0.1 fastapi httpx
+    cd "$root/bindings/python" && "$build/venv-servers/bin/pytest" -qs examples/fastapi_in_gunicorn.py
+}

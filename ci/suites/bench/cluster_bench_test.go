@@ -1,0 +1,200 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+var duration = flag.Duration("cluster.time", time.Second, "how long BenchmarkCluster measures each figure")
+
+const (
+	maxWorkers = 256
+	partitions = 64 // of a topic; each worker owns one
+	processes  = 64
+	patience   = 10 * time.Minute // for the start of a server and its answers on a busy machine
+)
+
+// A work does W once for a worker, and waits for the answer to each of the three calls.
+type work func(worker int) error
+
+// BenchmarkCluster reports all figures of one run, because they share their servers. Each is the
+// time of W in nanoseconds, with a unit such as "synced/jetstream/workers=16".
+func BenchmarkCluster(b *testing.B) {
+	b.Run("default", func(b *testing.B) {
+		url := compareOnCluster(b, "", "")
+		b.ReportMetric(inProcesses(b, url), fmt.Sprint("ours/processes=", processes))
+	})
+	b.Run("synced", func(b *testing.B) {
+		compareOnCluster(b, "synced/", "sync_interval: always")
+	})
+}
+
+func compareOnCluster(b *testing.B, prefix, jetStream string) (url string) {
+	url = natstest.New(b, 3, natstest.Options{JetStream: jetStream}).URL()
+	replica := natstest.Process{Log: filepath.Join(b.TempDir(), "log"),
+		Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
+	require.NoError(b, replica.Start())
+	b.Cleanup(replica.Kill)
+	ours := connect(b, url)
+	together(b, maxWorkers, func(worker int) error {
+		topic, member, _ := seat(worker)
+		_, err := ours.Create(topic, partitions)
+		if err == nil {
+			_, err = ours.Join(topic, "billing", member)
+		}
+		return err
+	})
+	sides := map[string]work{"ours": ourWork(ours, 0), "jetstream": jetStreamWork(b, url)}
+	for _, workers := range []int{1, 16, maxWorkers} {
+		for name, w := range sides {
+			together(b, workers, w) // opens connections
+			began := time.Now()
+			count := repeat(b, workers, w)
+			b.ReportMetric(float64(time.Since(began))/float64(count), fmt.Sprintf("%s%s/workers=%d", prefix, name, workers))
+		}
+	}
+	return url
+}
+
+func together(t testing.TB, workers int, w work) {
+	var group sync.WaitGroup
+	failures := make([]error, workers)
+	for i := range workers {
+		group.Go(func() { failures[i] = w(i) })
+	}
+	group.Wait()
+	require.NoError(t, errors.Join(failures...))
+}
+
+// repeat returns how often the workers did W in the duration. Each does it at least once.
+func repeat(t testing.TB, workers int, w work) int64 {
+	var count atomic.Int64
+	end := time.Now().Add(*duration)
+	together(t, workers, func(worker int) error {
+		for {
+			count.Add(1)
+			if err := w(worker); err != nil || time.Now().After(end) {
+				return err
+			}
+		}
+	})
+	return count.Load()
+}
+
+func connect(t testing.TB, url string) *event.Broker {
+	b, err := natscluster.Connect(t.Context(), url, "orders", 100, natscluster.Options{Timeout: patience, Lease: patience})
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = b.Close() })
+	return b
+}
+
+func seat(worker int) (topic, member string, partition int) {
+	return fmt.Sprint("orders", worker/partitions), fmt.Sprintf("m%03d", worker), worker % partitions
+}
+
+func ourWork(b *event.Broker, firstWorker int) work {
+	return func(worker int) error {
+		topic, member, partition := seat(firstWorker + worker)
+		offset, errPublish := b.Publish(topic, partition, string(payload))
+		_, errPoll := b.Poll(topic, "billing", member, 1)
+		acked, errAck := b.Ack(topic, "billing", member, partition, offset)
+		if !acked {
+			return errors.Join(errors.New("not acknowledged"), errPublish, errPoll, errAck)
+		}
+		return nil
+	}
+}
+
+func jetStreamWork(b *testing.B, url string) work {
+	connection, err := nats.Connect(url, nats.Timeout(patience))
+	require.NoError(b, err)
+	b.Cleanup(connection.Close)
+	js, err := jetstream.New(connection, jetstream.WithDefaultTimeout(patience))
+	require.NoError(b, err)
+	var consumer jetstream.Consumer
+	require.Eventually(b, func() bool {
+		ctx, cancel := context.WithTimeout(b.Context(), 2*time.Second) // servers ignore requests during an election
+		defer cancel()
+		stream, err := js.CreateStream(ctx, jetstream.StreamConfig{Name: "orders", Replicas: 3})
+		if err == nil {
+			consumer, err = stream.CreateConsumer(ctx, jetstream.ConsumerConfig{Durable: "billing", AckWait: patience})
+		}
+		return err == nil
+	}, patience, 10*time.Millisecond)
+	return func(int) error {
+		if _, err := js.Publish(b.Context(), "orders", payload, jetstream.WithRetryAttempts(100)); err != nil {
+			return err
+		}
+		m, err := consumer.Next()
+		for errors.Is(err, nats.ErrNoResponders) { // a server has not yet heard of the new consumer
+			m, err = consumer.Next()
+		}
+		if err != nil {
+			return err
+		}
+		return m.DoubleAck(b.Context())
+	}
+}
+
+// inProcesses returns the time of W if the workers are spread over many processes.
+func inProcesses(b *testing.B, url string) float64 {
+	gate, start, err := os.Pipe()
+	require.NoError(b, err)
+	var outputs []io.Reader
+	for i := range processes {
+		client := exec.CommandContext(b.Context(), os.Args[0], "-test.run=^TestClusterClient$", "-cluster.time="+duration.String())
+		client.Env = append(os.Environ(), fmt.Sprintf("CLUSTER_CLIENT=%s %d", url, i*maxWorkers/processes))
+		client.Stdin = gate
+		output, err := client.StdoutPipe()
+		require.NoError(b, errors.Join(err, client.Start()))
+		b.Cleanup(func() { _ = client.Wait() })
+		outputs = append(outputs, output)
+	}
+	readCounts := func() (sum float64) {
+		for _, output := range outputs {
+			var count float64
+			if _, err := fmt.Fscanln(output, &count); err != nil {
+				rest, _ := io.ReadAll(output)
+				b.Fatalf("a client failed: %s", rest)
+			}
+			sum += count
+		}
+		return sum
+	}
+	readCounts()
+	began := time.Now()
+	require.NoError(b, errors.Join(start.Close(), gate.Close()))
+	count := readCounts()
+	return float64(time.Since(began)) / count
+}
+
+// TestClusterClient prints 0 when it is connected, works when its input ends, and prints its count.
+func TestClusterClient(t *testing.T) {
+	var url string
+	var firstWorker int
+	if _, err := fmt.Sscan(os.Getenv("CLUSTER_CLIENT"), &url, &firstWorker); err != nil {
+		t.Skip("runs only as a process of BenchmarkCluster")
+	}
+	w := ourWork(connect(t, url), firstWorker)
+	fmt.Println(0)
+	_, _ = io.ReadAll(os.Stdin)
+	fmt.Println(repeat(t, maxWorkers/processes, w))
+}

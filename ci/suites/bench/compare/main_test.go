@@ -1,0 +1,118 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const readmeFile = "README.md"
+
+// copyPages moves the test into a folder with copies of the pages and the targets, and with a saved run in which
+// every figure is 1,234.
+func copyPages(t *testing.T, scale float64) targets {
+	folder := t.TempDir()
+	for _, path := range []string{readmeFile, figuresFile, targetsFile} {
+		data, err := os.ReadFile(filepath.Join("../../../..", path))
+		require.NoError(t, err)
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(folder, path)), 0o700))
+		require.NoError(t, os.WriteFile(filepath.Join(folder, path), data, 0o600))
+	}
+	t.Chdir(folder)
+	all, err := readTargets(targetsFile)
+	require.NoError(t, err)
+	r := results{Command: "ci/bench --made-up", Earlier: all.Earlier, Scale: scale, Figures: map[side][]float64{}}
+	for _, table := range all.Tables {
+		for _, s := range table.sides() {
+			r.Figures[s] = []float64{1234}
+		}
+	}
+	data, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.NoError(t, os.MkdirAll(filepath.Dir(resultsFile), 0o700))
+	require.NoError(t, os.WriteFile(resultsFile, data, 0o600))
+	return all
+}
+
+// A run takes many minutes, and must not fail at its end.
+func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
+	copyPages(t, 1)
+	require.NoError(t, options{rounds: 1, saved: true, write: true, only: allPages}.run())
+	readme, err := os.ReadFile(readmeFile)
+	require.NoError(t, err)
+	assert.Contains(t, string(readme), "| Go | 810,000/s |")
+	page, err := os.ReadFile(figuresFile)
+	require.NoError(t, err)
+	assert.Contains(t, string(page), marker("run")+"Measured with `ci/bench --made-up`")
+	assert.Contains(t, string(page), "| Go: JetStream | 810,000/s | 810,000/s | 810,000/s |\n")
+}
+
+// Otherwise a table would keep its old figures below the date of a new run.
+func TestEveryMarkerHasATable(t *testing.T) {
+	written := map[string][]string{figuresFile: {marker("run")}} // page => markers
+	for _, table := range copyPages(t, 1).Tables {
+		written[table.Page] = append(written[table.Page], marker(table.Name))
+	}
+	markers := regexp.MustCompile(marker(".*"))
+	for _, path := range []string{readmeFile, figuresFile} {
+		page, err := os.ReadFile(path)
+		require.NoError(t, err)
+		assert.ElementsMatch(t, written[path], markers.FindAllString(string(page), -1), path)
+	}
+}
+
+func TestTargetsArePrinted(t *testing.T) {
+	all, err := copyPages(t, 1).selected(options{})
+	require.NoError(t, err)
+	r, err := options{}.load(all)
+	require.NoError(t, err)
+	var text strings.Builder
+	require.NoError(t, r.writeText(&text, all.Tables))
+	assert.Regexp(t, `\nGo, CPU +1.23 µs +377815b +1.23 µs +1.00 +≤ 0.5, MISSED\n`, text.String())
+	assert.Contains(t, text.String(), "\n- Go, CPU: ")
+}
+
+func TestSavedRunMustFit(t *testing.T) {
+	all := copyPages(t, 0.01)
+	_, err := options{write: true}.load(all)
+	require.EqualError(t, err, "--saved: the last run does not fit: ci/bench --made-up")
+	all.Tables = []table{{Rows: []row{{Ours: "new -> cpu"}}}}
+	_, err = options{}.load(all)
+	require.EqualError(t, err, "--saved: the last run has not measured new -> cpu")
+}
+
+func TestOptionsAreRefused(t *testing.T) {
+	require.EqualError(t, options{}.check(), "--rounds: 0 is less than 1")
+	for _, o := range []options{{only: "serve"}, {match: "Go"}, {against: "HEAD"}, {smoke: true}, {noJava: true}} {
+		o.rounds = 1
+		require.NoError(t, o.check())
+		o.write = true
+		require.ErrorContains(t, o.check(), "--write: ")
+	}
+}
+
+func TestBetween(t *testing.T) {
+	first := marker("run")
+	changed, err := between("a\n"+first+"old\n"+lastMarker+"b\n", first, "new\n")
+	require.NoError(t, err)
+	assert.Equal(t, "a\n"+first+"new\n"+lastMarker+"b\n", changed)
+	_, err = between("a\n"+lastMarker+first, first, "new\n")
+	require.ErrorContains(t, err, "missing behind")
+	_, err = between("a\n", first, "new\n")
+	assert.ErrorContains(t, err, "is missing")
+}
+
+func TestOptionsOfAReleaseWork(t *testing.T) {
+	copyPages(t, 1)
+	for _, only := range []string{"go", "peers", "cpp", "python", "java", "systems", "cluster", "corpus", "growth"} {
+		o := options{rounds: 1, saved: true, only: only, write: only == "java" || only == "cluster"}
+		o.translate()
+		assert.NoError(t, o.run(), only)
+	}
+}

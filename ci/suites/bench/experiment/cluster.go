@@ -1,0 +1,97 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"os/exec"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+// A cluster is some servers and their replicas.
+type cluster struct {
+	*natstest.Cluster
+	replicas []*exec.Cmd
+}
+
+// startServers returns a cluster without replicas.
+func startServers(count int) (*cluster, error) {
+	s, err := natstest.Start(count, natstest.Options{})
+	return &cluster{Cluster: s}, err
+}
+
+// startCluster returns when a replica serves a broker with the capacity.
+func startCluster(servers, capacity int) (*cluster, error) {
+	c, err := startServers(servers)
+	if err != nil {
+		return nil, err
+	}
+	var b *event.Broker
+	if err = c.addReplica(topic); err == nil {
+		b, err = c.connect(capacity)
+	}
+	if err == nil {
+		err = b.Close()
+	}
+	if err != nil {
+		c.stop()
+		return nil, err
+	}
+	return c, nil
+}
+
+// addReplica starts a replica for the name, and waits until it is ready.
+func (c *cluster) addReplica(name string) error {
+	cmd := exec.Command("build/bin/eventbroker-replica", "--server", c.URL(), "--name", name)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	log, err := cmd.StderrPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return err
+	}
+	c.replicas = append(c.replicas, cmd)
+	defer time.AfterFunc(patience, func() { _ = cmd.Process.Kill() }).Stop()
+	var printed []string
+	for lines := bufio.NewScanner(log); lines.Scan(); {
+		if strings.Contains(lines.Text(), " ready name=") {
+			go func() { _, _ = io.Copy(io.Discard, log) }()
+			return nil
+		}
+		printed = append(printed, lines.Text())
+	}
+	return fmt.Errorf("the replica is not ready:\n%s", strings.Join(printed, "\n"))
+}
+
+func (c *cluster) replicaIDs() (pids []int) {
+	for _, cmd := range c.replicas {
+		pids = append(pids, cmd.Process.Pid)
+	}
+	return pids
+}
+
+func (c *cluster) connect(capacity int) (*event.Broker, error) {
+	return natscluster.Connect(context.Background(), c.URL(), topic, capacity,
+		natscluster.Options{KafkaLimits: capacity > event.MaxCapacity, Timeout: patience})
+}
+
+func (c *cluster) killReplicas() {
+	for _, cmd := range c.replicas {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	}
+	c.replicas = nil
+}
+
+func (c *cluster) stop() {
+	c.killReplicas()
+	c.Stop()
+}

@@ -1,0 +1,159 @@
+//go:build linux
+
+package outage
+
+import (
+	"context"
+	"errors"
+	"os"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+	"github.com/nats-io/nats.go/jetstream"
+	"github.com/stretchr/testify/require"
+)
+
+const created = "created a new, empty log"
+
+func TestMistake_EmptiedServer(t *testing.T) {
+	t.Parallel()
+	together(t, map[string]func(*testing.T){
+		"default": func(t *testing.T) {
+			s := newSite(t, 1, plainAccount)
+			first := s.replica()
+			stayed := s.client()
+			s.publish(stayed, 0, 5)
+			service := s.idleService()
+
+			first.Kill()
+			s.restart(os.RemoveAll)
+			second := s.replica()
+			s.publish(s.client(), 0, 1) // a new connection accepts the new log
+
+			requireEnded(t, stayed, "another log")
+			err := service.Wait(s.patient())
+			require.ErrorIs(t, err, broker.ErrDamaged)
+			require.ErrorContains(t, err, "another log")
+			s.requireNumbers(1)
+			s.awaitOutput(second, "WARN", created)
+			s.awaitOutput(second, "ERROR", "another log")
+		},
+		"no-create": func(t *testing.T) {
+			s := newSite(t, 1, plainAccount)
+			s.requireExit(s.launch("--create"), 0, "")
+			require.Equal(t, []string{"EBS_orders", "EB_orders"}, s.streams())
+			replica := s.replica("--no-create")
+			require.NotContains(t, replica.WholeOutput(), created)
+			b := s.client()
+			s.publish(b, 0, 5)
+
+			again := s.launch("--create")
+			s.requireExit(again, 0, "")
+			require.NotContains(t, again.WholeOutput(), created)
+			s.requireNumbers(5)
+			require.NoError(t, b.Close())
+
+			replica.Kill()
+			s.restart(os.RemoveAll)
+			s.requireRefusal("does not exist", "--no-create")
+			require.Empty(t, s.streams())
+		},
+	})
+}
+
+// The folder is replaced by an earlier copy of itself.
+func TestMistake_LostEnd(t *testing.T) {
+	t.Parallel()
+	s, backup := newSite(t, 1, plainAccount), t.TempDir()
+	replica := s.replica()
+	before := s.client()
+	s.publish(before, 0, 5)
+	replica.Kill()
+	s.restart(func(dir string) error { return os.CopyFS(backup, os.DirFS(dir)) })
+
+	replica = s.replica()
+	after := s.client()
+	s.publish(before, 5, 8) // a restart alone ends no connection
+	s.publish(after, 8, 10)
+	replica.Kill()
+	s.restart(func(dir string) error { return errors.Join(os.RemoveAll(dir), os.CopyFS(dir, os.DirFS(backup))) })
+
+	replica = s.replica()
+	s.publish(s.client(), 5, 30) // so that the log is longer than it ever was
+	together(t, map[string]func(*testing.T){
+		"connected before the copy": func(t *testing.T) { requireEnded(t, before, "lost its end") },
+		"connected after the copy":  func(t *testing.T) { requireEnded(t, after, "lost its end") },
+	})
+	s.requireNumbers(30)
+	s.awaitOutput(replica, "ERROR", "lost its end")
+}
+
+// The folder of a single server becomes the folder of one server out of three.
+func TestMistake_ReusedFolder(t *testing.T) {
+	t.Parallel()
+	skipInShortForm(t)
+	single := newSite(t, 1, natstest.Options{})
+	replica := single.replica()
+	b := single.client()
+	single.publish(b, 0, 5)
+	require.NoError(t, b.Close())
+	single.kill(replica, &single.Servers[0].Process)
+
+	three := newSite(t, 3, natstest.Options{Place: func(i int, dir string) (string, []string) {
+		if i == 0 {
+			require.NoError(t, os.CopyFS(dir, os.DirFS(single.Servers[0].Dir)))
+		}
+		return "127.0.0.1", nil
+	}})
+	three.requireRefusal("does not exist", "--no-create")
+	require.Empty(t, three.streams())
+}
+
+// requireEnded requires that a connection refuses its next call and all later calls. The first call
+// may have been sent before the connection knew.
+func requireEnded(t *testing.T, b *event.Broker, reason string) {
+	t.Helper()
+	_, err := b.Publish("t", 0, "refused")
+	require.ErrorContains(t, err, reason)
+	require.True(t, errors.Is(err, broker.ErrDamaged) || errors.Is(err, broker.ErrUnknownOutcome), "%v", err)
+	_, err = b.Publish("t", 0, "refused")
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	require.ErrorContains(t, err, reason)
+}
+
+// idleService returns a service with its own connection, which has handled all records.
+func (s site) idleService() *event.Service {
+	service, err := s.client().Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{})
+	require.NoError(s.t, err)
+	require.NoError(s.t, service.WaitIdle(s.patient()))
+	return service
+}
+
+func TestMistake_DeletedSnapshots(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, 1, natstest.Options{})
+	first := s.replica("--snapshot-bytes", "1")
+	b, js, published := s.client(), s.operator(), 0
+	state := func() jetstream.StreamState {
+		stream, err := js.Stream(t.Context(), "EB_orders")
+		require.NoError(t, err)
+		return stream.CachedInfo().State
+	}
+	publishUntilDropped := func(position uint64) {
+		s.await(func() error {
+			s.publish(b, published, published+1)
+			published++
+			return expect(state().FirstSeq > position, "no snapshot replaces the log's beginning")
+		})
+	}
+	publishUntilDropped(1)
+	require.NoError(t, js.DeleteStream(t.Context(), "EBS_orders"))
+	s.requireExit(s.launch("--create"), 0, "the snapshots are missing")
+
+	publishUntilDropped(state().LastSeq) // the running replica fills the new stream
+	first.Kill()
+	s.replica("--no-create")
+	s.requireNumbers(published)
+}

@@ -1,0 +1,127 @@
+//go:build linux
+
+package outage
+
+import (
+	"fmt"
+	"net"
+	"net/rpc"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	servers   = 3
+	replicas  = 2 // of each log
+	processes = 4
+	clients   = 12
+
+	// patience is longer than any outage, so every call must succeed.
+	patience = 2 * time.Minute
+)
+
+// The ledger has a log of its own, because each history begins with a reset.
+const historyLog, ledgerLog = "histories", "ledger"
+
+var logs = []string{historyLog, ledgerLog}
+
+// A rig has all processes of a test.
+type rig struct {
+	*natstest.Cluster
+	t        *testing.T
+	replicas [replicas][]*natstest.Process // each has a process for each log
+	clients  [processes]*natstest.Process
+	remotes  [processes]*rpc.Client
+	seed     uint64 // of the last history
+	unknown  uint64 // histories that the judge could not decide in time
+}
+
+func newRig(t *testing.T, o natstest.Options) *rig {
+	o.Config = "accounts {$SYS {users: [{user: admin, password: admin}]}}" // for cutConnections
+	r := &rig{Cluster: natstest.New(t, servers, o), t: t}
+	for _, s := range r.Servers {
+		r.cleanUp(&s.Process)
+	}
+	for i := range r.replicas {
+		for _, name := range logs {
+			r.replicas[i] = append(r.replicas[i], r.start(replicaProgram(t), "--server", r.URL(), "--name", name, "--snapshot-bytes", "16384"))
+		}
+	}
+	listener, err := net.ListenUnix("unix", &net.UnixAddr{}) // the kernel chooses a name
+	require.NoError(t, err)
+	defer func() { _ = listener.Close() }()
+	require.NoError(t, listener.SetDeadline(time.Now().Add(patience)))
+	for i := range r.clients {
+		r.clients[i] = r.start(os.Args[0], "client", listener.Addr().String())
+		conn, err := listener.Accept()
+		require.NoError(t, err)
+		r.remotes[i] = rpc.NewClient(conn)
+	}
+	r.awaitRecovery()
+	return r
+}
+
+func replicaProgram(t *testing.T) string {
+	program := os.Getenv("EVENTBROKER_REPLICA")
+	require.NotEmpty(t, program, "EVENTBROKER_REPLICA must have the path of eventbroker-replica")
+	return program
+}
+
+func (r *rig) start(args ...string) *natstest.Process {
+	p := &natstest.Process{Args: args, Log: filepath.Join(r.t.TempDir(), "log")}
+	require.NoError(r.t, p.Start())
+	r.cleanUp(p)
+	return p
+}
+
+// cleanUp kills the process at the end of the test, and shows its output after a failure.
+func (r *rig) cleanUp(p *natstest.Process) {
+	r.t.Cleanup(func() {
+		p.Kill()
+		if r.t.Failed() {
+			r.t.Logf("%s\n%s", p.Args, p.Output())
+		}
+	})
+}
+
+// await waits until check returns nil.
+func (r *rig) await(check func() error) {
+	r.t.Helper()
+	deadline := time.Now().Add(patience)
+	for err := check(); err != nil; err = check() {
+		if r.t.Failed() || time.Now().After(deadline) {
+			r.t.Fatal(err)
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+// awaitRecovery waits until all servers and replicas work.
+func (r *rig) awaitRecovery() {
+	require.NoError(r.t, r.Ready())
+	r.awaitReplicas(func(_, _ natscluster.ReplicaStatus) bool { return true })
+}
+
+// awaitReplicas waits until both replicas of each log answer and agree.
+func (r *rig) awaitReplicas(agree func(a, b natscluster.ReplicaStatus) bool) {
+	r.await(func() error {
+		for _, p := range slices.Concat(r.replicas[:]...) {
+			assert.True(r.t, p.Running(), "%s has ended", p.Args)
+		}
+		return atOnce(len(logs), func(i int) error {
+			all, err := natscluster.Status(r.t.Context(), r.URL(), logs[i], natscluster.Security{})
+			if err == nil && (len(all) != replicas || !agree(all[0], all[1])) {
+				return fmt.Errorf("the replicas of %s: %+v", logs[i], all)
+			}
+			return err
+		})
+	})
+}

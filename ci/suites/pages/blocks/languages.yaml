@@ -1,0 +1,20 @@
+# How to test the blocks of the pages of the languages. ../entry_test.go explains the keys.
+
+bindings/cpp/README.md:
+  - starts: '#include <eventbroker/event.hpp>'
+    skip: ci/lib/readme_test.sh runs it
+
+bindings/java/README.md:
+  - starts: try (var orders
+    wrap: loop.java
+    prints: |-
+      3 books
+      gave up many after 3 attempts
+  - starts: Runtime.getRuntime
+    wrap: hook.java
+    prints: billed a book
+
+cabi/README.md:
+  - starts: struct {
+    wrap: pubsub.c
+    prints: 7 a book

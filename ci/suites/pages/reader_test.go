@@ -1,0 +1,113 @@
+package pages_test
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/eventbroker/eventbroker/cases"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The kit can load the cases that the pages show.
+func TestReaders_Cases(t *testing.T) {
+	t.Parallel()
+	for _, p := range programs(t, "yaml") {
+		_, err := corpus.ReadFile(fstest.MapFS{"page.yaml": {Data: []byte(p.text)}}, "page.yaml")
+		assert.NoError(t, err, p.where)
+	}
+}
+
+// readBy returns the texts of the blocks that the reader is for.
+func readBy(t *testing.T, reader string) (texts []string) {
+	for _, b := range allBlocks(t) {
+		if b.entry.Reads == reader {
+			texts = append(texts, b.text)
+		}
+	}
+	require.NotEmpty(t, texts)
+	return texts
+}
+
+func TestReaders_KnownFailures(t *testing.T) {
+	all, err := corpus.Load(cases.FS)
+	require.NoError(t, err)
+	for _, text := range readBy(t, "known") {
+		known, err := runner.ParseKnown(text)
+		assert.NoError(t, err)
+		require.Len(t, known, 1)
+		_, err = corpus.Select(all, []string{known[0].Case})
+		assert.NoError(t, err)
+	}
+}
+
+// Sends the requests that a page shows to the Go adapter, and compares the answers.
+// The hello, the names of native errors and the times differ.
+func TestReaders_Protocol(t *testing.T) {
+	t.Parallel()
+	adapter := filepath.Join(t.TempDir(), "adapter")
+	require.NoError(t, command(t, "go", "build", "-o", adapter, "./conformance/adapters/go").quietly())
+	for _, text := range readBy(t, "protocol") {
+		requests, shown := conversation(t, text)
+		c := command(t, adapter)
+		c.Stdin = strings.NewReader(strings.Join(requests, "\n") + "\n")
+		answers := strings.Split(strings.TrimSpace(c.prints(t)), "\n")
+		require.Len(t, answers, len(shown))
+		for i := range answers {
+			assert.Equal(t, normalize(t, shown[i]), normalize(t, answers[i]), requests[i])
+		}
+	}
+}
+
+// conversation returns the lines after → and after ←. An indented line continues the
+// one before it.
+func conversation(t *testing.T, text string) (requests, answers []string) {
+	text = strings.ReplaceAll(text, "\n  ", " ")
+	for _, line := range strings.Split(strings.TrimSpace(text), "\n") {
+		if line, ok := strings.CutPrefix(line, "→ "); ok {
+			requests = append(requests, line)
+			continue
+		}
+		line, ok := strings.CutPrefix(line, "← ")
+		require.True(t, ok, line)
+		answers = append(answers, line)
+	}
+	require.Len(t, answers, len(requests))
+	return requests, answers
+}
+
+// normalize parses an answer and replaces the parts that may differ.
+func normalize(t *testing.T, line string) any {
+	var value map[string]any
+	require.NoError(t, json.Unmarshal([]byte(line), &value), line)
+	if _, ok := value["hello"]; ok {
+		return "hello"
+	}
+	delete(value, "overlap")
+	return replaceVarying(value)
+}
+
+func replaceVarying(value any) any {
+	switch value := value.(type) {
+	case map[string]any:
+		if _, ok := value["error"]; ok {
+			return "error"
+		}
+		if _, ok := value["at"]; ok {
+			return "ok, at"
+		}
+		for k, v := range value {
+			value[k] = replaceVarying(v)
+		}
+	case []any:
+		for i, v := range value {
+			value[i] = replaceVarying(v)
+		}
+	}
+	return value
+}

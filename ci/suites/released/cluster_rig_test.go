@@ -1,0 +1,105 @@
+//go:build linux
+
+package released_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+// A clusterRig has the processes of one test.
+type clusterRig struct {
+	t             *testing.T
+	servers       *natstest.Cluster
+	snapshotBytes string
+	clients       []*natstest.Process // that must run until they are stopped
+}
+
+func (r *clusterRig) start(args ...string) *natstest.Process {
+	p := &natstest.Process{Args: args, Log: filepath.Join(r.t.TempDir(), "log")}
+	require.NoError(r.t, p.Start())
+	r.t.Cleanup(func() {
+		if p.Kill(); r.t.Failed() {
+			r.t.Logf("%s\n%s", p.Args, p.Output())
+		}
+	})
+	return p
+}
+
+func (r *clusterRig) await(what string, holds func() bool) {
+	r.t.Helper()
+	for deadline := time.Now().Add(2 * time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
+		require.True(r.t, time.Now().Before(deadline), "waiting for %s", what)
+	}
+}
+
+func (r *clusterRig) exitCode(p *natstest.Process) int {
+	r.await("the end of a process", func() bool { return !p.Running() })
+	return p.ExitCode()
+}
+
+func (r *clusterRig) stop(p *natstest.Process) {
+	require.NoError(r.t, p.Terminate())
+	require.Zero(r.t, r.exitCode(p))
+}
+
+func (r *clusterRig) startReplica(version clusterPrograms) *natstest.Process {
+	return r.start(version.replica, "--server", r.servers.URL(), "--name", "shop", "--snapshot-bytes", r.snapshotBytes)
+}
+
+// replica returns a replica that is ready.
+func (r *clusterRig) replica(version clusterPrograms) *natstest.Process {
+	p := r.startReplica(version)
+	r.await("a replica", func() bool {
+		require.True(r.t, p.Running())
+		return strings.Contains(p.Output(), "INFO ready")
+	})
+	return p
+}
+
+func (r *clusterRig) output(version clusterPrograms, command string) string {
+	return todaysTree(r.t).run(r.t, version.client, r.servers.URL(), command)
+}
+
+func (r *clusterRig) load(version clusterPrograms, topic string) {
+	r.clients = append(r.clients, r.start(version.client, r.servers.URL(), "load", topic))
+	r.awaitProgress()
+}
+
+// awaitProgress waits until every client has handled more records.
+func (r *clusterRig) awaitProgress() {
+	for _, client := range r.clients {
+		before := client.Output()
+		r.await("records", func() bool {
+			require.True(r.t, client.Running())
+			return client.Output() != before
+		})
+	}
+}
+
+// awaitSnapshots waits until all entries so far are dropped, so that a new replica needs a snapshot.
+func (r *clusterRig) awaitSnapshots() {
+	last := r.logState().LastSeq
+	r.await("snapshots", func() bool { return r.firstEntry() > last })
+	r.awaitProgress()
+}
+
+func (r *clusterRig) firstEntry() uint64 { return r.logState().FirstSeq }
+
+func (r *clusterRig) logState() nats.StreamState {
+	conn, err := nats.Connect(r.servers.URL(), nats.Timeout(time.Minute))
+	require.NoError(r.t, err)
+	defer conn.Close()
+	js, err := conn.JetStream(nats.MaxWait(time.Minute))
+	require.NoError(r.t, err)
+	info, err := js.StreamInfo("EB_shop")
+	require.NoError(r.t, err)
+	return info.State
+}

@@ -1,0 +1,148 @@
+//go:build linux
+
+package released_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
+)
+
+// clusterPrograms has the paths of the replica and of testdata/client in one version.
+type clusterPrograms struct{ replica, client string }
+
+func buildCluster(t *testing.T, tr tree, flags ...string) clusterPrograms {
+	folder := t.TempDir()
+	p := clusterPrograms{filepath.Join(folder, "replica"), filepath.Join(folder, "client")}
+	for program, source := range map[string]string{
+		p.replica: "./broker/cluster/cmd/eventbroker-replica",
+		p.client:  todaysTree(t).path("ci/suites/released/testdata/client/main.go"),
+	} {
+		tr.run(t, "go", append(append([]string{"build", "-ldflags=-s -w", "-o", program}, flags...), source)...)
+	}
+	return p
+}
+
+func TestCluster(t *testing.T) {
+	t.Parallel()
+	releases := releaseTrees(t)
+	today := buildCluster(t, todaysTree(t))
+	for _, release := range releases {
+		if !release.has("broker/cluster") {
+			continue
+		}
+		for _, name := range []string{"log.json.gz", "cluster-layout.txt", "event-layout.txt", "message-layout.txt"} {
+			assert.FileExists(t, filepath.Join("testdata", release.name, "cluster", name), "see codectest.Record")
+		}
+		if release.has("broker/admin/transfer") {
+			assert.FileExists(t, fmt.Sprintf("testdata/%s/cluster/level-%d.backup", release.name, levelOf(t, release)), "see codectest.Record")
+		}
+		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > levelOf(t, release)
+		for name, test := range map[string]func(*clusterRig){
+			"store without snapshots": func(r *clusterRig) { r.openStore(old, today, false) },
+			"store with snapshots":    func(r *clusterRig) { r.openStore(old, today, true) },
+			"upgrade":                 func(r *clusterRig) { r.upgrade(old, today, raised) },
+		} {
+			t.Run(release.name+"/"+name, func(t *testing.T) {
+				t.Parallel()
+				test(newClusterRig(t))
+			})
+		}
+	}
+}
+
+// Code that uses the latest level instead of the client's level fails only if the two differ in fields.
+func TestCluster_NextLevel(t *testing.T) {
+	t.Parallel()
+	releases := releaseTrees(t)
+	if !everyWay() {
+		t.Skip("only with ci/released --all, because it compiles the cluster and its tests again")
+	}
+	overlay := "-overlay=" + nextLevel(t)
+	output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleasedLog$", "./broker/cluster")
+	assert.Contains(t, output, "--- PASS: TestReleasedLog")
+	next := buildCluster(t, todaysTree(t), overlay)
+	for _, release := range releases {
+		if release.has("broker/cluster") {
+			t.Run(release.name, func(t *testing.T) { newClusterRig(t).upgrade(buildCluster(t, release), next, true) })
+		}
+	}
+}
+
+func newClusterRig(t *testing.T) *clusterRig {
+	return &clusterRig{t: t, servers: natstest.New(t, 1, natstest.Options{}), snapshotBytes: "4096"}
+}
+
+// openStore kills the server and the old replica, and starts a new replica on their files.
+func (r *clusterRig) openStore(old, today clusterPrograms, snapshots bool) {
+	if !snapshots {
+		r.snapshotBytes = "0" // the default, which the log does not reach
+	}
+	replica := r.replica(old)
+	r.output(old, "fill")
+	want := r.output(old, "dump")
+	require.Contains(r.t, want, `"mail29"`)
+	r.await("the log's start", func() bool { return r.firstEntry() > 1 == snapshots })
+	replica.Kill()
+	r.servers.Servers[0].Kill()
+
+	require.NoError(r.t, r.servers.Servers[0].Start())
+	require.NoError(r.t, r.servers.Ready())
+	assert.Equal(r.t, snapshots, strings.Contains(r.replica(today).Output(), "loaded a snapshot"))
+	assert.Equal(r.t, want, r.output(today, "dump"))
+	assert.Equal(r.t, want, r.output(old, "dump"))
+}
+
+// upgrade follows "Upgrade without stopping" in the guide, while clients send and handle records.
+func (r *clusterRig) upgrade(old, next clusterPrograms, raisesLevel bool) {
+	first, second := r.replica(old), r.replica(old)
+	r.load(old, "a")
+	r.load(old, "b")
+	if raisesLevel {
+		early := r.start(next.client, r.servers.URL(), "load", "early")
+		require.Equal(r.t, 1, r.exitCode(early))
+		require.Contains(r.t, early.Output(), "upgrade every eventbroker-replica before the clients")
+	}
+	for _, replaced := range []*natstest.Process{first, second} {
+		r.replica(next)
+		r.awaitSnapshots()
+		r.stop(replaced)
+	}
+	r.awaitSnapshots()
+	late := r.replica(old) // so the way back is open until a new client connects
+
+	require.NoError(r.t, late.Pause()) // otherwise it may take over for a moment, and refuse the client
+	r.load(next, "c")
+	require.NoError(r.t, late.Resume())
+	if raisesLevel {
+		require.Equal(r.t, 3, r.exitCode(late))
+	}
+	r.awaitSnapshots()
+	if raisesLevel {
+		require.Equal(r.t, 3, r.exitCode(r.startReplica(old)))
+	}
+	r.replica(next)
+	for _, client := range r.clients {
+		r.stop(client)
+	}
+	replicas := 4
+	if raisesLevel {
+		replicas--
+	}
+	r.await("equal replicas", func() bool {
+		all, _ := natscluster.Status(r.t.Context(), r.servers.URL(), "shop", natscluster.Security{})
+		for _, replica := range all {
+			if replica.Status != all[0].Status {
+				return false
+			}
+		}
+		return len(all) == replicas
+	})
+}

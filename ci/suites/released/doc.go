@@ -1,0 +1,44 @@
+// Package released tests that the data and the programs of every release still work. The folder
+// testdata has what each release stored, and the file of an event broker at each level; those files
+// never change. ci/released runs all tests, including those that build a release from the history of Git.
+//
+// # What must hold for each release
+//
+//   - Names and signatures in Go, C, C++, Python and Java are unchanged, and so are constants, flags and their
+//     defaults. Go's interface is compared with aliases resolved, so a type may move behind an alias.
+//   - The JSON keys and exit codes of eventbroker remain, and so do its routes and metrics and those of the replica.
+//   - The programs on its pages build with this tree and print the same, also with its own binding and today's library.
+//   - Its case files, Go adapter and JSON report work with today's conform.
+//   - Its pub-sub files, and a cluster's log, snapshots and backup, give the same content and answers.
+//   - Its replica and clients hand over under load to this version, and with ci/released --all to a made-up next level.
+//   - The samples in testdata equal their first committed version. TestFileLevels opens the files with a made-up next
+//     level, and lets the two versions share a file.
+//
+// A release is a commit in releases.txt, even without a tag.
+//
+// # Two releases with the version 0.1.0
+//
+// The commits cb97c13 and 377815b both call themselves 0.1.0. Where they contradict each other, 377815b holds.
+// Otherwise the names, files, cases and adapters of cb97c13 still work. Its users need these steps:
+//
+//   - Copy a closed pub-sub file if you may want to go back, because cb97c13 calls a converted file damaged.
+//   - Read the dead letters of the message broker and of pub-sub by name. All have the fields topic, offset, payload,
+//     attempts and error. In C++, attempts has 64 bits.
+//   - 0 selects the default of max_payload, workers, retain, handler_timeout and block_timeout; it was an error.
+//     Your own broker must accept it, too, or list those cases as known failures.
+//   - Go and C: name the fields of option structs.
+//   - Go: convert between pubsub.Options or pubsub.Status and the types of package engine.
+//   - Go: your own engine.Journal must store Again and Retries of Progress, or be wrapped with engine.MarkLetters.
+//     Otherwise redeliveries are dead letters again after a restart. If you call disk.Journal directly, find the
+//     redeliveries in Progress.Again, and pass that field back to Save.
+//   - C++: workers, handler_timeout and retain are plain values, so write 0 for std::nullopt.
+//   - C++: PubSub::close throws if the file may lack changes. The destructor does not throw.
+//   - Python with -W error: call drain or wait_idle before PubSub.close, which warns about waiting messages.
+//   - CMake: use 3.22 or later. EVENTBROKER_LIBRARY_DIR names a library that is already built. As a subproject,
+//     install it with install(IMPORTED_RUNTIME_ARTIFACTS eventbroker::eventbroker).
+//   - Bazel: for the Python target, name the repository com_github_eventbroker_eventbroker.
+//   - Adapters: add long_integers to the hello, or those cases do not run. The hello may name only known systems and
+//     features, and needs different types for invalid_argument and timed_out.
+//   - The kit: the cases in conformance/kit/runner/retired.txt no longer exist. Remove them from command lines, and write
+//     a new baseline for conform diff. The kit does not read a retired.txt among your own cases.
+package released

@@ -1,0 +1,111 @@
+package released_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// Only these two releases contradict each other. Where they do, the later one holds.
+const overruledRelease, overrulingRelease = "cb97c13", "377815b"
+
+// An api maps each public name to the facts on which a program may rely, such as a signature or a
+// default. A later version may add names and facts.
+type api map[string][]string
+
+func (a api) add(name, fact string) {
+	if !slices.Contains(a[name], fact) {
+		a[name] = append(a[name], fact)
+	}
+}
+
+// parseAPI reads lines that have a name, a tab and a fact.
+func parseAPI(text string) api {
+	a := api{}
+	for line := range strings.Lines(text) {
+		name, fact, _ := strings.Cut(strings.TrimSpace(line), "\t")
+		a.add(name, fact)
+	}
+	return a
+}
+
+// lost returns the facts about a name that the other api lacks.
+func (a api) lost(name string, other api) []string {
+	return slices.DeleteFunc(slices.Clone(a[name]), func(fact string) bool { return slices.Contains(other[name], fact) })
+}
+
+// breaks returns a message for each name that is gone today or has lost a fact. It accepts a lost
+// fact if the overruling release, which may be nil, lacks it too, and has the name as it is today.
+func (a api) breaks(today, overruling api) map[string]string {
+	messages := map[string]string{}
+	for name := range a {
+		lost := a.lost(name, today)
+		overruled := overruling[name] != nil && len(overruling.lost(name, today)) == 0
+		if today[name] == nil {
+			messages[name] = "is gone"
+		} else if len(lost) > 0 && !overruled {
+			messages[name] = fmt.Sprintf("has changed\n  released: %s\n  today:    %s", strings.Join(lost, "; "), strings.Join(today[name], "; "))
+		}
+	}
+	return messages
+}
+
+// compareAPIs compares today's api with that of each release that has the folder.
+func compareAPIs(t *testing.T, folder string, list func(*testing.T, tree) api) {
+	releases := slices.DeleteFunc(releaseTrees(t), func(release tree) bool { return !release.has(folder) })
+	require.NotEmpty(t, releases)
+	apis := map[string]api{}
+	for _, release := range releases {
+		apis[release.name] = list(t, release)
+		require.NotEmpty(t, apis[release.name], release.name)
+	}
+	today := list(t, todaysTree(t))
+	for _, release := range releases {
+		overruling := api{}
+		if release.name == overruledRelease {
+			for name, facts := range apis[overrulingRelease] {
+				overruling[name] = facts
+				overruling[strings.Replace(name, "DeadLetter", "Letter", 1)] = facts // the earlier name of this type
+			}
+		}
+		reportBreaks(t, release, apis[release.name].breaks(today, overruling))
+	}
+}
+
+func reportBreaks(t *testing.T, release tree, breaks map[string]string) {
+	t.Helper()
+	for _, name := range slices.Sorted(maps.Keys(breaks)) {
+		t.Errorf("release %s: %s %s", release.name, name, breaks[name])
+	}
+}
+
+func TestAPI_Breaks(t *testing.T) {
+	released := api{"f": {"a", "b"}}
+	for name, c := range map[string]struct {
+		today, overruling api
+		want              string // the beginning of the message
+	}{
+		"additions":                     {api{"f": {"c", "b", "a"}, "g": {"a"}}, nil, ""},
+		"renamed":                       {api{"g": {"a", "b"}}, nil, "is gone"},
+		"changed":                       {api{"f": {"a", "c"}}, nil, "has changed\n  released: b\n  today:    a; c"},
+		"overruled":                     {api{"f": {"a", "c"}}, api{"f": {"a", "c"}}, ""},
+		"changed after both releases":   {api{"f": {"c"}}, api{"f": {"a", "c"}}, "has changed"},
+		"removed by the later release":  {api{}, api{}, "is gone"},
+		"restored with other arguments": {api{"f": {"a", "c"}}, api{}, "has changed"},
+	} {
+		got := released.breaks(c.today, c.overruling)["f"]
+		assert.True(t, strings.HasPrefix(got, c.want) && (got == "") == (c.want == ""), "%s: %q", name, got)
+	}
+}
+
+func TestInterface_Python(t *testing.T) {
+	t.Parallel()
+	compareAPIs(t, "bindings/python", func(t *testing.T, tr tree) api {
+		return parseAPI(tr.run(t, "env", "EVENTBROKER_PURE=1", "python3", todaysTree(t).path("ci/suites/released/python_api.py")))
+	})
+}

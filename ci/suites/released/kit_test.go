@@ -1,0 +1,223 @@
+package released_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+	"github.com/santhosh-tekuri/jsonschema/v6"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"gopkg.in/yaml.v3"
+)
+
+// A kitRelease says what must hold for the cases and the Go adapter of a release.
+type kitRelease struct {
+	features []string // that the adapter has, but its hello does not name
+	require  string   // for --require
+	ownCases int      // how many of its cases today's adapter passes, at least; the others need null or wide integers
+	floor    int      // how many of today's cases its adapter passes, at least
+
+	// Exceptions, as lines like "CASE mine fail REASON". Each needs an upgrade step in doc.go.
+	ownFailures, adapterFailures string
+}
+
+var kitReleases = map[string]kitRelease{
+	"cb97c13": {require: "event,message,pubsub,assign,threads,batch,redeliver,status", ownCases: 1431, floor: 1005},
+	"377815b": {
+		features: []string{
+			"send", "delete_group", "batch", "next", "wait_idle", "seek", "delete_topic", "describe", "redeliver", "status",
+			"binary", "kafka_limits",
+		},
+		require: "event,message,pubsub,assign,threads,long_integers,block_timeout", ownCases: 1190, floor: 1216,
+	},
+	"a94940a": {
+		require: "event,message,pubsub,assign,threads,long_integers,raw_bytes,send,send_many,create_group,delete_group,batch," +
+			"join_with,next,settle_with,wait_idle,failures,seek,delete_topic,describe,details,inspect,pending,peek,failures_after," +
+			"redeliver,status,binary,kafka_limits,max_bytes,block_timeout,order,delay,not_before,services,close_warning,cancellation,batches",
+		ownCases: 1845, floor: 1845,
+	},
+}
+
+// A kit is today's conform.
+type kit string
+
+func (k kit) run(t *testing.T, args ...string) string {
+	t.Helper()
+	return todaysTree(t).run(t, string(k), args...)
+}
+
+var kitSummary = regexp.MustCompile(`(?m)^ok: (\d+) of \d+ cases passed`)
+
+// passed runs the cases of a tree, and returns how many have passed. Exactly the known failures
+// must fail. Concurrent cases have only ten rounds, because they take most of the time.
+func (k kit) passed(t *testing.T, cases tree, adapter, known string, flags ...string) int {
+	t.Helper()
+	args := append([]string{"run", "--rounds=10", "--cases=" + cases.path("cases"), adapter, "--known-failing", temporaryFile(t, "known.txt", known)}, flags...)
+	summary := kitSummary.FindStringSubmatch(k.run(t, args...))
+	require.NotNil(t, summary)
+	n, err := strconv.Atoi(summary[1])
+	require.NoError(t, err)
+	return n
+}
+
+// kitAdapter returns the flag for an adapter, with more features in its hello. The adapters of
+// 377815b do not name the features of operations.
+func kitAdapter(program string, features []string) string {
+	var more string
+	for _, feature := range features {
+		more += `"` + feature + `",`
+	}
+	return fmt.Sprintf(`--adapter=mine='%s' | { read -r hello; echo "$hello" | sed 's/"features":\[/&%s/'; cat; }`, program, more)
+}
+
+func TestKit(t *testing.T) {
+	releases := releaseTrees(t)
+	t.Setenv("GOGC", "400") // the programs are short-lived, and this saves processor time
+	conform := kit(todaysTree(t).build(t, "conformance/cmd/conform"))
+	today := kitAdapter(todaysTree(t).build(t, "conformance/adapters/go"), surface.OperationFeatures)
+	for _, release := range releases {
+		want, listed := kitReleases[release.name]
+		require.True(t, listed, "add %s to kitReleases", release.name)
+
+		t.Run(release.name+"/cases", func(t *testing.T) {
+			assert.GreaterOrEqual(t, conform.passed(t, release, today, want.ownFailures), want.ownCases)
+			conform.run(t, "lint", release.path("cases"))
+		})
+		t.Run(release.name+"/adapter", func(t *testing.T) {
+			old := kitAdapter(release.build(t, "conformance/adapters/go"), want.features)
+			assert.GreaterOrEqual(t, conform.passed(t, todaysTree(t), old, want.adapterFailures, "--require", want.require), want.floor)
+			conform.run(t, "doctor", old)
+			conform.run(t, "fuzz", old, "--seed=1", "--count=3000")
+			conform.run(t, "check", old, "--seed=1", "--histories=5", "--save", t.TempDir())
+		})
+		t.Run(release.name+"/report", func(t *testing.T) {
+			stored := filepath.Join("ci/suites/released/testdata", release.name, "reports/report.json")
+			args := []string{"run", today, "--json=-"}
+			for _, c := range readStoredReport(t, todaysTree(t).path(stored)).Cases {
+				args = append(args, c.ID)
+			}
+			fresh := temporaryFile(t, "new.json", conform.run(t, args...))
+			assert.Contains(t, conform.run(t, "diff", stored, fresh), "ok: 0 newly failing, 1 mended, 0 gone")
+		})
+	}
+}
+
+// A list of known failures may have any case of a release.
+func TestKit_CasesStayOrAreRetired(t *testing.T) {
+	releases := releaseTrees(t)
+	var ids []string
+	for _, c := range kitCases(t, todaysTree(t)) {
+		ids = append(ids, c.ID)
+	}
+	retired := strings.Fields(todaysTree(t).read(t, "conformance/kit/runner/retired.txt"))
+	for _, id := range retired {
+		assert.False(t, slices.Contains(ids, id), "%s is retired: give the new case another id", id)
+	}
+	for _, release := range releases {
+		for _, c := range kitCases(t, release) {
+			assert.True(t, slices.Contains(ids, c.ID) || slices.Contains(retired, c.ID),
+				"%s of %s is gone: add it to conformance/kit/runner/retired.txt", c.ID, release.name)
+		}
+	}
+}
+
+// kitCorpora maps the name of a tree to its cases, because reading them takes a second.
+var kitCorpora = map[string][]corpus.Case{}
+
+func kitCases(t *testing.T, tr tree) []corpus.Case {
+	if kitCorpora[tr.name] == nil {
+		cases, err := corpus.Load(os.DirFS(tr.path("cases")))
+		require.NoError(t, err)
+		kitCorpora[tr.name] = cases
+	}
+	return kitCorpora[tr.name]
+}
+
+func TestKit_SchemaAcceptsTheCases(t *testing.T) {
+	releases := releaseTrees(t)
+	schema, err := jsonschema.NewCompiler().Compile(todaysTree(t).path("cases/case.schema.json"))
+	require.NoError(t, err)
+	for _, release := range releases {
+		names, err := filepath.Glob(release.path("cases/*/*.yaml"))
+		require.NoError(t, err)
+		require.NotEmpty(t, names)
+		for _, name := range names {
+			data, err := os.ReadFile(name)
+			require.NoError(t, err)
+			if today, _ := os.ReadFile(todaysTree(t).path(strings.TrimPrefix(name, release.root))); bytes.Equal(today, data) {
+				continue // package cases validates it
+			}
+			var file any
+			require.NoError(t, yaml.Unmarshal(data, &file), name)
+			assert.NoError(t, schema.Validate(file), name)
+		}
+	}
+}
+
+// These faulty brokers pass the cases of 377815b, and fail today's.
+func TestKit_FindsMoreFaultsThan377815b(t *testing.T) {
+	releases := releaseTrees(t)
+	before := kitCases(t, releases[slices.IndexFunc(releases, func(tr tree) bool { return tr.name == "377815b" })])
+	all := slices.Concat(faults.ShortLists(16), faults.WrongItems())
+	for _, name := range []string{
+		"message: dead_letters returns only the last 16 items of result",
+		"event: dead_letters returns only the last 16 items of result",
+		"pubsub: dead_letters returns only the last 16 items of result",
+		"assign: range_assign returns only the last 16 items of result",
+		"event: ack_many applies the item before it if the second of positions has a wrong partition",
+	} {
+		i := slices.IndexFunc(all, func(f faults.ListFault) bool { return f.System+": "+f.What == name })
+		require.GreaterOrEqual(t, i, 0, name)
+		detects := func(c corpus.Case) bool { return kitDetects(&c, all[i]) }
+		assert.False(t, slices.ContainsFunc(before, detects), name)
+		assert.True(t, slices.ContainsFunc(kitCases(t, todaysTree(t)), detects), name)
+	}
+}
+
+// kitDetects reports whether the case runs on the faulty broker, and fails.
+func kitDetects(c *corpus.Case, fault faults.ListFault) bool {
+	if c.System != fault.System || !fault.Runs(c) {
+		return false
+	}
+	broker, err := fault.New(c.New, c.Options)
+	return err != nil || slices.ContainsFunc(c.Steps, func(want corpus.Step) bool {
+		got := corpus.Answer(broker, want.Call)
+		return got.Raises != want.Raises || want.Raises == "" && !wire.Equal(got.Returns, want.Returns)
+	})
+}
+
+func readStoredReport(t *testing.T, name string) *report.Document {
+	data, err := os.ReadFile(name)
+	require.NoError(t, err)
+	d, err := report.Read(data)
+	require.NoError(t, err, name)
+	return d
+}
+
+// Each stored report has five results, of which one is a known failure.
+func TestKit_StoredReports(t *testing.T) {
+	for _, commit := range releaseNames(t) {
+		name := filepath.Join("testdata", commit, "reports/report.json")
+		d := readStoredReport(t, name)
+		require.Len(t, d.Cases, 5, name)
+		failed := d.Surfaces[0].Cases[slices.IndexFunc(d.Surfaces[0].Cases, func(r report.Result) bool { return r.Verdict == runner.Fail })]
+		assert.Equal(t, "retry accepts any offset", failed.Known, name)
+		assert.Regexp(t, `^Step 9 .*should return false, but returned true\.$`, failed.Sentence, name)
+
+		require.NoError(t, d.Compare(readStoredReport(t, name)))
+		assert.Equal(t, "0 newly failing, 0 mended, 0 gone", d.Title, name)
+	}
+}

@@ -1,0 +1,51 @@
+package released_test
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// addedSample matches a line of git log --raw: the blob, the path, and the release unless
+// the sample belongs to a level of the file.
+var addedSample = regexp.MustCompile("(?m)^:.* (\\w+) A\t(ci/suites/released/testdata/(?:([0-9a-f]{7})|file-\\d+)/.*)$")
+
+// Every sample is as it was first committed. A release with samples cannot leave releases.txt.
+func TestSamples_Unchanged(t *testing.T) {
+	var listed []string
+	for _, release := range releaseTrees(t) {
+		listed = append(listed, release.name)
+	}
+	today := todaysTree(t)
+	history := today.run(t, "git", "-c", "core.quotePath=false", "log", "--raw", "--no-abbrev", "--no-renames",
+		"--full-history", "--topo-order", "--diff-filter=A", "--format=", "--", "ci/suites/released/testdata")
+	first := map[string]string{} // path => blob
+	sampled := map[string]bool{}
+	for _, added := range addedSample.FindAllStringSubmatch(history, -1) { // newest first
+		first[added[2]], sampled[added[3]] = added[1], true
+	}
+	delete(sampled, "")
+	assert.ElementsMatch(t, listed, slices.Collect(maps.Keys(sampled)),
+		"list A has the releases in releases.txt, list B the releases with committed samples")
+
+	var present []string
+	for _, path := range slices.Sorted(maps.Keys(first)) {
+		if today.has(path) {
+			present = append(present, path)
+		} else {
+			t.Errorf("the sample %s is gone. Restore it: git show %s > %[1]s", path, first[path])
+		}
+	}
+	blobs := strings.Fields(today.run(t, "git", append([]string{"hash-object", "--"}, present...)...))
+	require.Len(t, blobs, len(present))
+	for i, path := range present {
+		if blobs[i] != first[path] {
+			t.Errorf("the sample %s has changed. Restore it: git show %s > %[1]s", path, first[path])
+		}
+	}
+}

@@ -1,0 +1,118 @@
+package adaptertest
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
+)
+
+// faithful answers like the reference model.
+func faithful(r request) string { return line(r.respond()) }
+
+func (r request) respond() map[string]any {
+	m, err := r.model()
+	if err != nil {
+		return map[string]any{"id": r.ID, "new": failure(err), "results": []any{}}
+	}
+	threads := []any{}
+	for _, calls := range r.lists() {
+		results := []any{}
+		for _, call := range calls {
+			results = append(results, carryOut(m, decode(call).([]any)))
+		}
+		threads = append(threads, results)
+	}
+	return map[string]any{"id": r.ID, "results": threads}
+}
+
+// lists returns the lists of calls in the order of their results.
+func (r request) lists() [][]json.RawMessage {
+	if r.Before == nil {
+		return r.Threads
+	}
+	return append([][]json.RawMessage{r.Before}, r.Threads...)
+}
+
+// concurrent answers like the model, and claims that many calls overlapped. A call begins
+// every 10 ns. The last call of a thread takes this many nanoseconds, the others 10.
+func concurrent(last int64) func(request) string {
+	return func(r request) string {
+		response, now := r.respond(), int64(0)
+		for _, thread := range response["results"].([]any) {
+			for i, result := range thread.([]any) {
+				end := now + 10
+				if i == len(thread.([]any))-1 {
+					end = now + last
+				}
+				result.(map[string]any)["at"] = []any{now, end}
+				now += 10
+			}
+		}
+		response["overlap"] = int64(1000)
+		return line(response)
+	}
+}
+
+// timed answers like the model, and gives these times to each recorded call.
+func timed(at string) func(request) string {
+	return func(r request) string {
+		if !r.Record {
+			return faithful(r)
+		}
+		return strings.ReplaceAll(faithful(r), `{"ok":`, `{"at":`+at+`,"ok":`)
+	}
+}
+
+// model makes the broker of the model.
+func (r request) model() (model.System, error) {
+	arguments := decode(r.New).([]any)
+	if n := len(arguments) - 1; n >= 0 {
+		if options, ok := arguments[n].(map[string]any); ok {
+			return model.New(r.System, arguments[:n], options)
+		}
+	}
+	return model.New(r.System, arguments, nil)
+}
+
+func carryOut(m model.System, call []any) map[string]any {
+	value, err := m.Call(call[0].(string), call[1:])
+	if err != nil {
+		return failure(err)
+	}
+	return map[string]any{"ok": value}
+}
+
+func failure(err error) map[string]any {
+	name := "StubMisuse"
+	var invalid *model.InvalidArgument
+	var late *model.TimedOut
+	var room *model.NoRoom
+	switch {
+	case errors.As(err, &invalid):
+		name = Error
+	case errors.As(err, &late):
+		name = "StubTimeout"
+	case errors.As(err, &room):
+		name = "StubFull"
+	}
+	return map[string]any{"error": name, "message": err.Error()}
+}
+
+func decode(data []byte) any {
+	value, err := wire.Decode(data)
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func line(value any) string {
+	data, err := wire.Encode(value)
+	if err != nil {
+		panic(err)
+	}
+	return string(data) + "\n"
+}

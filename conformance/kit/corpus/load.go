@@ -1,0 +1,117 @@
+package corpus
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/eventbroker/eventbroker/broker/textfile"
+)
+
+// Load reads the cases of all files *.yaml and *.yml in a folder tree, in the order of the
+// files' names, and adds those with wrong arguments. It passes over hidden files and folders, and
+// editors' backups. Any other file with a similar name, such as a.yaml.txt, is an error, because its
+// cases would be missed. So is a corpus without cases. The error joins a [*Problem] for each mistake.
+func Load(fsys fs.FS) ([]Case, error) {
+	var cases []Case
+	var problems []error
+	err := fs.WalkDir(fsys, ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case name != "." && isLeftover(entry.Name()):
+			if entry.IsDir() {
+				return fs.SkipDir
+			}
+			return nil
+		case !utf8.ValidString(name) && (entry.IsDir() || looksLikeCases(name)): // an fs.FS cannot open it
+			return &Problem{name, 0, "the name is not UTF-8: rename it"}
+		}
+		found, err := loadEntry(fsys, name, entry)
+		cases = append(cases, found...)
+		problems = append(problems, err)
+		return nil
+	})
+	cases = withWrongArguments(cases)
+	problems = append(problems, err, checkIDs(cases))
+	if err := errors.Join(problems...); err != nil {
+		return nil, err
+	}
+	if len(cases) == 0 {
+		return nil, errors.New("the corpus has no cases in files *.yaml or *.yml")
+	}
+	return cases, nil
+}
+
+// readFile reads a regular file of limited size. Reading a pipe could block, and
+// reading a device might never end.
+func readFile(fsys fs.FS, name string) ([]byte, error) {
+	switch info, err := fs.Stat(fsys, name); {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, &Problem{name, 0, "not a regular file"}
+	}
+	file, err := fsys.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }() // it was only read
+	data, err := textfile.Read(file, maxFile)
+	if err != nil {
+		return nil, &Problem{name, 0, err.Error()}
+	}
+	return data, nil
+}
+
+func loadEntry(fsys fs.FS, name string, entry fs.DirEntry) ([]Case, error) {
+	if entry.Type()&fs.ModeSymlink != 0 {
+		if info, err := fs.Stat(fsys, name); err != nil || info.IsDir() {
+			return nil, &Problem{name, 0, "a symbolic link that leads to no file is not followed"}
+		}
+	}
+	switch {
+	case entry.IsDir() || !looksLikeCases(name):
+		return nil, nil
+	case !caseFile.MatchString(name):
+		return nil, &Problem{name, 0, "not read as cases: their files end in .yaml or .yml; rename or remove it"}
+	}
+	return ReadFile(fsys, name)
+}
+
+// looksLikeCases also accepts orders.yaml.txt.
+func looksLikeCases(name string) bool {
+	base := strings.ToLower(path.Base(name))
+	return strings.Contains(base, ".yaml") || strings.Contains(base, ".yml")
+}
+
+var (
+	caseFile = regexp.MustCompile(`(?i)\.ya?ml$`)
+
+	// backup matches the end of what editors, merge tools and downloads leave beside a file.
+	backup = regexp.MustCompile(`(?i)\.ya?ml(~|#|\.~\d+~|\.(bak|backup|old|orig|rej|save|sw[a-p]|te?mp)(\.?\d+)?|___jb_\w+|:Zone\.Identifier)$`)
+)
+
+// IsCaseFile reports whether [Load] reads a file with this base name.
+func IsCaseFile(base string) bool { return caseFile.MatchString(base) && !isLeftover(base) }
+
+// isLeftover reports whether a file or folder is hidden or a backup.
+func isLeftover(base string) bool { return strings.HasPrefix(base, ".") || backup.MatchString(base) }
+
+// checkIDs refuses an id that two cases have.
+func checkIDs(cases []Case) error {
+	var problems []error
+	first := map[string]Case{} // id => its first use
+	for _, c := range cases {
+		if other, ok := first[c.ID]; ok {
+			problems = append(problems, &Problem{c.File, c.Line, fmt.Sprintf("id %s is used before, %s:%d", c.ID, other.File, other.Line)})
+			continue
+		}
+		first[c.ID] = c
+	}
+	return errors.Join(problems...)
+}

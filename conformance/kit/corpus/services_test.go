@@ -1,0 +1,36 @@
+package corpus_test
+
+import (
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/stretchr/testify/assert"
+)
+
+func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
+	for step, needs := range map[string][]string{
+		`{call: [log, 1], returns: [service ended]}`:                           {"services"},
+		`{call: [log, 1], returns: ["records were not handled: 2"]}`:           {"services", "close_warning"},
+		`{call: [start, [topics]], returns: null}`:                             {"describe", "services"},
+		`{call: [serve, s, t, g, [{do: [[cancelled]]}]], returns: null}`:       {"services", "cancellation"},
+		`{call: [serve, s, t, g, [{ret: throw_if_cancelled}]], returns: null}`: {"services", "cancellation"},
+	} {
+		c := read(t, withStep("event", step))
+		assert.Equal(t, needs, c.Needs, step)
+		assert.False(t, c.IsModelled(), step)
+	}
+}
+
+func TestLoad_RefusesMistakesAboutServices(t *testing.T) {
+	for rest, problem := range map[string]string{
+		`steps: [{call: [notes, a, 1], returns: [[stop, true]]}]`:                "list expected",
+		`steps: [{call: [notes, a, 1], returns: [[halt, true]]}]`:                "event has no operation halt",
+		`steps: [{call: [notes, a, 1], returns: [[stop]]}]`:                      "note expected",
+		`steps: [{call: [notes, a, 1], returns: [[stop, {raises: late}]]}]`:      "there is no kind of error late",
+		`steps: [{call: [start, [backup, copy]], returns: null}]`:                "backup cannot be part of another step",
+		`threads: [[[close]], [[create, t, 1]]], rounds: 1, check: linearizable`: "may only call operations of the reference model",
+	} {
+		_, err := corpus.Load(files("a.yaml", `{system: event, cases: [{id: a, spec: [SV-01], why: b, new: [2], `+rest+`}]}`))
+		assert.ErrorContains(t, err, problem, rest)
+	}
+}

@@ -1,0 +1,235 @@
+package history_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func TestGenerate_SameSeedSameScript(t *testing.T) {
+	for _, system := range history.Systems {
+		a, err := history.Generate(system, 7, 8, 25)
+		require.NoError(t, err)
+		b, err := history.Generate(system, 7, 8, 25)
+		require.NoError(t, err)
+		assert.Equal(t, a, b)
+		assert.Len(t, a.Threads, 8)
+		for _, calls := range a.Threads {
+			assert.Len(t, calls, 25)
+		}
+		other, err := history.Generate(system, 8, 8, 25)
+		require.NoError(t, err)
+		assert.NotEqual(t, a, other)
+	}
+	_, err := history.Generate("assign", 1, 2, 2)
+	assert.ErrorContains(t, err, "no histories")
+}
+
+// Threads often create the same topic, and do so many times in a history.
+func TestGenerate_ManyBeginnings(t *testing.T) {
+	for system, create := range map[string]string{"event": "create", "message": "create_topic"} {
+		most := 0
+		for seed := range uint64(100) {
+			s, err := history.Generate(system, seed, 8, 25)
+			require.NoError(t, err)
+			makers := map[any]int{} // of each topic
+			for _, calls := range s.Threads {
+				for _, c := range calls {
+					if c.Op == create {
+						makers[c.Args[0]]++
+					}
+				}
+			}
+			maps.DeleteFunc(makers, func(_ any, n int) bool { return n < 2 })
+			most = max(most, len(makers))
+		}
+		assert.GreaterOrEqual(t, most, 5, system)
+	}
+}
+
+// The model performs the calls one after the other in a random order. That is
+// linearizable, also if calls seem to take longer than they did.
+func TestJudge_AcceptsWhatTheModelDoes(t *testing.T) {
+	reached := map[string]bool{}
+	for _, system := range history.Systems {
+		for seed := range uint64(60) {
+			h := simulate(t, system, seed, reached)
+			j, err := history.Judge(h, ample)
+			require.NoError(t, err)
+			require.Equal(t, history.Linearizable, j.Verdict, "%s, seed %d: %s", system, seed, j.Anomaly)
+		}
+	}
+	for _, op := range []string{
+		"ack", "retry", "nack", "leave", "create", "create_topic", "publish_many", "ack_many", "cancel",
+	} {
+		assert.True(t, reached[op], "%s was never true", op)
+	}
+}
+
+// A surface without batches makes single calls instead.
+func TestScript_ForASurfaceWithoutBatches(t *testing.T) {
+	batches := 0
+	for seed := range uint64(20) {
+		s, err := history.Generate("event", seed, 8, 25)
+		require.NoError(t, err)
+		single := s.For(nil)
+		batches += countBatches(s)
+		assert.Zero(t, countBatches(single))
+		assert.GreaterOrEqual(t, len(slices.Concat(single.Threads...)), countBatches(s))
+	}
+	assert.Positive(t, batches)
+}
+
+func TestScript_ForASurfaceWithoutRulesAndOptions(t *testing.T) {
+	var with, without string
+	for seed := range uint64(60) {
+		s, err := history.Generate("event", seed, 4, 25)
+		require.NoError(t, err)
+		with += fmt.Sprint(s.For([]string{surface.Next, surface.JoinWith, surface.MaxBytes, "send", surface.Order, surface.NotBefore}))
+		without += fmt.Sprint(s.For([]string{surface.Next, "send", "create_group"}))
+		assert.NotContains(t, fmt.Sprint(s.For([]string{surface.JoinWith})), surface.Order)
+	}
+	for _, word := range []string{"join_with", "fail", "max_bytes", "order", "not_before"} {
+		assert.Contains(t, with, word)
+		assert.NotContains(t, without, word)
+	}
+}
+
+// The records of a batch keep their ids only with the feature batch_options.
+func TestScript_ForASurfaceWithoutIDs(t *testing.T) {
+	record := map[string]any{"payload": "a", "time": int64(0), "id": "x"}
+	s := history.Script{System: "event", Threads: [][]corpus.Call{{
+		{Op: "send", Args: []any{"t", "a", map[string]any{"time": int64(0), "id": "x"}}},
+		{Op: "send_many", Args: []any{"t", []any{record}, map[string]any{"timeout": int64(0)}}},
+		{Op: "cancel", Args: []any{"t", "x"}},
+	}}}
+	features := []string{"send", surface.SendMany}
+	for ids, next := range []string{surface.ID, surface.BatchOptions, surface.Cancel, ""} {
+		assert.Equal(t, ids, strings.Count(fmt.Sprint(s.For(features).Threads), "x"), features)
+		features = append(features, next)
+	}
+}
+
+// The results of some histories depend on each of these rules, so a broker that breaks it is found.
+func TestGenerate_ReachesRareRules(t *testing.T) {
+	var histories []history.History
+	reached := map[string]bool{}
+	for seed := range uint64(400) {
+		histories = append(histories, simulate(t, "event", seed, reached))
+	}
+	for _, op := range []string{"pause", "resume", "is_paused", "retry_record_now", "retain", "create_group_at"} {
+		assert.True(t, reached[op], "%s was never true", op)
+	}
+	for name, change := range map[string]func(*model.EventRules){
+		"hand-over": func(r *model.EventRules) {
+			r.GoesOn = func(*model.EventGroup, model.EventCursor, string) bool { return false }
+		},
+		"deadline": func(r *model.EventRules) {
+			correct := r.Deadline
+			r.Deadline = func(g *model.EventGroup, c model.EventCursor) int64 { return correct(g, c) + 1 }
+		},
+		"jitter":    func(r *model.EventRules) { r.Jittered = func(rest, _ int64) int64 { return rest } },
+		"max_bytes": func(r *model.EventRules) { r.Stored = func(*model.Event) int64 { return 0 } },
+		"id window": func(r *model.EventRules) { r.Remembers = (*model.EventTopic).Kept },
+		"kept id": func(r *model.EventRules) {
+			r.Remembers = func(t *model.EventTopic, id string) (model.EventReceipt, bool) {
+				receipt, recent := t.RecentIDs[id]
+				return receipt, recent
+			}
+		},
+		"order of dropping": func(r *model.EventRules) {
+			r.Droppable = func(t *model.EventTopic) (int, bool) {
+				for _, p := range slices.Backward(t.Entered) {
+					if !t.Needs(p) {
+						return p, true
+					}
+				}
+				return 0, false
+			}
+		},
+		"start": func(r *model.EventRules) {
+			correct := r.StartOffset
+			r.StartOffset = func(log *model.EventPartition, start int64) int64 {
+				return correct(&model.EventPartition{Retained: log.Retained, Next: log.Next}, start)
+			}
+		},
+		"reason": func(r *model.EventRules) { r.Reason = func(string) string { return "" } },
+	} {
+		rules, found := model.CorrectEventRules(), 0
+		change(&rules)
+		for _, h := range histories {
+			m, err := model.NewEventWith(rules, h.New, h.Options)
+			require.NoError(t, err)
+			if slices.ContainsFunc(h.Ops, func(op history.Op) bool {
+				value, _ := m.Call(op.Call.Op, op.Call.Args)
+				return !wire.Equal(value, op.Value)
+			}) {
+				found++
+			}
+		}
+		assert.Positive(t, found, name)
+		t.Logf("%s: %d of %d histories", name, found, len(histories))
+	}
+}
+
+func countBatches(s history.Script) (n int) {
+	event, _ := surface.FindSystem("event")
+	for _, call := range slices.Concat(s.Threads...) {
+		if op, _ := event.Find(call.Op); op.Feature == surface.Batch {
+			n++
+		}
+	}
+	return n
+}
+
+func simulate(t *testing.T, system string, seed uint64, reached map[string]bool) history.History {
+	s, err := history.Generate(system, seed, 4, 20)
+	require.NoError(t, err)
+	m, err := model.New(system, s.New, s.Options)
+	require.NoError(t, err)
+	random := rand.New(rand.NewPCG(seed, 1))
+	h := history.History{System: system, New: s.New, Options: s.Options}
+	now := int64(0)
+	last := map[int]int64{} // thread => return of its last call
+	perform := func(thread int, op history.Op) {
+		now += 10
+		op.Thread = thread
+		op.Value, err = m.Call(op.Call.Op, op.Call.Args)
+		if err != nil {
+			op.Error = corpus.KindOf(err)
+			require.Contains(t, surface.Kinds, op.Error)
+		}
+		many, _ := op.Value.([]any)
+		reached[op.Call.Op] = reached[op.Call.Op] || op.Value == true || slices.Contains(many, any(true)) || slices.Contains(many, any(int64(1)))
+		op.From, op.To = max(last[thread]+1, now-random.Int64N(60)), now+random.Int64N(9)
+		last[thread] = op.To
+		h.Ops = append(h.Ops, op)
+	}
+	for _, call := range s.Before {
+		perform(0, history.Op{Call: call})
+	}
+	for thread := range s.Threads {
+		last[thread+1] = last[0]
+	}
+	for slices.ContainsFunc(s.Threads, func(left []corpus.Call) bool { return len(left) > 0 }) {
+		if i := random.IntN(len(s.Threads)); len(s.Threads[i]) > 0 {
+			perform(i+1, history.Op{Call: s.Threads[i][0]})
+			s.Threads[i] = s.Threads[i][1:]
+		}
+	}
+	return h
+}

@@ -1,0 +1,137 @@
+package report
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+)
+
+// A Diff says what changed since an older report.
+type Diff struct {
+	Old     Origin   `json:"old"`
+	Title   string   `json:"title" jsonschema:"The title of the new report alone."`
+	Changes []Change `json:"changes,omitempty"`
+}
+
+// A Change is a result that differs between two reports.
+type Change struct {
+	Name
+	Surface  string `json:"surface"`
+	Kind     Kind   `json:"kind"`
+	Sentence string `json:"sentence" jsonschema:"The new failure, the mended failure, or why the result is gone."`
+}
+
+// A Kind says how a result changed.
+type Kind string
+
+// Kinds of changes.
+const (
+	NewlyFailing Kind = "newly failing" // also a new case, and a failure that became a crash or a timeout
+	Gone         Kind = "gone"          // the case was judged, and is not any more
+	Mended       Kind = "mended"
+)
+
+// Kinds lists the kinds of changes, the worst first.
+var Kinds = []Kind{NewlyFailing, Gone, Mended}
+
+// Compare adds the changes since an older report, and sets the title and the exit code for them.
+func (d *Document) Compare(old *Document) error {
+	if !slices.ContainsFunc(old.Surfaces, func(s Surface) bool { return d.hasSurface(s.Name) }) {
+		return errors.New("the reports have no surface in common: use the same NAME in --adapter NAME=COMMAND")
+	}
+	d.Diff, d.Exit = &Diff{Old: old.Origin}, runner.ExitOK
+	d.Diff.Title, d.Tone = d.title()
+	if slices.ContainsFunc(d.Surfaces, Surface.lacksResults) {
+		d.Exit = runner.ExitIncomplete
+	}
+	before, after := old.resultsByKey(), d.resultsByKey()
+	isWorse := func(k key) bool {
+		was, now := before[k], after[k]
+		return now.Verdict.Failed() && !was.Verdict.Failed() || now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
+	}
+	add := func(k key, kind Kind, sentence string) {
+		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})
+	}
+	for k, was := range old.results() {
+		switch now := after[k]; {
+		case was.Verdict.Judged() && !now.Verdict.Judged():
+			add(k, Gone, cmp.Or(now.Sentence, "Not in the new report."))
+			d.Exit = runner.ExitIncomplete
+		case was.Verdict.Failed() && now.Verdict == runner.Pass:
+			add(k, Mended, "Before: "+was.Sentence)
+		}
+	}
+	newlyKnown := 0
+	for k, now := range d.results() {
+		switch {
+		case isWorse(k) && now.red():
+			add(k, NewlyFailing, now.Sentence)
+			d.Exit = runner.ExitFailed
+		case isWorse(k):
+			add(k, NewlyFailing, now.Sentence+" Known: "+now.Known)
+			newlyKnown++
+		}
+	}
+	if slices.ContainsFunc(d.Surfaces, Surface.isBroken) {
+		d.Exit = runner.ExitBroken
+	}
+	d.Groups, d.Clue = nil, ""
+	d.addGroups(isWorse)
+	d.addGroups(anyResult)
+	d.sortByRank(d.Diff.Changes)
+	d.Title = fmt.Sprintf("%d newly failing, %d mended, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Mended)), len(d.Diff.of(Gone)))
+	if newlyKnown > 0 {
+		d.Title += "; " + plural(newlyKnown, "new failure is known", "new failures are known")
+	}
+	d.Summary = exitWord(d.Exit) + ": " + d.Title + ". Now: " + d.Diff.Title
+	if d.Exit == runner.ExitIncomplete || d.Exit == runner.ExitOK && d.Tone == Bad {
+		d.Tone = Warning
+	}
+	return nil
+}
+
+// lacksResults reports whether a case has no result, or no case was judged.
+func (s Surface) lacksResults() bool {
+	t := tallyOf(s)
+	return t.judged == 0 || t.verdicts[runner.Incomplete] > 0
+}
+
+func (d *Document) hasSurface(name string) bool {
+	return slices.ContainsFunc(d.Surfaces, func(s Surface) bool { return s.Name == name })
+}
+
+func (d *Document) resultsByKey() map[key]Result {
+	results := map[key]Result{}
+	for k, r := range d.results() {
+		results[k] = *r
+	}
+	return results
+}
+
+func (d *Diff) of(kind Kind) []Change {
+	return only(d.Changes, func(c Change) bool { return c.Kind == kind })
+}
+
+// WriteChanges writes the result of [Document.Compare] as text.
+func (d *Document) WriteChanges(w io.Writer) error {
+	var b strings.Builder
+	for _, kind := range Kinds {
+		for _, c := range d.Diff.of(kind) {
+			fmt.Fprintf(&b, "%s  %s\n  %s\n", strings.ToUpper(string(kind)), key{c.Surface, c.Name}, textfile.Printable(c.Sentence))
+		}
+	}
+	for _, s := range only(d.Surfaces, Surface.isBroken) {
+		fmt.Fprintf(&b, "BROKEN adapter of %s\n", textfile.Printable(s.Name+": "+s.Broken))
+	}
+	if b.Len() > 0 {
+		b.WriteByte('\n')
+	}
+	_, err := fmt.Fprintf(w, "%s%s\n", &b, d.Summary)
+	return err
+}

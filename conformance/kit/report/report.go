@@ -1,0 +1,145 @@
+// Package report writes the results of a run: as text, as JUnit XML, and as a [Document],
+// from which it makes JSON, a page, a summary in Markdown and a badge.
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+)
+
+// A Run has the results to report.
+type Run struct {
+	Reports []runner.Report
+	Stale   []runner.Stale
+	Retired []runner.Stale // known failures whose case no longer exists
+	Exit    int
+	Seed    *uint64 // of the shuffle; nil if the cases ran in order
+
+	CountRounds bool // the last line also has the rounds of the concurrent cases
+
+	// These functions help after a case has failed on a surface.
+	Again          func(surface string, c *corpus.Case) string   // the command that runs the case again
+	ProgramCommand func(surface string, c *corpus.Case) string   // the command that prints it as a program; may be nil
+	Program        func(surface string, o runner.Outcome) string // a program itself; for documents with sequential cases
+
+	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
+}
+
+func (run Run) next(surface string, c *corpus.Case) Next {
+	next := Next{Again: run.Again(surface, c)}
+	if run.ProgramCommand != nil {
+		next.Program = run.ProgramCommand(surface, c)
+	}
+	return next
+}
+
+// inFull is how many failures of a surface are shown with all details, each of another
+// clause. The others get one line each.
+const inFull = 10
+
+// Text writes the failures, a matrix of surfaces and systems, and one line about the
+// whole run. If verbose, it also writes a line for every other case.
+func Text(w io.Writer, run Run, verbose bool) error {
+	var b strings.Builder
+	for _, r := range run.Reports {
+		writeReport(&b, run, r, verbose)
+	}
+	for _, s := range run.Stale {
+		fmt.Fprintf(&b, "STALE  list of known failures, %s\n", s)
+	}
+	for _, s := range run.Retired {
+		fmt.Fprintf(&b, "WARNING  list of known failures, %s\n", s)
+	}
+	if said := b.String(); said != "" && !strings.HasSuffix(said, "\n\n") {
+		b.WriteByte('\n')
+	}
+	failed := func(r runner.Report) bool { return r.Count(runner.Outcome.Red) > 0 }
+	if run.Show != "" && slices.ContainsFunc(run.Reports, failed) {
+		fmt.Fprintf(&b, "to see a whole case: %s CASE\n\n", run.Show)
+	}
+	writeMatrix(&b, run.Reports)
+	fmt.Fprintf(&b, "\n%s\n", Sum(run))
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
+	for _, o := range r.Outcomes {
+		if !o.Red() && (verbose || o.Verdict == runner.Incomplete && o.Histories != nil) {
+			fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
+		}
+	}
+	var failures []failure
+	outcomes := map[Name]runner.Outcome{}
+	for _, o := range only(r.Outcomes, runner.Outcome.Red) {
+		failures = append(failures, weigh(new(factsOf(o.Case)), length(o), o.Illegal != nil))
+		outcomes[nameOf(o.Case)] = o
+	}
+	for i, group := range groupFailures(failures) {
+		full := 0
+		if verbose {
+			full = len(group.Cases)
+		} else if i < inFull {
+			full = 1
+		}
+		writeGroup(b, run, r.Surface, group, outcomes, full)
+	}
+	if r.GaveUp {
+		fmt.Fprintf(b, "GAVE UP on %s after %d timeouts in a row: %s\n",
+			r.Surface, runner.Patience, plural(r.Count(incomplete), "case", "cases")+" did not run")
+	}
+	if r.Broken != nil {
+		fmt.Fprintf(b, "BROKEN adapter of %s: %v\n%s", r.Surface, r.Broken, Stderr(r.Stderr))
+	}
+}
+
+// writeGroup writes failures of one clause: the first ones in full, and a line for each of
+// the others.
+func writeGroup(b *strings.Builder, run Run, surface string, g Group, outcomes map[Name]runner.Outcome, full int) {
+	if len(g.Cases) > 1 && full > 0 {
+		fmt.Fprintf(b, "%s: %d failures\n\n", g.Clause, len(g.Cases))
+	}
+	for _, name := range g.Cases[:full] {
+		b.WriteString(Failure(surface, outcomes[name], run.next(surface, outcomes[name].Case)))
+	}
+	for _, name := range g.Cases[full:] {
+		fmt.Fprintf(b, "%s\n", headline(surface, outcomes[name]))
+	}
+	if full > 0 && full < len(g.Cases) {
+		b.WriteByte('\n')
+	}
+}
+
+func headline(surface string, o runner.Outcome) string {
+	return fmt.Sprintf("%s  %s/%s on %s", strings.ToUpper(string(o.Verdict)), o.Case.System, o.Case.ID, surface)
+}
+
+// reason returns the reason of an outcome that is not shown in detail.
+func reason(o runner.Outcome) string {
+	switch {
+	case o.Known != nil:
+		return " (known: " + textfile.Printable(o.Known.Reason) + ")"
+	case o.Detail != "":
+		return " (" + textfile.Printable(o.Detail) + ")"
+	}
+	return ""
+}
+
+func incomplete(o runner.Outcome) bool    { return o.Verdict == runner.Incomplete }
+func passed(o runner.Outcome) bool        { return o.Verdict == runner.Pass }
+func judged(o runner.Outcome) bool        { return o.Verdict.Judged() }
+func notApplicable(o runner.Outcome) bool { return o.Verdict == runner.NotApplicable }
+func known(o runner.Outcome) bool         { return o.Known != nil && o.Known.Verdict == o.Verdict }
+
+func plural(n int, one, many string) string {
+	if n == 1 {
+		return "1 " + one
+	}
+	return fmt.Sprintf("%d %s", n, many)
+}

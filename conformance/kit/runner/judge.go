@@ -1,0 +1,66 @@
+package runner
+
+import (
+	"cmp"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
+)
+
+// Constructor stands for the constructor where a step is expected.
+const Constructor = -1
+
+// A Divergence is the first result that differs from the case.
+type Divergence struct {
+	Step int // index of the step, or Constructor
+	Want adapter.Result
+	Got  adapter.Result
+}
+
+// Judge compares the results of a sequential case, and returns nil if they are as
+// expected. errors maps a kind of error to the native type.
+func Judge(c *corpus.Case, r adapter.Response, errors map[string]string) *Divergence {
+	want, got := adapter.Result{Error: native(c.NewRaises, errors)}, adapter.Result{}
+	if r.New != nil {
+		got = *r.New
+	}
+	if want.Error != got.Error {
+		return &Divergence{Constructor, want, got}
+	}
+	if got.Error != "" {
+		return nil
+	}
+	system, _ := surface.FindSystem(c.System)
+	for i, step := range c.Steps {
+		want := adapter.Result{Value: step.Returns, Error: native(step.Raises, errors)}
+		got := r.Results[0][i]
+		if step.HasShortForm() {
+			got.Value = corpus.ShortForm(step.Call.Op, got.Value)
+		}
+		if op, _ := system.FindAny(step.Call.Op); got.Error == "" {
+			got.Value = inFormOfCase(op, got.Value, want.Value, errors)
+		}
+		if !same(want, got) {
+			return &Divergence{i, want, got}
+		}
+	}
+	return nil
+}
+
+// native returns the native type for a kind of error, or the kind itself if there is
+// none. For no kind it returns "", even if a hello declares a type for "".
+func native(kind string, errors map[string]string) string {
+	if kind == "" {
+		return ""
+	}
+	return cmp.Or(errors[kind], kind)
+}
+
+func same(want, got adapter.Result) bool {
+	if want.Error != "" || got.Error != "" {
+		return want.Error == got.Error
+	}
+	return wire.Equal(want.Value, got.Value)
+}

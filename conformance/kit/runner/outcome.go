@@ -1,0 +1,78 @@
+package runner
+
+import (
+	"time"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+)
+
+// A Verdict is the result of one case on one surface.
+type Verdict string
+
+// Verdicts.
+const (
+	Pass          Verdict = "pass"
+	Fail          Verdict = "fail"
+	Crash         Verdict = "crash"
+	Timeout       Verdict = "timeout"
+	NotApplicable Verdict = "not applicable" // the surface lacks something that the case needs
+	Incomplete    Verdict = "incomplete"     // there is no result
+)
+
+// Verdicts lists the verdicts in the order of reports.
+var Verdicts = []Verdict{Pass, Fail, Crash, Timeout, Incomplete, NotApplicable}
+
+// Failed reports whether the surface has a fault.
+func (v Verdict) Failed() bool { return v == Fail || v == Crash || v == Timeout }
+
+// Judged reports whether the case ran and has a result.
+func (v Verdict) Judged() bool { return v == Pass || v.Failed() }
+
+// An Outcome describes the result of one case on one surface.
+type Outcome struct {
+	Case       *corpus.Case
+	Verdict    Verdict
+	Divergence *Divergence // nil unless the case failed
+	Fatal      *int        // index of the step that crashed or hung, or Constructor; nil if unknown
+	Detail     string      // the reason of other verdicts
+	Stderr     string      // the end of the adapter's standard error, if the case ran and did not pass
+	Took       time.Duration
+	Known      *Known // the entry in the list of known failures, even if it is wrong
+
+	Histories *Tally   // for a concurrent case
+	Illegal   *Illegal // the history that failed
+}
+
+// Red reports whether the case failed and is not in the list of known failures.
+func (o Outcome) Red() bool { return o.Verdict.Failed() && o.Known == nil }
+
+// WrongStep returns the index of the step that failed, crashed or hung, or [Constructor]. It returns
+// nil if the step is unknown.
+func (o Outcome) WrongStep() *int {
+	if o.Divergence != nil {
+		return &o.Divergence.Step
+	}
+	return o.Fatal
+}
+
+// A Report has the results of all cases on one surface.
+type Report struct {
+	Surface  string
+	Hello    adapter.Hello
+	Outcomes []Outcome // in the order of the cases
+	Broken   error     // why the adapter could not be started, or how it broke the protocol
+	Stderr   string    // the end of its standard error, if Broken
+	GaveUp   bool      // after Patience timeouts in a row
+}
+
+// Count counts outcomes.
+func (r Report) Count(so func(Outcome) bool) int {
+	n := 0
+	for _, o := range r.Outcomes {
+		if so(o) {
+			n++
+		}
+	}
+	return n
+}

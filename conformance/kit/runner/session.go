@@ -1,0 +1,189 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
+)
+
+// Patience is how many timeouts in a row end the run of a surface.
+const Patience = 3
+
+// A Session runs one case after the other on one surface. It must be closed, and
+// belongs to one goroutine.
+type Session struct {
+	Report Report // without outcomes, which the caller collects
+
+	surface  Surface
+	adapter  Adapter // nil if none is running
+	asked    int64   // number of requests so far, and the id of the last one
+	timeouts int     // in a row
+
+	script func(*corpus.Case, int) history.Script // see Options
+	rounds func(*corpus.Case) int                 // returns this surface's share of the rounds; nil means all
+}
+
+// Open starts the adapter, so that one that cannot be started is noticed even without
+// cases.
+func Open(ctx context.Context, s Surface) *Session {
+	session := &Session{surface: s, Report: Report{Surface: s.Name}}
+	session.start(ctx)
+	if !session.Over() {
+		session.probe(ctx)
+	}
+	return session
+}
+
+// Over reports whether no more cases can run.
+func (s *Session) Over() bool { return s.Report.Broken != nil || s.Report.GaveUp }
+
+// start starts an adapter. An error here belongs to the surface, not to a case.
+func (s *Session) start(ctx context.Context) {
+	a, err := s.surface.Start(ctx)
+	if err != nil {
+		s.Report.Broken = err
+		if broke := (*adapter.Break)(nil); errors.As(err, &broke) {
+			s.Report.Stderr = broke.Stderr
+		}
+		return
+	}
+	s.adapter = a
+	s.readHello()
+}
+
+// readHello adds the features that the hello need not name, and checks the result.
+func (s *Session) readHello() {
+	hello := s.adapter.Hello()
+	hello.ShortForm = hello.ShortForm || s.Report.Hello.ShortForm // only the first adapter is probed
+	unnamed := hello.Implied()
+	if s.surface.Own != nil {
+		hello.ShortForm, unnamed = false, nil
+	}
+	hello.Features = slices.Concat(hello.Features, slices.DeleteFunc(slices.Clone(unnamed), hello.Has))
+	s.Report.Hello = hello
+	if err := s.surface.check(hello); err != nil {
+		s.broke(err)
+	}
+}
+
+// probe ends the session if the adapter cannot tell errors apart. If the adapter crashes or
+// times out, the first case starts another one.
+func (s *Session) probe(ctx context.Context) {
+	err := s.adapter.Probe(ctx)
+	var broke *adapter.Break
+	switch {
+	case errors.As(err, &broke):
+		s.broke(err)
+	case err != nil:
+		s.adapter = nil
+	default:
+		s.readHello()
+	}
+}
+
+// Close ends the adapter if it is running.
+func (s *Session) Close(ctx context.Context) {
+	if s.adapter == nil {
+		return
+	}
+	if err := s.adapter.Close(ctx); err != nil && s.Report.Broken == nil {
+		s.broke(err)
+	}
+}
+
+// broke records why no more cases can run.
+func (s *Session) broke(err error) {
+	s.Report.Broken = err
+	s.Report.Stderr = s.adapter.Stderr()
+}
+
+// Judge runs a case.
+func (s *Session) Judge(ctx context.Context, c *corpus.Case) Outcome {
+	o := Outcome{Case: c, Verdict: Incomplete, Detail: notReached}
+	if missing := lacks(s.Report.Hello, c); missing != "" {
+		o.Verdict, o.Detail = NotApplicable, "needs "+missing
+		if missing == surface.Threads {
+			o.Detail += `, but the hello has "serial": true`
+		}
+		return o
+	}
+	if own := s.surface.Own; own != nil && own.SerialSends && onlySends(c) {
+		o.Verdict, o.Detail = NotApplicable, "its threads only send, and the sends of this surface do not overlap"
+		return o
+	}
+	if s.adapter == nil {
+		s.start(ctx)
+	}
+	if s.Report.Broken == nil {
+		began := time.Now()
+		s.carryOut(ctx, &o)
+		o.Took = time.Since(began)
+	}
+	return o
+}
+
+func (s *Session) carryOut(ctx context.Context, o *Outcome) {
+	if isConcurrent(o.Case) {
+		s.judgeHistories(ctx, o)
+	} else {
+		s.judgeSteps(ctx, o)
+	}
+	if o.Verdict != Pass && s.adapter != nil {
+		o.Stderr = s.adapter.Stderr()
+	}
+}
+
+// isConcurrent is also true for a case whose threads come from [Options].
+func isConcurrent(c *corpus.Case) bool { return len(c.Threads)+len(c.Check) > 0 }
+
+// onlySends reports whether the case has threads, and all their calls are forms of send.
+func onlySends(c *corpus.Case) bool {
+	isOther := func(call corpus.Call) bool { return !strings.HasPrefix(call.Op, "send") }
+	return len(c.Threads) > 0 && !slices.ContainsFunc(slices.Concat(c.Threads...), isOther)
+}
+
+// judgeSteps runs a sequential case.
+func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
+	s.asked++
+	response, err := s.adapter.Do(ctx, Request(s.asked, o.Case))
+	if err != nil {
+		s.lost(o, err)
+		return
+	}
+	s.timeouts = 0
+	o.Verdict, o.Detail = Pass, ""
+	c := o.Case
+	if s.Report.Hello.ShortForm {
+		c = c.InShortForm()
+	}
+	if o.Divergence = Judge(c, response, s.surface.errors(s.Report.Hello)); o.Divergence != nil {
+		o.Verdict = Fail
+	}
+}
+
+// lost sets the verdict after the adapter has ended. The next case gets a new one.
+func (s *Session) lost(o *Outcome, err error) {
+	var crash *adapter.Crash
+	var timeout *adapter.Timeout
+	switch {
+	case errors.As(err, &crash):
+		o.Verdict, s.timeouts = Crash, 0
+	case errors.As(err, &timeout):
+		o.Verdict = Timeout
+		s.timeouts++
+		s.Report.GaveUp = s.timeouts == Patience
+	default:
+		o.Detail = "the adapter broke the protocol"
+		s.broke(err)
+		return
+	}
+	o.Detail, o.Stderr = err.Error(), s.adapter.Stderr()
+	s.adapter = nil
+}

@@ -1,0 +1,65 @@
+package event
+
+import (
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+var arguments = []fault{
+	{What: "The constructor refuses a max_payload of 0.", Rules: func(r *rules) { r.MaxPayload.Min = 1 }},
+	{What: "The constructor refuses a max_payload of 1.", Hears: faults.Refuse("max_payload", 1)},
+	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},
+	{
+		What: "Names with an underscore are refused.",
+		Rules: func(r *rules) {
+			r.Identifier = func(name string) bool { return correct.Identifier(name) && !strings.Contains(name, "_") }
+		},
+	}, {
+		What: "Names that begin with a digit are refused.",
+		Rules: func(r *rules) {
+			r.Identifier = func(name string) bool { return correct.Identifier(name) && (name[0] < '0' || name[0] > '9') }
+		},
+	}, {
+		What: "Names are equal if their first 63 bytes are equal.",
+		Hears: func(c *call) {
+			c.ChangeText(func(name string) string {
+				if len(name) == 64 {
+					return name[:63]
+				}
+				return name
+			}, "topic", "group", "member")
+		},
+	}, {
+		What: "Full-width letters in names become ASCII letters, as in NFKC.",
+		Hears: func(c *call) {
+			c.ChangeText(func(name string) string {
+				return strings.Map(func(r rune) rune {
+					if '！' <= r && r <= '～' {
+						return r - '！' + '!'
+					}
+					return r
+				}, name)
+			}, "topic", "group", "member")
+		},
+	}, {
+		What:  "A payload ends at its first NUL.",
+		Hears: func(c *call) { c.ChangeText(beforeNUL, "payload") },
+	}, {
+		What: "ack takes the number of partitions for the last partition.",
+		Around: func(e *model.Event) perform {
+			return func(c call) (any, error) {
+				if t := placeOf(e, c).topic; t != nil && c.Op == "ack" && c.Number("partition") == int64(len(t.Partitions)) {
+					c = c.With("partition", int64(len(t.Partitions)-1))
+				}
+				return faults.Do(e, c)
+			}
+		},
+	},
+}
+
+func beforeNUL(s string) string {
+	before, _, _ := strings.Cut(s, "\x00")
+	return before
+}

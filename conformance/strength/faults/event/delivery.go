@@ -1,0 +1,158 @@
+package event
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+// poll, ack and retry.
+var deliveries = []fault{
+	{
+		What: "poll starts after the last partition of the previous poll.",
+		Rules: func(r *rules) {
+			next := map[*group]int{}
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				ready, start := correct.Reserve(t, g, member, 64), next[g]
+				behind := func(p int) int { return (p - start + 64) % 64 } // a topic has at most 64 partitions
+				slices.SortFunc(ready, func(p, q int) int { return behind(p) - behind(q) })
+				ready = ready[:min(len(ready), int(limit))]
+				if len(ready) > 0 {
+					next[g] = ready[len(ready)-1] + 1
+				}
+				slices.Sort(ready)
+				return ready
+			}
+		},
+	}, {
+		What: "The limit of poll also counts partitions without a record.",
+		Rules: func(r *rules) {
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				return slices.DeleteFunc(correct.Reserve(t, g, member, 64), func(p int) bool {
+					owned := 0
+					for _, c := range g.Cursors[:p] {
+						if c.Owner == member {
+							owned++
+						}
+					}
+					return int64(owned) >= limit
+				})
+			}
+		},
+	}, {
+		What: "poll returns at most 32 records.",
+		Rules: func(r *rules) {
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				return correct.Reserve(t, g, member, min(32, limit))
+			}
+		},
+	}, {
+		What: "poll skips partition 32 if partition 0 has a delivery: the set has 32 bits.",
+		Rules: func(r *rules) {
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				return slices.DeleteFunc(correct.Reserve(t, g, member, limit), func(p int) bool {
+					return p >= 32 && g.Cursors[p%32].InFlight != model.NoDelivery
+				})
+			}
+		},
+	}, {
+		What: "poll puts more records in flight than it returns.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			_, _ = faults.Do(e, c.With("max_records", int64(64)))
+			return result
+		}, "poll"),
+	}, {
+		What: "poll returns the next record of a partition that has a delivery.",
+		Around: faults.Before(func(e *model.Event, c call) {
+			at := placeOf(e, c)
+			if at.group == nil {
+				return
+			}
+			for p := range at.group.Cursors {
+				cursor := &at.group.Cursors[p]
+				_, follows := at.topic.Partitions[p].At(cursor.InFlight + 1)
+				if cursor.Owner == c.Text("member") && cursor.InFlight != model.NoDelivery && follows {
+					cursor.Committed, cursor.InFlight = cursor.InFlight+1, model.NoDelivery
+				}
+			}
+		}, "poll"),
+	}, {
+		What: "ack compares members without regard to case.",
+		Rules: func(r *rules) {
+			r.MayAck = func(c cursor, member string, offset int64) bool {
+				return strings.EqualFold(c.Holder(), member) && c.InFlight == offset
+			}
+		},
+	}, {
+		What:  "ack accepts every offset up to the delivery.",
+		Rules: func(r *rules) { r.MayAck = upToTheDelivery },
+	}, {
+		What:  "retry accepts every offset up to the delivery.",
+		Rules: func(r *rules) { r.MayRetry = upToTheDelivery },
+	}, {
+		What: "ack also accepts the offset after the delivery, as in Kafka.",
+		Rules: func(r *rules) {
+			r.MayAck = func(c cursor, member string, offset int64) bool {
+				return c.Holder() == member && c.InFlight != model.NoDelivery && (offset == c.InFlight || offset == c.InFlight+1)
+			}
+		},
+	}, {
+		What: "ack accepts the next record without a poll.",
+		Around: faults.Before(func(e *model.Event, c call) {
+			at := placeOf(e, c)
+			if at.cursor == nil || at.cursor.Owner != c.Text("member") || c.Number("offset") != at.cursor.Committed {
+				return
+			}
+			if _, waiting := at.log.At(at.cursor.Committed); waiting {
+				at.cursor.InFlight = at.cursor.Committed
+			}
+		}, "ack"),
+	}, {
+		What: "A second ack returns true.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			at := placeOf(e, c)
+			return result == true || at.cursor != nil && at.cursor.Owner == c.Text("member") && c.Number("offset") < at.cursor.Committed
+		}, "ack"),
+	}, {
+		What: "An ack of a wrong offset ends the delivery.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			if at := placeOf(e, c); at.cursor != nil && at.cursor.Owner == c.Text("member") {
+				at.cursor.InFlight = model.NoDelivery
+			}
+			return result
+		}, "ack"),
+	}, {
+		What: "retry returns true without a delivery.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			at := placeOf(e, c)
+			return result == true || at.cursor != nil && at.cursor.Owner == c.Text("member") && at.cursor.InFlight == model.NoDelivery
+		}, "retry"),
+	}, {
+		What: "retry moves the group back to the earliest record.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			if at := placeOf(e, c); result == true {
+				at.cursor.Committed = correct.Start(at.log)
+			}
+			return result
+		}, "retry"),
+	}, {
+		What: "The third retry skips the record.",
+		Around: func(e *model.Event) perform {
+			retries := map[*cursor]int{}
+			return faults.After(func(e *model.Event, c call, result any) any {
+				if cursor := placeOf(e, c).cursor; result == true {
+					if retries[cursor]++; retries[cursor]%3 == 0 {
+						cursor.Committed++
+					}
+				}
+				return result
+			}, "retry")(e)
+		},
+	},
+}
+
+func upToTheDelivery(c cursor, member string, offset int64) bool {
+	return c.Holder() == member && c.InFlight != model.NoDelivery && offset <= c.InFlight
+}

@@ -1,0 +1,80 @@
+// Package event defines deliberately faulty models of the event broker, which the cases must
+// detect.
+package event
+
+import (
+	"slices"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+// All has every fault.
+var All = faults.Model[rules, *model.Event]{
+	System: "event", Correct: model.CorrectEventRules, New: model.NewEventWith,
+}.Break(slices.Concat(
+	arguments, topics, members, deliveries, batches, handles, workers, handOvers, sends, ids, pauses, histories,
+))
+
+var correct = model.CorrectEventRules()
+
+type (
+	fault   = faults.Fault[rules, *model.Event]
+	call    = faults.Call
+	perform = faults.Perform
+	rules   = model.EventRules
+	topic   = model.EventTopic
+	log     = model.EventPartition
+	group   = model.EventGroup
+	cursor  = model.EventCursor
+)
+
+// A place has the parts of the model that the arguments of a call name. A field is nil if the
+// part does not exist.
+type place struct {
+	topic  *topic
+	log    *log
+	group  *group
+	cursor *cursor
+}
+
+func placeOf(e *model.Event, c call) place {
+	var at place
+	if at.topic = e.Topics[c.Text("topic")]; at.topic == nil {
+		return at
+	}
+	at.group = at.topic.Groups[c.Text("group")]
+	p := c.Number("partition")
+	if p < 0 || p >= int64(len(at.topic.Partitions)) {
+		return at
+	}
+	at.log = at.topic.Partitions[p]
+	if at.group != nil {
+		at.cursor = &at.group.Cursors[p]
+	}
+	return at
+}
+
+func isAbsentGroup(e *model.Event, c call) bool {
+	at := placeOf(e, c)
+	return at.topic != nil && at.group == nil
+}
+
+func isMember(e *model.Event, c call) bool {
+	at := placeOf(e, c)
+	return at.group != nil && slices.Contains(at.group.Members, c.Text("member"))
+}
+
+func isAbsentMember(e *model.Event, c call) bool {
+	return placeOf(e, c).group != nil && !isMember(e, c)
+}
+
+// makeTopic creates the topic of a call if it does not exist.
+func makeTopic(e *model.Event, c call) {
+	_, _ = e.Call("create", []any{c.Args["topic"], int64(1)})
+}
+
+// makeGroup creates the group of a call, without members, if it does not exist.
+func makeGroup(e *model.Event, c call) {
+	_, _ = faults.Do(e, c.As("create_group"))
+}

@@ -1,0 +1,136 @@
+package event
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+// Topics, the room in their partitions, and the groups that read them.
+var topics = []fault{
+	{What: "A publish that fails creates the topic.", Around: faults.AfterError(makeTopic, "publish")},
+	{What: "ack creates the group.", Around: faults.Before(makeGroup, "ack")},
+	{What: "retry creates the group.", Around: faults.Before(makeGroup, "retry")},
+	{What: "leave creates the group.", Around: faults.Before(makeGroup, "leave")},
+	{
+		What: "A join with a wrong member creates the group.",
+		Around: faults.AfterError(func(e *model.Event, c call) {
+			makeGroup(e, c.With("member", "m"))
+		}, "join"),
+	}, {
+		What: "A second create empties the topic.",
+		Around: func(e *model.Event) perform {
+			return func(c call) (any, error) {
+				old := placeOf(e, c).topic
+				result, err := faults.Do(e, c)
+				if result == false && c.Op == "create" {
+					e.Topics[c.Text("topic")] = &topic{Partitions: newLogs(len(old.Partitions)), Groups: map[string]*group{}}
+				}
+				return result, err
+			}
+		},
+	}, {
+		What: "A second create adds partitions.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			t := placeOf(e, c).topic
+			more := newLogs(max(0, int(c.Number("partition_count"))-len(t.Partitions)))
+			t.Partitions = append(t.Partitions, more...)
+			for _, g := range t.Groups {
+				for range more {
+					g.Cursors = append(g.Cursors, cursor{InFlight: model.NoDelivery})
+				}
+				for p, owner := range correct.Assign(g) {
+					g.Cursors[p] = correct.HandOver(g.Cursors[p], owner, nil)
+				}
+			}
+			return result
+		}, "create"),
+	}, {
+		What:   "A broker has at most 32 topics.",
+		Around: faults.Refuses(func(e *model.Event, c call) bool { return len(e.Topics) >= 32 && placeOf(e, c).topic == nil }, "create"),
+	}, {
+		What: "A topic has at most 128 groups.",
+		Around: faults.Refuses(func(e *model.Event, c call) bool {
+			return isAbsentGroup(e, c) && len(placeOf(e, c).topic.Groups) >= 128
+		}, "join"),
+	}, {
+		What: "The capacity is rounded up to a power of two.",
+		Rules: func(r *rules) {
+			r.IsFull = func(e *model.Event, t *topic, p int) bool {
+				slots := 1
+				for int64(slots) < e.Capacity {
+					slots *= 2
+				}
+				return len(t.Partitions[p].Retained) >= slots
+			}
+		},
+	}, {
+		What: "A partition holds at most 256 records.",
+		Rules: func(r *rules) {
+			r.IsFull = func(e *model.Event, t *topic, p int) bool {
+				return correct.IsFull(e, t, p) || len(t.Partitions[p].Retained) >= 256
+			}
+		},
+	}, {
+		What: "After the first wrap of the ring buffer, poll returns the payload of the oldest record.",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			for _, record := range result.([]any) {
+				fields := record.(map[string]any)
+				if fields["offset"].(int64) >= e.Capacity {
+					fields["payload"] = placeOf(e, c).topic.Partitions[fields["partition"].(int64)].Retained[0].Payload
+				}
+			}
+			return result
+		}, "poll"),
+	}, {
+		What: "A new group starts at the position of the fastest group.",
+		Around: afterFirstJoin(func(at place) {
+			for p := range at.group.Cursors {
+				for _, other := range at.topic.Groups {
+					at.group.Cursors[p].Committed = max(at.group.Cursors[p].Committed, other.Cursors[p].Committed)
+				}
+			}
+		}),
+	}, {
+		What: "A new group starts at the same offset in all partitions.",
+		Around: afterFirstJoin(func(at place) {
+			for p := range at.group.Cursors {
+				at.group.Cursors[p].Committed = at.group.Cursors[0].Committed
+			}
+		}),
+	}, {
+		What: "Only the first 64 groups hold back records.",
+		Rules: func(r *rules) {
+			r.Removable = func(t *topic, p int, offset int64) bool {
+				names := slices.Sorted(maps.Keys(t.Groups))
+				return len(names) > 0 && !slices.ContainsFunc(names[:min(64, len(names))], func(name string) bool {
+					return offset >= t.Groups[name].Cursors[p].Committed
+				})
+			}
+		},
+	},
+}
+
+func newLogs(n int) []*log {
+	logs := make([]*log, n)
+	for p := range logs {
+		logs[p] = &log{}
+	}
+	return logs
+}
+
+// afterFirstJoin changes a group that a join has created.
+func afterFirstJoin(change func(place)) func(*model.Event) perform {
+	return func(e *model.Event) perform {
+		return func(c call) (any, error) {
+			isNew := c.Op == "join" && isAbsentGroup(e, c)
+			result, err := faults.Do(e, c)
+			if isNew && err == nil {
+				change(placeOf(e, c))
+			}
+			return result, err
+		}
+	}
+}

@@ -1,0 +1,180 @@
+package faults_test
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/cases"
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults/assign"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults/event"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults/message"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults/pubsub"
+)
+
+// A maker makes a new broker.
+type maker func(args []any, options map[string]any) (model.System, error)
+
+var all = slices.Concat(faults.Lenient(), event.All, message.All, pubsub.All, assign.All)
+
+func correct(c corpus.Case) maker {
+	return func(args []any, options map[string]any) (model.System, error) {
+		return model.New(c.System, args, options)
+	}
+}
+
+func TestModelPassesTheCorpus(t *testing.T) {
+	for _, c := range sequentialCases(t) {
+		if divergence := judge(&c, correct(c)); divergence != nil {
+			t.Errorf("%s:%d: %s: %s", c.File, c.Line, c.ID, describe(&c, divergence))
+		}
+	}
+}
+
+func TestEveryFaultIsCaught(t *testing.T) {
+	cases := sequentialCases(t)
+	sortByCost(cases)
+	for _, fault := range all {
+		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
+			t.Parallel()
+			assert.True(t, slices.ContainsFunc(cases, func(c corpus.Case) bool { return isCaught(fault, &c) }),
+				"No case fails with this fault. Add a case.")
+		})
+	}
+}
+
+// sortByCost puts the cases first that the model runs fastest, because the search for a fault ends with the first case
+// that fails.
+func sortByCost(cases []corpus.Case) {
+	cost := map[string]time.Duration{}
+	for _, c := range cases {
+		began := time.Now()
+		judge(&c, correct(c))
+		cost[c.System+c.ID] = time.Since(began)
+	}
+	slices.SortStableFunc(cases, func(a, b corpus.Case) int {
+		return cmp.Compare(cost[a.System+a.ID], cost[b.System+b.ID])
+	})
+}
+
+// A case that needs more features than the operation does not count, because some surfaces skip it.
+func TestEveryFaultInAListIsCaught(t *testing.T) {
+	cases := sequentialCases(t)
+	for _, fault := range slices.Concat(faults.ShortLists(256), faults.WrongItems()) {
+		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
+			t.Parallel()
+			assert.True(t, slices.ContainsFunc(cases, func(c corpus.Case) bool { return fault.Runs(&c) && isCaught(fault.Broken, &c) }),
+				"No case fails with this fault. Add a case to long-lists.yaml or wrong-items.yaml.")
+		})
+	}
+}
+
+var findImplied = flag.Bool("implied", false, "run TestImpliedFaults, which takes some minutes")
+
+// A fault is superfluous if every case that catches another fault also catches this one.
+func TestImpliedFaults(t *testing.T) {
+	if !*findImplied {
+		t.Skip("needs the flag -implied")
+	}
+	cases := sequentialCases(t)
+	caught := make([]map[string]bool, len(all)) // the cases that catch each fault
+	t.Run("run", func(t *testing.T) {
+		for i, fault := range all {
+			caught[i] = map[string]bool{}
+			t.Run(fault.What, func(t *testing.T) {
+				t.Parallel()
+				for _, c := range cases {
+					if isCaught(fault, &c) {
+						caught[i][c.ID] = true
+					}
+				}
+			})
+		}
+	})
+	for i := len(faults.Lenient()); i < len(all); i++ { // those before come from a table
+		for j := range all {
+			isEqual := len(caught[i]) == len(caught[j])
+			if all[i].System == all[j].System && contains(caught[i], caught[j]) && (!isEqual || j < i) {
+				t.Errorf("%s: remove this fault: %s\nBecause this one implies it: %s", all[i].System, all[i].What, all[j].What)
+				break
+			}
+		}
+	}
+}
+
+func contains(all, some map[string]bool) bool {
+	for id := range some {
+		if !all[id] {
+			return false
+		}
+	}
+	return true
+}
+
+func isCaught(fault faults.Broken, c *corpus.Case) bool {
+	return c.System == fault.System && judge(c, fault.New) != nil
+}
+
+func sequentialCases(t *testing.T) []corpus.Case {
+	t.Helper()
+	loaded, err := corpus.Load(cases.FS)
+	require.NoError(t, err)
+	return slices.DeleteFunc(loaded, func(c corpus.Case) bool { return len(c.Threads) > 0 || !c.IsModelled() })
+}
+
+// judge runs a case in this process.
+func judge(c *corpus.Case, broker maker) *runner.Divergence {
+	return runner.Judge(c, carryOut(c, broker), nil)
+}
+
+func carryOut(c *corpus.Case, broker maker) adapter.Response {
+	system, err := broker(c.New, c.Options)
+	if err != nil {
+		failed := result(nil, err)
+		return adapter.Response{New: &failed}
+	}
+	var results []adapter.Result
+	for _, step := range c.Steps {
+		results = append(results, result(system.Call(step.Call.Op, step.Call.Args)))
+	}
+	return adapter.Response{Results: [][]adapter.Result{results}}
+}
+
+func result(value any, err error) adapter.Result {
+	if err != nil {
+		return adapter.Result{Error: corpus.KindOf(err), Message: err.Error()}
+	}
+	return adapter.Result{Value: value}
+}
+
+// describe shows the step that failed and the state of the model before it.
+func describe(c *corpus.Case, d *runner.Divergence) string {
+	if d.Step == runner.Constructor {
+		return fmt.Sprintf("new%v: the case expects %+v, the model returns %+v", c.New, d.Want, d.Got)
+	}
+	step := c.Steps[d.Step]
+	return fmt.Sprintf("line %d: %s%v: the case expects %+v, the model returns %+v from this state:\n%s",
+		step.Line, step.Call.Op, step.Call.Args, d.Want, d.Got, stateBefore(c, d.Step))
+}
+
+func stateBefore(c *corpus.Case, step int) string {
+	system, err := model.New(c.System, c.New, c.Options)
+	if err != nil {
+		return err.Error()
+	}
+	for _, s := range c.Steps[:step] {
+		_, _ = system.Call(s.Call.Op, s.Call.Args)
+	}
+	return system.String()
+}

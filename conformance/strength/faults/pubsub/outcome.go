@@ -1,0 +1,147 @@
+package pubsub
+
+import (
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
+	"github.com/eventbroker/eventbroker/conformance/strength/faults"
+)
+
+// What happens after a handler or a filter has returned.
+var outcomes = []fault{
+	{
+		What: "A failed message holds back all subscriptions of the topic.",
+		Rules: func(r *rules) {
+			r.Waits = func(t *topic, c *cursor) bool {
+				for _, s := range t.Subscriptions {
+					if s.Cursor != c && s.Cursor.Attempts > 0 && c.Next > s.Cursor.Next {
+						return false
+					}
+				}
+				return correct.Waits(t, c)
+			}
+		},
+	}, {
+		What: "A subscription skips a message that its own handler published.",
+		Rules: func(r *rules) {
+			before := map[*cursor]int64{}
+			r.Waits = func(t *topic, c *cursor) bool { before[c] = t.End(); return correct.Waits(t, c) }
+			r.Take = func(d *delivery) {
+				correct.Take(d)
+				if c := d.Cursor; d.Letter == nil && before[c] < d.Topic.End() {
+					c.Next = min(c.Next+1, d.Topic.End())
+				}
+			}
+		},
+	}, {
+		What: "A message fails if a call inside the handler was refused.",
+		Around: func(p *model.PubSub) perform {
+			drains, refused := 0, false
+			outcome := p.Rules.Outcome
+			p.Rules.Outcome = func(ret any) model.PubSubOutcome {
+				defer func() { refused = false }()
+				if refused {
+					return model.Failed
+				}
+				return outcome(ret)
+			}
+			return func(c call) (any, error) {
+				inside := drains > 0
+				if c.Op == "drain" {
+					drains++
+					defer func() { drains-- }()
+				}
+				result, err := faults.Do(p, c)
+				refused = refused || inside && err != nil
+				return result, err
+			}
+		},
+	}, {
+		What: "An exception of a filter does not count as an attempt.",
+		Rules: func(r *rules) {
+			r.Miss = func(d *delivery) {
+				if d.To.Filter == nil || correct.Filter(d.To.Filter, d.Payload) != model.Failed {
+					correct.Miss(d)
+				}
+			}
+		},
+	},
+}
+
+// seek, also inside handlers.
+var seeks = []fault{
+	{
+		What: "A confirmation undoes a seek forward inside the handler.",
+		Rules: func(r *rules) {
+			r.Take = func(d *delivery) {
+				correct.Take(d)
+				if c := d.Cursor; d.Letter == nil && c.Next > d.Offset {
+					c.Next = d.Offset + 1
+				}
+			}
+		},
+	}, {
+		What: "A confirmation undoes a seek to the current message inside the handler.",
+		Rules: func(r *rules) {
+			r.Take = func(d *delivery) {
+				correct.Take(d)
+				if d.Letter == nil && d.Cursor.Next == d.Offset {
+					d.Cursor.Next = d.Offset + 1
+				}
+			}
+		},
+	}, {
+		What: "A failure undoes a seek inside the handler.",
+		Rules: func(r *rules) {
+			r.Overruled = func(d *delivery) bool {
+				if d.Letter == nil {
+					d.Cursor.Next = d.Offset
+				}
+				return correct.Overruled(d)
+			}
+		},
+	}, {
+		What:  "seek keeps the number of failed attempts.",
+		Rules: seeking(func(c *cursor, offset int64) { c.Next, c.Seeks = offset, c.Seeks+1 }),
+	}, {
+		What:  "seek resets the number of lost messages.",
+		Rules: seeking(func(c *cursor, offset int64) { correct.Seek(c, offset); c.Lost = 0 }),
+	}, {
+		What:  "seek forgets dead letters that are to be delivered again.",
+		Rules: seeking(func(c *cursor, offset int64) { correct.Seek(c, offset); c.Again = nil }),
+	}, {
+		What: "A seek to a negative offset fails and moves to the first message.",
+		Around: faults.AfterError(func(p *model.PubSub, c call) {
+			if n, ok := c.Args["offset"].(int64); ok && n < 0 && !isAbsent(p, c) {
+				subscriptionOf(p, c).Cursor.Next = 0
+			}
+		}, "seek"),
+	}, {
+		What: "A seek to the current position returns false.",
+		Around: func(p *model.PubSub) perform {
+			return func(c call) (any, error) {
+				s := subscriptionOf(p, c)
+				same := c.Op == "seek" && s != nil && s.Cursor.Next == c.Number("offset")
+				result, err := faults.Do(p, c)
+				if same && err == nil {
+					result = false
+				}
+				return result, err
+			}
+		},
+	}, {
+		What: "A seek past the end is refused, even for an unknown subscription.",
+		Around: faults.Refuses(func(p *model.PubSub, c call) bool {
+			t := topicOf(p, c)
+			return t != nil && isAbsent(p, c) && c.Number("offset") > t.End()
+		}, "seek"),
+	}, {
+		What: "A seek of an unknown subscription accepts offsets outside 64 bits.",
+		Around: faults.InsteadOfError(false, func(p *model.PubSub, c call) bool {
+			_, is64 := c.Args["offset"].(int64)
+			return !is64 && isAbsent(p, c)
+		}, "seek"),
+	},
+}
+
+func seeking(seek func(*cursor, int64)) func(*rules) {
+	return func(r *rules) { r.Seek = seek }
+}
