@@ -19,8 +19,15 @@ linters:
     - unparam
     - usetesting
   settings:
-    depguard: # the packages of the event broker, from the bottom up, and what each may import; tests may import more
+    depguard: # what each package may import; tests may import more
       rules:
+        product:
+          files: ["**/broker/**", "**/cabi/**", "**/bindings/**", "!$test"]
+          deny:
+            - {pkg: github.com/eventbroker/eventbroker/conformance, desc: the product does not import its kit}
+            - {pkg: github.com/eventbroker/eventbroker/cases, desc: the product does not import its cases}
+            - {pkg: github.com/eventbroker/eventbroker/ci, desc: the product does not import its suites}
+        # The packages of the event broker, from the bottom up.
         base:
           files: ["**/broker/event/internal/base/*.go", "!$test"]
           list-mode: strict
