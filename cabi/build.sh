@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the library in a folder, from any working directory: cabi/build.sh [-g] FOLDER [GO BUILD FLAG]...
-# GOOS, GOARCH and CC select another system. The work is done by `go tool buildlib`, which needs no Bash.
+# GOOS, GOARCH and CC select another system. Without Bash, `go tool buildlib` does the same.
 set -eo pipefail
 
 main() {
@@ -17,7 +17,9 @@ main() {
     [[ $1 == /* || $1 == ?:* ]] && folder=$1 || folder=$PWD/$1
     local target=${GOOS-}/${GOARCH-}
     unset GOOS GOARCH
-    GOWORK=off exec go -C "${BASH_SOURCE[0]%build.sh}." tool buildlib "${debug[@]}" -target "$target" "$folder" "${@:2}"
+    # With these flags, which go tool lacks, Go compiles its own packages once for buildlib and the library.
+    GOWORK=off exec go -C "${BASH_SOURCE[0]%build.sh}." run -trimpath -buildmode=pie ./buildlib \
+        "${debug[@]}" -target "$target" "$folder" "${@:2}"
 }
 
 main "$@"

@@ -7,7 +7,7 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-notices() { GOOS='' GOARCH='' go tool buildlib -notices -target "$target" "$@"; }
+notices() { GOOS='' GOARCH='' go run ./cabi/buildlib -notices -target "$target" "$@"; }
 
 target=${GOOS-}/${GOARCH-}
 case "$*" in

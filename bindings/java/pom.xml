@@ -138,8 +138,10 @@
                             <workingDirectory>${eventbroker.root}</workingDirectory>
                             <environmentVariables><GOWORK>off</GOWORK></environmentVariables>
                             <arguments>
-                                <argument>tool</argument>
-                                <argument>buildlib</argument>
+                                <argument>run</argument> <!-- with the library's flags, so that Go compiles once -->
+                                <argument>-trimpath</argument>
+                                <argument>-buildmode=pie</argument>
+                                <argument>./cabi/buildlib</argument>
                                 <argument>-target=${eventbroker.system}/${eventbroker.goarch}</argument>
                                 <argument>${project.build.directory}/native/${eventbroker.system}-${eventbroker.processor}</argument>
                             </arguments>

@@ -23,6 +23,9 @@ if TYPE_CHECKING:
 
 _PROGRAM = "./broker/cmd/eventbroker"
 
+# Go compiles every package again for each set of flags. These compile as for the library.
+_LIKE_LIBRARY = ("-trimpath", "-buildvcs=false", "-mod=readonly", "-buildmode=pie")
+
 
 class _Target:
     """The system that a wheel is for. This class is Linux, and the others say what differs."""
@@ -46,6 +49,10 @@ class _Target:
             return False
         macros = _output("gcc", "-E", "-dM", "-include", "stdio.h", "-xc", "-")
         return self.compiler_macro not in macros.split()
+
+    def has_own_gcc(self) -> bool:
+        """Report whether this is Linux, and its own gcc builds the library."""
+        return self.system == "linux" and not os.environ.get("CC") and not self.needs_zig()
 
     def follow(self, program: Path) -> None:
         """Take from the built program what the library and the tag must agree with."""
@@ -169,11 +176,17 @@ class LibraryHook(BuildHookInterface[Any]):
         raise AssertionError  # abort does not return
 
     def _build_program(self, file: Path) -> None:
-        """Build it without C, so that it needs no other file. The flags are as in cabi/buildlib."""
+        """Build it from the library's packages for this machine, and without C for any other."""
         linker = "-s" if self._target.system == "darwin" else "-buildid= -s"  # macOS wants a UUID
-        flags = ("-trimpath", "-buildvcs=false", "-mod=readonly", f"-ldflags={linker}")
-        target = {"GOOS": self._target.system, "GOARCH": self._target.processor}
-        built = self._run("go", "build", *flags, "-o", file, _PROGRAM, CGO_ENABLED="0", **target)
+        variables = {"GOOS": self._target.system, "GOARCH": self._target.processor}
+        if self._target.has_own_gcc():
+            # Only gcc knows where this machine has the loader that such a program needs.
+            flags = [f"-ldflags={linker} -linkmode=external"]
+            variables["CGO_ENABLED"] = "1"
+        else:
+            flags = [f"-ldflags={linker}", "-buildmode=default"]
+            variables["CGO_ENABLED"] = "0"
+        built = self._run("go", "build", *_LIKE_LIBRARY, *flags, "-o", file, _PROGRAM, **variables)
         if built.returncode != 0:
             self.app.abort(f"eventbroker's program could not be built: {built.stderr.strip()}")
 
@@ -199,9 +212,10 @@ class LibraryHook(BuildHookInterface[Any]):
 
     def _run_buildlib(self, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
         target = f"{self._target.system}/{self._target.processor}"
-        return self._run(
-            "go", "tool", "buildlib", "-target", target, *arguments, GOOS="", GOARCH=""
-        )
+        command = ("go", "run", *_LIKE_LIBRARY, "./cabi/buildlib", "-target", target, *arguments)
+        done = self._run(*command, GOOS="", GOARCH="")
+        done.stderr = done.stderr.removesuffix("exit status 1\n")  # go run adds this line
+        return done
 
     def _run(self, *command: str | Path, **variables: str) -> subprocess.CompletedProcess[str]:
         return _run(*command, folder=self._sources, variables=self._target.variables | variables)
