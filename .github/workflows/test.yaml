@@ -7,7 +7,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [ci/conform --all-rounds, ci/test --all]
+        command: # together, the lanes of ci/test have the steps of ci/test --all
+          - ci/test lint
+          - ci/test go
+          - ci/test cluster
+          - ci/test bindings
+          - ci/test systems
+          - ci/test corpus
+          - ci/conform --all-rounds
     runs-on: ubuntu-24.04
     # The commands are tested on Debian 12, and adapt its Bazel. This image adds Git to it.
     container:
@@ -21,12 +28,22 @@ jobs:
         with:
           go-version: "1.26.x"
           check-latest: true
+          cache: false # all jobs would share the cache of the first
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "25"
-      - uses: mamba-org/setup-micromamba@v2 # for Windows' Python and JDK
+      - uses: mamba-org/setup-micromamba@v2 # for the linters, and Windows' Python and JDK
         with:
           init-shell: none
+      # Each run saves a new cache, because GitHub never updates one. ~/.cache has the builds of Go and Bazel.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache
+            ~/go/pkg/mod
+            build/tools
+          key: ${{ matrix.command }} ${{ hashFiles('**/go.sum') }} ${{ github.sha }}
+          restore-keys: ${{ matrix.command }} ${{ hashFiles('**/go.sum') }}
       # As root, they install the packages that they need.
       - run: ${{ matrix.command }}

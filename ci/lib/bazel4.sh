@@ -97,7 +97,6 @@ write_bazelrc() {
 make_bazel4() {
     rm -rf "$rules"
     mkdir -p "$rules"
-    echo 'module rules' >"$rules/go.mod" # otherwise Go would treat their source as part of this module
     rules_for_go
     rules_of_debian
     stand_ins

@@ -7,7 +7,11 @@ maven_repository=-Dmaven.repo.local=$build/tools/maven
 # These JVMs end too soon to gain from the optimizing compiler.
 short_jvm=-XX:TieredStopAtLevel=1
 
-maven() { MAVEN_OPTS="$short_jvm ${MAVEN_OPTS-}" mvn --batch-mode --no-transfer-progress "$maven_repository" "$@"; }
+# maven waits for other lanes, because Maven does not lock its repository.
+maven() {
+    mkdir -p "$build/tools"
+    MAVEN_OPTS="$short_jvm ${MAVEN_OPTS-}" flock "$build/tools/maven.lock" mvn --batch-mode --no-transfer-progress "$maven_repository" "$@"
+}
 
 # The first version of Gradle that runs on JDK 25 is 9.1.
 has_gradle() { at_least 9.1 gradle --version 2>/dev/null; }

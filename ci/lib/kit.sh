@@ -7,8 +7,8 @@ library() { for_target "$root/cabi/build.sh" "$kit/lib"; }
 # The concurrent cases use a library that counts the calls that overlap.
 counting_library() { for_target "$root/cabi/build.sh" "$kit/lib-ebtest" -tags ebtest; }
 
-# go_program builds with the flags of the library, so that Go compiles their common packages once.
-go_program() { for_target go build -buildmode=pie -trimpath -ldflags=-w "$@"; }
+# Go links faster without debug information.
+go_program() { for_target go build -ldflags=-w "$@"; }
 
 kit_programs() {
     cd "$root"
@@ -53,13 +53,13 @@ java_adapter() {
 # project do not download it.
 cluster_programs() {
     cd "$root"
-    for_target go build -C ci/suites/bench -o "$kit/bin/nats-server$exe" github.com/nats-io/nats-server/v2
-    for_target go build -o "$kit/bin/eventbroker-replica$exe" ./broker/cluster/cmd/eventbroker-replica
-    for_target go build -o "$kit/bin/adapter-cluster$exe" -tags cluster ./conformance/adapters/go
+    (cd ci/suites/bench && go_program -o "$kit/bin/nats-server$exe" github.com/nats-io/nats-server/v2)
+    go_program -o "$kit/bin/eventbroker-replica$exe" ./broker/cluster/cmd/eventbroker-replica
+    go_program -o "$kit/bin/adapter-cluster$exe" -tags cluster ./conformance/adapters/go
 }
 
 # The surfaces that open a file from the other languages.
-# shellcheck disable=SC2034 # ci/test and ci/prove use it
+# shellcheck disable=SC2034 # the tables of steps use it
 bindings_on_file=c-file,python-file,python-c-file,python-async-file,cpp-file,java-file
 
 # with_cluster COMMAND...: runs tests that start servers and replicas. Without these variables,

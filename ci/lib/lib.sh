@@ -7,6 +7,22 @@ set -euo pipefail
 # Settings of the user that would change what these commands build, or where.
 unset CDPATH
 export GOWORK=off PIP_USER=0
+unset PYTHONDONTWRITEBYTECODE # otherwise every start of Python compiles the binding again
+
+# Go compiles every package again for each set of flags. The first two compile as cabi/buildlib does for
+# the library. Without debug information, the compiler needs a tenth less time.
+library_flags='-trimpath -buildmode=pie -gcflags=all=-dwarf=false'
+
+# compile_once lets all later builds, tests and linters of Go share the library's packages. It requires `needs`.
+compile_once() {
+    GOFLAGS="$(go env GOFLAGS) $library_flags"
+    export GOFLAGS
+}
+
+# use_users_flags undoes compile_once.
+use_users_flags() { [[ ${GOFLAGS-} != *" $library_flags" ]] || GOFLAGS=${GOFLAGS%" $library_flags"}; }
+
+use_users_flags # because another command may have started this one
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 build=$root/build
@@ -63,8 +79,9 @@ readme() {
 # A step exits with this code if the machine cannot run it. Its last line says why.
 exit_skipped=177
 
-# The time and the title of each step so far.
-durations=()
+# Each step of this run adds a line to this file: its wall time and CPU time in seconds, its exit code and its title.
+# The CPU time lacks the servers of Bazel and Wine, because they are no children of the step.
+times=$build/times/${0##*/}-$(date +%Y%m%d-%H%M%S)-$$.tsv
 
 # step TITLE COMMAND...: runs the command and prints one line. The command's output
 # goes to a log and is printed if it fails.
@@ -72,37 +89,44 @@ durations=()
 # `function || status=$?`: the function would go on after a failed command. The same
 # happens in `step ... || ...`, so write that only if the step is a single command.
 step() {
-    local title=$1 log=$logs/${1//[^A-Za-z0-9]/-}.log began=$SECONDS options=$- progress status
+    local title=$1 log options=$- TIMEFORMAT='%0R %0U %0S' progress status wall user system took
+    log=$(log_of "$1")
     shift
-    mkdir -p "$logs"
+    mkdir -p "$logs" "${times%/*}"
     : >"$log"
     show_progress "$title" "$log" &
     progress=$!
     set +e
-    (set -e && "$@") >"$log" 2>&1
+    { time { (set -e && "$@") >"$log" 2>&1; }; } 2>"$log.time"
     status=$?
     { kill "$progress" && wait "$progress"; } 2>/dev/null
     [[ $options != *e* ]] || set -e
     [[ ! $terminal ]] || printf '\r\033[K' >&2
-    durations+=("$(printf '%5d s  %s' $((SECONDS - began)) "$title")")
+    read -r wall user system < <(tail -n 1 "$log.time") # an earlier line may report a signal
+    rm "$log.time"
+    printf '%d\t%d\t%d\t%s\n' "$wall" $((user + system)) $status "$title" >>"$times"
+    took="$wall s, CPU $((user + system)) s"
     if [[ $status -eq $exit_skipped ]]; then
         echo "SKIP $title: $(tail -n 1 "$log")"
-        return $status
     elif [[ $status -ne 0 ]]; then
         cat "$log" >&2
-        echo "FAIL $title: exit code $status, after $((SECONDS - began)) s (log: ${log#"$root/"})" >&2
-        return $status
+        echo "FAIL $title: exit code $status, after $took (log: ${log#"$root/"})" >&2
+    else
+        echo "ok   $title ($took)"
     fi
-    echo "ok   $title ($((SECONDS - began)) s)"
+    return $status
 }
 
-# show_progress TITLE LOG: shows every second how long a step has been running and
-# the last line of its log. Without a terminal it prints a line a minute.
+log_of() { echo "$logs/${1//[^A-Za-z0-9]/-}.log"; } # TITLE
+
+# show_progress TITLE LOG: shows every second how long a step has been running and the last line of
+# its log. Steps that run at the same time take turns. Without a terminal it prints a line a minute.
 show_progress() {
     local began=$SECONDS minute=1 passed line
     while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do # stops when the main shell is gone, even if it was killed
         passed=$((SECONDS - began))
         if [[ $terminal ]]; then
+            ((SECONDS / 3 % ${workers:-1} == ${worker:-0})) || continue
             line="     $1 ($passed s) $(tail -c 200 "$2" | tail -n 1 | tr -cd '[:print:]')"
             printf '\r\033[K%s' "${line:0:79}" >&2
         elif ((passed >= 60 * minute)); then

@@ -51,27 +51,88 @@ a_good_step_prints_one_line() {
     ! grep -q hidden "$work/out" || fail 'a good step is not quiet'
 }
 
-the_run_ends_with_the_slowest_steps() {
-    : >"$work/ci/lib/packages.txt"
-    cat >"$work/ci/prove" <<'END'
-#!/usr/bin/env bash
-source "${0%/*}/lib.sh"
-source "$root/ci/lib/steps.sh"
-unable() { echo no tool && exit $exit_skipped; }
-steps() {
-    for n in {1..11}; do "$1" always "" "step $n" true; done
-    "$1" always "" unable unable
-    "$1" all "" long false
+# table: writes the command ci/table, with the functions of standard input.
+table() {
+    {
+        # shellcheck disable=SC2016 # the command expands them
+        printf '%s\n' '#!/usr/bin/env bash' 'source "${0%/*}/lib/lib.sh"' 'source "$root/ci/lib/steps.sh"'
+        cat
+        printf '%s\n' 'choose_steps "$@"' run_steps
+    } | install /dev/stdin "$work/ci/table"
 }
-durations=("  999 s  an earlier step")
-run_steps "$@"
+
+the_run_ends_with_the_slowest_steps() {
+    table <<'END'
+unable() { echo no tool && exit $exit_skipped; }
+compute() { (ulimit -S -t 2 && trap exit XCPU && while :; do :; done); }
+steps() {
+    for n in {1..10}; do "$1" one "" "step $n" true; done
+    "$1" one "" unable unable
+    "$1" two "" computing compute
+}
 END
-    copied prove || fail 'a run fails though no step failed'
+    copied table || fail 'a run fails though no step failed'
     prints 'SKIP unable: no tool'
     prints '11 passed, 0 failed, 1 skipped'
-    [[ $(grep -cE '^ +[0-9]+ s  ' "$work/out") -eq 10 ]] || fail 'it does not list ten steps'
-    grep -A1 '^The slowest' "$work/out" | grep -q 'an earlier step' || fail 'the slowest step is not the first'
-    ! copied prove --all || fail '--all leaves out a step'
+    [[ $(grep -cE '^ +[0-9]+ s +[0-9]+ s  ' "$work/out") -eq 10 ]] || fail 'it does not list ten steps'
+    grep -qE '^ +[1-9][0-9]* s +[12] s  computing$' "$work/out" || fail 'it lacks the times of the slowest step'
+    [[ $(cat "$work"/build/times/table-*.tsv | wc -l) -eq 12 ]] || fail 'it does not record every step'
+}
+
+# Each end of the pipe waits until the other is open.
+lanes_run_at_the_same_time() {
+    mkfifo "$work/pipe"
+    table <<'END'
+steps() {
+    "$1" alone "" last test -e first -a -e second
+    "$1" one "" writer timeout 600 sh -c 'echo >pipe'
+    "$1" one "" first touch first
+    "$1" two "" reader timeout 600 cat pipe
+    "$1" two "" failing false
+    "$1" two "" second touch second
+}
+END
+    ! copied table || fail 'a run passes though a step of one lane failed'
+    prints '5 passed, 1 failed'
+    prints 'failed: failing;'
+    copied table alone || fail 'a lane does not select its steps'
+    prints '1 passed, 0 failed'
+}
+
+# Otherwise Ctrl-C would not end a run, and Python would raise no KeyboardInterrupt in its tests.
+steps_ignore_no_more_signals_than_their_caller() {
+    table <<'END'
+same_signals() { [[ $(grep SigIgn /proc/self/status) == "$ignored" ]]; }
+ignored=$(grep SigIgn /proc/self/status)
+steps() { for lane in one two three four alone; do "$1" $lane "" $lane same_signals; done; }
+END
+    copied table || fail 'a step ignores a signal'
+}
+
+soak_counts_rounds_and_prints_seeds() {
+    cat >>"$work/ci/lib/chance.sh" <<'END'
+build_kit() { :; }
+has_seed() { echo "$EVENTBROKER_SEED" >>seeds; }
+chance_steps() {
+    "$1" 3 one "" seeded has_seed
+    "$1" 1 two "" failing false
+    "$1" 2 alone "" passing true
+}
+END
+    ! copied soak --all || fail 'a soak passes though a round failed'
+    prints '     3       0        3  seeded'
+    prints '     0       1        1  failing'
+    prints '5 passed, 1 failed'
+    prints "ok   seeded, seed $(tail -n 1 "$work/seeds") "
+    [[ $(sort -u "$work/seeds" | wc -l) -eq 3 ]] || fail 'two rounds have the same seed'
+}
+
+the_workflow_runs_every_lane() {
+    local lane
+    copied test --list
+    while read -r lane _; do
+        grep -q -- "- ci/test $lane$" "$checkout/.github/workflows/test.yaml" || fail "the workflow lacks the lane $lane"
+    done <"$work/out"
 }
 
 # A mistyped argument or --help must not start a long command.
@@ -79,7 +140,11 @@ mistyped_arguments_start_nothing() {
     local name
     ! copied test 'Pyhton' || fail 'a step that does not exist passes'
     prints 'no step is called "Pyhton"'
-    for name in test prove released bare bazel bench kafka; do
+    ! copied soak 'Python*' || fail 'a soak begins without minutes'
+    prints 'needs the minutes first'
+    ! copied strength --since nowhere || fail 'ci/strength takes an unknown commit'
+    prints 'no commit "nowhere"'
+    for name in test prove soak strength released bare bazel bench kafka; do
         copied "$name" --help || fail "ci/$name has no help"
         [[ -s $work/out ]] || fail "the help of ci/$name is empty"
     done
@@ -127,9 +192,11 @@ a_release_refuses_an_early_go() {
 main() {
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
-    cp -r "$(dirname "${BASH_SOURCE[0]}")/.." "$work/ci"
-    cp "$(dirname "${BASH_SOURCE[0]}")/../../go.mod" "$work"
-    mkdir "$work/bin"
+    checkout=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+    mkdir "$work/bin" "$work/ci"
+    find "$checkout/ci" -mindepth 1 -maxdepth 1 ! -name suites -exec cp -r {} "$work/ci" \;
+    install -D -t "$work/ci/suites/released" "$checkout/ci/suites/released/releases.txt"
+    cp "$checkout/go.mod" "$work"
     printf '#!/bin/sh\necho 1000\n' >"$work/bin/id"
     printf '#!/bin/sh\nexit 1\n' >"$work/bin/apt-get"
     chmod +x "$work/bin"/*
@@ -142,7 +209,12 @@ main() {
     a_release_refuses_an_early_go
     missing_packages_are_named_at_once
     an_old_jdk_is_passed_over
-    the_run_ends_with_the_slowest_steps # last, because it replaces ci/prove
+    the_workflow_runs_every_lane
+    : >"$work/ci/lib/packages.txt"
+    the_run_ends_with_the_slowest_steps
+    lanes_run_at_the_same_time
+    steps_ignore_no_more_signals_than_their_caller
+    soak_counts_rounds_and_prints_seeds
 }
 
 main "$@"

@@ -1,4 +1,4 @@
-# The tests of C and C++, plain and under sanitizers; sourced by ci/test and ci/prove.
+# The tests of C and C++, plain and under sanitizers; sourced after kit.sh.
 # shellcheck shell=bash disable=SC2154
 
 # cpp_clang compiles all headers with Clang, which refuses some code that GCC accepts.
@@ -17,6 +17,11 @@ cpp_clang() {
 cpp_build() {
     cmake -S bindings/cpp -B "$build/test-cpp" -G Ninja -DEVENTBROKER_LIBRARY_DIR="$build/lib"
     cmake --build "$build/test-cpp" --target "$1"
+}
+
+cpp_tests() { # OPTION...
+    cpp_build cpp_test
+    "$build/test-cpp/tests/cpp_test" "$@"
 }
 
 # with_cmake FOLDER SOURCE LIBRARY [OPTION]...: configures, builds and runs a test

@@ -51,30 +51,42 @@ find_jdk() {
 }
 
 # go_tool PACKAGE VERSION: installs a Go program into build/tools if it is missing, and prints its path.
+# It takes the build of conda-forge if the machine has micromamba, because compiling a linter takes minutes.
 go_tool() {
-    local folder=$build/tools/$2
-    [[ -x $folder/${1##*/} ]] || GOBIN=$folder go install "$1@$2" >&2 || return
-    echo "$folder/${1##*/}"
+    local name=${1##*/} folder=$build/tools/${1##*/}-$2
+    mkdir -p "$build/tools"
+    {
+        flock 9 # another lane may be installing it
+        [[ -x $folder/bin/$name ]] ||
+            micromamba create --yes --quiet --no-deps --prefix "$folder" --override-channels --channel conda-forge "$name=${2#v}" ||
+            GOBIN=$folder/bin go install -ldflags=-s "$1@$2" ||
+            return
+    } 9>"$folder.lock" >&2
+    echo "$folder/bin/$name"
 }
 
 # venv_contents prints the Python version and the requirements. If they change,
 # build/venv is created again.
 venv_contents() { python3 -VV && cat "$root/ci/lib/requirements.txt"; }
 
-# install_zig adds a Clang to build/venv that also builds for older systems and other processors.
-install_zig() { "$build/venv/bin/pip" install --quiet ziglang==0.17.1; }
+# add_to_venv PACKAGE...: installs packages that only some steps need. It waits for other lanes that do so.
+add_to_venv() { flock "$build/venv/contents" "$build/venv/bin/pip" install --quiet --disable-pip-version-check --no-compile "$@"; }
 
-# forget_another_place removes the build folder if the checkout was moved, because CMake and
+# install_zig adds a Clang to build/venv that also builds for older systems and other processors.
+install_zig() { add_to_venv ziglang==0.17.1; }
+
+# make_build_folder first removes the build folder if the checkout was moved, because CMake and
 # Python have written the old path into their files.
-forget_another_place() {
+make_build_folder() {
     [[ ! -e $build/place || $(<"$build/place") == "$root" ]] || rm -rf "$build"
     mkdir -p "$build"
-    echo "$root" >"$build/place"
+    [[ -e $build/go.mod ]] || echo 'module build' >"$build/go.mod" # otherwise ./... would match unpacked sources
+    [[ -e $build/place ]] || echo "$root" >"$build/place" # only once, because another lane may be reading it
 }
 
 make_venv() {
     python3 -m venv --clear "$build/venv"
-    "$build/venv/bin/pip" install --disable-pip-version-check -r "$root/ci/lib/requirements.txt"
+    "$build/venv/bin/pip" install --disable-pip-version-check --no-compile -r "$root/ci/lib/requirements.txt"
     venv_contents >"$build/venv/contents"
 }
 
@@ -82,7 +94,7 @@ make_venv() {
 # these uses. It names everything that is missing before it installs anything.
 # For the use java, it also selects the JDK with find_jdk.
 needs() {
-    forget_another_place
+    make_build_folder
     local uses=(go "$@") modules=(.) packages lacks_go='' lacks_venv='' lacks_jdk=''
     [[ " $* " != *' bare '* || $(id -u) -eq 0 ]] || die 'only root can make a bare system'
     [[ " $* " != *' bench '* && " $* " != *' cluster '* ]] || modules+=(ci/suites/bench) # it may need a newer Go

@@ -1,5 +1,10 @@
-# Tests the Python package with other interpreters and with servers; sourced after lib.sh. Requires `needs kit venv`.
+# Tests the Python package, also with other interpreters and with servers; sourced after lib.sh. Requires `needs kit venv`.
 # shellcheck shell=bash disable=SC2154
+
+# python_tests PURE OPTION...: runs pytest. If PURE is 1, the tests leave out the accelerator.
+python_tests() (
+    cd "$root/bindings/python" && EVENTBROKER_PURE=$1 "$build/venv/bin/pytest" -q "${@:2}"
+)
 
 # The oldest version, the newest, and its free-threaded build. release.yaml has the same list.
 python_versions=(3.10 3.14 3.14t)

@@ -1,88 +1,155 @@
-# Runs a table of steps; sourced by ci/test and ci/prove, after kit.sh.
+# Runs a table of steps; sourced by ci/test, ci/prove, ci/soak and ci/strength, after kit.sh.
 # shellcheck shell=bash disable=SC2154
 #
 # The command defines the function `steps VISIT`. It calls VISIT for each step with
-# - when the step runs: "always", or "all" for only with --all,
-# - its uses in packages.txt; if kit is among them, the kit is built first,
+# - its lane. The steps of a lane run one after the other, so they may share a folder or a server.
+#   Several lanes run at the same time, and begin in the order of the table. The lane "alone" runs last, by itself.
+# - its uses in packages.txt. If kit is among them, the kit is built first.
 # - its name, and its command.
 
-# selected WHEN NAME: reports whether this run includes the step.
+# The names of steps or lanes that the user has asked for.
+patterns=()
+
+# selected LANE NAME: reports whether this run includes the step.
 selected() {
     local pattern
-    [[ ${#patterns[@]} -gt 0 ]] || { [[ $1 == always || $all ]] && return; }
-    for pattern in "${patterns[@]}"; do
+    for pattern in "${patterns[@]:-*}"; do
         # shellcheck disable=SC2053 # it is a pattern
-        [[ ${2,,} != ${pattern,,} ]] || return 0
+        [[ $1 != "$pattern" && ${2,,} != ${pattern,,} ]] || return 0
     done
     return 1
 }
 
-print_name() {
-    local remark=''
-    [[ $1 != all ]] || remark='  (with --all)'
-    ! selected "$1" "$3" || echo "$3$remark"
-}
+print_name() { ! selected "$1" "$3" || printf '%-9s %s\n' "$1" "$3"; }
 
 print_uses() { ! selected "$1" "$3" || echo "$2"; }
 
-# figures LINES COMMAND...: runs the command of a step. If it passes, its last lines are printed.
-figures() {
-    "${@:2}" | tee "$logs/output"
-    tail -n "$1" "$logs/output" >"$logs/figures"
-}
-
-# run WHEN USES NAME COMMAND...: runs the step if it is selected. If it fails, the next
-# steps still run, so that you see all failures.
-run() {
-    selected "$1" "$3" || return 0
-    if [[ $2 == *kit* && ! $built ]]; then
-        build_kit
-        built=yes
-    fi
-    rm -f "$logs/figures"
-    local - # set +e ends with this function
-    set +e
-    step "${@:3}"
-    case $? in
-        0) passed=$((passed + 1)) ;;
-        "$exit_skipped") skipped=$((skipped + 1)) ;;
-        *) failed+=("$3") ;;
-    esac
-    [[ ! -e $logs/figures ]] || cat "$logs/figures"
-}
-
-print_slowest() {
-    [[ ${#durations[@]} -gt 1 ]] || return 0
-    echo "The slowest steps, of $((SECONDS / 60)) min $((SECONDS % 60)) s in all:"
-    printf '%s\n' "${durations[@]}" | sort -rn | sed -n 1,10p
-}
-
-# run_steps ARGUMENT...: takes --help, --list, --all, or patterns for the names of steps.
-run_steps() {
-    only_on_linux
-    local all='' list='' names=() patterns=() built='' passed=0 skipped=0 failed=() uses argument command=ci/${0##*/}
+# choose_steps ARGUMENT...: takes --help, --list, and patterns for the names of steps or lanes.
+choose_steps() {
+    local argument names=() list='' command=ci/${0##*/}
     for argument in "$@"; do
         helps "$argument"
         case $argument in
-            --all) all=yes ;;
             --list) list=yes ;;
-            -*) die "$argument is no option: $command --help" ;;
+            -*) die "$argument is no option here: $command --help" ;;
             *)
                 patterns=("$argument")
-                [[ $(steps print_name) ]] || die "no step is called \"$argument\": $command --list (ci/test and ci/prove have different steps)"
+                [[ $argument && $(steps print_name) ]] ||
+                    die "no step is called \"$argument\": $command --list (each command has steps of its own)"
                 names+=("$argument")
                 ;;
         esac
     done
     patterns=("${names[@]}")
-    [[ ! $list ]] || { all=yes && steps print_name && exit; }
-    [[ ! $all || ${#names[@]} -eq 0 ]] || die 'give --all or names of steps, not both'
+    [[ ! $list ]] || { steps print_name && exit; }
+}
+
+# begin_run installs what the chosen steps need, and creates the folder in which the lanes share their state.
+begin_run() {
+    local uses
+    only_on_linux
     cd "$root" || return
     mapfile -t uses < <(steps print_uses | tr ' ' '\n' | sort -u)
     needs "${uses[@]}"
-    steps run
-    [[ ! $built || -x build/bin/adapter-java ]] || echo 'Java is left out, because it needs JDK 22 or later'
+    compile_once
+    shared=$(mktemp -d)
+    trap 'rm -rf "$shared"' EXIT
+    touch "$shared/results"
+}
+
+# need_kit builds the kit once in a run. Other lanes wait for the build, and end if it has failed.
+need_kit() {
+    {
+        flock 9
+        if [[ ! -e $shared/built ]]; then
+            mkdir "$shared/building" 2>/dev/null || exit
+            build_kit
+            touch "$shared/built"
+        fi
+    } 9>"$shared/lock"
+}
+
+# figures LINES COMMAND...: runs the command of a step. If it passes, the run prints these lines of its output.
+figures() {
+    "${@:2}" | tee "$shared/output-$worker"
+    tail -n "$1" "$shared/output-$worker" >"$shared/figures-$worker"
+}
+
+# run_step USES NAME COMMAND...: runs a step, and records its result. If it fails, the next
+# steps still run, so that you see all failures.
+run_step() {
+    local result=failed
+    [[ $1 != *kit* ]] || need_kit
+    : >"$shared/figures-$worker"
+    local - # set +e ends with this function
+    set +e
+    step "${@:2}" </dev/null
+    case $? in
+        0) result=passed ;;
+        "$exit_skipped") result=skipped ;;
+    esac
+    echo "$result $2" >>"$shared/results"
+    cat "$shared/figures-$worker"
+}
+
+run_in_lane() { [[ $1 != "$lane" ]] || ! selected "$1" "$3" || run_step "${@:2}"; }
+
+# run_lane runs the steps of $lane.
+run_lane() { steps run_in_lane; }
+
+# take_lanes LANE...: runs each of these lanes that no other worker has taken.
+take_lanes() {
+    local lane
+    for lane in "$@"; do
+        if mkdir "$shared/taken/$lane" 2>/dev/null; then run_lane; fi
+    done
+}
+
+# start_workers COUNT LANE...: it is a pipe, because a job in the background would ignore Ctrl-C, and so would its tests.
+start_workers() {
+    local worker=$(($1 - 1))
+    [[ $1 -gt 0 ]] || return 0
+    take_lanes "${@:2}" >&3 3>&- | start_workers $worker "${@:2}"
+}
+
+# run_lanes runs the lanes with which the lines of standard input begin.
+run_lanes() {
+    local lanes workers=$(($(nproc) / 2 + 2)) # on two cores, two lanes compute while the third mostly waits
+    mapfile -t lanes < <(awk '$1 != "alone" && !seen[$1]++ { print $1 }')
+    rm -rf "$shared/taken"
+    mkdir "$shared/taken"
+    ((workers <= ${#lanes[@]})) || workers=${#lanes[@]}
+    start_workers $workers "${lanes[@]}" 3>&1
+    workers=1
+    start_workers $workers alone 3>&1
+}
+
+print_slowest() {
+    [[ $(wc -l <"$times") -gt 1 ]] || return 0
+    echo "The slowest steps, of $((SECONDS / 60)) min $((SECONDS % 60)) s in all (${times#"$root/"} has every step):"
+    echo '   wall      CPU'
+    sort -rn "$times" | awk -F '\t' '
+        NR <= 10 { printf "%5d s  %5d s  %s\n", $1, $2, $4 }
+        { cpu += $2 }
+        END { printf "%7s  %5d s  all steps\n", "", cpu }'
+}
+
+count_results() { grep -c "^$1 " "$shared/results" || true; }
+
+# end_run prints the summary, and fails if a step has failed.
+end_run() {
+    local failed skipped
+    failed=$(count_results failed)
+    skipped=$(count_results skipped)
+    [[ ! -e $shared/built || -x build/bin/adapter-java ]] || echo 'Java is left out, because it needs JDK 22 or later'
     print_slowest
-    echo "$passed passed, ${#failed[@]} failed$([[ $skipped -eq 0 ]] || echo ", $skipped skipped")"
-    [[ ${#failed[@]} -eq 0 ]] || die "failed: $(printf '%s; ' "${failed[@]}")"
+    echo "$(count_results passed) passed, $failed failed$([[ $skipped -eq 0 ]] || echo ", $skipped skipped")"
+    [[ $failed -eq 0 ]] || die "failed: $(sed -n 's/^failed \(.*\)/\1;/p' "$shared/results" | paste -sd ' ')"
+}
+
+# run_steps runs each chosen step once.
+run_steps() {
+    begin_run
+    run_lanes < <(steps print_name)
+    end_run
 }

@@ -1,4 +1,4 @@
-# The tests for Windows, under Wine; sourced by ci/test and ci/prove, after kit.sh. Requires `needs kit wine`.
+# The tests for Windows, under Wine; sourced after kit.sh. Requires `needs kit wine`.
 # shellcheck shell=bash disable=SC2154
 
 # if_wine COMMAND...: runs the command of a step, or skips it if Windows' Python and JDK cannot be installed.
@@ -15,7 +15,7 @@ under_wine() {
     "$@"
 }
 
-wine_go_test() { for_target go test -exec "$root/ci/wine" -vet=off -count=1 -timeout 60m "$@"; }
+wine_go_test() { for_target go_test -exec "$root/ci/wine" -count=1 "$@"; }
 
 windows_go_tests() {
     wine_go_test ./broker/...
@@ -41,7 +41,7 @@ windows_format() {
     rm -rf "$samples"
     mkdir "$samples"
     wine_go_test ./broker/file -run '^TestFileFormat_NewSamples$' -record "Z:$samples"
-    go test -count=1 ./broker/file -v -run '^TestFileFormat_SamplesOfAnotherSystem$' -samples "$samples"
+    go_test -count=1 ./broker/file -v -run '^TestFileFormat_SamplesOfAnotherSystem$' -samples "$samples"
 }
 
 # windows_python_tests PURE [OPTION]...: requires `needs venv`.

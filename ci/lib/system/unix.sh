@@ -14,8 +14,9 @@ run_kit() { exec "$kit/bin/conform" "$@"; }
 
 # write_java_starter OPTION...: writes the file through which conform starts the JVM with these options.
 write_java_starter() {
-    local command
+    local command starter=$kit/bin/adapter-java
     command=$(printf '%q ' "$JAVA_HOME/bin/java" "$@" -cp "$kit/adapter-java:$GSON_JAR" adapter.Main)
-    printf '#!/usr/bin/env bash\nexec %s"$@"\n' "$command" >"$kit/bin/adapter-java"
-    chmod +x "$kit/bin/adapter-java"
+    printf '#!/usr/bin/env bash\nexec %s"$@"\n' "$command" >"$starter.$$"
+    chmod +x "$starter.$$"
+    mv "$starter.$$" "$starter" # at once, because another lane may be starting it
 }

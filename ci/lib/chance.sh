@@ -1,0 +1,117 @@
+# The steps that find faults by chance; sourced by ci/soak and ci/prove, after steps.sh.
+# shellcheck shell=bash disable=SC2154
+source "$root/ci/lib/go.sh"
+source "$root/ci/lib/native.sh"
+source "$root/ci/lib/java.sh"
+source "$root/ci/lib/python.sh"
+source "$root/ci/lib/windows.sh"
+
+# chance_steps VISIT: the first column has the rounds that a release needs, and steps.sh explains the others.
+# A name says what one round does. Random calls and data follow from EVENTBROKER_SEED; the moments of kills do not.
+chance_steps() {
+    local mode
+    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster quietly with_rounds 1 -skip '^TestWorkers' ./ci/suites/outage
+    "$1" 5 cluster "kit cluster" "Cluster: 80 replacements, and a killer" with_cluster with_rounds 1 -run '^TestWorkers' ./ci/suites/outage
+    "$1" 10 cluster "kit cluster" "Cluster: ids, 100 kills" with_cluster crashes 1 -run Pipeline_OnACluster
+    "$1" 10 cluster "kit cluster" "Cluster: history, 100 kills" with_cluster crashes 1 -run History_OnACluster
+
+    "$1" 25 file "kit java" "Event file: 200 kills" figures 4 crashes 2 -run AllLanguages
+    "$1" 10 file "kit" "Event file: full disk, stops, portable locks" crashes 1 -skip 'AllLanguages|Pipeline|Reminders|History'
+    "$1" 10 file "kit" "Event file: ids, 100 kills" crashes 1 -run 'Pipeline_InAFile|Reminders'
+    "$1" 10 file "kit" "Event file: history, 100 kills" crashes 1 -run History_InAFile
+    "$1" 10 file "kit" "Event file: loss of power, damage, failing disk" with_rounds 20 -run 'Power|^TestDamage$|Failing' ./broker/file
+    "$1" 10 file "kit" "Event file: 500 salvages" figures 3 with_rounds 20 -run AfterRandomDamage ./broker/file
+    "$1" 10 file "kit" "Event file: random calls on a disk" random_calls_on_file TMPDIR="$build"
+    "$1" 10 file "kit" "Event file: random calls with portable locks" random_calls_on_file EVENTBROKER_TEST_FILE=portable
+    "$1" 10 file "kit" "Pub-sub file: 200 kills" with_rounds 100 -run Kill -skip Migrate ./broker/pubsub/disk
+    "$1" 10 file "kit" "Pub-sub file: loss of power" torn_files
+    "$1" 5 file "kit" "Pub-sub file: migration" with_rounds 10 -run Migrate ./broker/pubsub/disk
+
+    "$1" 50 corpus "kit" "Corpus: 20,000 random steps" seeded fuzz --count 20000
+    "$1" 20 corpus "kit" "Corpus: 50 histories" histories 50
+    "$1" 20 corpus "kit java" "Corpus: 50 histories of virtual threads" histories 50 --surface java-virtual
+    for mode in none start attach; do
+        "$1" 10 corpus "kit java" "Java: storm of signals, profiler $mode" figures 1 java_storm 30 $mode
+    done
+
+    "$1" 1 go "kit" "Go: fuzzing" go_fuzzing
+    "$1" 5 go "kit" "Go: handlers" go_race_test -count=10 -run 'Slow|Concurrent|NothingBegins|MembersChange' ./broker/pubsub
+    "$1" 3 go "kit" "Go: members" go_members
+
+    "$1" 5 native "kit test" "C++: handlers" cpp_tests --gtest_brief=1 --gtest_repeat=10 --gtest_filter='*Workers*:Pool.*:Drain.*'
+    "$1" 3 native "kit test" "C++: members" cpp_members
+
+    "$1" 50 python "kit venv" "Python: handlers" python_tests 0 tests/test_pubsub_thread.py
+    "$1" 5 python "kit venv" "Python: ends of a process" python_rounds 8 tests/test_exit.py
+    "$1" 3 python "kit venv" "Python: members" python_rounds 20 tests/test_churn.py
+    "$1" 1 python "kit venv" "Event file: FastAPI in gunicorn, with kills" python_shop
+
+    "$1" 3 windows "kit wine" "Windows: 100 kills" figures 4 under_wine windows_kills 1
+
+    "$1" 30 alone "kit test" "Busy machine: Go" beside_busy_loops go_threads_and_processes
+    "$1" 30 alone "kit venv" "Busy machine: Python" beside_busy_loops python_tests 0 -n auto -m 'not slow'
+    "$1" 30 alone "kit test" "Busy machine: C and C++" beside_busy_loops native_tests
+    "$1" 30 alone "kit java maven" "Busy machine: Java" beside_busy_loops maven --file bindings/java test
+}
+
+# one_round_of_each VISIT: visits these steps without their first column.
+one_round_of_each() {
+    local visit=$1
+    chance_steps without_rounds
+}
+
+without_rounds() { "$visit" "${@:2}"; }
+
+# quietly COMMAND...: leaves out the lines with which Go begins, pauses and continues tests.
+quietly() { "$@" | grep -v '^=== '; }
+
+seeded() { build/bin/conform "$@" --seed "$EVENTBROKER_SEED"; }
+
+histories() { seeded check --save "$build/failed-histories" --histories "$@"; } # COUNT [OPTION]...
+
+random_calls_on_file() { # VARIABLE=VALUE
+    export "${1?}"
+    seeded fuzz --surface file --system event --count 10000
+    histories 100 --surface file --system event
+}
+
+# Makes 17 times 120 files of old and new pages. In memory, because every file is synced.
+torn_files() { TMPDIR=/dev/shm with_rounds 17 -run 'OldPages|LossOfPower' -skip Migrate ./broker/pubsub/disk; }
+
+# Fuzzes the functions that decode data from outside, starting from the seeds in the tree.
+# The limit is a number of runs. With a time limit, the step would fail if a worker is
+# still busy at the end.
+go_fuzzing() {
+    local target
+    for target in broker/assign:FuzzDecodeSubscription broker/assign:FuzzDecodeAssignment broker/cluster:FuzzEntry conformance/kit/corpus:FuzzReadFile; do
+        go_test "./${target%:*}" -run '^$' -fuzz "^${target#*:}\$" -fuzztime 20000x
+    done
+}
+
+# Takes 20 seconds.
+go_members() { EVENTBROKER_ROUNDS=10 go_race_test -count=1 -run Churn -v ./broker/event; }
+
+cpp_members() { EVENTBROKER_ROUNDS=200 cpp_tests --gtest_filter='Churn.*'; }
+
+python_rounds() { EVENTBROKER_ROUNDS=$1 python_tests 0 "$2"; } # ROUNDS FILE
+
+go_threads_and_processes() {
+    go_tests_with_threads go_test -count=1
+    go_test -count=1 ./ci/suites/crash
+}
+
+native_tests() {
+    with_cmake test-c cabi/test lib
+    with_cmake test-cpp bindings/cpp lib
+}
+
+# beside_busy_loops COMMAND...: shows the tests that only hope for an order of events.
+beside_busy_loops() {
+    local step=$BASHPID
+    busy_loop "$step" &
+    busy_loop "$step" &
+    "$@"
+}
+
+# busy_loop PID: ends with this process, however that ends.
+busy_loop() { while kill -0 "$1" 2>/dev/null; do :; done; }
