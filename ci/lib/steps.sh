@@ -119,9 +119,9 @@ run_lanes() {
     rm -rf "$shared/taken"
     mkdir "$shared/taken"
     ((workers <= ${#lanes[@]})) || workers=${#lanes[@]}
-    start_workers $workers "${lanes[@]}" 3>&1
+    start_workers "$workers" "${lanes[@]}" 3>&1
     workers=1
-    start_workers $workers alone 3>&1
+    start_workers "$workers" alone 3>&1
 }
 
 print_slowest() {
