@@ -19,8 +19,9 @@ import (
 	"strings"
 )
 
-// noPreemption keeps Go from sending SIGURG to its threads. A thread that gets that signal also takes a SIGTERM that is
-// pending for the process. Python's main thread would then go on sleeping, and never run its handler.
+// noPreemption keeps Go from sending SIGURG to the threads that run Go code, which include those of the program. With it,
+// a Python program hangs less often after a SIGTERM. But Python can still miss a signal that comes just before its main
+// thread sleeps, also without this library.
 const noPreemption = "-X=runtime.godebugDefault=asyncpreemptoff=1"
 
 func main() {

@@ -133,8 +133,9 @@ func (p pageProgram) check(t *testing.T, c *exec.Cmd) {
 type stoppingOutput struct {
 	command *exec.Cmd
 	stop    string
-	// repeats sends a second SIGTERM if the program goes on. Python's Event.wait misses a signal that
-	// another thread takes, also without the library: a thread takes it while it starts a thread, for example.
+	// repeats sends a second SIGTERM if the program goes on. Also without the library, Python's Event.wait misses a
+	// signal that comes after Python's last look at signals, and before the main thread sleeps. The second signal
+	// does not help if the handler has deadlocked: it calls Event.set, and Event.wait may hold the event's lock.
 	repeats bool
 	text    bytes.Buffer
 }
