@@ -19,9 +19,9 @@ import (
 	"strings"
 )
 
-// noPreemption keeps Go from sending SIGURG to the threads that run Go code, which include those of the program. With it,
-// a Python program hangs less often after a SIGTERM. But Python can still miss a signal that comes just before its main
-// thread sleeps, also without this library.
+// noPreemption keeps Go from sending SIGURG to the threads that run Go code, which include the program's threads.
+// With it, a Python program hangs less often after a SIGTERM. But Python can still miss a signal that comes just before
+// its main thread sleeps, also without this library.
 const noPreemption = "-X=runtime.godebugDefault=asyncpreemptoff=1"
 
 func main() {
