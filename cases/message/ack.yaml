@@ -253,3 +253,14 @@ cases:
       - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 2}}
       - {call: [ack, t, g, 0, 2], returns: true}
       - {call: [poll, t, g], returns: {topic: t, offset: 1, payload: b, attempt: 1}}
+
+  - id: message-ack-offset-is-not-cut-to-32-bits
+    spec: [MB-06]
+    why: the lower 32 bits are the offset of the delivery
+    new: [3]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
+      - {call: [ack, t, g, 4294967296, 1], returns: false}
+      - {call: [ack, t, g, 0, 1], returns: true}

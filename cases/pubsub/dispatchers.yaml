@@ -178,3 +178,14 @@ cases:
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
+
+  - id: pubsub-drop-and-disconnect-let-publishers-pass
+    spec: [PS-13]
+    why: the handlers never confirm a message, and the topic keeps only one
+    new: [{dispatcher: lanes, max_attempts: 0}]
+    steps:
+      - {call: [create_topic, t, {retain: 1}], returns: true}
+      - {call: [subscribe, t, A, [{ret: false}], {policy: drop}], returns: null}
+      - {call: [subscribe, t, B, [{ret: false}], {policy: disconnect}], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [publish, t, b], returns: 1}

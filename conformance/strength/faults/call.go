@@ -21,11 +21,7 @@ type Perform func(Call) (any, error)
 
 // Do performs a call on a broker.
 func Do(s model.System, c Call) (any, error) {
-	args, options := c.split()
-	if len(options) > 0 {
-		args = append(args, options)
-	}
-	return s.Call(c.Op, args)
+	return s.Call(c.Op, c.positional())
 }
 
 // New is the name of the constructor in a [Call].
@@ -81,6 +77,15 @@ func (c Call) split() (args []any, options map[string]any) {
 		}
 	}
 	return args, options
+}
+
+// positional returns the arguments as a case has them, with the options in a map at the end.
+func (c Call) positional() []any {
+	args, options := c.split()
+	if len(options) > 0 {
+		args = append(args, options)
+	}
+	return args
 }
 
 // With returns the call with another argument, if it takes one of this name.

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -126,11 +127,14 @@ func isCaught(fault faults.Broken, c *corpus.Case) bool {
 	return c.System == fault.System && judge(c, fault.New) != nil
 }
 
+// loadCorpus shares the cases between the tests, because loading takes seconds.
+var loadCorpus = sync.OnceValues(func() ([]corpus.Case, error) { return corpus.Load(cases.FS) })
+
 func sequentialCases(t *testing.T) []corpus.Case {
 	t.Helper()
-	loaded, err := corpus.Load(cases.FS)
+	loaded, err := loadCorpus()
 	require.NoError(t, err)
-	return slices.DeleteFunc(loaded, func(c corpus.Case) bool { return len(c.Threads) > 0 || !c.IsModelled() })
+	return slices.DeleteFunc(slices.Clone(loaded), func(c corpus.Case) bool { return len(c.Threads) > 0 || !c.IsModelled() })
 }
 
 // judge runs a case in this process.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -25,77 +24,6 @@ type ListFault struct {
 func (f ListFault) Runs(c *corpus.Case) bool {
 	return slices.ContainsFunc(c.Steps, func(s corpus.Step) bool { return s.Call.Op == f.op }) &&
 		!slices.ContainsFunc(c.Needs, func(feature string) bool { return !slices.Contains(f.features, feature) })
-}
-
-// A path leads from a value to a list or a map in it. Each element is the name of a field, or
-// each for all items.
-type path []string
-
-const each = "*"
-
-// A place is a list or a map in a type.
-type place struct {
-	path path
-	item surface.Type
-}
-
-func (p place) String() string { return strings.Join(p.path, ".") }
-
-// placesOf returns all lists and maps in a type, which is at the path.
-func placesOf(t surface.Type, at path) (places []place) {
-	var fields []surface.Param
-	switch t := t.(type) {
-	case surface.Optional:
-		return placesOf(t.Of, at)
-	case surface.Extra:
-		return placesOf(t.Of, at)
-	case surface.List:
-		places, fields = []place{{at, t.Of}}, []surface.Param{{Name: each, Type: t.Of}}
-	case surface.Map:
-		places, fields = []place{{at, t.Of}}, []surface.Param{{Name: each, Type: t.Of}}
-	case *surface.Struct:
-		fields = t.Fields
-	case *surface.Options:
-		fields = t.Fields
-	}
-	for _, f := range fields {
-		places = append(places, placesOf(f.Type, append(slices.Clone(at), f.Name))...)
-	}
-	return places
-}
-
-// change returns a copy of the value with other items in the lists and maps at the path. The
-// function gets the values of a list, or the sorted keys of a map.
-func (p path) change(value any, choose func([]any) []any) any {
-	switch v := value.(type) {
-	case []any:
-		if len(p) == 0 {
-			return choose(slices.Clone(v))
-		}
-		out := make([]any, len(v))
-		for i := range v {
-			out[i] = p[1:].change(v[i], choose)
-		}
-		return out
-	case map[string]any:
-		out := maps.Clone(v)
-		if len(p) == 0 {
-			var keys []any
-			for _, key := range slices.Sorted(maps.Keys(v)) {
-				keys = append(keys, key)
-			}
-			keys = choose(keys)
-			maps.DeleteFunc(out, func(key string, _ any) bool { return !slices.Contains(keys, any(key)) })
-			return out
-		}
-		for key := range v {
-			if p[0] == each || p[0] == key {
-				out[key] = p[1:].change(v[key], choose)
-			}
-		}
-		return out
-	}
-	return value
 }
 
 // listFault returns a broker that performs one operation in its own way.
@@ -137,17 +65,20 @@ var toFill = map[string][]string{
 func ShortLists(most int) (all []ListFault) {
 	for _, system := range surface.Systems {
 		for _, op := range system.Operations {
-			for _, at := range placesOf(op.Returns, path{"result"}) {
+			for _, at := range resultParts(op) {
+				if at.item() == nil {
+					continue
+				}
 				n := most
-				if slices.Contains(byPartition, op.Name+" "+at.String()) {
+				if slices.Contains(byPartition, op.Name+" "+at.path) {
 					n = min(most, 63)
 				}
 				last := func(items []any) []any { return items[max(0, len(items)-n):] }
-				fault := listFault(system, op, fmt.Sprintf("returns only the last %d items of %s", n, at), func(m model.System, c Call) (any, error) {
+				fault := listFault(system, op, fmt.Sprintf("returns only the last %d items of %s", n, at.path), func(m model.System, c Call) (any, error) {
 					result, err := Do(m, c)
-					return at.path[1:].change(result, last), err
+					return at.choose(result, last), err
 				})
-				if slices.Contains(at.path, "attributes") {
+				if strings.Contains(at.path, "attributes") {
 					fault.features = append(fault.features, "send")
 				}
 				fault.features = append(fault.features, toFill[op.Name]...)
@@ -163,25 +94,20 @@ func ShortLists(most int) (all []ListFault) {
 func WrongItems() (all []ListFault) {
 	for _, system := range surface.Systems {
 		for _, op := range system.Operations {
-			for _, p := range op.Params {
-				if p.Name == "rules" { // the adapter reads them, not the broker
-					continue
-				}
-				for _, at := range placesOf(p.Type, path{p.Name}) {
-					all = append(all, wrongItems(system, op, at)...)
-				}
+			for _, at := range argumentParts(op) {
+				all = append(all, wrongItems(system, op, at)...)
 			}
 		}
 	}
 	return all
 }
 
-func wrongItems(system surface.System, op surface.Operation, at place) (all []ListFault) {
-	if at.item == surface.Field32 { // no value is wrong
+func wrongItems(system surface.System, op surface.Operation, at part) (all []ListFault) {
+	if at.item() == nil || at.item() == surface.Field32 { // no value of such a field is wrong
 		return nil
 	}
 	reasons := []string{""}
-	if t, is := at.item.(*surface.Tuple); is && t != surface.Header { // the limit is for all headers together
+	if t, is := at.item().(*surface.Tuple); is && t != surface.Header { // the limit is for all headers together
 		reasons = nil
 		for _, f := range t.Fields {
 			reasons = append(reasons, f.Name)
@@ -190,14 +116,14 @@ func wrongItems(system surface.System, op surface.Operation, at place) (all []Li
 	for _, reason := range reasons {
 		// add adds a broker that repeats a refused call with some of the items.
 		add := func(does string, refuses bool, choose func([]any) []any) {
-			what := fmt.Sprintf("%s if the second of %s has a wrong %s", does, at, cmp.Or(reason, "value"))
+			what := fmt.Sprintf("%s if the second of %s has a wrong %s", does, at.path, cmp.Or(reason, "value"))
 			all = append(all, listFault(system, op, what, func(m model.System, c Call) (any, error) {
 				result, err := Do(m, c)
 				var invalid *model.InvalidArgument
 				if !errors.As(err, &invalid) || !strings.HasPrefix(invalid.Reason, reason) {
 					return result, err
 				}
-				c.Args = at.path.change(c.With("max_records", int64(0)).Args, func(items []any) []any {
+				c.Args = at.choose(c.With("max_records", int64(0)).Args, func(items []any) []any {
 					if len(items) < 3 {
 						return items
 					}
@@ -215,7 +141,7 @@ func wrongItems(system surface.System, op surface.Operation, at place) (all []Li
 			add("applies the items after it", true, func(items []any) []any { return items[2:] })
 		}
 	}
-	if at.String() == "members.*.topics" { // every topic is valid if it is UTF-8
+	if at.path == "members.*.topics" { // every topic is valid if it is UTF-8
 		all[0].features = append(all[0].features, surface.RawBytes)
 	}
 	return all

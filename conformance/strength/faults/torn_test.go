@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -20,7 +19,7 @@ import (
 // Concurrent cases with batches must detect a broker that performs the items of a batch one
 // by one, with calls of other threads between them.
 func TestConcurrentCasesShowTornBatches(t *testing.T) {
-	loaded, err := corpus.Load(cases.FS)
+	loaded, err := loadCorpus()
 	require.NoError(t, err)
 	found := 0
 	for _, c := range loaded {
