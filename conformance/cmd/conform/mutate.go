@@ -27,24 +27,39 @@ stages until one detects it, and runs only what reaches its statement:
   3  the cases on the surfaces go-handles, c and file
   4  for code that only services, files or clusters reach: the slow Go tests
 
-conformance/strength/mutation/survivors.yaml lists the functions with changes that cannot
-be detected: how many, and why. For other survivors, the command prints the
-entries, in which you only have to say why.
+conformance/strength/mutation/survivors.yaml lists the functions with changes
+that cannot be detected: at most how many, and why. For other survivors, the
+command prints the entries, in which you only have to say why. It also names
+the entries that could shrink, but these are no failure.
+
+The list exempts some files and packages, such as services and snapshots.
+--exempt changes only these, and runs the cases on the surfaces go and file,
+and the Go tests that the list names. It prints all survivors, but fails only
+if their share is above a third by more than chance explains. The tests of the
+cluster need NATS_SERVER and EVENTBROKER_REPLICA.
 
 The command needs Go, gcc and a checkout in which ci/conform has built the
-adapters. Without --sample and --path, the system event alone takes about an
-hour on two cores.
+adapters. Without --sample, --since and --path, the system event alone takes
+about an hour on two cores.
 
 Exit codes:
 
-  0  every change is detected, except those in the list
-  1  a change is not detected, or an entry of the list is stale
+  0  the list accepts all survivors, or there is nothing to change
+  1  more changes survive than the list accepts
   2  usage, or a mistake in the list
   3  the unchanged brokers fail, so there is no result`
+
+const mutateExample = `  conform mutate --since main
+  conform mutate --system event
+  conform mutate --path broker/assign/range.go
+  conform mutate --sample 20
+  conform mutate --exempt --sample 50 --path broker/event/service`
 
 type mutateFlags struct {
 	systems []string
 	paths   []string
+	since   string
+	exempt  bool
 	sample  int
 	seed    uint64
 	jobs    int
@@ -65,7 +80,7 @@ func mutateCommand() *cobra.Command {
 		Use:     "mutate",
 		Short:   "check that cases and tests detect changes in the source",
 		Long:    mutateLong,
-		Example: "  conform mutate --system event\n  conform mutate --path broker/assign/range.go\n  conform mutate --sample 20",
+		Example: mutateExample,
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return f.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
@@ -74,6 +89,8 @@ func mutateCommand() *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.systems, "system", nil, "change only the source of the system `NAME`, or of several with commas")
 	flags.StringSliceVar(&f.paths, "path", nil, "change only the file or package at this `PATH` in the checkout, or several with commas")
+	flags.StringVar(&f.since, "since", "", "change only the functions that differ between this `COMMIT` and the working tree")
+	flags.BoolVar(&f.exempt, "exempt", false, "change the files and packages that the list exempts, instead of the others")
 	flags.IntVar(&f.sample, "sample", 0, "number of random changes for each system; 0 makes all")
 	flags.Uint64Var(&f.seed, "seed", 0, "the `SEED` of the sample; 0 for a random one")
 	flags.IntVar(&f.jobs, "jobs", runtime.NumCPU(), "number of changes that are tested at the same time")
@@ -99,6 +116,8 @@ func (f *mutateFlags) check() error {
 		return fmt.Errorf("--jobs: %d is below 1", f.jobs)
 	case f.timeout <= 0:
 		return fmt.Errorf("--timeout: %s is not above 0", f.timeout)
+	case f.page.file != "" && (f.since != "" || f.exempt):
+		return errors.New("--score: the page is about all changes outside exempt code, so --since and --exempt are not allowed")
 	}
 	return f.page.check(f)
 }
@@ -112,8 +131,14 @@ func (f *mutateFlags) run(ctx context.Context, stdout, stderr io.Writer) error {
 		return errors.New("the source is missing: run ci/conform in a checkout, and then build/bin/conform mutate")
 	}
 	sources, err := f.sources(root)
+	if err == nil && f.since != "" {
+		sources, err = f.onlyChanged(ctx, root, sources)
+	}
 	if err != nil {
 		return err
+	}
+	if len(sources) == 0 {
+		fmt.Fprintln(stdout, "there is nothing to change in the selected functions")
 	}
 	code := runner.ExitOK
 	for _, s := range sources {
@@ -140,7 +165,7 @@ type mutatedSource struct {
 	missing        []string // entries of the list that match no mutant
 }
 
-// sources returns the mutants that the flags --system and --path select, except those that the list exempts.
+// sources returns the mutants that the flags --system, --path and --exempt select.
 func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
 	list, err := mutation.ReadList(os.DirFS(root))
 	if err != nil {
@@ -149,6 +174,9 @@ func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
 	var sources []mutatedSource
 	matched := map[string]bool{}
 	isLeftOut := func(m mutation.Mutant) bool {
+		if m.IsExempt() != f.exempt {
+			return true
+		}
 		leftOut := len(f.paths) > 0
 		for _, p := range f.paths {
 			if clean := path.Clean(p); clean == m.File || clean == m.Package() {
@@ -172,8 +200,27 @@ func (f *mutateFlags) sources(root string) ([]mutatedSource, error) {
 		}
 	}
 	for _, p := range f.paths {
-		if !matched[p] {
-			return nil, fmt.Errorf("--path: there is no source to change in %q, or %s exempts it", p, mutation.ListFile)
+		switch {
+		case !matched[p] && f.exempt:
+			return nil, fmt.Errorf("--path: %s exempts no source in %q", mutation.ListFile, p)
+		case !matched[p]:
+			return nil, fmt.Errorf("--path: there is no source to change in %q, or %s exempts it; see --exempt", p, mutation.ListFile)
+		}
+	}
+	return sources, nil
+}
+
+// onlyChanged returns the mutants that the flag --since selects, and no system without mutants.
+func (f *mutateFlags) onlyChanged(ctx context.Context, root string, all []mutatedSource) ([]mutatedSource, error) {
+	changes, err := mutation.ChangesSince(ctx, root, "broker", f.since)
+	if err != nil {
+		return nil, fmt.Errorf("--since: %w", err)
+	}
+	var sources []mutatedSource
+	for _, s := range all {
+		s.mutants = slices.DeleteFunc(s.mutants, func(m mutation.Mutant) bool { return !changes.Has(m) })
+		if len(s.mutants) > 0 {
+			sources = append(sources, s)
 		}
 	}
 	return sources, nil

@@ -14,15 +14,18 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 	root := t.TempDir()
 	source := &fstest.MapFile{Data: []byte("package p\n\nfunc f() int { return 1 }\n")}
 	require.NoError(t, os.CopyFS(root, fstest.MapFS{
-		mutation.ListFile:                 {},
+		mutation.ListFile:                 {Data: []byte("broker/assign: {files: {exempt.go: {why: a, tests: [broker/assign]}}}")},
+		"broker/assign/exempt.go":         source,
+		"broker/assign/exempt_test.go":    {},
 		"broker/event/a.go":               source,
 		"broker/event/internal/core/b.go": source,
 		"broker/message/c.go":             source,
 		"broker/assign/d.go":              source,
 		"broker/assign/e.go":              source,
 	}))
+	exempt := false
 	files := func(paths ...string) (files []string) {
-		sources, err := (&mutateFlags{paths: paths}).sources(root)
+		sources, err := (&mutateFlags{paths: paths, exempt: exempt}).sources(root)
 		require.NoError(t, err)
 		for _, s := range sources {
 			require.NotEmpty(t, s.mutants, s.system)
@@ -38,4 +41,16 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 
 	_, err := (&mutateFlags{paths: []string{"broker/event", "broker/typo"}}).sources(root)
 	assert.ErrorContains(t, err, `--path: there is no source to change in "broker/typo"`)
+
+	exempt = true
+	assert.Equal(t, []string{"broker/assign/exempt.go"}, files())
+	_, err = (&mutateFlags{paths: []string{"broker/event"}, exempt: true}).sources(root)
+	assert.ErrorContains(t, err, `exempts no source in "broker/event"`)
+}
+
+func TestMutate_ScoreNeedsAllChanges(t *testing.T) {
+	for _, flag := range []string{"--since=HEAD", "--exempt"} {
+		_, _, stderr := conform(t, "mutate", "--score=SCORE.md", flag)
+		assert.Contains(t, stderr, "conform: --score: ", flag)
+	}
 }

@@ -19,7 +19,7 @@ const (
 	testsFolder = "tests"
 )
 
-// build writes the Go adapter, the C library and the test programs of some packages into dir.
+// build writes the Go adapter and the test programs of some packages into dir.
 func (p *program) build(ctx context.Context, dir string, tested []string) error {
 	common := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o"}
 	adapter := slices.Concat([]string{"go", "build"}, common, []string{filepath.Join(dir, adapterFile)})
@@ -32,7 +32,7 @@ func (p *program) build(ctx context.Context, dir string, tested []string) error 
 			return err
 		}
 	}
-	return p.compile(ctx, dir, []string{"cabi/build.sh", dir})
+	return nil
 }
 
 // testProgram returns the path of the program with the tests of a package.

@@ -26,7 +26,7 @@ func Find(root, folder string) ([]Mutant, error) {
 			return err
 		case entry.IsDir() && entry.Name() == "testdata":
 			return fs.SkipDir
-		case entry.IsDir() || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || name == checkerFile:
+		case entry.IsDir() || !isSource(name):
 			return nil
 		}
 		file := filepath.Join(root, name)
@@ -43,6 +43,11 @@ func Find(root, folder string) ([]Mutant, error) {
 		return err
 	})
 	return all, err
+}
+
+// isSource reports whether a file has Go code that is not only for tests.
+func isSource(name string) bool {
+	return strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") && name != checkerFile
 }
 
 func inFile(name string, source []byte) ([]Mutant, error) {

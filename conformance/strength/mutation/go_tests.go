@@ -20,22 +20,28 @@ var slowTests = regexp.MustCompile(`Agrees|Churn|Linearizable|Random|Storm|IsNot
 // rapidVariables make the tests with random inputs short and repeatable, and keep them from writing to the checkout.
 var rapidVariables = []string{"RAPID_SEED=1", "RAPID_CHECKS=20", "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true"}
 
-// testedPackages returns the folders whose tests run: the system's package, its internal packages, and the
-// packages of the mutants.
+// testedPackages returns the folders whose tests run. For exempt mutants, these are the folders that their exemptions
+// name. For the others, they are the system's package, its internal packages, and the packages of the mutants.
 func (j *Judge) testedPackages(mutants []Mutant) ([]string, error) {
-	checkout := os.DirFS(j.Root)
 	var folders []string
+	for _, m := range mutants {
+		if m.IsExempt() {
+			folders = append(folders, m.exemption.Tests...)
+		}
+	}
+	checkout := os.DirFS(j.Root)
 	err := fs.WalkDir(checkout, j.Folder, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() || !hasTests(checkout, name) {
 			return err
 		}
-		isMutated := slices.ContainsFunc(mutants, func(m Mutant) bool { return m.Package() == name })
-		if isMutated || name == j.Folder || isIn(name, j.Folder+"/internal") {
+		isCommon := name == j.Folder || isIn(name, j.Folder+"/internal")
+		if slices.ContainsFunc(mutants, func(m Mutant) bool { return !m.IsExempt() && (isCommon || m.Package() == name) }) {
 			folders = append(folders, name)
 		}
 		return nil
 	})
-	return folders, err
+	slices.Sort(folders)
+	return slices.Compact(folders), err
 }
 
 // testStages returns the stages that run the test programs in dir: the quick tests and the slow tests.
@@ -54,7 +60,7 @@ func (j *Judge) testStages(ctx context.Context, dir string, folders []string) ([
 			if slowTests.MatchString(name) {
 				s = slow
 			}
-			s.checks = append(s.checks, &check{name: folder + " " + name, index: len(tests)})
+			s.checks = append(s.checks, &check{name: folder + " " + name, folder: folder, index: len(tests)})
 			tests = append(tests, goTest{program, filepath.Join(j.Root, folder), name})
 		}
 	}

@@ -66,7 +66,7 @@ func (j *Judge) All(ctx context.Context, mutants []Mutant, done func(Result)) er
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
 	p := newProgram(j.Root, append(slices.Clone(mutants), panics))
-	stages, err := j.prepare(ctx, p, dir)
+	stages, err := j.prepare(ctx, p, mutants, dir)
 	if err != nil {
 		return fmt.Errorf("the unchanged %s %w", j.Folder, err)
 	}
@@ -82,11 +82,16 @@ func (j *Judge) All(ctx context.Context, mutants []Mutant, done func(Result)) er
 	return j.each(ctx, len(mutants), func(n int) (Result, error) { return judge(ctx, p, n, stages) }, done)
 }
 
-// prepare builds the program in dir, and returns the stages after they have run without a mutant.
-func (j *Judge) prepare(ctx context.Context, p *program, dir string) ([]*stage, error) {
-	tested, err := j.testedPackages(p.mutants)
+// prepare builds the program in dir, and returns the stages for these mutants after they have run without a mutant.
+func (j *Judge) prepare(ctx context.Context, p *program, mutants []Mutant, dir string) ([]*stage, error) {
+	tested, err := j.testedPackages(mutants)
 	if err == nil {
 		err = p.build(ctx, dir, tested)
+	}
+	// A sample of exempt code leaves out handles and C. They would add little, and C needs another compilation.
+	onlyExempt := len(mutants) > 0 && !slices.ContainsFunc(mutants, func(m Mutant) bool { return !m.IsExempt() })
+	if err == nil && !onlyExempt {
+		err = p.compile(ctx, dir, []string{"cabi/build.sh", dir})
 	}
 	if err != nil {
 		return nil, fmt.Errorf("could not run: %w", err)
@@ -96,6 +101,9 @@ func (j *Judge) prepare(ctx context.Context, p *program, dir string) ([]*stage, 
 		return nil, fmt.Errorf("could not run: %w", err)
 	}
 	stages := append(j.caseStages(dir), tests...)
+	if onlyExempt {
+		stages = slices.DeleteFunc(stages, func(s *stage) bool { return s.name == "go-handles" || s.name == "c" })
+	}
 	slices.SortFunc(stages, func(a, b *stage) int {
 		return slices.Index(stageOrder, a.name) - slices.Index(stageOrder, b.name)
 	})
@@ -145,7 +153,7 @@ func judge(ctx context.Context, p *program, n int, stages []*stage) (Result, err
 	inMemory := len(stages[0].reaching(p.sites[n])) > 0
 	r.Unreached = true
 	for _, s := range stages {
-		checks := s.reaching(p.sites[n])
+		checks := slices.DeleteFunc(s.reaching(p.sites[n]), func(c *check) bool { return !c.judges(r.Mutant) })
 		if len(checks) == 0 || s.isSlow && inMemory {
 			continue
 		}

@@ -29,7 +29,7 @@ type listedPackage struct {
 	Functions map[string]entry     // by name, such as Broker.Ack
 }
 
-// An exemption says why a package or a file gets no mutants.
+// An exemption says why only samples of the mutants of a package or a file are judged.
 type exemption struct {
 	Why   string
 	Tests []string // the folders of the Go tests that cover it
@@ -37,8 +37,7 @@ type exemption struct {
 
 // An entry accepts the survivors of one function.
 type entry struct {
-	Survivors int
-	Flaky     int // how many of the survivors are detected in some runs
+	Survivors int // at most
 	Why       string
 }
 
@@ -96,33 +95,30 @@ func (e entry) validate() error {
 	switch {
 	case e.Survivors < 1:
 		return fmt.Errorf("survivors: %d is below 1", e.Survivors)
-	case e.Flaky < 0 || e.Flaky > e.Survivors:
-		return fmt.Errorf("flaky: %d is outside 0 through %d", e.Flaky, e.Survivors)
 	case strings.TrimSpace(e.Why) == "":
 		return errors.New("why is empty")
 	}
 	return nil
 }
 
-// Apply takes all mutants of a folder and its subfolders. It returns those that are not exempt, with the entries of
-// their functions. It also returns the entries for these folders that match no mutant.
+// Apply takes all mutants of a folder and its subfolders, and returns them with their entries or exemptions. It also
+// returns the entries for these folders that match no mutant.
 func (l List) Apply(folder string, all []Mutant) (mutants []Mutant, missing []string) {
 	used := map[string]bool{}
 	for _, m := range all {
 		p := l[m.Package()]
-		if p.Package != nil {
+		switch ofFile, isExempt := p.Files[path.Base(m.File)]; {
+		case p.Package != nil:
 			used[m.Package()] = true
-			continue
-		}
-		if _, exempt := p.Files[path.Base(m.File)]; exempt {
+			m.exemption = p.Package
+		case isExempt:
 			used[m.File] = true
-			continue
+			m.exemption = &ofFile
+		default:
+			used[m.Package()+" "+m.Function] = true
+			m.Reason = p.Functions[m.Function].Why
+			m.Accepted = p.Functions[m.Function].Survivors
 		}
-		used[m.Package()+" "+m.Function] = true
-		e := p.Functions[m.Function]
-		m.Reason = e.Why
-		m.Accepted = e.Survivors
-		m.Flaky = e.Flaky
 		mutants = append(mutants, m)
 	}
 	return mutants, slices.DeleteFunc(l.entries(folder), func(name string) bool { return used[name] })

@@ -1,6 +1,7 @@
 package mutation
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -19,13 +20,12 @@ func TestReadList_Refuses(t *testing.T) {
 		"broker/event/internal/core: {files: {a.go: {why: a, tests: [tested]}}}": "core/a.go: no whole file or package of the core",
 		"broker/event/internal/core/b: {package: {why: a, tests: [tested]}}":     "no whole file or package of the core",
 
-		"a: {package: {tests: [tested]}}":                       "a: why is empty",
-		"a: {package: {why: a}}":                                "a: tests is empty",
-		"a: {package: {why: a, tests: [untested]}}":             "untested has no Go tests",
-		"a: {functions: {f: {why: a}}}":                         "a f: survivors: 0 is below 1",
-		`a: {functions: {f: {survivors: 1, why: ""}}}`:          "a f: why is empty",
-		"a: {functions: {f: {survivors: 1, flaky: 2, why: a}}}": "flaky: 2 is outside 0 through 1",
-		"a: {functions: {f: {survivors: 1, why: a, b}}}":        "field b not found",
+		"a: {package: {tests: [tested]}}":                "a: why is empty",
+		"a: {package: {why: a}}":                         "a: tests is empty",
+		"a: {package: {why: a, tests: [untested]}}":      "untested has no Go tests",
+		"a: {functions: {f: {why: a}}}":                  "a f: survivors: 0 is below 1",
+		`a: {functions: {f: {survivors: 1, why: ""}}}`:   "a f: why is empty",
+		"a: {functions: {f: {survivors: 1, why: a, b}}}": "field b not found",
 		"a: {}\na: {}": "already defined",
 	} {
 		_, err := readList(text)
@@ -35,7 +35,7 @@ func TestReadList_Refuses(t *testing.T) {
 
 func TestList_Apply(t *testing.T) {
 	list, err := readList(`
-top: {functions: {f: {survivors: 2, flaky: 1, why: only capacity}, gone: {survivors: 1, why: a}}}
+top: {functions: {f: {survivors: 2, why: only capacity}, gone: {survivors: 1, why: a}}}
 top/a: {package: {why: a, tests: [tested]}}
 top/b: {files: {exempt.go: {why: a, tests: [tested]}, gone.go: {why: a, tests: [tested]}}}
 top/gone: {package: {why: a, tests: [tested]}}
@@ -49,13 +49,25 @@ topic: {package: {why: a, tests: [tested]}}
 		{File: "top/b/exempt.go", Function: "f"},
 		{File: "top/b/x.go", Function: "f"},
 	})
+	exempt := &exemption{Why: "a", Tests: []string{"tested"}}
 	assert.Equal(t, []Mutant{
-		{File: "top/x.go", Function: "f", Reason: "only capacity", Accepted: 2, Flaky: 1},
+		{File: "top/x.go", Function: "f", Reason: "only capacity", Accepted: 2},
+		{File: "top/a/x.go", Function: "f", exemption: exempt},
 		{File: "top/a/below/x.go", Function: "f"},
+		{File: "top/b/exempt.go", Function: "f", exemption: exempt},
 		{File: "top/b/x.go", Function: "f"},
 	}, mutants)
 	assert.Equal(t, []string{"top gone", "top/b/gone.go", "top/gone"}, missing)
-	assert.False(t, Score{Missing: missing}.Passed())
+
+	s := Score{Missing: missing}
+	assert.True(t, s.Passed())
+	assert.Contains(t, textOf(s), "could shrink to nothing: top gone has no mutants")
+}
+
+func textOf(s Score) string {
+	var text strings.Builder
+	s.Text(&text)
+	return text.String()
 }
 
 // scoreOf returns the score of small, in which two of the five mutants of box.grow and the mutant of box.refuse survive.
@@ -69,9 +81,7 @@ func scoreOf(t *testing.T, listText string, all bool) (Score, string) {
 		results = append(results, Result{Mutant: mutants[i], Fate: fate, Unreached: i == 5})
 	}
 	s := NewScore("small", results, all)
-	var text strings.Builder
-	s.Text(&text)
-	return s, text.String()
+	return s, textOf(s)
 }
 
 func TestScore_ComparesTheNumberOfSurvivors(t *testing.T) {
@@ -88,13 +98,32 @@ func TestScore_ComparesTheNumberOfSurvivors(t *testing.T) {
 	assert.Contains(t, text, `box.grow: {survivors: 2, why: "b"}`)
 
 	s, text = withEntry("survivors: 3", true)
-	assert.False(t, s.Passed())
-	assert.Equal(t, 1, strings.Count(text, "stale entry: small box.grow has 2 survivors, not 3"))
-
-	s, _ = withEntry("survivors: 3", false)
-	assert.True(t, s.Passed(), "a mutant outside the sample may survive")
-	s, _ = withEntry("survivors: 3, flaky: 1", true)
 	assert.True(t, s.Passed())
+	assert.Equal(t, 1, strings.Count(text, "could shrink: small box.grow has 2 survivors, not 3"))
+
+	s, text = withEntry("survivors: 3", false)
+	assert.True(t, s.Passed())
+	assert.NotContains(t, text, "could shrink", "a mutant outside the sample may survive")
+}
+
+func TestScore_LimitsTheShareOfExemptSurvivors(t *testing.T) {
+	sample := func(survived, killed int) Score {
+		m := Mutant{File: "a.go", Line: 7, Function: "f", exemption: &exemption{}}
+		return NewScore("small", slices.Concat(
+			slices.Repeat([]Result{{Mutant: m, Fate: Survived}}, survived),
+			slices.Repeat([]Result{{Mutant: m, Fate: Killed}}, killed),
+			slices.Repeat([]Result{{Mutant: m, Fate: Stillborn}}, 100),
+		), false)
+	}
+	assert.True(t, sample(5, 0).Passed(), "so few may survive by chance")
+	assert.True(t, sample(57, 43).Passed())
+	assert.False(t, sample(58, 42).Passed())
+
+	text := textOf(sample(1, 99))
+	assert.Contains(t, text, "99.0 % of the mutants detected")
+	assert.Contains(t, text, "no case or test detects this change: a.go:7 f")
+	assert.Contains(t, text, "at most 57 may")
+	assert.NotContains(t, text, "functions:", "exempt code has no entries")
 }
 
 func TestScore_PrintsEntriesToPaste(t *testing.T) {

@@ -7,8 +7,9 @@
 // it, stage by stage, until one fails.
 //
 // Some changes cannot be detected, for example in the size of a buffer. [ListFile] says for each
-// function how many of them it has, and why. A package or file that only carries or stores can be exempt
-// as a whole, if its entry names the tests that cover it. No file of the event broker's core can be exempt.
+// function how many of them it may have, and why. A package or file whose mutants take long to judge can be exempt
+// as a whole, if its entry names the tests that cover it. Its survivors are not listed; only their share in a
+// sample is limited. No file of the event broker's core can be exempt.
 //
 // There are no mutants of locks, panics, functions with the names Close and String, functions that
 // call recover, and results that a caller ignores after an error.
@@ -31,7 +32,8 @@ type Mutant struct {
 	// These fields come from the entry of the function in the [List].
 	Reason   string // why changes of the function survive; "" if it has no entry
 	Accepted int    // how many changes of the function may survive
-	Flaky    int    // how many of these are detected in some runs
+
+	exemption *exemption // nil unless the list exempts the file or the package
 
 	start, end int // bytes of the file that After replaces
 }
@@ -42,6 +44,9 @@ func (m Mutant) String() string {
 
 // Package returns the folder of the mutant's package.
 func (m Mutant) Package() string { return path.Dir(m.File) }
+
+// IsExempt reports whether the [List] exempts the mutant's file or package.
+func (m Mutant) IsExempt() bool { return m.exemption != nil }
 
 // A function names a function of any package.
 type function struct{ folder, name string }

@@ -41,9 +41,15 @@ type stage struct {
 // A check is one case or one Go test.
 type check struct {
 	name    string
+	folder  string        // of a Go test; "" for a case
 	index   int           // tells the session which case or test to run
 	took    time.Duration // without a mutant
 	reached []byte        // not 0 for each site that the check runs without a mutant
+}
+
+// judges reports whether the check counts for the mutant. So a mutant of exempt code has the same fate in every sample.
+func (c *check) judges(m Mutant) bool {
+	return c.folder == "" || !m.IsExempt() || slices.Contains(m.exemption.Tests, c.folder)
 }
 
 // A session runs checks one after the other. An error means that there is no result.

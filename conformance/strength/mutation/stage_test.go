@@ -80,6 +80,26 @@ func TestStage_SurveyNeedsCasesThatPass(t *testing.T) {
 	assert.EqualError(t, stageOf(&script{Survived, Killed}).survey(t.Context(), 1, io.Discard), "killed, by go: b")
 }
 
+func TestJudge_ExemptCodeGetsTheCasesAndTheTestsOfItsExemption(t *testing.T) {
+	exempt := Mutant{File: "top/internal/a/x.go", exemption: &exemption{Tests: []string{"elsewhere"}}}
+	j := Judge{Root: t.TempDir(), Folder: "top"}
+	writeFiles(t, j.Root, map[string]string{"top/a_test.go": "", "top/internal/a/a_test.go": "", "top/b/a_test.go": ""})
+	folders, err := j.testedPackages([]Mutant{exempt, exempt})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"elsewhere"}, folders)
+	folders, err = j.testedPackages([]Mutant{{File: "top/x.go"}})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"top", "top/internal/a"}, folders)
+
+	for folder, want := range map[string]Fate{"": Killed, "elsewhere": Killed, "top": Survived} {
+		s := stageOf(&script{Killed})
+		s.checks = []*check{{folder: folder, reached: []byte{1}}}
+		r, err := judge(t.Context(), newProgram("", []Mutant{exempt}), 0, []*stage{s})
+		require.NoError(t, err)
+		assert.Equal(t, want, r.Fate, folder)
+	}
+}
+
 func TestJudge_SlowStagesGetOnlyWhatMemoryDoesNotReach(t *testing.T) {
 	p := newProgram("", make([]Mutant, 1))
 	memory, slow := stageOf(&script{Survived, Survived}), stageOf(&script{Killed})

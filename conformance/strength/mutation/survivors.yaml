@@ -1,14 +1,14 @@
 # The changes of `conform mutate` that no case and no test detects, by the folder of their package.
 #
-#   functions  For each function, the exact number of its survivors, and why they cannot be detected.
-#              With `flaky: N`, up to N of them may be detected, because that depends on the timing of threads.
+#   functions  For each function, how many of its changes may survive, and why they cannot be detected.
 #              After "gap:" come rules that a case or a test could check, but those of the command do not.
-#   files      Files that get no mutants, with the folders of the tests that cover them.
+#   files      Exempt files, with the folders of the tests that cover them. Only `conform mutate --exempt` changes
+#              them, and limits the share of their survivors.
 #   package    The same for a whole package. Neither is allowed in broker/event/internal/core.
 #
 # Test code gets no mutants. That includes broker/event/internal/core/invariants.go, which only tests call.
 #
-# `conform mutate --path FOLDER` prints the entries that are missing, and names those that are stale.
+# `conform mutate --path FOLDER` prints the entries that are missing, and names those that could shrink.
 
 broker/assign:
   functions:
@@ -25,13 +25,13 @@ broker/assign/cmd/rangeassign:
 
 broker/event:
   files:
-    service.go: {why: it is about threads and time, tests: [broker/event]}
-    service_batch.go: {why: it is about threads and time, tests: [broker/event]}
-    service_context.go: {why: it is about threads and time, tests: [broker/event]}
-    service_loop.go: {why: it is about threads and time, tests: [broker/event]}
-    service_member.go: {why: it is about threads and time, tests: [broker/event]}
-    service_record.go: {why: it is about threads and time, tests: [broker/event]}
-    service_worker.go: {why: it is about threads and time, tests: [broker/event]}
+    service.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_batch.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_context.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_loop.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_member.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_record.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_worker.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
   functions:
     Broker.Create: {survivors: 1, why: "gap: the logged warning, which the tests of file and cluster check"}
     Broker.chooseOrder: {survivors: 1, why: "gap: a call with two orders"}
@@ -60,10 +60,10 @@ broker/event/internal/base:
     CheckTexts: {survivors: 1, why: "gap: the argument that the error names, at the exact limit"}
 
 broker/event/internal/block:
-  package: {why: it only stores the blocks of a file, tests: [broker/event/internal/machine, broker/file]}
+  package: {why: only the slow tests of files reach it, tests: [broker/event/internal/machine, broker/file]}
 
 broker/event/internal/client:
-  package: {why: it only carries calls to a file or a cluster, tests: [broker/file, broker/cluster]}
+  package: {why: only the slow tests of files and clusters reach it, tests: [broker/file, broker/cluster]}
 
 broker/event/internal/core:
   functions:
@@ -88,8 +88,8 @@ broker/event/internal/core:
     View.Delayed: {survivors: 4, why: no record has the highest number; its caller stops at the same limit}
     delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
     idShard.find: {survivors: 3, why: any first slot works; so does a search that skips a slot each time}
-    idTable.put: {survivors: 1, flaky: 1, why: only how soon a rebuild happens}
-    idShard.rebuild: {survivors: 7, flaky: 1, why: only the size of the table}
+    idTable.put: {survivors: 1, why: only how soon a rebuild happens}
+    idShard.rebuild: {survivors: 7, why: only the size of the table}
     idTable.sweep: {survivors: 2, why: only when memory is freed}
     appendSorted: {survivors: 5, why: they only take time or memory}
     Sender.newIDs: {survivors: 2, why: a single record needs no index; no caller stops early}
@@ -163,10 +163,10 @@ broker/event/internal/core:
     Replicated.Poll: {survivors: 1, why: "only groups by key use the number, and they cannot be polled"}
     Replicated.Next: {survivors: 3, why: "gap: the answer to a client with a large buffer, or for a record that is due just now"}
     Replicated.claimDelivery: {survivors: 1, why: "gap: that a group by key stores no claims of partitions"}
-    Replicated.Send: {survivors: 1, flaky: 1, why: "gap: that a record gets the time of its call"}
+    Replicated.Send: {survivors: 1, why: "gap: that a record gets the time of its call"}
     Replicated.StopSend: {survivors: 1, why: "gap: the text of the error"}
     Replicated.dropSenders: {survivors: 1, why: only a needless search for senders}
-    Replicated.ActiveKeyGroups: {survivors: 3, flaky: 1, why: "no caller stops early; gap: a group that has only a suspect, or that follows a group by partition"}
+    Replicated.ActiveKeyGroups: {survivors: 3, why: "no caller stops early; gap: a group that has only a suspect, or that follows a group by partition"}
     topicState.countStep: {survivors: 1, why: only saves reading the blocks of a window}
     Replicated.Recount: {survivors: 2, why: "gap: the counts of bytes of a copied file"}
     topicState.restore: {survivors: 2, why: a new broker begins with that time}
@@ -249,26 +249,26 @@ broker/event/internal/inspect:
     trueFirst: {survivors: 2, why: only the sign counts}
 
 broker/event/internal/machine:
-  package: {why: it only decodes calls and passes them to the core, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+  package: {why: only the slow tests of files and clusters reach it, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
 
 broker/event/internal/pqueue:
   functions:
     elements.Pop: {survivors: 1, why: only frees memory}
 
 broker/event/internal/protocol:
-  package: {why: it only describes calls, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
+  package: {why: only the slow tests of files and clusters reach it, tests: [broker/event/internal/machine, broker/file, broker/cluster]}
 
 broker/event/internal/sleep:
-  package: {why: it only puts threads to sleep and wakes them, tests: [broker/event, broker/event/internal/core]}
+  package: {why: its survivors depend on the timing of threads, tests: [broker/event, broker/event/internal/core]}
 
 broker/event/internal/snapshot:
-  package: {why: it only saves and restores the state, tests: [broker/event/internal/machine, broker/file, broker/admin/transfer]}
+  package: {why: "only the slow tests of files and copies reach saving, restoring, salvage and repartition", tests: [broker/event/internal/machine, broker/file, broker/admin/transfer]}
 
 broker/event/internal/stored:
-  package: {why: it only has the stored forms and their sizes, tests: [broker/event/internal/machine, broker/file]}
+  package: {why: most of it needs the slow tests of files, tests: [broker/event/internal/machine, broker/file]}
 
 broker/event/service:
-  package: {why: its rules are about threads and time, tests: [broker/event/service, broker/event]}
+  package: {why: its survivors depend on the timing of threads, tests: [broker/event/service, broker/event]}
 
 broker/message:
   files:
