@@ -25,8 +25,9 @@ model.
 
 A trace has a new broker and 20 to 100 calls. They fit the state of the model,
 but every third call has one mistake: for example another member, an old offset,
-a number just out of range, an invalid name, or null. A surface gets only the
-calls that it can make. The same seed draws the same traces on all surfaces.
+a number just out of range, an invalid name, or null. Only the systems, calls
+and options that a surface has are drawn for it. The same seed draws the same
+traces on all surfaces that have the same features.
 
 A surface stops at its first trace that fails, crashes or times out. Then
 conform removes steps and simplifies arguments for as long as the trace still
@@ -34,9 +35,9 @@ fails, but not longer than --shrink. It shows the result like a failure of
 'conform run', and as a case in YAML. If a trace times out, a short --timeout
 saves time.
 
-The run ends after --count steps, or after the time of --for. At the end,
-conform shows how often each operation had each kind of result in the model. It
-counts only calls that a surface got; of several surfaces, the highest count.
+The run ends after --count steps on each surface, or after the time of --for. At
+the end, conform shows how often each operation had each kind of result in the
+model. Of several surfaces, it shows the highest count.
 
 Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 

@@ -3,6 +3,7 @@ package fuzz
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -64,24 +65,37 @@ const (
 	wrongCalls        = 3
 )
 
-// construct draws the arguments of the constructor, and its options.
-func (v vocabulary) construct(d drawer) ([]any, map[string]any) {
-	args := v.new(d)
-	if d.oneIn(wrongConstructors) {
-		spoil(d, args, v.system.New, v.system.Options, known{})
+// construct returns a case without steps. It draws again until the constructor needs only these features.
+func (v vocabulary) construct(d drawer, features []string) corpus.Case {
+	for {
+		args := v.new(d)
+		if d.oneIn(wrongConstructors) {
+			spoil(d, args, v.system.New, v.system.Options, known{})
+		}
+		c := corpus.Case{System: v.system.Name, New: positional(v.system.New, args), Options: optionsOf(v.system.Options, args)}
+		if contain(features, needs(&c)) {
+			return c
+		}
 	}
-	options := optionsOf(v.system.Options, args)
-	return positional(v.system.New, args), options
 }
 
-// call draws a call.
-func (v vocabulary) call(d drawer, m model.System) corpus.Call {
-	op, _ := v.system.Find(v.op(d, m, v.drawOp(d)))
-	args := v.args(d, m, op.Name)
-	if d.oneIn(wrongCalls) && op.Name != "calls_of" { // the adapter implements calls_of, and need not validate arguments
-		spoil(d, args, op.Params, op.Options, v.knownOf(m, args))
+// call draws the next call of the case. It draws again until the call needs only these features, so the
+// model never reaches a state that the surface cannot reach. The loop ends, because each system has operations
+// without a feature, and because [vocabulary.op] keeps some of its operations in every state.
+func (v vocabulary) call(d drawer, m model.System, c corpus.Case, features []string) corpus.Call {
+	for {
+		op, _ := v.system.Find(v.op(d, m, v.drawOp(d)))
+		if op.Feature != "" && !slices.Contains(features, op.Feature) {
+			continue // before the arguments, which take most of the time
+		}
+		args := v.args(d, m, op.Name)
+		if d.oneIn(wrongCalls) && op.Name != "calls_of" { // the adapter implements calls_of, and need not validate arguments
+			spoil(d, args, op.Params, op.Options, v.knownOf(m, args))
+		}
+		if call := callOf(op, args); contain(features, needsOfCall(c, call)) {
+			return call
+		}
 	}
-	return callOf(op, args)
 }
 
 func (v vocabulary) knownOf(m model.System, args arguments) known {

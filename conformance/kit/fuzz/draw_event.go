@@ -90,13 +90,31 @@ func aboutLetters(op string) bool {
 }
 
 func anyGroup(e *model.Event, has func(*model.EventGroup) bool) bool {
-	return len(topicsWith(e, has)) > 0
+	return anyTopic(e, func(t *model.EventTopic) bool { return hasGroup(t, has) })
+}
+
+func anyTopic(e *model.Event, has func(*model.EventTopic) bool) bool {
+	for _, topic := range e.Topics {
+		if has(topic) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasGroup(t *model.EventTopic, has func(*model.EventGroup) bool) bool {
+	for _, group := range t.Groups {
+		if has(group) {
+			return true
+		}
+	}
+	return false
 }
 
 // topicsWith returns the topics that have such a group, sorted.
 func topicsWith(e *model.Event, has func(*model.EventGroup) bool) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(e.Topics)), func(name string) bool {
-		return !slices.ContainsFunc(slices.Collect(maps.Values(e.Topics[name].Groups)), has)
+		return !hasGroup(e.Topics[name], has)
 	})
 }
 

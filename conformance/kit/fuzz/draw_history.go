@@ -1,7 +1,6 @@
 package fuzz
 
 import (
-	"maps"
 	"math"
 	"slices"
 
@@ -17,14 +16,14 @@ const longDuration int64 = 600_000
 
 // usesHistory reports whether a topic has a limit for its history, or records in it.
 func usesHistory(e *model.Event) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(e.Topics)), func(t *model.EventTopic) bool {
+	return anyTopic(e, func(t *model.EventTopic) bool {
 		return t.Retention.MaxBytes > 0 || len(t.Entered) > 0
 	})
 }
 
 // isReplaying reports whether a group is at the beginning of a history.
 func isReplaying(e *model.Event) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(e.Topics)), func(t *model.EventTopic) bool {
+	return anyTopic(e, func(t *model.EventTopic) bool {
 		return slices.ContainsFunc(t.Entered, t.Needs)
 	})
 }

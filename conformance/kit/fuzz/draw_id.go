@@ -1,8 +1,6 @@
 package fuzz
 
 import (
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -20,7 +18,7 @@ var idWindows = []int64{0, 0, 0, 600_000, 315_360_000_000}
 
 // usesIDs reports whether a topic remembers an id, or has no id window.
 func usesIDs(e *model.Event) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(e.Topics)), func(t *model.EventTopic) bool {
+	return anyTopic(e, func(t *model.EventTopic) bool {
 		return t.IDWindow == 0 || len(t.RecentIDs) > 0 || len(delayedIDs(t)) > 0
 	})
 }

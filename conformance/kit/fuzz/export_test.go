@@ -19,6 +19,9 @@ func (r *Reached) Unlisted() (pairs []string) {
 	return pairs
 }
 
+// Retell removes the steps that need other features, and computes the results again.
+var Retell = retell
+
 // ClauseOf returns the clause for a case that ends with the operation.
 func ClauseOf(system, op string) string { return clause(system, op) }
 

@@ -2,6 +2,7 @@ package fuzz
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -14,17 +15,17 @@ import (
 type Options struct {
 	Seed    uint64
 	Systems []string
-	Steps   int64         // the last trace is complete
+	Steps   int64         // for each surface; the last trace is complete
 	For     time.Duration // 0 is no limit
 	Shrink  time.Duration // time limit for making a failing trace smaller, for each surface
-	// Progress is called with the number of steps so far, from one goroutine.
+	// Progress is called with the steps of the slowest surface that still runs. The calls do not overlap.
 	Progress func(steps int64)
 }
 
 // A Result is the result of a run.
 type Result struct {
 	Surfaces      []Surface // in the order of the arguments
-	Traces, Steps int64     // that were drawn
+	Traces, Steps int64     // that were drawn; the highest count of any surface
 	Reached       *Reached  // for each kind of result, the highest count of any surface
 }
 
@@ -44,30 +45,24 @@ type Failure struct {
 	Again    bool // it failed again on a new adapter
 }
 
-// numbered is a trace on its way to the surfaces.
-type numbered struct {
-	Trace
-	number uint64
-	drawn  corpus.Case
-}
-
-// ahead is how many traces may wait for a slow surface.
-const ahead = 64
-
-// Run draws traces and runs them on all surfaces at the same time. A surface stops at
-// its first failure.
+// Run runs traces on all surfaces at the same time. Each surface draws its own traces, because
+// they depend on its features. A surface stops at its first failure.
 func Run(ctx context.Context, surfaces []runner.Surface, o Options) Result {
 	r := Result{Surfaces: make([]Surface, len(surfaces)), Reached: NewReached()}
+	p := &progress{report: o.Progress, steps: map[*worker]int64{}}
 	workers := make([]*worker, len(surfaces))
-	var wg sync.WaitGroup
 	for i, s := range surfaces {
-		w := &worker{surface: s, result: &r.Surfaces[i], reached: NewReached(), traces: make(chan numbered, ahead), done: make(chan struct{})}
-		workers[i] = w
+		workers[i] = &worker{surface: s, result: &r.Surfaces[i], reached: NewReached(), progress: p}
+		p.steps[workers[i]] = 0
+	}
+	var wg sync.WaitGroup
+	for _, w := range workers {
 		wg.Go(func() { w.work(ctx, o) })
 	}
-	r.draw(ctx, workers, o)
 	wg.Wait()
 	for _, w := range workers {
+		r.Traces = max(r.Traces, w.result.Traces)
+		r.Steps = max(r.Steps, w.result.Steps)
 		for p, n := range w.reached.times {
 			r.Reached.times[p] = max(r.Reached.times[p], n)
 		}
@@ -75,54 +70,46 @@ func Run(ctx context.Context, surfaces []runner.Surface, o Options) Result {
 	return r
 }
 
-// draw draws one trace of each system in turn, until a limit is reached or all surfaces
-// have stopped.
-func (r *Result) draw(ctx context.Context, workers []*worker, o Options) {
-	began := time.Now()
-	for ctx.Err() == nil && r.Steps < o.Steps && (o.For == 0 || time.Since(began) < o.For) {
-		number := uint64(r.Traces) / uint64(len(o.Systems))
-		t := NewTrace(o.Seed, o.Systems[int(r.Traces)%len(o.Systems)], number)
-		n := numbered{t, number, t.Case()}
-		taken := false
-		for _, w := range workers {
-			taken = w.take(n) || taken
-		}
-		if !taken {
-			break
-		}
-		r.Traces++
-		r.Steps += int64(len(n.drawn.Steps))
-		if o.Progress != nil {
-			o.Progress(r.Steps)
-		}
+// progress reports how far the slowest worker is.
+type progress struct {
+	mu     sync.Mutex        // guards steps and the calls of report
+	report func(steps int64) // may be nil
+	steps  map[*worker]int64 // of the workers that still run
+}
+
+func (p *progress) advance(w *worker) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.steps[w] = w.result.Steps
+	if p.report != nil {
+		p.report(slices.Min(slices.Collect(maps.Values(p.steps))))
 	}
-	for _, w := range workers {
-		close(w.traces)
-	}
+}
+
+func (p *progress) remove(w *worker) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.steps, w)
 }
 
 // A worker runs traces on one surface.
 type worker struct {
-	surface runner.Surface
-	result  *Surface
-	reached *Reached // by the calls that the surface has answered
-	traces  chan numbered
-	done    chan struct{} // closed when the worker stops
+	surface  runner.Surface
+	result   *Surface
+	reached  *Reached // by the calls that the surface has answered
+	progress *progress
 }
 
-func (w *worker) take(n numbered) bool {
-	select {
-	case <-w.done:
-		return false
-	case w.traces <- n:
-		return true
-	}
+// numbered is a trace with its number in its system.
+type numbered struct {
+	Trace
+	number uint64
 }
 
 func (w *worker) work(ctx context.Context, o Options) {
 	session := runner.Open(ctx, w.surface)
-	failed, outcome := w.judgeAll(ctx, session)
-	close(w.done)
+	failed, outcome := w.judgeAll(ctx, session, o)
+	w.progress.remove(w)
 	session.Close(ctx)
 	outcomes := w.result.Report.Outcomes
 	w.result.Report = session.Report
@@ -132,32 +119,32 @@ func (w *worker) work(ctx context.Context, o Options) {
 	}
 }
 
-// judgeAll returns the trace that failed, or nil.
-func (w *worker) judgeAll(ctx context.Context, session *runner.Session) (*numbered, runner.Outcome) {
-	if session.Over() {
+// judgeAll runs one trace of each system in turn, until a limit is reached. It returns the trace that failed, or nil.
+func (w *worker) judgeAll(ctx context.Context, session *runner.Session, o Options) (*numbered, runner.Outcome) {
+	hello := session.Report.Hello
+	systems := slices.DeleteFunc(slices.Clone(o.Systems), func(system string) bool { return !hello.Has(system) })
+	if len(systems) == 0 {
 		return nil, runner.Outcome{}
 	}
-	for n := range w.traces {
-		o := w.judge(ctx, session, n)
-		if o.Verdict.Failed() {
-			return &n, o
+	began := time.Now()
+	for i := 0; ctx.Err() == nil && !session.Over() && w.result.Steps < o.Steps; i++ {
+		number := uint64(i / len(systems))
+		t := NewTrace(o.Seed, systems[i%len(systems)], number)
+		outcome := w.judge(ctx, session, t)
+		w.progress.advance(w)
+		if outcome.Verdict.Failed() {
+			return &numbered{t, number}, outcome
 		}
-		if session.Over() || ctx.Err() != nil {
+		if o.For > 0 && time.Since(began) >= o.For {
 			break
 		}
 	}
 	return nil, runner.Outcome{}
 }
 
-func (w *worker) judge(ctx context.Context, session *runner.Session, n numbered) runner.Outcome {
-	hello, reached := session.Report.Hello, NewReached()
-	if !slices.Contains(hello.Systems, n.drawn.System) {
-		return runner.Outcome{Verdict: runner.NotApplicable}
-	}
-	c, _ := retell(n.drawn, hello.Features, reached)
-	if !contain(hello.Features, c.Needs) {
-		return runner.Outcome{Verdict: runner.NotApplicable}
-	}
+func (w *worker) judge(ctx context.Context, session *runner.Session, t Trace) runner.Outcome {
+	reached := NewReached()
+	c := t.draw(session.Report.Hello.Features, reached)
 	o := session.Judge(ctx, &c)
 	if o.Verdict == runner.Pass || o.Verdict == runner.Fail {
 		for p, n := range reached.times {

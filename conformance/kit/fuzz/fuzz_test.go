@@ -37,8 +37,6 @@ func TestRun_ReachesEverything(t *testing.T) {
 	assert.Empty(t, r.Reached.Unlisted(), "which nobody would see")
 	assert.GreaterOrEqual(t, r.Steps, int64(160_000))
 	assert.Equal(t, r.Steps, said)
-	assert.Equal(t, r.Steps, r.Surfaces[0].Steps, "a surface that can say all is spared nothing")
-	assert.Equal(t, r.Traces, r.Surfaces[0].Traces)
 }
 
 func TestReached_WhatIsNotReachedIsSeen(t *testing.T) {
@@ -93,7 +91,7 @@ func (r recorded) Call(op string, args []any) (any, error) {
 	return r.System.Call(op, args)
 }
 
-// The same seed gives the same traces, whatever the other surfaces and systems.
+// The same seed gives the same traces, whatever the other surfaces are.
 func TestRun_TracesAreThoseOfTheSeed(t *testing.T) {
 	var alone, beside, other recorder
 	o := fuzz.Options{Seed: 7, Systems: []string{"message"}, Steps: 2000}
@@ -102,7 +100,7 @@ func TestRun_TracesAreThoseOfTheSeed(t *testing.T) {
 		inProcess("b", beside.broker, surface.Features...), inProcess("c", other.broker),
 	}, o)
 	assert.Equal(t, alone.lines, beside.lines)
-	assert.Less(t, len(other.lines), len(alone.lines), "it can say less")
+	assert.NotEmpty(t, other.lines)
 	for _, line := range other.lines {
 		require.NotContains(t, line, "null,")
 	}
@@ -133,14 +131,7 @@ func TestRun_ExitCodes(t *testing.T) {
 	assert.Equal(t, runner.ExitBroken, r.Exit())
 	assert.Contains(t, r.Text(o.Systems), "BROKEN adapter of none: no such program")
 
-	other := inProcess("other", model.New)
-	start := other.Start
-	other.Start = func(ctx context.Context) (runner.Adapter, error) {
-		a, err := start(ctx)
-		a.(*inner).hello.Systems = []string{"event"}
-		return a, err
-	}
-	r = fuzz.Run(t.Context(), []runner.Surface{other}, o)
+	r = fuzz.Run(t.Context(), []runner.Surface{small(model.New)}, o)
 	assert.Equal(t, runner.ExitIncomplete, r.Exit(), "nothing could be judged")
 }
 

@@ -1,6 +1,7 @@
 package fuzz
 
 import (
+	"maps"
 	"math/big"
 	"slices"
 
@@ -26,13 +27,10 @@ func needsOfCall(c corpus.Case, call corpus.Call) []string {
 	return needs(&c)
 }
 
-func inOrder(needed map[string]bool) (features []string) {
-	for _, feature := range surface.Features {
-		if needed[feature] {
-			features = append(features, feature)
-		}
-	}
-	return features
+func inOrder(needed map[string]bool) []string {
+	return slices.SortedFunc(maps.Keys(needed), func(a, b string) int {
+		return slices.Index(surface.Features, a) - slices.Index(surface.Features, b)
+	})
 }
 
 func contain(features, all []string) bool {
@@ -41,7 +39,9 @@ func contain(features, all []string) bool {
 
 func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 	op, _ := system.Find(call.Op)
-	needed[op.Feature] = true
+	if op.Feature != "" {
+		needed[op.Feature] = true
+	}
 	args, options := splitOptions(op, call.Args)
 	needAll(needed, op.Params, args)
 	needOptions(needed, op.Options, options)
@@ -57,7 +57,9 @@ func splitOptions(op surface.Operation, args []any) ([]any, map[string]any) {
 
 func needAll(needed map[string]bool, params []surface.Param, args []any) {
 	for i, p := range params[:len(args)] {
-		needed[p.Name] = needed[p.Name] || p.IsFeature()
+		if p.IsFeature() {
+			needed[p.Name] = true
+		}
 		if isString(p.Type) && args[i] == nil {
 			needed[surface.NullStrings] = true
 		}
@@ -68,7 +70,9 @@ func needAll(needed map[string]bool, params []surface.Param, args []any) {
 func needOptions(needed map[string]bool, params []surface.Param, options map[string]any) {
 	for _, p := range params {
 		if value, given := options[p.Name]; given {
-			needed[p.Name] = needed[p.Name] || p.IsFeature()
+			if p.IsFeature() {
+				needed[p.Name] = true
+			}
 			need(needed, p.Type, value)
 		}
 	}

@@ -35,7 +35,7 @@ func Shrink(ctx context.Context, session *runner.Session, t Trace, failed runner
 }
 
 func (s *shrinker) shrink(t Trace) (runner.Outcome, bool) {
-	if !s.try(t.Case()) {
+	if !s.try(t.Case(s.features)) {
 		return s.best, false
 	}
 	s.redraw(t)
@@ -58,7 +58,7 @@ func (s *shrinker) size() int { return sizeOf(s.best.Case) }
 
 // try runs a case, and keeps it if it fails.
 func (s *shrinker) try(c corpus.Case) bool {
-	c, is := Retell(c, s.features)
+	c, is := retell(c, s.features)
 	if !is || s.over() {
 		return false
 	}
@@ -75,7 +75,7 @@ func (s *shrinker) try(c corpus.Case) bool {
 func (s *shrinker) redraw(t Trace) {
 	t.Steps = t.Steps[:s.needed(len(t.Steps))]
 	t.Steps = cutList(t.Steps, func(steps []uint64) bool {
-		return s.try(Trace{t.System, t.New, steps}.Case())
+		return s.try(Trace{t.System, t.New, steps}.Case(s.features))
 	})
 }
 

@@ -1,18 +1,15 @@
 // Package fuzz makes random calls on surfaces, and compares the results with the
 // reference model. It reduces a trace that fails to the smallest case.
 //
-// A trace depends only on its seed, not on the surfaces.
+// The calls of a trace depend only on its seed and on the features of its surface.
 package fuzz
 
 import (
 	"hash/fnv"
-	"maps"
 	"math/rand/v2"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
-	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A Trace has a seed for the constructor and one for each step. A step depends on the
@@ -42,36 +39,29 @@ func NewTrace(seed uint64, system string, n uint64) Trace {
 	return t
 }
 
-// Case draws the case. The model returns the results.
-func (t Trace) Case() corpus.Case {
+// Case draws the case for a surface with these features. The model returns the results.
+func (t Trace) Case(features []string) corpus.Case { return t.draw(features, nil) }
+
+// draw also counts the results.
+func (t Trace) draw(features []string, reached *Reached) corpus.Case {
 	v := vocabularies[t.System]
-	c := corpus.Case{System: t.System}
-	c.New, c.Options = v.construct(drawerOf(t.New))
-	teller := newTeller(&c, nil)
+	c := v.construct(drawerOf(t.New), features)
+	teller := newTeller(&c, reached)
 	for _, seed := range t.Steps {
 		if c.NewRaises != "" {
 			break
 		}
-		teller.ask(v.call(drawerOf(seed), teller.model))
+		teller.ask(v.call(drawerOf(seed), teller.model, c, features))
 	}
 	c.Needs = needs(&c)
 	return c
 }
 
-// Retell removes the steps, the flags and max_bytes if they need features outside the list, and computes the
-// results again. It returns false if the constructor needs such a feature, or if no step succeeds.
-func Retell(c corpus.Case, features []string) (corpus.Case, bool) {
-	return retell(c, features, nil)
-}
-
-// retell also counts the results.
-func retell(c corpus.Case, features []string, reached *Reached) (corpus.Case, bool) {
+// retell removes the steps that need features outside the list, and computes the results again. It returns
+// false if the constructor needs such a feature, or if no step succeeds.
+func retell(c corpus.Case, features []string) (corpus.Case, bool) {
 	told := c
 	told.Steps, told.NewRaises = nil, ""
-	told.Options = maps.Clone(c.Options)
-	maps.DeleteFunc(told.Options, func(name string, value any) bool {
-		return (value == true || name == surface.MaxBytes) && !slices.Contains(features, name)
-	})
 	if len(told.Options) == 0 {
 		told.Options = nil
 	}
@@ -79,7 +69,7 @@ func retell(c corpus.Case, features []string, reached *Reached) (corpus.Case, bo
 	if !contain(features, told.Needs) {
 		return told, false
 	}
-	teller := newTeller(&told, reached)
+	teller := newTeller(&told, nil)
 	if told.NewRaises != "" {
 		return told, true
 	}

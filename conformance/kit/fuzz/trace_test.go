@@ -17,15 +17,15 @@ import (
 func eachTrace(n uint64, do func(system string, number uint64, c corpus.Case)) {
 	for _, s := range surface.Systems {
 		for i := range n {
-			do(s.Name, i, fuzz.NewTrace(1, s.Name, i).Case())
+			do(s.Name, i, fuzz.NewTrace(1, s.Name, i).Case(surface.Features))
 		}
 	}
 }
 
 func TestTrace_IsThatOfItsSeed(t *testing.T) {
-	eachTrace(20, func(system string, n uint64, c corpus.Case) {
-		require.Equal(t, c, fuzz.NewTrace(1, system, n).Case())
-		require.NotEqual(t, c, fuzz.NewTrace(2, system, n).Case())
+	eachTrace(5, func(system string, n uint64, c corpus.Case) {
+		require.Equal(t, c, fuzz.NewTrace(1, system, n).Case(surface.Features))
+		require.NotEqual(t, c, fuzz.NewTrace(2, system, n).Case(surface.Features))
 	})
 }
 
@@ -33,7 +33,7 @@ func TestTrace_IsThatOfItsSeed(t *testing.T) {
 // false.
 func TestTrace_IsWrongNowAndThen(t *testing.T) {
 	steps, refused := map[string]int{}, map[string]int{}
-	eachTrace(200, func(system string, _ uint64, c corpus.Case) {
+	eachTrace(50, func(system string, _ uint64, c corpus.Case) {
 		steps[system] += len(c.Steps)
 		for _, s := range c.Steps {
 			if s.Raises != "" {

@@ -26,10 +26,7 @@ func Compare(t *testing.T, system string, traces uint64, construct func(args []a
 	self, _ := surface.Find("go")
 	s, _ := surface.FindSystem(system)
 	for n := range traces {
-		c, ok := fuzz.Retell(fuzz.NewTrace(1, system, n).Case(), self.AllFeatures())
-		if !ok {
-			continue
-		}
+		c := fuzz.NewTrace(1, system, n).Case(self.AllFeatures())
 		args := slices.Clone(c.New)
 		if len(s.Options) > 0 {
 			options := c.Options
