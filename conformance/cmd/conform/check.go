@@ -20,11 +20,11 @@ const checkLong = `Let threads make calls at the same time, and check that the r
 linearizable: there must be an order of the calls that explains all results, and
 a call that returned before another began must come first.
 
-The calls are random, and drawn from a seed. With a PATTERN, the concurrent
-cases that it matches run instead. A PATTERN is the id of a case, or SYSTEM/ID,
-with * and ? as in a shell. Without --surface and --adapter, conform checks all
-surfaces of this project that can make calls at the same time. On the surface
-file, each thread is a process.
+The calls are random, and drawn from a seed, among those that the surface has.
+With a PATTERN, the concurrent cases that it matches run instead. A PATTERN is
+the id of a case, or SYSTEM/ID, with * and ? as in a shell. Without --surface
+and --adapter, conform checks all surfaces of this project that can make calls
+at the same time. On the surface file, each thread is a process.
 
 Calls that do not overlap prove nothing, so the library counts those that do,
 and conform compares the number with the times of the calls. If too few calls
@@ -205,11 +205,11 @@ func (f *checkFlags) concurrent(patterns []string) ([]corpus.Case, error) {
 }
 
 // script returns the script of a round.
-func (f *checkFlags) script(c *corpus.Case, round int) history.Script {
+func (f *checkFlags) script(c *corpus.Case, round int, features []string) history.Script {
 	if !c.IsRandom() {
 		return runner.ScriptOf(c)
 	}
-	s, err := history.Generate(c.System, f.seed+uint64(round), f.threads, f.calls)
+	s, err := history.GenerateFor(features, c.System, f.seed+uint64(round), f.threads, f.calls)
 	if err != nil {
 		panic(err) // plan has checked the system
 	}

@@ -21,18 +21,23 @@ type generator interface {
 	arguments(op surface.Operation, topic string) map[string]any
 }
 
-// Generate makes a script with this number of threads and calls in each. The same
-// seed makes the same script.
+// Generate is [GenerateFor] for a surface with all features.
+func Generate(system string, seed uint64, threads, calls int) (Script, error) {
+	return GenerateFor(surface.Features, system, seed, threads, calls)
+}
+
+// GenerateFor makes a script with this number of threads and calls in each, for a surface
+// with these features. The same seed and features make the same script.
 //
 // A round is one call of each thread. All calls of a round are drawn from the same
 // state of the model, so that the threads compete for the same records. Then the model
 // performs them in some order, as a guess at what will happen.
-func Generate(system string, seed uint64, threads, calls int) (Script, error) {
+func GenerateFor(features []string, system string, seed uint64, threads, calls int) (Script, error) {
 	random := rand.New(rand.NewPCG(seed, 0))
 	s := Script{System: system, New: []any{[]int64{1, 2, 3, 4, 200}[random.IntN(5)]}}
-	d := &drawer{Rand: random}
+	d := &drawer{Rand: random, features: features}
 	d.system, _ = surface.FindSystem(system)
-	if d.limited = d.chance(20); d.limited {
+	if d.limited = d.chance(20) && d.has(surface.MaxBytes); d.limited {
 		s.Options = map[string]any{surface.MaxBytes: 100 + random.Int64N(500)}
 	}
 	var g generator
@@ -74,7 +79,8 @@ var makesProgress = map[string]bool{"ack": true, "ack_many": true, "nack": true}
 type drawer struct {
 	*rand.Rand
 	system   surface.System
-	mix      []weight
+	features []string // of the surface
+	mix      []weight // may have operations that the surface lacks
 	payloads int
 	limited  bool // the broker has max_bytes, for which two topics compete from the beginning
 }
@@ -86,10 +92,10 @@ type weight struct {
 }
 
 // drawMix chooses the weights of a history: those of the kit's table, or one of the
-// special mixes. They leave out calls that concern all topics.
+// special mixes that suit the surface. They leave out calls that concern all topics.
 func (d *drawer) drawMix(special [][]weight) {
 	if !d.chance(25) {
-		d.mix = pick(d, special...)
+		d.mix = pick(d, slices.DeleteFunc(slices.Clone(special), d.lacksMuchOf)...)
 		return
 	}
 	for _, op := range d.system.Operations {
@@ -100,14 +106,39 @@ func (d *drawer) drawMix(special [][]weight) {
 	}
 }
 
+// lacksMuchOf reports whether the surface lacks more than a quarter of the calls of the mix. The
+// others would miss its purpose, for example by only publishing.
+func (d *drawer) lacksMuchOf(mix []weight) bool {
+	all, lacking := 0, 0
+	for _, w := range mix {
+		all += w.times
+		if !d.hasOperation(w.op) {
+			lacking += w.times
+		}
+	}
+	return 4*lacking > all
+}
+
+func (d *drawer) has(features ...string) bool { return containsAll(d.features, features) }
+
+// hasOperation also asks for the features of required arguments, such as the id of cancel.
+func (d *drawer) hasOperation(name string) bool {
+	op, _ := d.system.Find(name)
+	return d.has(op.Features(make([]any, surface.Required(op.Params)))...)
+}
+
 // draws reports whether the mix has the operation.
 func (d *drawer) draws(op string) bool {
 	return slices.ContainsFunc(d.mix, func(w weight) bool { return w.op == op })
 }
 
-// draw draws a call.
+// draw draws a call that the surface has.
 func (d *drawer) draw(g generator) corpus.Call {
-	op, _ := d.system.Find(d.weighted())
+	name := d.weighted()
+	for !d.hasOperation(name) {
+		name = d.weighted()
+	}
+	op, _ := d.system.Find(name)
 	makes := makesTopic(op.Name)
 	values := g.arguments(op, d.topic(makes, g.hasTopic))
 	call := corpus.Call{Op: op.Name}
@@ -118,7 +149,7 @@ func (d *drawer) draw(g generator) corpus.Call {
 			panic(fmt.Sprintf("history: %s has the parameter %s, and nothing draws it", op.Name, p.Name))
 		}
 	}
-	return call
+	return withoutOptions(op, call, d.features)
 }
 
 // weighted draws the name of an operation.

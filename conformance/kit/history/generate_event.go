@@ -77,12 +77,12 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		partitions: pick[int64](d, 1, 1, 2, 3, 4, 12),
 		groups:     pick(d, []string{"g"}, []string{"g", "h"}),
 		members:    []string{"a", "b", "c"}[:1+d.IntN(3)],
-		byKey:      d.draws("details") && !d.draws("poll"),
+		byKey:      d.draws("details") && !d.draws("poll") && d.has(surface.JoinWith, surface.Order),
 		delays:     d.draws("details") || d.draws("cancel"),
 		ids:        d.draws("set_id_window"),
 		reserves:   d.draws("send_many") && !d.draws("publish"),
 	}
-	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey
+	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey && d.has(surface.JoinWith, surface.Next)
 	if g.ruled {
 		g.partitions, g.groups, g.members = max(2, g.partitions), []string{"g"}, []string{"a", "b", "c"}
 	}
@@ -91,7 +91,7 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 
 func (g *eventGenerator) begin(do func(op string, args ...any)) {
 	do("create", "t", g.partitions)
-	if g.draws("retain") {
+	if g.draws("retain") && g.hasOperation("retain") {
 		do("retain", "t", int64(0), g.historyBytes())
 	}
 	for _, group := range g.groups {

@@ -80,32 +80,34 @@ func TestJudge_AcceptsWhatTheModelDoes(t *testing.T) {
 	}
 }
 
-// A surface without batches makes single calls instead.
-func TestScript_ForASurfaceWithoutBatches(t *testing.T) {
-	batches := 0
-	for seed := range uint64(20) {
-		s, err := history.Generate("event", seed, 8, 25)
-		require.NoError(t, err)
-		single := s.For(nil)
-		batches += countBatches(s)
-		assert.Zero(t, countBatches(single))
-		assert.GreaterOrEqual(t, len(slices.Concat(single.Threads...)), countBatches(s))
+// Each thread has all its calls, whichever features the surface lacks.
+func TestGenerateFor_DrawsOnlyWhatTheSurfaceHas(t *testing.T) {
+	all := [][]string{nil, {"send"}, {surface.Next, "send", "create_group"}}
+	for i := range surface.OperationFeatures {
+		all = append(all, slices.Delete(slices.Clone(surface.OperationFeatures), i, i+1))
 	}
-	assert.Positive(t, batches)
+	for _, features := range all {
+		for seed := range uint64(30) {
+			s, err := history.GenerateFor(features, "event", seed, 2, 5)
+			require.NoError(t, err)
+			require.Len(t, slices.Concat(s.Threads...), 10)
+			require.Equal(t, s, s.For(features), "seed %d", seed)
+			if !slices.Contains(features, surface.MaxBytes) {
+				require.Empty(t, s.Options)
+			}
+			if !slices.Contains(features, surface.JoinWith) {
+				require.NotContains(t, fmt.Sprintf("%#v", s), `"fail"`)
+			}
+		}
+	}
 }
 
-func TestScript_ForASurfaceWithoutRulesAndOptions(t *testing.T) {
-	var with, without string
-	for seed := range uint64(60) {
-		s, err := history.Generate("event", seed, 4, 25)
+// A mix for other calls would leave a small surface with little but publish.
+func TestGenerateFor_ASmallSurfaceGetsDeliveries(t *testing.T) {
+	for seed := range uint64(30) {
+		s, err := history.GenerateFor(nil, "event", seed, 4, 25)
 		require.NoError(t, err)
-		with += fmt.Sprint(s.For([]string{surface.Next, surface.JoinWith, surface.MaxBytes, "send", surface.Order, surface.NotBefore}))
-		without += fmt.Sprint(s.For([]string{surface.Next, "send", "create_group"}))
-		assert.NotContains(t, fmt.Sprint(s.For([]string{surface.JoinWith})), surface.Order)
-	}
-	for _, word := range []string{"join_with", "fail", "max_bytes", "order", "not_before"} {
-		assert.Contains(t, with, word)
-		assert.NotContains(t, without, word)
+		require.Contains(t, fmt.Sprint(s.Threads), "poll t ", "seed %d", seed)
 	}
 }
 
@@ -184,16 +186,6 @@ func TestGenerate_ReachesRareRules(t *testing.T) {
 		assert.Positive(t, found, name)
 		t.Logf("%s: %d of %d histories", name, found, len(histories))
 	}
-}
-
-func countBatches(s history.Script) (n int) {
-	event, _ := surface.FindSystem("event")
-	for _, call := range slices.Concat(s.Threads...) {
-		if op, _ := event.Find(call.Op); op.Feature == surface.Batch {
-			n++
-		}
-	}
-	return n
 }
 
 func simulate(t *testing.T, system string, seed uint64, reached map[string]bool) history.History {

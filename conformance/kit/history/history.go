@@ -67,26 +67,17 @@ func (s Script) Request(id int64) adapter.Request {
 	return adapter.Request{ID: id, System: s.System, New: corpus.Constructor(s.New, s.Options).Args, Record: true, Before: s.Before, Threads: s.Threads}
 }
 
-// For returns the script for a surface with these features. It replaces a batch with the
-// call for its first item and join_with with join, and drops other calls and options that the surface lacks.
+// For returns the script without the calls and options of calls that need other features.
 func (s Script) For(features []string) Script {
 	system, _ := surface.FindSystem(s.System)
-	if s.Options[surface.MaxBytes] != nil && !slices.Contains(features, surface.MaxBytes) {
-		s.Options = nil // a random script has no other option
-	}
 	lists := s.lists()
 	for i, calls := range lists {
 		var possible []corpus.Call
 		for _, call := range calls {
 			op, _ := system.Find(call.Op)
-			switch call = withoutOptions(op, call, features); {
-			case settlesWithFail(call) && !slices.Contains(features, surface.JoinWith): // dropped
-			case containsAll(features, op.Features(call.Args)):
+			call = withoutOptions(op, call, features)
+			if containsAll(features, op.Features(call.Args)) {
 				possible = append(possible, call)
-			case op.Feature == surface.JoinWith:
-				possible = append(possible, corpus.Call{Op: "join", Args: call.Args[:3]})
-			case singleOf[call.Op] != "":
-				possible = append(possible, singleCalls(call)[0])
 			}
 		}
 		lists[i] = possible
@@ -128,10 +119,6 @@ func onlyWith(features []string, t surface.Type, value any) any {
 
 func containsAll(features, needed []string) bool {
 	return !slices.ContainsFunc(needed, func(feature string) bool { return !slices.Contains(features, feature) })
-}
-
-func settlesWithFail(call corpus.Call) bool {
-	return call.Op == "next_at" && slices.ContainsFunc(call.Args[3].([]any), func(s any) bool { return s.([]any)[2] == "fail" })
 }
 
 func (s Script) lists() [][]corpus.Call { return append([][]corpus.Call{s.Before}, s.Threads...) }

@@ -72,9 +72,8 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 	script := ScriptOf(o.Case)
 	if s.script != nil {
-		script = s.script(o.Case, round)
+		script = s.script(o.Case, round, s.Report.Hello.Features)
 	}
-	script = script.For(s.Report.Hello.Features)
 	s.asked++
 	response, err := s.adapter.Do(ctx, script.Request(s.asked))
 	if err != nil {

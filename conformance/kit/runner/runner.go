@@ -40,9 +40,9 @@ type Options struct {
 	// Progress is called after each case on each surface, from several goroutines. It may be nil.
 	Progress func()
 
-	// Script returns the script for each round of a concurrent case; nil means that of
-	// the case.
-	Script func(c *corpus.Case, round int) history.Script
+	// Script returns the script for each round of a concurrent case, for a surface with these
+	// features; nil means that of the case.
+	Script func(c *corpus.Case, round int, features []string) history.Script
 }
 
 // surfacesPerCore limits the surfaces that run at the same time. More would only displace each other from

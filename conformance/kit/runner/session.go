@@ -26,7 +26,7 @@ type Session struct {
 	asked    int64   // number of requests so far, and the id of the last one
 	timeouts int     // in a row
 
-	script func(*corpus.Case, int) history.Script // see Options
+	script func(*corpus.Case, int, []string) history.Script // see Options
 	rounds func(*corpus.Case) int                 // returns this surface's share of the rounds; nil means all
 }
 
