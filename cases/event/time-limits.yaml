@@ -1,59 +1,75 @@
 # yaml-language-server: $schema=../case.schema.json
-# Calls that wait have their time limits in the right unit. The cases give a call 8 seconds for what takes 30 ms, and
+# Calls that wait have their time limits in the right unit. The cases give a call 8 seconds for what takes 90 ms, and
 # expect a call with a limit of 12 ms to end before notes gives up. A call of next on the empty topic u is a pause.
+#
+# No operation shows that a call has begun to wait. So the handler that ends the wait stands at a gate until directly
+# before the call, and then pauses three times: a busy machine that holds up both threads uses up only one pause. If
+# the call still comes too late, it need not wait and the case passes, so a correct broker never fails for that reason.
 system: event
 cases:
   - id: sends-that-wait-keep-the-whole-record
     spec: [EX-17, EX-33]
-    why: room comes after 30 ms
+    why: room comes three pauses after the gate has opened
     new: [1]
     steps:
       - {call: [create, u, 1], returns: true}
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 3], returns: true}
       - {call: [publish, t, 2, a], returns: 0}
-      - {call: [start, [consume, t, t, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, t]]}]]], returns: null}
+      - {call: [start, [consume, t, t, g, [{do: [[gate, t], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop_loop, t]]}]]], returns: null}
+      - {call: [reached, t, 1], returns: null}
+      - {call: [open, t], returns: null}
       - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 2, timeout: 8000}], returns: {partition: 2, offset: 1}}
       - {call: [peek, t, "", 2, 0, 9], returns: [{topic: t, partition: 2, offset: 1, payload: "y", attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}]}
       - {call: [create, v, 3], returns: true}
       - {call: [publish, v, 2, a], returns: 0}
-      - {call: [start, [consume, v, v, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, v]]}]]], returns: null}
+      - {call: [start, [consume, v, v, g, [{do: [[gate, v], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop_loop, v]]}]]], returns: null}
+      - {call: [reached, v, 1], returns: null}
+      - {call: [open, v], returns: null}
       - {call: [send_many, v, [{payload: b, time: 0, partition: 1}, {payload: "y", time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 2}], {timeout: 8000}], returns: [{partition: 1, offset: 0}, {partition: 2, offset: 1}]}
       - {call: [peek, v, "", 2, 0, 9], returns: [{topic: v, partition: 2, offset: 1, payload: "y", attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}]}
 
   - id: sends-that-wait-keep-their-ids
     spec: [EX-17, EX-35, EX-40]
-    why: room comes after 30 ms
+    why: room comes three pauses after the gate has opened
     new: [1]
     steps:
       - {call: [create, u, 1], returns: true}
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [start, [consume, first, t, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, first]]}]]], returns: null}
+      - {call: [start, [consume, first, t, g, [{do: [[gate, t], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop_loop, first]]}]]], returns: null}
+      - {call: [reached, t, 1], returns: null}
+      - {call: [open, t], returns: null}
       - {call: [send, t, b, {time: 5, id: x, timeout: 8000}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
       - {call: [create, v, 1], returns: true}
       - {call: [publish, v, 0, a], returns: 0}
-      - {call: [start, [consume, second, v, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, second]]}]]], returns: null}
+      - {call: [start, [consume, second, v, g, [{do: [[gate, v], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop_loop, second]]}]]], returns: null}
+      - {call: [reached, v, 1], returns: null}
+      - {call: [open, v], returns: null}
       - {call: [send_many, v, [{payload: b, time: 5, id: x}], {timeout: 8000}], returns: [{partition: 0, offset: 1}]}
       - {call: [send, v, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
 
   - id: sends-that-wait-keep-the-whole-binary-record
     spec: [EX-17, EX-33, OP-01]
-    why: room comes after 30 ms
+    why: room comes three pauses after the gate has opened
     new: [1, {binary: true}]
     steps:
       - {call: [create, u, 1], returns: true}
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 3], returns: true}
       - {call: [publish, t, 2, a], returns: 0}
-      - {call: [start, [consume, t, t, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, t]]}]]], returns: null}
+      - {call: [start, [consume, t, t, g, [{do: [[gate, t], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop_loop, t]]}]]], returns: null}
+      - {call: [reached, t, 1], returns: null}
+      - {call: [open, t], returns: null}
       - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 2, timeout: 8000}], returns: {partition: 2, offset: 1}}
       - {call: [peek, t, "", 2, 0, 9], returns: [{topic: t, partition: 2, offset: 1, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}]}
       - {call: [create, v, 3], returns: true}
       - {call: [publish, v, 2, a], returns: 0}
-      - {call: [start, [consume, v, v, g, [{do: [[next, u, g, m, [], 1, 30], [stop_loop, v]]}]]], returns: null}
+      - {call: [start, [consume, v, v, g, [{do: [[gate, v], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop_loop, v]]}]]], returns: null}
+      - {call: [reached, v, 1], returns: null}
+      - {call: [open, v], returns: null}
       - {call: [send_many, v, [{payload: b, time: 0, partition: 1}, {payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 2}], {timeout: 8000}], returns: [{partition: 1, offset: 0}, {partition: 2, offset: 1}]}
       - {call: [peek, v, "", 2, 0, 9], returns: [{topic: v, partition: 2, offset: 1, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}]}
 
@@ -75,25 +91,25 @@ cases:
 
   - id: next-that-waits-keeps-its-arguments
     spec: [EX-12]
-    why: the three rests end together after 30 ms, and max_records is 2
+    why: the three rests end together after 90 ms, and max_records is 2
     new: [4]
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2, 3]}
       - {call: [publish_many, t, [[0, a], [1, b], [2, c], [3, d]]], returns: [0, 0, 0, 0]}
       - {call: [next, t, g, m, [], 4, 86400000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2}, {topic: t, partition: 2, offset: 0, payload: c, attempt: 1, delivery: 3}, {topic: t, partition: 3, offset: 0, payload: d, attempt: 1, delivery: 4}]}}
-      - {call: [next, t, g, m, [[0, 1, retry, 30], [1, 2, release, 30], [2, 3, retry, 30], [3, 9, ack, 0]], 2, 8000], returns: {settled: [1, 1, 1, 0], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 5}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 6}]}}
+      - {call: [next, t, g, m, [[0, 1, retry, 90], [1, 2, release, 90], [2, 3, retry, 90], [3, 9, ack, 0]], 2, 8000], returns: {settled: [1, 1, 1, 0], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 5}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 6}]}}
 
   - id: next-that-waits-without-settlements-keeps-its-arguments
     spec: [EX-12]
-    why: the three rests end together after 30 ms, and max_records is 2
+    why: the three rests end together after 90 ms, and max_records is 2
     new: [4]
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
       - {call: [publish_many, t, [[0, a], [1, b], [2, c]]], returns: [0, 0, 0]}
       - {call: [next, t, g, m, [], 3, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2}, {topic: t, partition: 2, offset: 0, payload: c, attempt: 1, delivery: 3}]}}
-      - {call: [next, t, g, m, [[0, 1, retry, 30], [1, 2, release, 30], [2, 3, retry, 30]], 0, 0], returns: {settled: [1, 1, 1], records: []}}
+      - {call: [next, t, g, m, [[0, 1, retry, 90], [1, 2, release, 90], [2, 3, retry, 90]], 0, 0], returns: {settled: [1, 1, 1], records: []}}
       - {call: [next, t, g, m, [], 2, 8000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 4}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 5}]}}
 
   - id: delay-is-not-over-too-early
@@ -116,7 +132,7 @@ cases:
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{do: [[gate, x], [next, u, g, m, [], 1, 30]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[gate, x], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [open, x], returns: null}
       - {call: [stop, s, 8000], returns: []}
@@ -135,7 +151,7 @@ cases:
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{do: [[gate, x], [next, u, g, m, [], 1, 30]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[gate, x], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [open, x], returns: null}
       - {call: [drain, s, 8000], returns: {late: [], idle: true}}
@@ -154,7 +170,7 @@ cases:
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{do: [[gate, x], [next, u, g, m, [], 1, 30]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[gate, x], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [open, x], returns: null}
       - {call: [service_idle, s, 8000], returns: null}
@@ -174,7 +190,7 @@ cases:
       - {call: [join, u, g, m], returns: [0]}
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{do: [[gate, x], [next, u, g, m, [], 1, 30], [stop, s, null]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[gate, x], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}, [stop, s, null]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [open, x], returns: null}
       - {call: [service_wait, s, 8000], returns: null}
@@ -186,11 +202,11 @@ cases:
 
   - id: service-loop-has-its-timeout
     spec: [SV-11]
-    why: the record is due after 30 ms, and then no record comes
+    why: the record is due after 90 ms, and then no record comes
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [send, t, a, {time: 5, delay: 30}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {time: 5, delay: 90}], returns: {partition: 0, offset: -2}}
       - {call: [consume, l, t, g, [{do: [[stop_loop, l]]}], {timeout: 8000}], returns: null}
       - {call: [handled, l], returns: [[0, 0, a, 1]]}
       - {call: [start, [note, end, [consume, k, t, g, [], {timeout: 12}]]], returns: null}
@@ -201,11 +217,11 @@ cases:
 
   - id: service-loop-over-batches-has-its-timeout
     spec: [SV-11, SV-20]
-    why: the record is due after 30 ms, and then no record comes
+    why: the record is due after 90 ms, and then no record comes
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [send, t, a, {time: 5, delay: 30}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {time: 5, delay: 90}], returns: {partition: 0, offset: -2}}
       - {call: [consume, l, t, g, [{do: [[stop_loop, l]]}], {timeout: 8000, batches: [2, 0]}], returns: null}
       - {call: [handled, l], returns: [[0, 0, a, 1]]}
       - {call: [start, [note, end, [consume, k, t, g, [], {timeout: 12, batches: [2, 0]}]]], returns: null}
@@ -216,12 +232,12 @@ cases:
 
   - id: service-batch-has-its-wait
     spec: [SV-20]
-    why: b is due after 30 ms, and no record follows c
+    why: b is due after 90 ms, and no record follows c
     new: [4]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [send, t, b, {time: 5, partition: 1, delay: 30}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, b, {time: 5, partition: 1, delay: 90}], returns: {partition: 1, offset: -2}}
       - {call: [consume, l, t, g, [{match: a, do: [[note, seen, [batch]], [stop_loop, l]]}], {batches: [2, 8000]}], returns: null}
       - {call: [publish, t, 0, c], returns: 1}
       - {call: [start, [consume, k, t, g, [{do: [[note, seen, [batch]]]}], {batches: [2, 12]}]], returns: null}
