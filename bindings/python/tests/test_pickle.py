@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 TESTDATA = Path(__file__).with_name("testdata")
-RELEASES = ["cb97c13", "377815b", "a94940af"]
+RELEASES = ["cb97c13", "377815b", "a94940af", "b75652c3"]
 
 # DeadLetter and Letter have more fields than in this release.
 LONGER_REPRS = {("cb97c13", "eventbroker.DeadLetter"), ("cb97c13", "eventbroker.Letter")}
@@ -29,8 +29,11 @@ def test_values_of_a_release_load(release: str) -> None:
     assert samples
     for name, shown, attributes, data in samples:
         value = pickle.loads(data)
-        assert type(value) is pkgutil.resolve_name(name)
-        assert f"{type(value).__module__}.{type(value).__qualname__}" == name
+        kind = type(value)
+        if attributes.get("duplicate") == "True":  # its class is private
+            [kind] = kind.__bases__
+        assert kind is pkgutil.resolve_name(name)
+        assert f"{kind.__module__}.{kind.__qualname__}" == name
         assert {field: repr(getattr(value, field)) for field in attributes} == attributes
         assert repr(value) == shown or (release, name) in LONGER_REPRS
 

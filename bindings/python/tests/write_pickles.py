@@ -20,7 +20,9 @@ from eventbroker import assign
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-PROPERTIES = ("key", "headers", "time", "args", "cause")  # which are not fields
+# The attributes that are not fields.
+PROPERTIES = ("key", "headers", "time", "args", "cause")
+PROPERTIES_OF_IDS = ("id", "delay", "not_before", "replace", "duplicate")
 
 
 def make_plain_values() -> Iterator[object]:
@@ -28,7 +30,7 @@ def make_plain_values() -> Iterator[object]:
     for name in eventbroker.__all__:
         kind = getattr(eventbroker, name)
         if isinstance(kind, type) and issubclass(kind, tuple):
-            yield kind(*inspect.signature(kind).parameters)
+            yield kind(**{name: name for name in inspect.signature(kind).parameters})
         elif isinstance(kind, type) and issubclass(kind, Exception):
             error: Any = kind("boom")
             if hasattr(error, "cause"):
@@ -46,34 +48,37 @@ def make_messages() -> Iterator[object]:
 
 
 def take_records(payload: Any, key: Any, header: Any) -> Iterator[object]:
-    """Yield a record that has a key, headers and a time, and a copy with another payload."""
+    """Yield a record that has all attributes, a copy with another payload, and a duplicate."""
     options: Any = {"binary": isinstance(payload, bytes)}
     with eventbroker.EventBroker(1, **options) as broker:
         broker.create("t", 1)
-        broker.send("t", payload, key=key, headers={"h": header}, time=1.5)
+        broker.send("t", payload, key=key, headers={"h": header}, time=1.5, id="é")
+        duplicate = broker.send("t", payload, id="é")
         [record] = broker.topic("t").join("g", "m").next().records
     yield record
     yield record._replace(payload=None)
+    yield duplicate
 
 
 def read_attributes(value: Any) -> dict[str, object]:
     """Return what a program can read from the value, as built-in types."""
     if dataclasses.is_dataclass(value):
         return {field.name: repr(getattr(value, field.name)) for field in dataclasses.fields(value)}
-    names = (*getattr(value, "_fields", ()), *PROPERTIES)
+    names = (*getattr(value, "_fields", ()), *PROPERTIES, *PROPERTIES_OF_IDS)
     return {name: repr(getattr(value, name)) for name in names if hasattr(value, name)}
 
 
 def main(file: str) -> None:
     """Write a list with the class name, the repr, the attributes and the pickle of each value."""
     values = [*make_plain_values(), *make_messages()]
-    if hasattr(eventbroker.EventBroker, "send"):
-        values += take_records("é", "key", "value")
-        values += take_records(b"\xff", b"\xfe", b"\xfd")
+    values += take_records("é", "key", "value")
+    values += take_records(b"\xff", b"\xfe", b"\xfd")
     samples = []
     for value in values:
-        name = f"{type(value).__module__}.{type(value).__qualname__}"
-        samples.append((name, repr(value), read_attributes(value), pickle.dumps(value)))
+        data = pickle.dumps(value)  # first, because a value may keep the attributes that were read
+        kind = eventbroker.Position if isinstance(value, eventbroker.Position) else type(value)
+        name = f"{kind.__module__}.{kind.__qualname__}"
+        samples.append((name, repr(value), read_attributes(value), data))
     Path(file).write_bytes(pickle.dumps(samples))
 
 
