@@ -11,9 +11,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// addedSample matches a line of git log --raw: the blob, the path, and the release unless
+// sampleFolders has today's folder of the samples, and then each folder that they have had before. Without
+// the earlier folders, a commit that moves a sample could also change it.
+var sampleFolders = []string{"ci/suites/released/testdata", "conformance/released/testdata"}
+
+// addedSample matches a line of git log --raw: the blob, the path in its folder, and the release unless
 // the sample belongs to a level of the file.
-var addedSample = regexp.MustCompile("(?m)^:.* (\\w+) A\t(ci/suites/released/testdata/(?:([0-9a-f]{7})|file-\\d+)/.*)$")
+var addedSample = regexp.MustCompile(
+	`(?m)^:.* (\w+) A\t(?:` + strings.Join(sampleFolders, "|") + `)(/(?:([0-9a-f]{7})|file-\d+)/.*)$`)
 
 // Every sample is as it was first committed. A release with samples cannot leave releases.txt.
 func TestSamples_Unchanged(t *testing.T) {
@@ -22,12 +27,13 @@ func TestSamples_Unchanged(t *testing.T) {
 		listed = append(listed, release.name)
 	}
 	today := todaysTree(t)
-	history := today.run(t, "git", "-c", "core.quotePath=false", "log", "--raw", "--no-abbrev", "--no-renames",
-		"--full-history", "--topo-order", "--diff-filter=A", "--format=", "--", "ci/suites/released/testdata")
-	first := map[string]string{} // path => blob
+	history := today.run(t, "git", append([]string{"-c", "core.quotePath=false", "log", "--raw", "--no-abbrev", "--no-renames",
+		"--full-history", "--topo-order", "--diff-filter=A", "--format=", "--"}, sampleFolders...)...)
+	first := map[string]string{} // today's path => blob
 	sampled := map[string]bool{}
 	for _, added := range addedSample.FindAllStringSubmatch(history, -1) { // newest first
-		first[added[2]], sampled[added[3]] = added[1], true
+		first[sampleFolders[0]+added[2]] = added[1]
+		sampled[added[3]] = true
 	}
 	delete(sampled, "")
 	assert.ElementsMatch(t, listed, slices.Collect(maps.Keys(sampled)),
